@@ -62,6 +62,12 @@ class MinutesRepository(Repository):
         )
         return _content_adapter().validate_json(stored)
 
+    def find_last_signed(self, meeting_id: int) -> Edition | None:
+        for edition in self.list_editions(meeting_id):
+            if edition.is_signed:
+                return edition
+        return None
+
     def list_editions(self, meeting_id: int) -> list[Edition]:
         """Return the editions of a meeting's minutes, the latest first."""
         return self._sql.list_of("list_minutes_editions", _edition_from_row, meeting_id=meeting_id)

@@ -666,6 +666,11 @@ class BallotBox:
         return [entry for entry in self.voters if entry.is_present]
 
     @property
+    def awaited_in_hall(self) -> list[RollEntry]:
+        """The voters that are present and have no vote yet."""
+        return [entry for entry in self.present if entry.organisation_id not in self.votes]
+
+    @property
     def left_out_names(self) -> tuple[str, ...]:
         return tuple(entry.name for entry in self.roll if entry.is_left_out)
 

@@ -238,7 +238,7 @@ def _staff_buttons(milestones: Sequence[ActionItem]) -> list[Button]:
     if not milestones:
         return [add]
     buttons = [add.as_primary().in_row(1)]
-    from_template = [item for item in milestones if rules.is_from_template(item)]
+    from_template = rules.filter_from_template(milestones)
     if not from_template:
         buttons.append(Button(Text("roadmap-template"), callbacks.ApplyTemplate()))
     elif rules.may_redate(from_template):
@@ -309,7 +309,7 @@ def _list_from_template(request: Request) -> list[ActionItem]:
         Refusal: If their dates are no longer estimates.
     """
     milestones = request.store.action_items.list_milestones()
-    items = [item for item in milestones if rules.is_from_template(item)]
+    items = rules.filter_from_template(milestones)
     if not rules.may_redate(items):
         raise Refusal("roadmap-has-template")
     return items
@@ -335,7 +335,7 @@ def submit_template(request: Request, answers: Answers) -> Screen:
     else:
         template.create_milestones(request, answers)
     milestones = request.store.action_items.list_milestones()
-    items = [item for item in milestones if rules.is_from_template(item)]
+    items = rules.filter_from_template(milestones)
     receipt = [Text("roadmap-template-applied")]
     if len(items) < len(rules.TEMPLATE):
         receipt.append(Text("roadmap-template-omitted"))
@@ -357,9 +357,9 @@ def submit_item(request: Request, answers: Answers) -> Screen:
 
 @routes.button(callbacks.SetOwner, refresh=show_roadmap)
 def set_owner(request: Request, action_item: ActionItem, option: int) -> Screen:
-    if option and option not in list_participants(request):
-        raise Refusal("button-expired")
     if option:
+        if option not in list_participants(request):
+            raise Refusal("button-expired")
         answers = {
             forms.ASSIGNEE: forms.AssigneeKind.ORGANISATION.value,
             forms.ORGANISATION: str(option),

@@ -113,13 +113,7 @@ def may_redate(items: Sequence[ActionItem]) -> bool:
 
     They are, unless a decision or a person has closed one of these milestones, or a meeting since.
     """
-    for item in items:
-        if item.is_open:
-            continue
-        was_done_at_start = item.is_backdated and item.done_on == item.due
-        if item.decision_id or item.changed_by or not was_done_at_start:
-            return False
-    return True
+    return all(item.is_open or _was_taken_as_done(item) for item in items)
 
 
 def has_estimated_day(item: ActionItem) -> bool:
@@ -127,8 +121,15 @@ def has_estimated_day(item: ActionItem) -> bool:
 
     Its day is then only the template's estimate, until somebody edits the step.
     """
-    if not is_from_template(item) or item.code == ASSEMBLY_CODE:
-        return False
+    return is_from_template(item) and item.code != ASSEMBLY_CODE and _was_taken_as_done(item)
+
+
+def filter_from_template(items: Sequence[ActionItem]) -> list[ActionItem]:
+    return [item for item in items if is_from_template(item)]
+
+
+def _was_taken_as_done(item: ActionItem) -> bool:
+    """Return whether the template itself closed a step, and nobody has touched it since."""
     was_done_at_start = item.is_backdated and item.done_on == item.due
     return was_done_at_start and not item.decision_id and not item.changed_by
 

@@ -16,7 +16,7 @@ from bot.features.roadmap import forms, lifecycle, past_events, rules, services
 from bot.features.roadmap.models import SOON, ActionItem, Stage, State
 from bot.features.roadmap.rules import StepDate
 from bot.framework.forms.engine import Answers
-from bot.framework.forms.questions import picked_ids
+from bot.framework.forms.questions import picked_id, picked_ids
 from bot.framework.records import editing
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
@@ -48,8 +48,7 @@ def build_milestone(
 ) -> ActionItem:
     """Return an unsaved step in the cluster's language, with the owner that staff chose, if any."""
     text_key, result_key = _TEXT_KEYS[entry.code]
-    owner = answers.get(forms.TEMPLATE_OWNERS[entry.role])
-    owner_id = int(owner) if owner else None
+    owner_id = picked_id(answers.get(forms.TEMPLATE_OWNERS[entry.role]))
     return ActionItem(
         text=context.app.in_default_language(Text(text_key)),
         result=context.app.in_default_language(Text(result_key)),

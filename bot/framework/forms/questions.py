@@ -231,6 +231,11 @@ pick_organisation = partial(
 """Builds a `pick` question whose options are the participants."""
 
 
+def picked_id(answer: str | None) -> int | None:
+    """Return the id in the answer of a picker of one; None if it was skipped or not asked."""
+    return int(answer) if answer else None
+
+
 def picked_ids(answer: str) -> list[int]:
     """Return the ids in the answer of a picker: [3, 7] for "3 7"."""
     return [int(part) for part in answer.split()]

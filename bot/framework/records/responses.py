@@ -407,6 +407,11 @@ def list_organisation_tasks(context: Context, ids: Collection[int]) -> dict[int,
     return tasks
 
 
+def list_entered_ids(context: Context, record: Record) -> set[int]:
+    """Return the organisations whose answers staff entered."""
+    return {each.organisation_id for each in list_for(context, record) if each.is_entered}
+
+
 def list_owed_by(context: Context, person_id: int) -> list[Response]:
     """Return what a person's organisations have yet to answer, unless it is long overdue."""
     return context.store.responses.list_awaited_from(person_id, context.now - OVERDUE_TASK_TTL)

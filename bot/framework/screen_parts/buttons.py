@@ -86,6 +86,12 @@ class Button:
     def as_primary(self) -> Button:
         return replace(self, kind=ButtonKind.PRIMARY)
 
+    def demoted(self) -> Button:
+        """Return a primary button as a secondary one, and any other as it is."""
+        if self.kind is ButtonKind.PRIMARY:
+            return replace(self, kind=ButtonKind.SECONDARY)
+        return self
+
     def as_tab(self, *, is_chosen: bool = False) -> Button:
         return replace(self, kind=ButtonKind.TAB, is_chosen=is_chosen)
 

@@ -21,7 +21,7 @@ from bot.features.assembly.ballots.links import entry_button
 from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.counting.majorities import fit_to_body
 from bot.features.assembly.decisions.wording import voted_resolution
-from bot.features.assembly.models import AbsenteeVote, Ballot, Body, LegalForce, Stage
+from bot.features.assembly.models import AbsenteeVote, Ballot, Body, LegalForce
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.policies import MEETING_POLICY
@@ -285,15 +285,13 @@ def submit_proposal(request: Request, answers: Answers) -> Screen:
 
 
 def _initial_question(request: Request, absentee_vote: AbsenteeVote) -> Answers:
-    if absentee_vote.stage(request.now) is not Stage.BEFORE:
-        raise Refusal("absentee-is-sent")
+    services.check_is_unsent(request, absentee_vote)
     return ballot_forms.initial_answers(request)
 
 
 @routes.form(AddQuestion, forms.QUESTION_FORM, refresh=show_vote, initial=_initial_question)
 def submit_question(request: Request, absentee_vote: AbsenteeVote, answers: Answers) -> Screen:
-    if absentee_vote.stage(request.now) is not Stage.BEFORE:
-        raise Refusal("absentee-is-sent")
+    services.check_is_unsent(request, absentee_vote)
     answers = add_new_body(request, answers)
     services.add_questions(request, absentee_vote, forms.read_ballots(request, answers))
     request.audit("absentee question added", absentee_vote=absentee_vote.id)

@@ -227,6 +227,11 @@ def _schedule_or_open(context: Context, vote: AbsenteeVote) -> None:
         open_vote(context, vote)
 
 
+def check_is_unsent(context: Context, vote: AbsenteeVote) -> None:
+    if vote.stage(context.now) is not Stage.BEFORE:
+        raise Refusal("absentee-is-sent")
+
+
 def open_vote(context: Context, vote: AbsenteeVote) -> AbsenteeVote:
     """Open every question, which gives the vote an audience. The caller sends the notice.
 
@@ -235,8 +240,7 @@ def open_vote(context: Context, vote: AbsenteeVote) -> AbsenteeVote:
     Raises:
         Refusal: If it was sent before, or one of its ballots cannot be opened.
     """
-    if vote.stage(context.now) is not Stage.BEFORE:
-        raise Refusal("absentee-is-sent")
+    check_is_unsent(context, vote)
     vote = replace(vote, starts_at=context.now, called_at=context.now)
     earliest = _earliest_deadline(context, vote)
     if vote.ends_at < earliest:

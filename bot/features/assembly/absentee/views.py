@@ -65,6 +65,11 @@ def list_standing(vote: AbsenteeVote) -> list[Ballot]:
     return [ballot for ballot in vote.ballots if not ballot.cancel_reason]
 
 
+def _list_shown(vote: AbsenteeVote) -> Sequence[Ballot]:
+    """Return the ballots that stand or, if none does, all of them."""
+    return list_standing(vote) or vote.ballots
+
+
 def open_button(vote: Meeting) -> Button:
     label = by_channel(chat=Text("ballot-to-card"), elsewhere=Text("record-open"))
     return Button(label, callbacks.ShowAbsenteeVote(vote.id))
@@ -147,7 +152,7 @@ def list_meta(context: Context, vote: AbsenteeVote) -> list[Meta]:
     """Return the deadline and, if that is the same for all questions, how votes are published."""
     body = Meta(Icon.BODY, by_channel(chat=_find_body_name(context, vote)))
     meta = [question_heading.deadline_meta(context, vote), body]
-    first, *others = list_standing(vote) or vote.ballots
+    first, *others = _list_shown(vote)
     if all(ballot.procedure is first.procedure for ballot in others):
         meta.append(question_heading.publicity_meta(first))
     return meta
@@ -186,7 +191,7 @@ def _questions_part(context: Context, vote: AbsenteeVote, first: Ballot) -> Scre
 
 def notice(context: Context, vote: AbsenteeVote) -> Screen:
     """Return the one message that announces all questions."""
-    first = (list_standing(vote) or vote.ballots)[0]
+    first = _list_shown(vote)[0]
     body = _find_body_name(context, vote)
     start = start_voting_button(vote)
     if len(vote.ballots) == 1:
@@ -239,8 +244,8 @@ def list_receipts(context: Context, vote: AbsenteeVote) -> list[tuple[Audience, 
     box = context.store.votes.load_box(ballot)
     receipts = []
     for entry in box.voters:
-        cast = box.votes.get(entry.organisation_id)
-        if cast and cast.source.is_pressed:
+        if box.has_pressed(entry.organisation_id):
+            cast = box.votes[entry.organisation_id]
             remark = NOT_OWN_EXPLANATIONS.get(cast.source)
             receipt = lines(vote_line(ballot, cast, entry.name), code_line(cast), remark)
             pressed = callbacks.CastVote(ballot.id, 0, ballot.wording_version, cast.choice)
@@ -278,7 +283,7 @@ def add_questions_to_email(vote: AbsenteeVote, part: Screen) -> Screen:
 
 def _name_questions(vote: AbsenteeVote) -> Text:
     """Return the questions in one line, for the subject of an email."""
-    return join_texts(map(question_heading.title, list_standing(vote) or vote.ballots))
+    return join_texts(map(question_heading.title, _list_shown(vote)))
 
 
 def amend_correction(

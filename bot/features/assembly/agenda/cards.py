@@ -28,7 +28,7 @@ from bot.features.assembly.ballots.verdict_and_bars import (
 )
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
 from bot.features.assembly.operations.agenda import find_current
-from bot.features.assembly.operations.ballots import count
+from bot.features.assembly.operations.ballots import count, list_counted
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import card_status, speaker_meta
 from bot.features.roadmap.callbacks import ShowActionItems
@@ -239,10 +239,10 @@ def item_aside(request: Request, state: ItemState, *more: Block) -> Aside:
 
 def _last_result(request: Request, state: ItemState) -> list[Block]:
     """Return the result of the ballot that was counted last; nothing while another is open."""
-    counted = [ballot for ballot in state.ballots if ballot.closed_at and not ballot.cancel_reason]
+    counted = list_counted(state.ballots)
     if not counted or any(ballot.is_open for ballot in state.ballots):
         return []
-    last = max(counted, key=lambda ballot: (ballot.closed_at, ballot.id))
+    last = counted[-1]
     verdict, numbers = worded_result(last, count(request, last))
     return [verdict, *numbers]
 

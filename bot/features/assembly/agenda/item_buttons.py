@@ -8,6 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.agenda.callbacks import FinishMeeting, GoToItem
 from bot.features.assembly.agenda.item_state import ItemState
 from bot.features.assembly.attendance import cards as attendance_cards
+from bot.features.assembly.attendance.rules import has_anybody_come
 from bot.features.assembly.ballots.links import next_round_button
 from bot.features.assembly.counting.rules import is_unsettled, needs_next_round
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting
@@ -56,7 +57,7 @@ def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
     else:
         onwards = Button(Text("item-issue"), callbacks.IssueMinutes(state.meeting.id))
 
-    if any(seat.is_present for seat in list_seats(request, state.meeting)):
+    if has_anybody_come(list_seats(request, state.meeting)):
         primary = _pending_ballot_button(request, state.ballots) or onwards
     else:
         primary = attendance_cards.who_came_button(state.meeting)

@@ -66,11 +66,16 @@ def list_ballots(context: Context, item: AgendaItem) -> list[Ballot]:
     return [ballot for ballot in all_ballots if ballot.agenda_item_id == item.id]
 
 
+def has_notice_arrived(context: Context, meeting: Meeting) -> bool:
+    """Return whether anybody may have read the agenda, so that a new item is a late one."""
+    return any(copy.may_have_arrived for copy in copies.list_notices(context, meeting))
+
+
 def add_item(request: Request, meeting: Meeting, answers: Answers) -> AgendaItem:
     """Add an item at the end of the agenda, and correct the notices that were sent."""
     number = len(request.store.agenda.list_for(meeting.id)) + 1
     empty = AgendaItem(meeting_id=meeting.id, number=number, title="")
-    is_late = any(copy.may_have_arrived for copy in copies.list_notices(request, meeting))
+    is_late = has_notice_arrived(request, meeting)
     item = request.store.agenda.add(replace(forms.apply_answers(empty, answers), is_late=is_late))
     copies.update_copies(request, meeting)
     return item

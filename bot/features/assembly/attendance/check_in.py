@@ -73,8 +73,6 @@ def _list_actions(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> 
     if rules.is_correction(meeting, seats):
         return [run, *others]
     check_in_all = views.check_in_all_buttons(meeting, seats)
-    are_promised_in = all(seat.is_present for seat in rules.filter_promised(seats))
-    is_complete = are_promised_in and any(seat.is_present for seat in seats)
-    if rules.awaits_entry(meeting, seats) and not is_complete:
+    if not rules.is_entry_complete(meeting, seats):
         return [*check_in_all, *others]
     return [run, *check_in_all, *others]

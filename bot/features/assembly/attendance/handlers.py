@@ -35,7 +35,7 @@ from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, S
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.meetings import correct_roll, list_later_seats
 from bot.features.assembly.operations.roll import list_invited_ids, list_seats
-from bot.features.assembly.policies import may_see, runs_meeting
+from bot.features.assembly.policies import may_see
 from bot.features.people.callbacks import NewListing
 from bot.features.people.policies import may_manage_people
 from bot.framework.acting import Acting, ActingFor
@@ -89,8 +89,7 @@ def show_card(request: Request, meeting: Meeting) -> Screen:
     callbacks.ShowAttendance, permission=Permission.SEE_MEETINGS, path="/meetings/{}/attendance"
 )
 def show_attendance(request: Request, meeting: Meeting) -> Screen:
-    may_check_in = rules.takes_attendance(meeting, request.now) and runs_meeting(request, meeting)
-    if may_check_in and request.is_in_chat:
+    if views.may_check_others_in(request, meeting) and request.is_in_chat:
         return check_in_screen(request, meeting)
     return views.list_screen(request, meeting)
 

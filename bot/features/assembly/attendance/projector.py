@@ -9,6 +9,7 @@ from bot.features.assembly.attendance.quorum import quorum_figures
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.ballot_words import show_question, show_titles
 from bot.features.assembly.ballots import status_and_terms
+from bot.features.assembly.ballots.question_heading import list_remarks
 from bot.features.assembly.ballots.verdict_and_bars import worded_result
 from bot.features.assembly.models import Ballot, Meeting, Stage
 from bot.features.assembly.operations import ballots
@@ -83,7 +84,7 @@ def projector_screen(context: Context, meeting: Meeting) -> Screen:
     item = find_current(list(items.values()), meeting)
     all_ballots = context.store.ballots.list_for_meeting(meeting.id)
     open_ballots = [ballot for ballot in all_ballots if ballot.is_open]
-    counted = [ballot for ballot in all_ballots if ballot.closed_at and not ballot.cancel_reason]
+    counted = ballots.list_counted(all_ballots)
 
     heading = Heading(meeting.title)
     if item:
@@ -96,7 +97,7 @@ def projector_screen(context: Context, meeting: Meeting) -> Screen:
     for ballot in open_ballots:
         blocks += _open_ballot_blocks(context, ballot)
     if counted and not open_ballots:
-        last = max(counted, key=lambda ballot: (ballot.closed_at, ballot.id))
+        last = counted[-1]
         last_voted_item = items[last.agenda_item_id]
         if last_voted_item != item:
             blocks.append(Text.of("projector-result", number=last_voted_item.number))
@@ -107,11 +108,7 @@ def projector_screen(context: Context, meeting: Meeting) -> Screen:
 
 def _open_ballot_blocks(context: Context, ballot: Ballot) -> list[Block]:
     title = Text("projector-on-paper") if ballot.is_on_paper else Text("hall-is-open")
-    notes = []
-    if ballot.correction:
-        notes.append(Text.of("ballot-corrected", text=ballot.correction))
-    if ballot.is_procedural:
-        notes.append(Text("ballot-procedural"))
+    notes = list_remarks(ballot)
     if ballot.options:
         notes.append(show_titles(ballot.options, " · "))
     text = lines(

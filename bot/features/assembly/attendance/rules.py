@@ -8,6 +8,7 @@ from datetime import datetime
 from typing import TypeVar
 
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
+from bot.features.people.listings.rules import find_listing, find_main
 from bot.features.people.models import Listing
 from bot.lib.refusal import Refusal
 
@@ -72,9 +73,20 @@ def check_takes_attendance(meeting: Meeting, now: datetime) -> None:
         raise Refusal("attendance-not-open", at=meeting.starts_at)
 
 
+def has_anybody_come(seats: Sequence[Seat]) -> bool:
+    return any(seat.is_present for seat in seats)
+
+
+def is_entry_complete(meeting: Meeting, seats: Sequence[Seat]) -> bool:
+    """Return whether staff have said who came, or all who promised have checked themselves in."""
+    if not awaits_entry(meeting, seats):
+        return True
+    return has_anybody_come(seats) and all(seat.is_present for seat in filter_promised(seats))
+
+
 def is_correction(meeting: Meeting, seats: Sequence[Seat]) -> bool:
     """Return whether the meeting is closed and has its attendance already."""
-    return meeting.closed_at is not None and any(seat.is_present for seat in seats)
+    return meeting.closed_at is not None and has_anybody_come(seats)
 
 
 def awaits_entry(meeting: Meeting, seats: Sequence[Seat]) -> bool:
@@ -124,13 +136,9 @@ def expected_attendee(seat: Seat, listings: Sequence[Listing]) -> Listing | None
     if seat.rsvp in {Rsvp.COLLEAGUE, Rsvp.NOT_COMING}:
         return None
     representatives = [listing for listing in listings if not listing.is_contact]
-    for listing in representatives:
-        if listing.person_id == seat.rsvp_by:
-            return listing
-    for listing in representatives:
-        if listing.is_main or len(representatives) == 1:
-            return listing
-    return None
+    if len(representatives) == 1:
+        return representatives[0]
+    return find_listing(representatives, seat.rsvp_by) or find_main(representatives)
 
 
 def as_entered(meeting: Meeting, seat: Seat, listings: Sequence[Listing]) -> Seat:

@@ -9,8 +9,8 @@ from bot.features.assembly.attendance import rules
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Guest, Meeting, Rsvp, Seat, Stage
 from bot.features.assembly.operations.roll import has_reached_end, list_seats
+from bot.features.people.listings.rules import find_listing
 from bot.features.people.models import Listing
-from bot.framework.records import responses
 from bot.framework.request import Context
 from bot.lib.parsing.person_names import surname_with_initials
 from bot.lib.refusal import Refusal
@@ -71,7 +71,7 @@ def find_coming_colleague(context: Context, seat: Seat) -> Listing | None:
     if seat.rsvp not in {Rsvp.COMING, Rsvp.ONLINE} or seat.rsvp_by == context.actor_id:
         return None
     listings = context.store.listings.list_for(seat.organisation_id)
-    return next((each for each in listings if each.person_id == seat.rsvp_by), None)
+    return find_listing(listings, seat.rsvp_by)
 
 
 def name_attendees(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> Mapping[int, str]:
@@ -94,12 +94,6 @@ def name_expected(context: Context, seats: Sequence[Seat]) -> Mapping[int, str]:
         if attendee and attendee.name and not seat.is_present:
             names[seat.organisation_id] = surname_with_initials(attendee.name)
     return names
-
-
-def list_entered_rsvp_ids(context: Context, meeting: Meeting) -> set[int]:
-    """Return the organisations whose RSVP staff entered."""
-    asked = responses.list_for(context, meeting)
-    return {response.organisation_id for response in asked if response.is_entered}
 
 
 def rsvp_version(invitee: Seat | Guest) -> int:

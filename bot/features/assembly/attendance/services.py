@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly.attendance import rules
 from bot.features.assembly.attendance.labels import RSVP_LABELS
-from bot.features.assembly.attendance.seats import get_seat, list_entered_rsvp_ids, rsvp_version
+from bot.features.assembly.attendance.seats import get_seat, rsvp_version
 from bot.features.assembly.ballots.sending_to_phones import send_to_latecomers
 from bot.features.assembly.models import Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.assembly.operations import attendance
@@ -42,7 +42,7 @@ def save_rsvp(
     if acting_for.is_entered and seat.rsvp:
         if seat.rsvp is answer:
             return
-        is_own = seat.organisation_id not in list_entered_rsvp_ids(request, meeting)
+        is_own = seat.organisation_id not in responses.list_entered_ids(request, meeting)
         if is_own and seen_version != rsvp_version(seat):
             raise Refusal("rsvp-own-answer-stands", name=seat.name)
         request.store.responses.clear(Subject.of(meeting), [seat.organisation_id])

@@ -11,6 +11,7 @@ from bot.features.assembly.attendance.seats import name_attendees
 from bot.features.assembly.models import Meeting, Seat
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
+from bot.features.people.listings.rules import find_listing
 from bot.features.people.listings.views import describe_power
 from bot.features.people.models import Listing
 from bot.framework.request import Request
@@ -91,10 +92,7 @@ def _find_attendee(seat: Seat, listings: Sequence[Listing]) -> Listing | None:
     """Return the listed person who has come or, if nobody has, who is expected."""
     if not seat.is_present:
         return rules.expected_attendee(seat, listings)
-    for listing in listings:
-        if listing.person_id == seat.attendee_id:
-            return listing
-    return None
+    return find_listing(listings, seat.attendee_id)
 
 
 def _to_cells(

@@ -27,7 +27,6 @@ from bot.features.assembly.attendance.labels import (
 from bot.features.assembly.attendance.quorum import quorum_sentence
 from bot.features.assembly.attendance.seats import (
     count_quorum,
-    list_entered_rsvp_ids,
     name_attendees,
     name_expected,
     rsvp_version,
@@ -37,6 +36,7 @@ from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import name_meeting
+from bot.framework.records import responses
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -163,6 +163,10 @@ def _attendee_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Bu
     return [Button(Text("attendance-set-person"), name_attendee)]
 
 
+def may_check_others_in(request: Request, meeting: Meeting) -> bool:
+    return rules.takes_attendance(meeting, request.now) and runs_meeting(request, meeting)
+
+
 def may_edit_rows(request: Request, meeting: Meeting) -> bool:
     """Return whether the user can enter attendance or, before check-in opens, RSVPs."""
     if rules.takes_attendance(meeting, request.now):
@@ -193,7 +197,7 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
 
     title = list_title(stage, is_runner=is_runner)
     blocks: list[Block | None] = [Heading(title, meta=meta, link=sheet)]
-    if is_runner and rules.takes_attendance(meeting, request.now):
+    if may_check_others_in(request, meeting):
         blocks.append(_check_in_all_callout(meeting, seats))
     if table.items or guest_table.items:
         blocks += [table, guest_table]
@@ -212,7 +216,7 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
 def _name_people(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> dict[int, str]:
     """Return who came and, for a user who can check others in, whom that would name."""
     names = dict(name_attendees(request, meeting, seats))
-    if rules.takes_attendance(meeting, request.now) and runs_meeting(request, meeting):
+    if may_check_others_in(request, meeting):
         names.update(name_expected(request, seats))
     return names
 
@@ -222,7 +226,7 @@ def _seat_table(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Ta
     is_runner = runs_meeting(request, meeting)
     is_editable = may_edit_rows(request, meeting)
     names = _name_people(request, meeting, seats)
-    entered_ids = list_entered_rsvp_ids(request, meeting)
+    entered_ids = responses.list_entered_ids(request, meeting)
 
     def to_row(invitee: Seat) -> Row:
         state: Value = _status(invitee, stage)
@@ -279,11 +283,8 @@ def _runner_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat]) -
 def _attendance_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:
     """Return the ways to enter who came and, once that is done, the way on to the agenda."""
     is_first_entry = rules.awaits_entry(meeting, seats)
-    are_promised_in = all(seat.is_present for seat in rules.filter_promised(seats))
-    is_anybody_present = any(seat.is_present for seat in seats)
-
     buttons = []
-    if is_anybody_present and (are_promised_in or not is_first_entry) and not meeting.closed_at:
+    if rules.is_entry_complete(meeting, seats) and not meeting.closed_at:
         to_agenda = Button(Text("item-run"), show_current_item(request, meeting))
         buttons.append(to_agenda.as_primary())
     if seats and not _has_check_in_callout(meeting, seats):
@@ -398,7 +399,7 @@ def seat_screen(request: Request, meeting: Meeting, seat: Seat) -> Screen:
     options = Options(Text("attendance-set-question"), _entry_buttons(request, meeting, seat))
     if not rules.takes_attendance(meeting, request.now):
         options = replace(options, prompt=Text("rsvp-enter-question"), note=Text("rsvp-enter-note"))
-        if seat.rsvp and invitee in list_entered_rsvp_ids(request, meeting):
+        if seat.rsvp and invitee in responses.list_entered_ids(request, meeting):
             options = replace(options, receipt=Text("rsvp-is-entered"))
     return screen(
         heading,

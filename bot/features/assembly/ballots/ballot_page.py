@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import date
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import question_heading, status_and_terms
@@ -143,9 +144,9 @@ def _heading(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox)
     in_chat = None
     if ballot.cancel_reason:
         heading = replace(heading, meta=[])
-    elif ballot.verdict:
-        status = _closed_status(request, ballot)
-        day = dates.local_day(request, ballot.closed_at or request.now)
+    elif ballot.closed_at:
+        day = dates.local_day(request, ballot.closed_at)
+        status = _closed_status(request, ballot, day)
         in_chat = joined(
             Text.of("ballot-closed-on", day=day), request.store.bodies.get(meeting.body_id).name
         )
@@ -157,10 +158,9 @@ def _heading(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox)
     )
 
 
-def _closed_status(request: Request, ballot: Ballot) -> Status:
-    if ballot.awaits_signature and status_and_terms.status(ballot).tone == "warning":
+def _closed_status(request: Request, ballot: Ballot, day: date) -> Status:
+    if status_and_terms.status(ballot).tone == "warning":
         return Status(Text("absentee-state-unsigned"), "warning")
-    day = dates.local_day(request, ballot.closed_at or request.now)
     return Status(Text.of("absentee-state-closed", at=dates.short_day(request, day)))
 
 
@@ -234,8 +234,8 @@ def _with_one_main_action(page: Screen, buttons: Sequence[Button]) -> tuple[Butt
     has_main_action = any(button.kind in main_kinds for button in page.block_buttons)
     kept: dict[Callback | None, Button] = {}
     for button in sorted(buttons, key=lambda each: each.kind is not ButtonKind.PRIMARY):
-        if button.kind is ButtonKind.PRIMARY and has_main_action:
-            kept.setdefault(button.callback, replace(button, kind=ButtonKind.SECONDARY))
+        if has_main_action:
+            kept.setdefault(button.callback, button.demoted())
         else:
             kept.setdefault(button.callback, button)
         has_main_action = has_main_action or button.kind is ButtonKind.PRIMARY

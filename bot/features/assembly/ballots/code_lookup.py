@@ -7,7 +7,7 @@ from bot.features.assembly.ballots.links import card_button
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.counting.tracking_codes import find_tracking_code, looks_like_only_a_code
 from bot.features.assembly.models import Ballot
-from bot.features.assembly.operations import integrity
+from bot.features.assembly.operations.ballots import check_may_be_shown
 from bot.features.assembly.views import lines
 from bot.framework.feature import FreeMessage
 from bot.framework.permissions import Permission
@@ -39,8 +39,7 @@ def look_up_tracking_code(request: Request, message: FreeMessage) -> Screen | No
 
 
 def _show_vote_with_code(request: Request, ballot: Ballot, code: str) -> Screen:
-    if integrity.find_mismatches(request.store, ballot.id):
-        raise Refusal("ballot-altered")
+    check_may_be_shown(request, ballot)
     box = request.store.votes.load_box(ballot)
     if count_box(ballot, box).is_withheld:
         choice = Text("result-withheld")

@@ -482,9 +482,7 @@ def from_answers(context: Context, answers: Answers, base: Ballot) -> Ballot:
     if IS_PROCEDURAL in answers:
         ballot = replace(ballot, is_procedural=answers[IS_PROCEDURAL] == YES)
     if MILESTONE in answers:
-        milestone_ids = picked_ids(answers[MILESTONE])
-        milestone_id = milestone_ids[0] if milestone_ids else None
-        ballot = replace(ballot, milestone_id=milestone_id)
+        ballot = replace(ballot, milestone_id=questions.picked_id(answers[MILESTONE]))
     if _leaves_out(answers):
         ids = tuple(picked_ids(answers[LEFT_OUT]))
         ballot = replace(ballot, left_out_ids=ids, left_out_reason=answers[LEFT_OUT_REASON])

@@ -99,14 +99,18 @@ def title(ballot: Ballot) -> Text:
     return show_question(ballot.question, shorten)
 
 
-def summary(ballot: Ballot) -> Text | None:
+def list_remarks(ballot: Ballot) -> list[Text]:
     """Return what must stand beside the words: their correction, or that they are only minuted."""
     remarks = []
     if ballot.correction:
         remarks.append(Text.of("ballot-corrected", text=ballot.correction))
     if ballot.is_procedural:
         remarks.append(Text("ballot-procedural"))
-    return lines(*remarks)
+    return remarks
+
+
+def summary(ballot: Ballot) -> Text | None:
+    return lines(*list_remarks(ballot))
 
 
 def heading(context: Context, meeting: Meeting, ballot: Ballot) -> Heading:

@@ -23,6 +23,7 @@ from bot.features.assembly.models import (
     VoteSource,
 )
 from bot.features.assembly.operations import integrity
+from bot.features.assembly.operations.ballots import check_may_be_shown
 from bot.features.assembly.views import lines, sentences
 from bot.framework import dates
 from bot.framework.permissions import Permission
@@ -171,8 +172,7 @@ def votes_screen(request: Request, ballot: Ballot) -> Screen:
     """
     if ballot.is_secret or not ballot.verdict:
         raise Refusal("ballot-votes-not-public")
-    if integrity.find_mismatches(request.store, ballot.id):
-        raise Refusal("ballot-altered")
+    check_may_be_shown(request, ballot)
     box = request.store.votes.load_box(ballot)
     groups = _group_by_choice(ballot, box)
     silent_names = [entry.name for entry in box.voters if entry.organisation_id not in box.votes]

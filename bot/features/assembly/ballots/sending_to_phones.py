@@ -60,10 +60,8 @@ def send_ballot(
     box = context.store.votes.load_box(ballot)
     listings_by_organisation = context.store.listings.list_by_organisation()
     recipients = []
-    for entry in box.present:
-        if only_ids is not None and entry.organisation_id not in only_ids:
-            continue
-        if entry.organisation_id not in box.votes:
+    for entry in box.awaited_in_hall:
+        if only_ids is None or entry.organisation_id in only_ids:
             listings = listings_by_organisation.get(entry.organisation_id, ())
             recipients += [listing for listing in listings if not listing.is_contact]
     context.notify_all(recipients, voting_notice(context, ballot), kind=HALL_BALLOT, about=ballot)

@@ -31,7 +31,12 @@ from bot.features.assembly.models import (
     VotingTerms,
 )
 from bot.features.assembly.operations.absentee import shorten
-from bot.features.assembly.operations.ballots import count, get_body_terms, must_be_edited
+from bot.features.assembly.operations.ballots import (
+    count,
+    get_body_terms,
+    list_earlier_rounds,
+    must_be_edited,
+)
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.views import join_texts
 from bot.framework.request import Context
@@ -175,12 +180,10 @@ def list_notes(context: Context, ballot: Ballot) -> list[Text]:
 
 def list_rule_notes(context: Context, ballot: Ballot) -> list[Text]:
     """Say what is special about a ballot: its round, its seats, and a majority that it needs."""
-    notes = [
-        round_note(context, ballot),
-        _seats_note(context, ballot),
-        _election_note(ballot),
-        _majority_note(context, ballot),
-    ]
+    notes = [round_note(context, ballot)]
+    if ballot.is_election and not ballot.is_procedural:
+        notes += [_seats_note(context, ballot), _election_note(ballot)]
+    notes.append(_majority_note(context, ballot))
     return [note for note in notes if note is not None]
 
 
@@ -198,15 +201,11 @@ def left_out_line(context: Context, meeting: Meeting, ballot: Ballot) -> Text | 
 
 def round_note(context: Context, ballot: Ballot) -> Text | None:
     """Say which round a ballot is, and why the one before did not settle it; None for the first."""
-    earlier_rounds = []
-    previous_id = ballot.previous_id
-    while previous_id is not None:
-        earlier_rounds.append(context.store.ballots.get(previous_id))
-        previous_id = earlier_rounds[-1].previous_id
+    earlier_rounds = list_earlier_rounds(context, ballot)
     if not earlier_rounds:
         return None
 
-    previous = earlier_rounds[0]
+    previous = earlier_rounds[-1]
     if list_evenly_split(previous, count(context, previous)):
         reason = _NEXT_ROUND_REASONS[Verdict.TIE]
     elif previous.verdict in _NEXT_ROUND_REASONS:
@@ -275,10 +274,8 @@ def _majority_note(context: Context, ballot: Ballot) -> Text | None:
     return None
 
 
-def _seats_note(context: Context, ballot: Ballot) -> Text | None:
+def _seats_note(context: Context, ballot: Ballot) -> Text:
     """Say how many seats an election fills, and in which body unless its own words say that."""
-    if not ballot.is_election or ballot.is_procedural:
-        return None
     shows_resolution = ballot.subject_resolution and ballot.verdict in {None, Verdict.ADOPTED}
     if shows_resolution or not ballot.subject_id:
         return Text.of("ballot-seats", seats=ballot.seats)
@@ -288,10 +285,8 @@ def _seats_note(context: Context, ballot: Ballot) -> Text | None:
     return Text.of("ballot-seats-in-body", seats=ballot.seats, body=body.name)
 
 
-def _election_note(ballot: Ballot) -> Text | None:
-    """Say whether the winners replace the body's members or join them; None for another ballot."""
-    if not ballot.is_election or ballot.is_procedural:
-        return None
+def _election_note(ballot: Ballot) -> Text:
+    """Say whether the winners replace the body's members or join them."""
     if ballot.is_by_election:
         return Text("ballot-is-by-election")
     if ballot.previous_id:

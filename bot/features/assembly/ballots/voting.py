@@ -34,6 +34,7 @@ from bot.features.assembly.counting.choices import check_choice
 from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, Meeting, Vote
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.views import lines
+from bot.features.people.listings.rules import find_listing
 from bot.framework.acting import FIELD, WITHHELD, Acting, ActingFor
 from bot.framework.callbacks import Callback
 from bot.framework.messages import MessageKind
@@ -371,7 +372,7 @@ def _tell_colleague(request: Request, ballot: Ballot, previous: Vote, vote: Vote
     replaced = Text.of("ballot-vote-replaced", person=request.actor.name)
     new_choice = None
     able = votes.list_able_to_replace(request, ballot, vote.organisation_id)
-    if any(listing.person_id == previous.person_id for listing in able):
+    if find_listing(able, previous.person_id):
         new_choice = Text.of(
             "ballot-vote-now", choice=status_and_terms.choice_text(ballot, vote.choice)
         )

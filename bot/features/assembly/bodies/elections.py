@@ -13,7 +13,7 @@ from datetime import date, datetime
 from bot.features.assembly.bodies import services
 from bot.features.assembly.bodies.winners import elected_body_id, has_winners, list_winner_ids
 from bot.features.assembly.models import WINNER_PLACE, Ballot, BallotSubjectKind, Bilingual, Outcome
-from bot.features.assembly.operations.ballots import decision_date
+from bot.features.assembly.operations.ballots import decision_date, list_earlier_rounds
 from bot.features.assembly.views import body_as_object
 from bot.features.people.models import Act
 from bot.framework.i18n import Language
@@ -40,9 +40,7 @@ def word_resolution(context: Context, ballot: Ballot) -> Bilingual | None:
     if ballot.is_procedural:
         return None
     is_addition = ballot.is_by_election
-    earlier = ballot
-    while earlier.previous_id is not None:
-        earlier = context.store.ballots.get(earlier.previous_id)
+    for earlier in list_earlier_rounds(context, ballot):
         is_addition |= has_winners(context, earlier)
     body = context.store.bodies.get(elected_body_id(ballot))
     key = "resolution-elect-more" if is_addition else "resolution-elect-all"
@@ -99,9 +97,8 @@ def _voting_order(context: Context, ballot: Ballot) -> tuple[date, datetime, int
 
     The day comes first, because a meeting may be entered, and its ballots counted, weeks later.
     """
-    while ballot.previous_id is not None:
-        ballot = context.store.ballots.get(ballot.previous_id)
-    return decision_date(context, ballot), ballot.closed_at or context.now, ballot.id
+    first, *_later = [*list_earlier_rounds(context, ballot), ballot]
+    return decision_date(context, first), first.closed_at or context.now, first.id
 
 
 def _follow_merges(context: Context, organisation_ids: Collection[int]) -> set[int]:

@@ -61,11 +61,6 @@ def picked_body_id(answers: Answers, key: str) -> int:
     return int(answers.get(key) or ASSEMBLY_ID)
 
 
-def name_unless_assembly(body: Body) -> str | None:
-    """Return the name for a review, in which the general assembly goes without saying."""
-    return None if body.is_assembly else body.name
-
-
 def _rule_question(key: str, choices: tuple[str, ...], default: str) -> Question:
     return questions.choice_question(
         key, tuple(map(str, choices)), default=str(default), tell=Tell.ALWAYS

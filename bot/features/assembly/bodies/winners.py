@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bot.features.assembly.models import Ballot, Outcome, Verdict
+from bot.features.assembly.counting.choices import winning_options
+from bot.features.assembly.models import Ballot, Outcome
 from bot.features.assembly.operations.ballots import count
 from bot.framework.request import Context
 
@@ -20,11 +21,7 @@ def has_winners(context: Context, ballot: Ballot) -> bool:
 
 def list_winner_ids(ballot: Ballot, outcome: Outcome) -> list[int]:
     """Return the organisations that one round has elected."""
-    if not ballot.is_for_or_against:
-        return [int(key) for key in outcome.winners]
-    if outcome.verdict is Verdict.ADOPTED:  # a single candidate
-        return [int(option.key) for option in ballot.options]
-    return []
+    return [int(option.key) for option in winning_options(ballot, outcome)]
 
 
 def list_awaited_body_ids(context: Context) -> set[int]:

@@ -135,7 +135,6 @@ def submit_motion(request: Request, agenda_item: AgendaItem, answers: Answers) -
 
 
 def hide_unused_fields(request: Request, agenda_item: AgendaItem) -> Answers:
-    services.check_is_changeable(request, agenda_item)
     meeting = services.get_meeting(request, agenda_item)
     return initial_answers(request) | offer_former_members(request, meeting)
 

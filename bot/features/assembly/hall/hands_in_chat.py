@@ -86,7 +86,7 @@ def _is_on_phones(request: Request, hall: Hall) -> bool:
 def _steps_screen(request: Request, hall: Hall, *, is_on_phones: bool) -> Screen:
     """Ask how a prepared ballot is held, or follow one that is on phones or on paper."""
     ballot = hall.ballot
-    notes = views.list_question_notes(request, ballot, has_terms=True, has_options=False)
+    notes = views.list_question_notes(request, ballot, has_terms=True)
     notes += [Text.of("hall-option", option=show_title(option)) for option in ballot.options]
     blocks: list[Block] = [
         Heading(show_question(ballot.question), summary=_describe_turnout(hall)),
@@ -166,7 +166,7 @@ def _describe_turnout(hall: Hall) -> Text | None:
 def _marking_screen(request: Request, hall: Hall, mark: str, found: Sequence[int]) -> Screen:
     ballot = hall.ballot
     labels, legend = _fit_labels(request, ballot)
-    notes = views.list_question_notes(request, ballot, has_terms=False, has_options=False)
+    notes = views.list_question_notes(request, ballot, has_terms=False)
     heading = Heading(show_question(ballot.question), summary=_describe_turnout(hall))
     if ballot.verdict:
         heading = replace(heading, status=status_and_terms.status(ballot))

@@ -10,6 +10,7 @@ from bot.features.assembly.agenda.item_state import load_item_state
 from bot.features.assembly.agenda.rules import has_notes
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.ballots.links import reading_buttons
+from bot.features.assembly.ballots.status_and_terms import option_line
 from bot.features.assembly.ballots.verdict_and_bars import worded_result
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.hall import rules, views
@@ -23,7 +24,6 @@ from bot.framework.screen import (
     Avatar,
     Block,
     Button,
-    ButtonKind,
     Callout,
     Choice,
     Column,
@@ -96,12 +96,8 @@ def _list_head_buttons(hall: Hall, item_page: Screen) -> tuple[Button, ...]:
     if not ballot.opened_at:
         buttons += reading_buttons(ballot)
     for button in item_page.buttons:
-        if button.callback == callbacks.ShowHands(ballot.id):
-            continue
-        if button.kind is ButtonKind.PRIMARY:
-            buttons.append(replace(button, kind=ButtonKind.SECONDARY))
-        else:
-            buttons.append(button)
+        if button.callback != callbacks.ShowHands(ballot.id):
+            buttons.append(button.demoted())
     return tuple(buttons)
 
 
@@ -116,9 +112,9 @@ def _list_ballot_blocks(request: Request, hall: Hall, mark: str) -> list[Block]:
         verdict, numbers = worded_result(ballot, count_box(ballot, hall.box))
         return [replace(verdict, text=lines(verdict.text, *hints), buttons=buttons), *numbers]
 
-    notes = views.list_question_notes(
-        request, ballot, has_terms=not _shows_needed(hall), has_options=not hall.is_marking(mark)
-    )
+    notes = views.list_question_notes(request, ballot, has_terms=not _shows_needed(hall))
+    if not hall.is_marking(mark):
+        notes += map(option_line, ballot.options)
     tone: StatusTone = "active" if ballot.is_open else "neutral"
     title = Text("hall-is-open") if ballot.is_open or mark else Text("hall-is-prepared")
     motion = Callout(tone, title, show_question(ballot.question), lines(*notes, *hints), buttons)
@@ -182,12 +178,8 @@ def _figures(hall: Hall) -> Figures:
     ]
     if pressed_count:
         figures.append(Figure(Text("hall-pressed-count"), pressed_count))
-    figures.append(Figure(Text("hall-no-vote"), len(_list_unmarked(hall))))
+    figures.append(Figure(Text("hall-no-vote"), len(hall.box.awaited_in_hall)))
     return Figures(figures)
-
-
-def _list_unmarked(hall: Hall) -> list[RollEntry]:
-    return [entry for entry in hall.present if entry.organisation_id not in hall.box.votes]
 
 
 def _hands_table(hall: Hall, mark: str, *, is_filtered: bool) -> Table[RollEntry]:
@@ -196,7 +188,7 @@ def _hands_table(hall: Hall, mark: str, *, is_filtered: bool) -> Table[RollEntry
     entries = hall.present
     filters = []
     if ballot.is_open:
-        unmarked = _list_unmarked(hall)
+        unmarked = hall.box.awaited_in_hall
         show_all = callbacks.ShowHands(ballot.id)
         show_unmarked = AskForHands(ballot.id, UNMARKED)
         filters = [

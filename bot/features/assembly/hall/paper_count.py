@@ -78,9 +78,7 @@ routes = Routes(Permission.RUN_MEETING, marker=Marker.BALLOT)
 def start_count(request: Request, ballot: Ballot) -> Answers:
     """Return the legend and, for a correction, the numbers that were entered."""
     services.check_is_changeable(request, ballot)
-    ballots.check_is_unfinished(ballot)
-    if not (ballot.is_on_paper and ballot.opened_at):
-        raise Refusal("ballot-is-not-open")
+    ballots.check_takes_paper_count(ballot)
     lines = tuple(
         Text.of("paper-legend", number=choice_number, choice=key_text(ballot, key))
         for choice_number, key in rules.number_keys(ballot).items()

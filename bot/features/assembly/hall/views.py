@@ -8,6 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.attendance.cards import who_came_button
 from bot.features.assembly.ballots import status_and_terms
 from bot.features.assembly.ballots.links import card_button, next_round_button
+from bot.features.assembly.ballots.question_heading import list_remarks
 from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.counting.rules import count_box, may_have_next_round
 from bot.features.assembly.hall import rules
@@ -47,20 +48,12 @@ _PROMPTS = {
 }
 
 
-def list_question_notes(
-    request: Request, ballot: Ballot, *, has_terms: bool, has_options: bool
-) -> list[Text]:
-    """Return what goes with the wording: its correction, its terms and its options."""
-    notes = []
-    if ballot.correction:
-        notes.append(Text.of("ballot-corrected", text=ballot.correction))
-    if ballot.is_procedural:
-        notes.append(Text("ballot-procedural"))
+def list_question_notes(request: Request, ballot: Ballot, *, has_terms: bool) -> list[Text]:
+    """Return what goes with the wording: its correction and its terms."""
+    notes = list_remarks(ballot)
     notes += status_and_terms.list_notes(request, ballot)
     if has_terms and (terms := status_and_terms.terms_note(request, ballot)):
         notes.append(terms)
-    if has_options:
-        notes += map(status_and_terms.option_line, ballot.options)
     return notes
 
 

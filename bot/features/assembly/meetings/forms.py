@@ -300,13 +300,6 @@ def from_answers(answers: Answers, base: Meeting | None = None) -> Meeting:
         link=answers[LINK] or None,
         files=answers[FILES],
         covering_text=answers.get(COVERING_TEXT, ""),
-        chair_id=_picked_person_id(answers, CHAIR),
-        secretary_id=_picked_person_id(answers, SECRETARY),
+        chair_id=questions.picked_id(answers.get(CHAIR)),
+        secretary_id=questions.picked_id(answers.get(SECRETARY)),
     )
-
-
-def _picked_person_id(answers: Answers, key: str) -> int | None:
-    answer = answers.get(key)
-    if not answer:
-        return None
-    return int(answer)

@@ -9,7 +9,6 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.agenda.overview import agenda_screen
 from bot.features.assembly.attendance import cards as attendance
 from bot.features.assembly.attendance import replies
-from bot.features.assembly.bodies.forms import name_unless_assembly
 from bot.features.assembly.meetings import forms, lists, papers, services, views
 from bot.features.assembly.meetings.agenda_question import AGENDA, describe_lines
 from bot.features.assembly.meetings.callbacks import ShowNextMeeting, ShowPastMeetings
@@ -210,7 +209,7 @@ def describe_calling(request: Request, answers: Answers) -> Review:
     if meeting.link:
         online = Text.of("meeting-review-online", link=Linkified(meeting.link))
     count, unreached = count_reached(request, member_ids)
-    audience = joined(name_unless_assembly(body), Text.of("meeting-preview", count=count))
+    audience = joined(body.name, Text.of("meeting-preview", count=count))
     return Review(
         Text("meeting-review"),
         by_channel(chat=audience, elsewhere=lines(when, audience)),

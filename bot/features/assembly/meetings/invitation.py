@@ -12,10 +12,11 @@ from dataclasses import dataclass
 from datetime import date
 
 from bot.features.assembly.agenda.overview import plan_times
+from bot.features.assembly.attendance.rules import takes_rsvps
 from bot.features.assembly.meetings import forms, views
 from bot.features.assembly.meetings.materials import Material, list_materials
 from bot.features.assembly.minutes.content import name_person
-from bot.features.assembly.models import AgendaItem, Meeting, Stage
+from bot.features.assembly.models import AgendaItem, Meeting
 from bot.framework.dates import local_day
 from bot.framework.letterhead import cluster_letterhead
 from bot.framework.records.models import CORRECTION_WINDOW, Subject
@@ -81,9 +82,7 @@ class Invitation:
 
 def is_still_ahead(context: Context, meeting: Meeting) -> bool:
     """Return whether people can still be invited."""
-    if meeting.began_at or meeting.stage(context.now) is Stage.AFTER:
-        return False
-    return context.now < meeting.starts_at
+    return takes_rsvps(meeting, context.now) and not meeting.began_at
 
 
 def load_invitation(request: Request, meeting: Meeting) -> Invitation:

@@ -119,7 +119,7 @@ def _outcome(meeting: Meeting, edition: Edition | None) -> Status:
         return Status(Text("meeting-status-cancelled"))
     if edition is None:
         return Status(Text("meeting-minutes-missing"))
-    if edition.needs_signature and not edition.signed_at:
+    if edition.awaits_signature:
         return Status(Text("meeting-minutes-unsigned"), "warning")
     return Status(Text.of("meeting-minutes-number", number=edition.number), "good")
 

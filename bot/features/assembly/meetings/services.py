@@ -13,7 +13,7 @@ from bot.features.assembly.agenda import rules as item_rules
 from bot.features.assembly.agenda import services as item_services
 from bot.features.assembly.agenda.parser import decode_agenda
 from bot.features.assembly.attendance.guests import guest_options
-from bot.features.assembly.attendance.rules import PROMISES
+from bot.features.assembly.attendance.rules import PROMISES, has_anybody_come, takes_rsvps
 from bot.features.assembly.attendance.views import rsvp_options
 from bot.features.assembly.meetings import forms, rules, views
 from bot.features.assembly.meetings.agenda_question import AGENDA
@@ -112,7 +112,7 @@ def _has_begun(context: Context, meeting: Meeting) -> bool:
     """Return whether anybody has come or anything has been put to the vote or minuted."""
     store = context.store
     return (
-        any(seat.is_present for seat in store.seats.list_for(meeting.id))
+        has_anybody_come(store.seats.list_for(meeting.id))
         or any(ballot.opened_at for ballot in store.ballots.list_for_meeting(meeting.id))
         or store.minutes.find_latest(meeting.id) is not None
     )
@@ -216,7 +216,7 @@ def _save_agenda(request: Request, meeting: Meeting, stored: str) -> None:
     """
     repository = request.store.agenda
     old_items = repository.list_for(meeting.id)
-    is_late = any(copy.may_have_arrived for copy in copies.list_notices(request, meeting))
+    is_late = item_services.has_notice_arrived(request, meeting)
     items = rules.merge_agenda(old_items, decode_agenda(stored), is_late=is_late)
     if request.store.minutes.find_latest(meeting.id):
         old_numbers = {item.id: item.number for item in old_items}
@@ -337,13 +337,9 @@ def _reminder_time(context: Context, meeting: Meeting) -> datetime:
     return datetime.combine(eve, REMINDER_TIME, context.app.zone)
 
 
-def _is_ahead(context: Context, meeting: Meeting) -> bool:
-    return context.now < meeting.starts_at and meeting.stage(context.now) is not Stage.AFTER
-
-
 def _ask_for_rsvps(context: Context, meeting: Meeting) -> None:
     """Await the present members' RSVPs until the start."""
-    if not _is_ahead(context, meeting):
+    if not takes_rsvps(meeting, context.now):
         responses.stop_asking(context, meeting)
         return
     due_at = _on_day_before(context, meeting, RSVP_DEADLINE_TIME)
@@ -408,7 +404,7 @@ def remind_those_coming(job: JobContext) -> None:
     Nothing else reminds a guest to answer, so one who has not is asked again here.
     """
     meeting = find(job, int(job.key))
-    if meeting is None or not _is_ahead(job, meeting):
+    if meeting is None or not takes_rsvps(meeting, job.now):
         return
     key = _local_day(job, meeting).isoformat()
     notifications = []

@@ -14,7 +14,7 @@ from bot.features.assembly.attendance.guests import guest_options
 from bot.features.assembly.attendance.views import rsvp_options
 from bot.features.assembly.meetings import rules
 from bot.features.assembly.models import AgendaItem, Meeting, Stage
-from bot.features.assembly.views import body_name, card_status, covering_text
+from bot.features.assembly.views import card_status, covering_text
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
 from bot.framework.dates import (
@@ -115,12 +115,9 @@ def _time_meta(when: Value, *, in_chat: Value) -> Meta:
     return Meta(Icon.CLOCK, by_channel(chat=in_chat, elsewhere=in_bold), Text("email-when"))
 
 
-def _name_other_body(context: Context, meeting: Meeting) -> str | Text | None:
+def _name_other_body(context: Context, meeting: Meeting) -> str | None:
     """Return the name of a meeting's body; None for the general assembly."""
-    body = context.store.bodies.get(meeting.body_id)
-    if body.is_assembly:
-        return None
-    return body_name(body)
+    return context.store.bodies.get(meeting.body_id).name
 
 
 def _describe_format(meeting: Meeting) -> Text | None:

@@ -25,7 +25,7 @@ from bot.features.assembly.minutes.models import (
     Section,
 )
 from bot.features.assembly.models import Ballot, BallotBox, Dissent, Meeting, Seat
-from bot.features.assembly.operations.ballots import count, decision_date
+from bot.features.assembly.operations.ballots import count, decision_date, list_earlier_rounds
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.roadmap.models import ActionItem
 from bot.framework.records.models import Subject
@@ -213,7 +213,7 @@ def _to_result(context: Context, ballot: Ballot, box: BallotBox) -> Result:
     if not outcome.is_withheld:
         own_count = sum(vote.is_own for vote in box.votes.values())
 
-    earlier_rounds = _list_earlier_rounds(context, ballot)
+    earlier_rounds = list_earlier_rounds(context, ballot)
     earlier_winners = []
     for earlier in earlier_rounds:
         if not earlier.cancel_reason:
@@ -266,14 +266,6 @@ def _list_named_votes(ballot: Ballot, box: BallotBox) -> tuple[NamedVote, ...]:
         elif entry.is_present:
             votes.append(NamedVote(entry.organisation_id, entry.name, choice=None, source=None))
     return tuple(votes)
-
-
-def _list_earlier_rounds(context: Context, ballot: Ballot) -> list[Ballot]:
-    """Return a ballot's earlier rounds, from the first. They may be in other minutes."""
-    if ballot.previous_id is None:
-        return []
-    previous = context.store.ballots.get(ballot.previous_id)
-    return [*_list_earlier_rounds(context, previous), previous]
 
 
 def _mark_voters(seats: Sequence[Seat], boxes: Sequence[BallotBox]) -> list[Seat]:

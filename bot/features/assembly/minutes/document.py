@@ -30,7 +30,14 @@ from bot.features.assembly.minutes.phrases import (
     upper_first,
 )
 from bot.features.assembly.minutes.voting_part import VotingPart
-from bot.features.assembly.models import LEGAL_FORM_KEYS, Dissent, LegalForce, Verdict
+from bot.features.assembly.models import (
+    LEGAL_FORM_KEYS,
+    AgendaItem,
+    Ballot,
+    Dissent,
+    LegalForce,
+    Verdict,
+)
 from bot.framework.i18n import Language
 from bot.lib.reports import layout, render_process
 from bot.lib.reports.docx_model import (
@@ -301,8 +308,8 @@ class MinutesDocument:
     def _section(self, section: Section, dissents: Sequence[Dissent]) -> list[Block]:
         """Return what was reported, said, voted on, resolved and assigned under one item."""
         item = section.item
-        has_dissent = any(dissent.is_about(section.item) for dissent in dissents)
-        if not (section.was_considered or section.resolutions or has_dissent):
+        item_dissents = self._dissents_to(item, dissents)
+        if not (section.was_considered or section.resolutions or item_dissents):
             return [paragraph(self._translate("minutes-doc-not-considered"))]
         blocks: list[Block] = []
         if item.speaker:
@@ -317,13 +324,9 @@ class MinutesDocument:
             if resolution and result.ballot.is_for_or_against:
                 vote = _keep_with_next(vote)
             blocks += [*vote, *resolution]
-            for dissent in dissents:
-                if dissent.ballot_id == result.ballot.id:
-                    blocks.append(self._dissent(dissent))
+            blocks += self._dissents_to(result.ballot, dissents)
         blocks += self._typed_resolutions(section)
-        for dissent in dissents:
-            if dissent.ballot_id is None and dissent.agenda_item_id == item.id:
-                blocks.append(self._dissent(dissent))
+        blocks += item_dissents
         assignments = [self._assignment(assignment) for assignment in section.assignments]
         blocks += self._labelled("minutes-doc-assigned", "\n".join(assignments))
         if not (section.results or section.resolutions or item.decided or section.assignments):
@@ -362,8 +365,8 @@ class MinutesDocument:
     def _typed_clauses(self, section: Section, next_ballot_id: int | None) -> list[Paragraph]:
         """Return the resolutions that were typed just before a ballot or, for None, after all."""
         paragraphs = []
-        for resolution in section.resolutions:
-            if resolution.is_typed and resolution.next_ballot_id == next_ballot_id:
+        for resolution in section.typed_resolutions:
+            if resolution.next_ballot_id == next_ballot_id:
                 paragraphs += self._clause(section, resolution)
         if not paragraphs:
             return []
@@ -383,6 +386,11 @@ class MinutesDocument:
             return [paragraph(number, Strong(first_line), style=Style.RESOLUTION)]
         paragraphs = [_numbered(resolution.clause, first_line, Style.RESOLUTION)]
         return paragraphs + [paragraph(line, style=Style.RESOLUTION_TEXT) for line in other_lines]
+
+    def _dissents_to(
+        self, subject: Ballot | AgendaItem, dissents: Sequence[Dissent]
+    ) -> list[Paragraph]:
+        return [self._dissent(dissent) for dissent in dissents if dissent.is_about(subject)]
 
     def _dissent(self, dissent: Dissent) -> Paragraph:
         text = self.phrases.inside_quotes(one_line(dissent.text))
@@ -411,9 +419,7 @@ class MinutesDocument:
                     forces.append(result.ballot.terms.legal_force)
                     winners = winning_options(result.ballot, result.outcome)
                     founds_entity |= any(option.key in _NEW_ENTITY_KEYS for option in winners)
-            for resolution in section.resolutions:
-                if resolution.is_typed:
-                    forces.append(self.content.legal_force)
+            forces += [self.content.legal_force] * len(section.typed_resolutions)
 
         sentences = []
         if LegalForce.ADVISORY in forces:

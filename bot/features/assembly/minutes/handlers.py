@@ -48,7 +48,7 @@ from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
 from bot.framework.forms import engine
 from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, Draft
-from bot.framework.forms.questions import YES
+from bot.framework.forms.questions import YES, picked_id
 from bot.framework.forms.services import save_and_show_step
 from bot.framework.i18n import Language, Translator
 from bot.framework.permissions import Permission
@@ -208,9 +208,7 @@ def check_times(request: Request, draft: Draft, answer: str) -> None:
 def _read_chair_id(meeting: Meeting, answers: Answers) -> int | None:
     if forms.CHAIR not in answers:  # there was nobody to choose from
         return meeting.chair_id
-    if chair := answers[forms.CHAIR]:
-        return int(chair)
-    return None
+    return picked_id(answers[forms.CHAIR])
 
 
 def propose_chair_as_signer(request: Request, draft: Draft, chair: str) -> Screen | None:
@@ -317,19 +315,13 @@ def _show_if_changed(request: Request, meeting: Meeting, answers: Answers) -> Sc
     return show_minutes(request, meeting).prepend(Text("minutes-changed-meanwhile"))
 
 
-def _read_signer_id(answers: Answers) -> int | None:
-    if signer := answers.get(forms.SIGNER):
-        return int(signer)
-    return None
-
-
 def _issue(
     request: Request, meeting: Meeting, answers: Answers, *, counters: str | None, typo: str | None
 ) -> Screen:
     services.issue(
         request,
         meeting,
-        asked_id=_read_signer_id(answers),
+        asked_id=picked_id(answers.get(forms.SIGNER)),
         counters=counters,
         tells_everybody=answers.get(forms.TELL) == YES,
         typo=typo,
@@ -357,7 +349,7 @@ def submit_issue(request: Request, minutes: Meeting, answers: Answers) -> Screen
         return changed
     minutes = chairs.save(request, minutes, _read_chair_id(minutes, answers))
     content = collect(request, minutes, load_state(request, minutes).content)
-    officers.save_names(request, content, _read_signer_id(answers), answers)
+    officers.save_names(request, content, picked_id(answers.get(forms.SIGNER)), answers)
     meeting = _with_times(request, minutes, answers)
     request.store.meetings.save_real_times(meeting)
     counters = answers.get(forms.COUNTERS) or None

@@ -20,6 +20,7 @@ from bot.features.assembly.models import (
     VoteSource,
 )
 from bot.features.people.models import PowerOfAttorney
+from bot.lib.parsing.text import join_filled
 
 FORMAT = 2
 """The `Content.format` of new editions."""
@@ -148,12 +149,15 @@ class Section:
     """The highest number that any edition has given under this item, so that none is used again."""
 
     @property
+    def typed_resolutions(self) -> list[Resolution]:
+        return [resolution for resolution in self.resolutions if resolution.is_typed]
+
+    @property
     def typed_texts(self) -> dict[str, str]:
         """The typed resolutions by clause, as the notes had them: with any correction made."""
         texts = {}
-        for resolution in self.resolutions:
-            if resolution.is_typed:
-                texts[resolution.clause] = resolution.correction or resolution.text
+        for resolution in self.typed_resolutions:
+            texts[resolution.clause] = resolution.correction or resolution.text
         return texts
 
     def get_result(self, ballot_id: int) -> Result:
@@ -246,7 +250,7 @@ class Content:
         for section in self.sections:
             item = section.item
             texts = (item.title, item.speaker, item.heard, item.spoke, item.decided)
-            lines.extend(text for text in texts if text)
+            lines.append(join_filled("\n", texts))
         return "\n".join(lines)
 
     @property

@@ -63,13 +63,10 @@ class Phrases:
 
     def election_title(self, result: Result) -> str:
         """Return an election as an agenda item, such as «О выборах в совет»."""
+        body = body_as_object(result.elected_body or "")
         if result.ballot.is_by_election:
-            return self.translate(
-                "minutes-doc-by-election-item", body=body_as_object(result.elected_body or "")
-            )
-        return self.translate(
-            "minutes-doc-election-item", body=body_as_object(result.elected_body or "")
-        )
+            return self.translate("minutes-doc-by-election-item", body=body)
+        return self.translate("minutes-doc-election-item", body=body)
 
     def question(self, result: Result) -> str:
         """Return what was voted on, in one line.
@@ -79,9 +76,7 @@ class Phrases:
         """
         question = one_line(wording.question_text(translate_ballot(result.ballot, self.language)))
         if result.elected_body:
-            ready_made = Text.of(
-                "absentee-election", body=body_as_object(result.elected_body or "")
-            )
+            ready_made = Text.of("absentee-election", body=body_as_object(result.elected_body))
             for language in Language:
                 if question == one_line(self.translator.to_plain_text(ready_made, language)):
                     return self.election_title(result)
@@ -92,9 +87,7 @@ class Phrases:
         if person is None or not person.name:
             return ""
         content = self.content
-        officers = [officer for officer in (content.chair, content.secretary) if officer]
-        is_officer = any(officer.person_id == person.person_id for officer in officers)
-        signs = is_officer or person.name == content.signer_name
+        signs = person.person_id in content.officer_ids or person.name == content.signer_name
         if signs and not is_full_name(person.name):
             return ""
         return person.name

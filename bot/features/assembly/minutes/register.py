@@ -17,9 +17,7 @@ def register_typed(context: Context, meeting_id: int, content: Content) -> None:
     repository = context.store.decisions
     registered = {decision.clause: decision for decision in repository.list_typed(meeting_id)}
     for section in content.sections:
-        for resolution in section.resolutions:
-            if not resolution.is_typed:
-                continue
+        for resolution in section.typed_resolutions:
             if resolution.clause in registered:
                 repository.save_correction(registered[resolution.clause].id, resolution.correction)
                 continue

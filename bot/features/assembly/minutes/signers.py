@@ -24,7 +24,7 @@ def may_issue(request: Request, meeting: Meeting) -> bool:
         return True
     if request.actor.person_id != meeting.secretary_id or not runs_meeting(request, meeting):
         return False
-    return not any(edition.is_signed for edition in request.store.minutes.list_editions(meeting.id))
+    return request.store.minutes.find_last_signed(meeting.id) is None
 
 
 def list_listings(context: Context, organisation_ids: Collection[int]) -> dict[int, list[Listing]]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -29,6 +30,20 @@ RESULT_JOB = "send absentee result"
 def count(context: Context, ballot: Ballot) -> Outcome:
     """Count the votes as they stand. Show the outcome only once the ballot is closed."""
     return rules.count_box(ballot, context.store.votes.load_box(ballot))
+
+
+def list_counted(ballots: Sequence[Ballot]) -> list[Ballot]:
+    """Return those that were counted and not cancelled, in the order of their counts."""
+    counted = [ballot for ballot in ballots if ballot.closed_at and not ballot.cancel_reason]
+    return sorted(counted, key=lambda ballot: (ballot.closed_at, ballot.id))
+
+
+def list_earlier_rounds(context: Context, ballot: Ballot) -> list[Ballot]:
+    """Return a ballot's earlier rounds, from the first. They may be of other meetings."""
+    if ballot.previous_id is None:
+        return []
+    previous = context.store.ballots.get(ballot.previous_id)
+    return [*list_earlier_rounds(context, previous), previous]
 
 
 def find_subject(context: Context, ballot: Ballot) -> BallotSubject | None:
@@ -64,6 +79,18 @@ def check_is_intact(context: Context, ballot: Ballot) -> None:
     """Raise Refusal if the ballot differs from the journal. It can then only be cancelled."""
     if integrity.find_mismatches(context.store, ballot.id):
         raise Refusal("ballot-differs-from-journal", number=str(ballot.id))
+
+
+def check_may_be_shown(context: Context, ballot: Ballot) -> None:
+    """Refuse to show a reader the votes of a ballot that differs from the journal."""
+    if integrity.find_mismatches(context.store, ballot.id):
+        raise Refusal("ballot-altered")
+
+
+def check_takes_paper_count(ballot: Ballot) -> None:
+    check_is_unfinished(ballot)
+    if not (ballot.is_on_paper and ballot.opened_at):
+        raise Refusal("ballot-is-not-open")
 
 
 def open_ballot(context: Context, ballot: Ballot) -> Ballot:

@@ -101,7 +101,7 @@ def correct_roll(context: Context, meeting: Meeting) -> None:
 
 def has_final_result(context: Context, meeting: Meeting) -> bool:
     """Return whether a ballot is final, or the minutes are signed, even if nothing was voted on."""
-    if any(edition.is_signed for edition in context.store.minutes.list_editions(meeting.id)):
+    if context.store.minutes.find_last_signed(meeting.id):
         return True
     return any(ballot.final_at for ballot in context.store.ballots.list_for_meeting(meeting.id))
 
@@ -111,11 +111,10 @@ def check_may_be_dated(context: Context, meeting: Meeting, began_at: datetime) -
 
     Their decisions are in the register under that date, and people cite them by it.
     """
-    editions = context.store.minutes.list_editions(meeting.id)
-    signed = [edition for edition in editions if edition.is_signed]
-    if not signed:
+    signed = context.store.minutes.find_last_signed(meeting.id)
+    if signed is None:
         return
-    content = context.store.minutes.load_content(signed[0])
+    content = context.store.minutes.load_content(signed)
     if began_at.astimezone(ZoneInfo(content.time_zone)).date() != content.day:
         raise Refusal("minutes-date-is-signed", day=content.day)
 

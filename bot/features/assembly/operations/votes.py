@@ -316,9 +316,7 @@ def enter_paper_count(request: Request, ballot: Ballot, paper_count: PaperCount)
     Raises:
         Refusal: If it is not an opened paper ballot, or is finished.
     """
-    ballots.check_is_unfinished(ballot)
-    if not (ballot.is_on_paper and ballot.opened_at):
-        raise Refusal("ballot-is-not-open")
+    ballots.check_takes_paper_count(ballot)
     ballots.check_is_intact(request, ballot)
     counted = replace(ballot, paper_count=paper_count)
     if ballot.verdict:

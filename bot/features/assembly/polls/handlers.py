@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.bodies.forms import name_unless_assembly
 from bot.features.assembly.polls import cards, forms, rules, services, views
 from bot.features.assembly.polls.callbacks import (
     AnswerPoll,
@@ -181,7 +180,7 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     body = request.store.bodies.get(poll.body_id)
     return Review(
         Text("poll-review"),
-        joined(name_unless_assembly(body), Text.of("poll-preview", count=count)),
+        joined(body.name, Text.of("poll-preview", count=count)),
         quotation=[Unfolded(Heading(poll.question), numbered_options(poll))],
         quoted_keys=answers.keys(),
         warnings=notes,

@@ -123,8 +123,7 @@ def answer_blocks(
     """
     own_ids = set(request.list_own_ids())
     answerable_ids = services.list_answerable(request, poll, answers)
-    all_responses = responses.list_for(request, poll)
-    entered_ids = {response.organisation_id for response in all_responses if response.is_entered}
+    entered_ids = responses.list_entered_ids(request, poll)
     dates = rules.option_dates(poll)
 
     listed = []

@@ -11,7 +11,7 @@ from bot.lib.parsing.text_folding import fold_words
 _RANKS = {ListingRole.MAIN: 0, ListingRole.REPRESENTATIVE: 1, ListingRole.CONTACT: 2}
 
 
-def find_listing(listings: Sequence[Listing], person_id: int) -> Listing | None:
+def find_listing(listings: Sequence[Listing], person_id: int | None) -> Listing | None:
     for listing in listings:
         if listing.person_id == person_id:
             return listing

@@ -210,9 +210,11 @@ def _has_expired_power(context: Context, listing: Listing) -> bool:
 def _keep_power(context: Context, listing_id: int, details: ListingDetails) -> None:
     """Keep the scan, and arrange the warning that the power of attorney ends."""
     power = details.power
-    if power and power.scan:
+    if power is None:
+        return
+    if power.scan:
         context.store.files.mark_shared(power.scan)
-    if power and power.valid_until and not power.is_expired(context.today):
+    if power.valid_until and not power.is_expired(context.today):
         due_at = max(_warning_time(context, power.valid_until), context.now)
         context.store.jobs.schedule(POWER_WARNING_JOB, str(listing_id), due_at, is_automatic=True)
 

@@ -9,7 +9,7 @@ from datetime import date
 from bot.features.people import callbacks
 from bot.features.people.labels import LISTING_ROLE_LABELS
 from bot.features.people.listings.rules import find_main
-from bot.features.people.models import Listing, PowerOfAttorney
+from bot.features.people.models import KnownPerson, Listing, Organiser, PowerOfAttorney
 from bot.framework.phones import phone_text
 from bot.framework.screen import (
     Avatar,
@@ -38,8 +38,8 @@ _JOINED_LABELS = {
 }
 
 
-def title(listing: Listing) -> str | Text:
-    return listing.name or listing.email or Text("person-nameless")
+def title(person: Listing | Organiser | KnownPerson) -> str | Text:
+    return person.name or person.email or Text("person-nameless")
 
 
 def describe_power(power: PowerOfAttorney, today: date) -> Value:

@@ -9,6 +9,7 @@ from bot.features.home.views import menu_button
 from bot.features.people import callbacks
 from bot.features.people.listings import forms as listing_forms
 from bot.features.people.listings.services import find_or_add_person, find_other_holder
+from bot.features.people.listings.views import title
 from bot.features.people.models import Organiser, Person
 from bot.features.people.staff import links, services
 from bot.framework.confirmation import Confirmation
@@ -69,14 +70,10 @@ KNOWN_FORM = Form(
 )
 
 
-def _title(organiser: Organiser) -> str | Text:
-    return organiser.name or organiser.email or Text("person-nameless")
-
-
 def _describe(organiser: Organiser) -> Text:
     key = "staff-person" if organiser.has_signed_in else "staff-person-not-signed-in"
     email = organiser.email if organiser.name else None
-    return Text.of(key, name=_title(organiser), email=email or "none")
+    return Text.of(key, name=title(organiser), email=email or "none")
 
 
 @routes.page(
@@ -130,7 +127,7 @@ def _staff_row(organiser: Organiser, buttons: Sequence[Button]) -> Row:
     if not organiser.has_signed_in:
         status = Status(Text("staff-not-signed-in"), "warning")
     avatar = Avatar(organiser.name or "")
-    return Row(_title(organiser), [email], buttons=buttons, lead=avatar, status=status)
+    return Row(title(organiser), [email], buttons=buttons, lead=avatar, status=status)
 
 
 def _former_row(former: Organiser) -> Row:
@@ -250,7 +247,7 @@ def warn_of_removal(request: Request, person: Person) -> Confirmation:
     if not others:
         raise Refusal("staff-last")
     if person.id != request.actor.id:
-        question = Text.of("staff-remove-sure", name=_title(leaving))
+        question = Text.of("staff-remove-sure", name=title(leaving))
         return Confirmation([Heading(question)], Text("staff-remove-yes"))
     remaining = Text.of("staff-remaining", names=Text.of("lines", lines=tuple(others)))
     return Confirmation(
