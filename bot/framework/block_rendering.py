@@ -327,10 +327,11 @@ class BlockRenderer:
 
 def render_avatar(avatar: Avatar) -> RenderedLead:
     """Return the initials of a name and their colour."""
-    hue = crc32(avatar.name.encode()) % _AVATAR_HUES
+    name = avatar.name or ""
+    hue = crc32(name.encode()) % _AVATAR_HUES
     if avatar.is_organisation:
-        return RenderedLead("organisation", organisation_initials(avatar.name), hue=hue)
-    return RenderedLead("person", person_initials(avatar.name), hue=hue)
+        return RenderedLead("organisation", organisation_initials(name), hue=hue)
+    return RenderedLead("person", person_initials(name), hue=hue)
 
 
 def _style(value: Value) -> Style:

@@ -11,7 +11,14 @@ from bot.features.announcements.models import Announcement
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, Tell
-from bot.framework.forms.questions import NO, NOW, YES, in_user_language, picked_ids, to_picked
+from bot.framework.forms.questions import (
+    NOW,
+    YES,
+    in_user_language,
+    picked_ids,
+    to_picked,
+    yes_or_no,
+)
 from bot.framework.request import Context
 from bot.framework.screen import Text, by_channel
 from bot.lib.parsing.text import line_parser
@@ -149,7 +156,7 @@ def to_answers(announcement: Announcement) -> Answers:
     else:
         audience = str(announcement.body_id)
         ticked_organisations = ""
-    acknowledge = YES if announcement.asks_acknowledgement else NO
+    acknowledge = yes_or_no(announcement.asks_acknowledgement)
 
     answers = {
         TEXT: announcement.html,

@@ -170,7 +170,7 @@ def _list_current(context: Context) -> list[Record]:
     return [
         *context.store.meetings.list_unclosed(),
         *context.store.absentee_votes.list_running(),
-        *(poll for poll in context.store.polls.list_all() if poll.is_open(context.now)),
+        *reversed(context.store.polls.list_open(context.now)),
     ]
 
 

@@ -13,7 +13,7 @@ from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms import pickers, questions
 from bot.framework.forms.engine import PRESET_KEY, Answers, Draft, Form, Widget
-from bot.framework.forms.questions import NO, YES
+from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.views import answer_facts
 from bot.framework.i18n import Language
@@ -64,8 +64,6 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowClusterSettings)
 
 
 def _to_answers(settings: ClusterSettings) -> dict[str, str]:
-    requires_identifiers = YES if settings.requires_identifiers else NO
-    shows_figures = YES if settings.shows_figures else NO
     return {
         NAME: settings.name,
         ZONE: str(places.option_id(settings.time_zone)),
@@ -74,9 +72,9 @@ def _to_answers(settings: ClusterSettings) -> dict[str, str]:
         OPERATOR: settings.operator_name,
         ADDRESS: settings.operator_address,
         LOGO: settings.logo,
-        IDENTIFIERS: requires_identifiers,
+        IDENTIFIERS: yes_or_no(settings.requires_identifiers),
         FRONT_TEXT: settings.front_text,
-        FIGURES: shows_figures,
+        FIGURES: yes_or_no(settings.shows_figures),
     }
 
 

@@ -101,6 +101,11 @@ def languages_screen(current: Language) -> Screen:
     )
 
 
+def person_name(name: str | None) -> str | Text:
+    """Return a name or, if it was never given or is erased, what stands in for it."""
+    return name or Text("person-nameless")
+
+
 def menu_button() -> Button:
     return Button(Text("menu-button"), callbacks.ShowMenu()).as_back()
 

@@ -10,6 +10,7 @@ from bot.features.inbox.models import InboxItem
 from bot.framework.acting import ActingFor
 from bot.framework.records import responses
 from bot.framework.records.declaration import type_of
+from bot.framework.records.filing import Filing
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
 from bot.framework.screen import Options, Text
@@ -56,17 +57,25 @@ def list_choices(context: Context, item: InboxItem) -> list[FilingChoice]:
     return choices
 
 
+def _find_filing(context: Context, subject: Subject) -> tuple[Any, Filing[Any]] | None:
+    """Return a record and the way to file under it; None if it is gone or takes nothing."""
+    record_type = context.app.features.record_types.get(subject.type)
+    if record_type is None or record_type.responding.filing is None:
+        return None
+    record = record_type.load(context, subject.id)
+    if record is None:
+        return None
+    return record, record_type.responding.filing
+
+
 def find_guest_options(context: Context, item: InboxItem) -> Options | None:
     """Return the buttons that enter the sender's answer as a guest of the item's subject."""
     if item.subject is None or not item.message_count:
         return None
-    record_type = context.app.features.record_types.get(item.subject.type)
-    if record_type is None or record_type.responding.filing is None:
+    found = _find_filing(context, item.subject)
+    if found is None:
         return None
-    record = record_type.load(context, item.subject.id)
-    if record is None:
-        return None
-    filing = record_type.responding.filing
+    record, filing = found
     return filing.guest_options(context, record, item.person_id, item.written_at)
 
 
@@ -98,12 +107,10 @@ def _choices_for(
 
     An organisation is left out if it was not asked, or has itself answered since the item came.
     """
-    record_type = context.app.features.record_types.get(subject.type)
-    if record_type is None or record_type.responding.filing is None:
+    found = _find_filing(context, subject)
+    if found is None:
         return []
-    record = record_type.load(context, subject.id)
-    if record is None:
-        return []
+    record, filing = found
 
     all_responses = responses.list_for(context, record)
     fileable_ids = set()
@@ -112,11 +119,11 @@ def _choices_for(
             fileable_ids.add(response.organisation_id)
     if all(response.answered_at for response in all_responses):
         # Once a request stops waiting, those who stayed silent have no response row.
-        audience_ids = record_type.messages.audience(context, record).organisation_ids
+        audience_ids = type_of(context, record).messages.audience(context, record).organisation_ids
         answered_ids = {response.organisation_id for response in all_responses}
         fileable_ids |= set(audience_ids) - answered_ids
 
-    options = record_type.responding.filing.options(context, record)
+    options = filing.options(context, record)
     choices = []
     for organisation in organisations:
         if organisation.organisation_id in fileable_ids:

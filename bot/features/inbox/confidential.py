@@ -53,7 +53,8 @@ def _list_possible_requests(context: Context, item: InboxItem) -> list[tuple[Rec
     possible: list[tuple[Record, datetime]] = []
     for record_type in context.app.features.record_types.values():
         if confidentiality := record_type.responding.confidentiality:
-            possible += confidentiality.list_asked_of(context, _list_sender_ids(context, item))
+            sender_ids = context.store.organisations.list_ids_for_person(item.person_id)
+            possible += confidentiality.list_asked_of(context, sender_ids)
     return possible
 
 
@@ -79,14 +80,9 @@ def find_entry_button(context: Context, item: InboxItem) -> Button | None:
             record = candidates[0]
     if record is None:
         return None
-    sender_ids = _list_sender_ids(context, item)
+    sender_ids = context.store.organisations.list_ids_for_person(item.person_id)
     all_responses = responses.list_for(context, record)
     owed = [response for response in all_responses if response.organisation_id in sender_ids]
     if len(owed) != 1 or owed[0].is_own_after(item.written_at):
         return None
     return type_of(context, record).responding.entry_button(record, owed[0])
-
-
-def _list_sender_ids(context: Context, item: InboxItem) -> list[int]:
-    """Return the ids of the organisations for which an item's sender is listed."""
-    return [each.id for each in context.store.organisations.list_for_person(item.person_id)]

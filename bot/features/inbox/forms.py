@@ -28,7 +28,6 @@ ITEM_FORM = Form(
 """The form for writing to the organisers.
 
 It has no review step, because people assume that a message is sent once they have written it.
-Whatever follows within two minutes joins the same item.
 """
 ANSWER_FORM = Form("inbox_answer", (_text(ANSWER_TEXT), questions.files(ANSWER_FILES)))
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from bot.features.home.callbacks import ShowTasks
 from bot.features.home.my_tasks import count_tasks
-from bot.features.home.views import menu_button
+from bot.features.home.views import menu_button, person_name
 from bot.features.inbox import callbacks, confidential
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.choices import (
@@ -122,7 +122,7 @@ def title(message: InboxItem | InboxAnswer) -> str | Text:
 def sender(item: InboxItem) -> Text:
     text = Text.of(
         "inbox-sender",
-        name=item.name or Text("person-nameless"),
+        name=person_name(item.name),
         organisation=item.organisation or Text("inbox-no-organisation"),
     )
     if item.is_unverified:
@@ -132,7 +132,7 @@ def sender(item: InboxItem) -> Text:
 
 def sender_name(item: InboxItem) -> Value:
     """Name the sender without their organisation, for a line of a chat's list."""
-    name = item.name or item.organisation or Text("person-nameless")
+    name = person_name(item.name or item.organisation)
     if item.is_unverified:
         return Text.of("inbox-sender-unverified", sender=name)
     return name
@@ -154,7 +154,7 @@ def list_row(context: Context, item: InboxItem, link: SubjectLink | None) -> Row
         title(item),
         [joined(sender(item), ShortTime(item.written_at, context.now)), subject],
         link=callbacks.ShowInboxItem(item.id),
-        lead=Avatar(item.name or ""),
+        lead=Avatar(item.name),
         group=group,
     )
 
@@ -204,9 +204,9 @@ def thread(
         if isinstance(message, InboxItem):
             written_at = ShortTime(message.written_at, context.now)
             return Row(
-                message.name or Text("person-nameless"),
+                person_name(message.name),
                 [written_at, formatted(message.html) or title(message)],
-                lead=Avatar(message.name or ""),
+                lead=Avatar(message.name),
             )
         signature = joined(message.author_name, ShortTime(message.sent_at, context.now))
         words = shorten(strip_html(message.html), MAX_QUOTE_CHARS)
@@ -214,7 +214,7 @@ def thread(
             Text.of("inbox-answer-heading", count=item.message_count),
             [signature, words or title(message)],
             link=callbacks.ShowInboxAnswer(message.id),
-            lead=Avatar(message.author_name or ""),
+            lead=Avatar(message.author_name),
         )
 
     messages: list[InboxItem | InboxAnswer] = list(answers)

@@ -22,7 +22,7 @@ from bot.framework.forms.engine import (
     Tell,
     Widget,
 )
-from bot.framework.forms.questions import in_user_language
+from bot.framework.forms.questions import in_user_language, to_picked_id
 from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.parsing.document_dates import parse_document_date
@@ -276,7 +276,7 @@ def to_answers(item: ActionItem) -> Answers:
         TEXT: item.text,
         ASSIGNEE: kind.value,
         ORGANISATION: organisation,
-        PERSON: str(item.person_id or ""),
+        PERSON: to_picked_id(item.person_id),
         DUE: item.due.isoformat(),
         RESULT: item.result or "",
     }

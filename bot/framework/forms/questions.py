@@ -136,7 +136,7 @@ def choice_question(
 
 def switch(key: str, *, default: bool, tell: Tell = Tell.ON_REQUEST) -> Question:
     """Build a checkbox, whose answer is YES or NO. In a chat its button flips it at once."""
-    default_answer = YES if default else NO
+    default_answer = yes_or_no(default)
     return replace(
         choice_question(key, (YES, NO), default=default_answer, tell=tell),
         widget=Widget.SWITCH,
@@ -229,6 +229,16 @@ pick_organisation = partial(
     describe_options=name_representatives,
 )
 """Builds a `pick` question whose options are the participants."""
+
+
+def yes_or_no(condition: object) -> str:
+    """Return the answer of a `switch` that is on if `condition` is true."""
+    return YES if condition else NO
+
+
+def to_picked_id(record_id: int | None) -> str:
+    """Return the answer of a picker of one; the reverse of `picked_id`."""
+    return str(record_id or "")
 
 
 def picked_id(answer: str | None) -> int | None:

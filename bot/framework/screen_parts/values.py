@@ -230,7 +230,7 @@ class Icon(StrEnum):
 class Avatar:
     """The initials of a person, in a circle, or of an organisation, in a square."""
 
-    name: str
+    name: str | None
     is_organisation: bool = False
 
 

@@ -145,8 +145,8 @@ def show_ballots(request: Request) -> Screen:
     """List what takes answers, then the unsent votes, and every result that awaits a signature."""
     store = request.store
     own_states = _find_own_states(request)
-    open_polls = [poll for poll in store.polls.list_all() if poll.is_open(request.now)]
-    items: list[Meeting | Ballot | Poll] = [*_list_open(request), *reversed(open_polls)]
+    open_polls = store.polls.list_open(request.now)
+    items: list[Meeting | Ballot | Poll] = [*_list_open(request), *open_polls]
     rows = []
     for item in items:
         row = _to_row(request, item)

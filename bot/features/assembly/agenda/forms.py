@@ -9,7 +9,7 @@ from bot.features.assembly.agenda.rules import MAX_NOTES_CHARS, sort_notes
 from bot.features.assembly.models import AgendaItem
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, Question, Tell, Widget
-from bot.framework.forms.questions import NO, YES, text_question
+from bot.framework.forms.questions import YES, text_question, yes_or_no
 from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser
 from bot.lib.refusal import Refusal
 
@@ -53,7 +53,7 @@ ITEM_FORM = Form(
 
 
 def to_answers(item: AgendaItem) -> Answers:
-    reached = YES if item.is_reached else NO
+    reached = yes_or_no(item.is_reached)
     return {
         TITLE: item.title,
         SPEAKER: item.speaker or "",

@@ -10,7 +10,7 @@ from bot.features.assembly.bodies.forms import MAX_NAME_CHARS, list_body_names
 from bot.features.assembly.models import Ballot, BallotSubjectKind, Body
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Exclusion, Question
-from bot.framework.forms.questions import NO, YES, Condition, in_user_language, to_picked
+from bot.framework.forms.questions import YES, Condition, in_user_language, to_picked, yes_or_no
 from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
@@ -90,8 +90,8 @@ def _look_up_bodies(context: Context) -> Answers:
     if empty_ids:
         filled_ids += empty_ids & winners.list_awaited_body_ids(context)
     return {
-        _HAS_BODIES: YES if bodies else NO,
-        _MAY_ADD_BODY: YES if _may_add_body(context) else NO,
+        _HAS_BODIES: yes_or_no(bodies),
+        _MAY_ADD_BODY: yes_or_no(_may_add_body(context)),
         _FILLED_BODY_IDS: to_picked(filled_ids),
     }
 

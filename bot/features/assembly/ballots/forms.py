@@ -41,7 +41,14 @@ from bot.framework.forms.engine import (
     Widget,
     also_offered_key,
 )
-from bot.framework.forms.questions import NO, YES, Condition, picked_ids, to_picked
+from bot.framework.forms.questions import (
+    YES,
+    Condition,
+    picked_ids,
+    to_picked,
+    to_picked_id,
+    yes_or_no,
+)
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
 from bot.lib.parsing.text import paragraph_parser, reason_parser, strip_list_markers
@@ -402,9 +409,9 @@ def to_answers(ballot: Ballot) -> dict[str, str]:
         RESOLUTION: resolutions.list_typed(ballot).to_text(),
         PROCEDURE: str(ballot.procedure),
         MAJORITY: _majority_to_answer(ballot.terms),
-        IS_PROCEDURAL: YES if ballot.is_procedural else NO,
-        MILESTONE: str(ballot.milestone_id or ""),
-        LEAVES_OUT: YES if ballot.left_out_ids else NO,
+        IS_PROCEDURAL: yes_or_no(ballot.is_procedural),
+        MILESTONE: to_picked_id(ballot.milestone_id),
+        LEAVES_OUT: yes_or_no(ballot.left_out_ids),
         LEFT_OUT: to_picked(ballot.left_out_ids),
         LEFT_OUT_REASON: ballot.left_out_reason or "",
     }

@@ -14,6 +14,7 @@ from datetime import datetime
 from bot.features.assembly.ballots.models import RollListing
 from bot.features.assembly.models import Ballot, RollEntry
 from bot.features.assembly.views import join_texts
+from bot.features.home.views import person_name
 from bot.framework import dates
 from bot.framework.request import Context
 from bot.framework.screen import Row, ShortDate, Table, Text
@@ -174,9 +175,7 @@ def _pick_representatives(history: Sequence[RollListing], entry: RollEntry) -> l
 
 
 def _name(listing: RollListing) -> Text:
-    if listing.name:
-        return Text.of("as-is", text=listing.name)
-    return Text("person-nameless")
+    return Text.of("as-is", text=person_name(listing.name))
 
 
 def _describe(listing: RollListing) -> Text:

@@ -19,6 +19,7 @@ from bot.features.assembly.meetings.rules import GuestLine
 from bot.features.assembly.models import Meeting
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Tell, Widget
+from bot.framework.forms.questions import to_picked_id
 from bot.framework.request import Context, Request
 from bot.framework.screen import Linkified, Text
 from bot.lib.parsing.datetimes import parse_period
@@ -249,8 +250,8 @@ def to_answers(meeting: Meeting) -> Answers:
         PLACE: meeting.place or "",
         LINK: meeting.link or "",
         FILES: meeting.files,
-        CHAIR: str(meeting.chair_id or ""),
-        SECRETARY: str(meeting.secretary_id or ""),
+        CHAIR: to_picked_id(meeting.chair_id),
+        SECRETARY: to_picked_id(meeting.secretary_id),
         COVERING_TEXT: meeting.covering_text,
     }
 

@@ -48,7 +48,7 @@ from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
 from bot.framework.forms import engine
 from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, Draft
-from bot.framework.forms.questions import YES, picked_id
+from bot.framework.forms.questions import YES, picked_id, to_picked_id
 from bot.framework.forms.services import save_and_show_step
 from bot.framework.i18n import Language, Translator
 from bot.framework.permissions import Permission
@@ -164,9 +164,9 @@ def _propose_answers(request: Request, state: MinutesState, chair_id: int | None
     if state.is_news(content):
         hidden.append(forms.TELL)  # everybody is told anyway
     return {
-        forms.CHAIR: str(chair_id or ""),
-        forms.SIGNER: str(signer_id or ""),
-        forms.SIGNER_FITS_CHAIR: str(chair_id or ""),
+        forms.CHAIR: to_picked_id(chair_id),
+        forms.SIGNER: to_picked_id(signer_id),
+        forms.SIGNER_FITS_CHAIR: to_picked_id(chair_id),
         forms.COUNTERS: content.counters or "",
         forms.HELD_AT: minutes.held_at.isoformat(),
         **officers.describe_unnamed(unnamed),

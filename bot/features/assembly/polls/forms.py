@@ -24,7 +24,7 @@ from bot.framework.forms.engine import (
     Tell,
     Widget,
 )
-from bot.framework.forms.questions import NO, YES
+from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.request import Context
 from bot.framework.screen import Text, by_channel, lines
 from bot.lib.parsing.date_tokens import tokenise
@@ -213,7 +213,7 @@ def to_answers(poll: Poll) -> Answers:
         QUESTION: poll.question,
         OPTIONS: "\n".join(poll.titles),
         BODY: str(poll.body_id),
-        SEVERAL: YES if poll.allows_several else NO,
+        SEVERAL: yes_or_no(poll.allows_several),
         DEADLINE: poll.closes_at.isoformat(),
     }
 

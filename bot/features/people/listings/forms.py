@@ -10,7 +10,7 @@ from bot.features.people.models import Listing, ListingDetails, ListingRole, Pow
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Widget
 from bot.framework.forms.phone_question import parse_local_phone, phone_question
-from bot.framework.forms.questions import NO, YES
+from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.request import Context
 from bot.lib.address import EMAIL as EMAIL_CHANNEL
 from bot.lib.parsing.document_dates import parse_document_date
@@ -137,7 +137,7 @@ REPLACEMENT_FORM = replace(LISTING_FORM, name="replacement")
 
 def to_answers(listing: Listing) -> Answers:
     power = listing.power or PowerOfAttorney()
-    has_power = YES if listing.power else NO
+    has_power = yes_or_no(listing.power)
     values = {
         NAME: listing.name,
         EMAIL: listing.email,

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
+from bot.features.home.views import person_name
 from bot.features.people import callbacks
 from bot.features.people.labels import LISTING_ROLE_LABELS
 from bot.features.people.listings.rules import find_main
@@ -39,7 +40,7 @@ _JOINED_LABELS = {
 
 
 def title(person: Listing | Organiser | KnownPerson) -> str | Text:
-    return person.name or person.email or Text("person-nameless")
+    return person_name(person.name or person.email)
 
 
 def describe_power(power: PowerOfAttorney, today: date) -> Value:
@@ -72,7 +73,7 @@ def describe_phone(listing: Listing) -> Text | None:
 
 
 def avatar(listing: Listing) -> Avatar:
-    return Avatar(listing.name or "")
+    return Avatar(listing.name)
 
 
 def people_blocks(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bot.features.home.views import menu_button
 from bot.features.people import callbacks
+from bot.features.people.listings import views as listing_views
 from bot.features.people.models import KnownPerson, Person
 from bot.features.people.privacy.export import build_export
 from bot.features.people.privacy.services import erase_person
@@ -78,10 +79,6 @@ def _list_others(request: Request) -> list[KnownPerson]:
     return [person for person in known if person.id != request.actor.id]
 
 
-def _title(person: KnownPerson) -> str | Text:
-    return person.name or person.email or Text("person-nameless")
-
-
 def _describe(person: KnownPerson) -> Text:
     if person.organisation is None:
         return Text.of("erase-person-unlisted", at=person.created_at, email=person.email)
@@ -100,9 +97,9 @@ def show_everybody(request: Request) -> Screen:
 
     def to_row(person: KnownPerson) -> Row:
         erase = Button(Text("erase-button"), callbacks.ErasePerson(person.id)).as_destructive()
-        avatar = Avatar(person.name or "")
+        avatar = Avatar(person.name)
         return Row(
-            _title(person),
+            listing_views.title(person),
             [_describe(person)],
             buttons=[erase],
             lead=avatar,
@@ -125,7 +122,8 @@ def warn_of_erasure(request: Request, person: Person) -> Confirmation:
     if known is None:
         raise Refusal("erase-nothing-left")
     question = Heading(
-        Text.of("erase-person-sure", name=_title(known)), summary=Text("erase-is-final")
+        Text.of("erase-person-sure", name=listing_views.title(known)),
+        summary=Text("erase-is-final"),
     )
     return Confirmation(
         [question, _describe(known), Text("erase-what-goes"), Folded(Text("data-what-remains"))],

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.features.home.views import menu_button
+from bot.features.home.views import menu_button, person_name
 from bot.features.people import callbacks
 from bot.features.people.listings import forms as listing_forms
 from bot.features.people.listings.services import find_or_add_person, find_other_holder
@@ -118,7 +118,7 @@ def show_organisers(request: Request) -> Screen:
 
 
 def _name_row(organiser: Organiser) -> Row:
-    return Row(organiser.name or Text("person-nameless"), lead=Avatar(organiser.name or ""))
+    return Row(person_name(organiser.name), lead=Avatar(organiser.name))
 
 
 def _staff_row(organiser: Organiser, buttons: Sequence[Button]) -> Row:
@@ -126,7 +126,7 @@ def _staff_row(organiser: Organiser, buttons: Sequence[Button]) -> Row:
     status = None
     if not organiser.has_signed_in:
         status = Status(Text("staff-not-signed-in"), "warning")
-    avatar = Avatar(organiser.name or "")
+    avatar = Avatar(organiser.name)
     return Row(title(organiser), [email], buttons=buttons, lead=avatar, status=status)
 
 
@@ -179,7 +179,7 @@ def add_known(request: Request, answers: Answers) -> Screen:
 
 def _add(request: Request, person: Person) -> Screen:
     services.appoint(request, person)
-    done = Text.of("staff-added", name=person.name or Text("person-nameless"))
+    done = Text.of("staff-added", name=person_name(person.name))
     return show_organisers(request).prepend(done)
 
 
@@ -259,7 +259,7 @@ def warn_of_removal(request: Request, person: Person) -> Confirmation:
 def remove_organiser(request: Request, person: Person) -> Screen:
     services.dismiss(request, person)
     if person.id != request.actor.id:
-        done = Text.of("staff-removed", name=person.name or Text("person-nameless"))
+        done = Text.of("staff-removed", name=person_name(person.name))
         return show_organisers(request).prepend(done)
     if not request.store.organisers.may_return(person.id):
         return screen(Heading(Text("staff-you-are-not")), buttons=[menu_button()])

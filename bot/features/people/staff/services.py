@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from bot.features.home.views import menu_button
+from bot.features.home.views import menu_button, person_name
 from bot.features.people import activity
 from bot.features.people.models import Act, Person
 from bot.framework.messages import MessageKind
@@ -39,7 +39,7 @@ def appoint(context: Context, person: Person, *, code: str | None = None) -> Non
             button = menu_button()
         notice = screen(
             Heading(Text.of("staff-you-are-in", cluster=app.cluster_name)),
-            Text.of("staff-appointed-by", name=context.actor.name or Text("person-nameless")),
+            Text.of("staff-appointed-by", name=person_name(context.actor.name)),
             buttons=[button],
         ).introduced_for_email(Text("email-appointed"), kind=Text("email-kind-staff"))
         context.notify(person, notice, kind=APPOINTED, key=context.app.new_ref(), about=person)
@@ -53,7 +53,7 @@ def dismiss(context: Context, person: Person) -> None:
     if isinstance(context, Request) and person.id != context.actor_id and person.has_signed_in:
         notice = screen(
             Heading(Text("staff-you-are-not")),
-            Text.of("staff-removed-by", name=context.actor.name or Text("person-nameless")),
+            Text.of("staff-removed-by", name=person_name(context.actor.name)),
         ).introduced_for_email(Text("email-dismissed"), kind=Text("email-kind-staff"))
         context.notify(person, notice, kind=REMOVED, key=context.app.new_ref(), about=person)
 
