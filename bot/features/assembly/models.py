@@ -285,6 +285,10 @@ class AgendaItem:
     decided: str = ""
     """The resolutions that were typed without a ballot, as a rule one on each line."""
 
+    @property
+    def has_notes(self) -> bool:
+        return bool(self.heard or self.spoke or self.decided)
+
 
 @dataclass(frozen=True)
 class Guest:

@@ -52,10 +52,6 @@ def get_notes(item: AgendaItem) -> dict[NoteSection, str]:
     }
 
 
-def has_notes(item: AgendaItem) -> bool:
-    return any(get_notes(item).values())
-
-
 def add_note(item: AgendaItem, text: str) -> AgendaItem:
     """Append the lines to the discussion or, after a heading such as "Decided:", to that section.
 
@@ -143,9 +139,3 @@ def undo_note(item: AgendaItem, digest: int, lengths: str) -> AgendaItem:
     return replace(
         item, heard=item.heard[:heard], spoke=item.spoke[:spoke], decided=item.decided[:decided]
     )
-
-
-# Hands
-
-
-# Ballot papers

@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.features.assembly.agenda import forms, rules
+from bot.features.assembly.agenda import forms
 from bot.features.assembly.decisions.typed import check_keeps_final
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
 from bot.features.assembly.operations.times import record_business
@@ -99,7 +99,7 @@ def save_edit(request: Request, item: AgendaItem, answers: Answers) -> None:
     """
     meeting = get_meeting(request, item)
     edited = forms.apply_answers(item, answers)
-    is_first_note = rules.has_notes(edited) and not rules.has_notes(item)
+    is_first_note = edited.has_notes and not item.has_notes
     if is_first_note and meeting.stage(request.now) is not Stage.BEFORE and not item.is_reached:
         edited = replace(edited, is_reached=True)
     ballots = list_ballots(request, item)

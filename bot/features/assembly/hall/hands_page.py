@@ -7,7 +7,6 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import cards
 from bot.features.assembly.agenda.item_state import load_item_state
-from bot.features.assembly.agenda.rules import has_notes
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.ballots.links import reading_buttons
 from bot.features.assembly.ballots.status_and_terms import option_line
@@ -71,7 +70,7 @@ def hall_page(request: Request, hall: Hall, mark: str = "") -> Screen:
         if ballot.opened_at and not is_filtered:
             blocks.append(_absent_table(hall))
     notes = []
-    if has_notes(state.item):
+    if state.item.has_notes:
         notes = cards.notes_blocks(request, state)
     ballots = [*state.ballots, *state.ballots_left_open]
     ballot_list = Table(ballots, cards.ballot_row, caption=Text("item-ballots"))

@@ -9,7 +9,6 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 
-from bot.features.assembly.agenda import rules as item_rules
 from bot.features.assembly.agenda import services as item_services
 from bot.features.assembly.agenda.parser import decode_agenda
 from bot.features.assembly.attendance.guests import guest_options
@@ -225,9 +224,8 @@ def _save_agenda(request: Request, meeting: Meeting, stored: str) -> None:
     kept_ids = {item.id for item in items}
     removed_items = [item for item in old_items if item.id not in kept_ids]
     for item in removed_items:
-        has_notes = item_rules.has_notes(item)
         has_ballots = bool(item_services.list_ballots(request, item))
-        if has_notes or has_ballots or item.files or item_services.is_relied_on(request, item):
+        if item.has_notes or has_ballots or item.files or item_services.is_relied_on(request, item):
             raise Refusal("meeting-agenda-item-in-use", title=item.title)
         editing.delete_record(request, item)
     for item in items:

@@ -10,7 +10,6 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 
-from bot.features.assembly.agenda.rules import has_notes
 from bot.features.assembly.models import (
     AgendaItem,
     Ballot,
@@ -167,7 +166,7 @@ class Section:
     @property
     def was_considered(self) -> bool:
         item = self.item
-        return bool(item.is_reached or has_notes(item) or self.results or self.assignments)
+        return bool(item.is_reached or item.has_notes or self.results or self.assignments)
 
 
 @dataclass(frozen=True, kw_only=True)
