@@ -9,6 +9,7 @@ from datetime import timedelta
 import pytest
 
 from bot.features.assembly.ballots import election_form
+from bot.features.assembly.ballots.links import card_button
 from bot.features.assembly.counting import rules
 from bot.features.assembly.hall import views as hall_views
 from bot.features.assembly.minutes import summary
@@ -32,12 +33,19 @@ MAX_STEPS = 5_000
 
 
 def forget_who_voted_in_secret(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let the same person vote again. A colleague's second vote would break two invariants."""
     cast_vote = votes.cast_vote
+    may_cast = votes.may_cast
+
+    def may_cast_again(context, ballot, previous, person_id, source):
+        if previous and previous.person_id == person_id:
+            previous = None
+        return may_cast(context, ballot, previous, person_id, source)
 
     def cast_unchecked(request, ballot, organisation_id, choice):
         with monkeypatch.context() as while_casting:
             if ballot.is_secret and not request.actor.is_organiser:
-                while_casting.setattr(votes, "may_cast", lambda *_arguments: True)
+                while_casting.setattr(votes, "may_cast", may_cast_again)
             return cast_vote(request, ballot, organisation_id, choice)
 
     monkeypatch.setattr(votes, "cast_vote", cast_unchecked)
@@ -119,7 +127,7 @@ def journal_the_choice(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def hide_the_button_that_closes_a_ballot(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(hall_views, "closing_button", lambda _hall: None)
+    monkeypatch.setattr(hall_views, "closing_button", lambda hall: card_button(hall.ballot))
 
 
 def remind_every_day(monkeypatch: pytest.MonkeyPatch) -> None:
