@@ -13,10 +13,10 @@ from itertools import product
 from pathlib import Path
 
 import httpx
-from tests.bench.previous import PREVIOUS_VERSION, previous_checkout
 
 from tests.bench import baseline_page, page_timer
 from tests.bench.effort import Effort
+from tests.bench.previous import PREVIOUS_VERSION, previous_checkout
 from tests.bench.results import Result
 from tests.support.paths import ROOT
 
