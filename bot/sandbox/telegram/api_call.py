@@ -67,15 +67,14 @@ class ApiCall(Params):
             raise bad_request("Chat not found")
         return chat
 
-    def get_thread_id(self, chat: Chat, reply_to: int | None) -> int | None:
+    def get_thread_id(self, chat: Chat) -> int | None:
         """Return the thread of a new message; fails if its topic is unknown or closed."""
         topic_id = self.integer("message_thread_id")
         if topic_id and topic_id not in chat.topic_ids:
             raise bad_request("Message thread not found")
-        thread_id = topic_id or self.telegram.reply_thread_id(chat, reply_to)
-        if thread_id in chat.closed_topic_ids and chat.bot_status != "administrator":
+        if topic_id in chat.closed_topic_ids and chat.bot_status != "administrator":
             raise bad_request("TOPIC_CLOSED")
-        return thread_id
+        return topic_id or None
 
     def get_message(self, chat: Chat, *, error_message: str) -> Message:
         """Return the chat's message `message_id`, or fail with `error_message`."""
@@ -85,6 +84,11 @@ class ApiCall(Params):
         if message is None:
             raise bad_request(error_message)
         return message
+
+    def refuse_unsupported(self, name: str) -> None:
+        """Fail with status 501 if the call has this parameter, which the fake does not imitate."""
+        if self.has(name):
+            raise BotApiError(501, f"Not Implemented: the fake does not support {name}")
 
     def parse_text(self) -> FormattedText:
         """Return (plain text, entities); raises BotApiError if empty or too long."""
@@ -105,12 +109,8 @@ class ApiCall(Params):
         return text, entities
 
     def _parse_formatted(self, name: str, *, entities_param: str) -> FormattedText:
-        raw_entities = self.json_value(
-            entities_param, error_message="Can't parse entities JSON object"
-        )
-        text, parsed = parse_formatted_text(
-            self.text(name), mode=self.text("parse_mode"), raw_entities=raw_entities
-        )
+        self.refuse_unsupported(entities_param)
+        text, parsed = parse_formatted_text(self.text(name), mode=self.text("parse_mode"))
         entities = []
         for entity in parsed:
             if entity.get("unix_time", 0) > self.telegram.timestamp() + MAX_DATE_AHEAD_SECONDS:

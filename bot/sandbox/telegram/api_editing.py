@@ -7,7 +7,6 @@ from typing import Any
 from bot.sandbox.telegram.api_call import ApiCall
 from bot.sandbox.telegram.links import parse_start_link
 from bot.sandbox.telegram.models import Json, Message, bad_request
-from bot.sandbox.telegram.params import parse_int
 from bot.sandbox.telegram.reply_markup import parse_markup
 from bot.sandbox.telegram.state import TelegramState
 from bot.sandbox.telegram.text import utf16_length
@@ -16,7 +15,6 @@ MAX_CALLBACK_ANSWER_CHARS = 200
 CALLBACK_ANSWER_TIMEOUT_SECONDS = 60
 DELETE_WINDOW_SECONDS = 48 * 60 * 60
 MAX_STORED_ALERTS = 50
-MAX_DELETED_MESSAGES = 100
 NOT_MODIFIED = (
     "Message is not modified: specified new message content and reply markup are exactly the same "
     "as a current content and reply markup of the message"
@@ -71,29 +69,6 @@ def delete_message(call: ApiCall) -> bool:
     chat = call.get_active_chat()
     _delete(call.telegram, call.get_message(chat, error_message="Message to delete not found"))
     return True
-
-
-def delete_messages(call: ApiCall) -> bool:
-    """Delete up to 100 messages, skipping those that do not exist."""
-    chat = call.get_active_chat()
-    message_ids = call.json_value(
-        "message_ids", error_message="Can't parse message identifiers JSON object"
-    )
-    if not _is_list_of_ids(message_ids):
-        raise bad_request("Message identifiers are not specified")
-    if len(message_ids) > MAX_DELETED_MESSAGES:
-        raise bad_request("Too many message identifiers specified")
-    for message_id in message_ids:
-        message = call.telegram.find_message(chat.id, int(message_id))
-        if message is not None:
-            _delete(call.telegram, message)
-    return True
-
-
-def _is_list_of_ids(value: object) -> bool:
-    if not isinstance(value, list) or not value:
-        return False
-    return all(parse_int(item) is not None for item in value)
 
 
 def _delete(telegram: TelegramState, message: Message) -> None:

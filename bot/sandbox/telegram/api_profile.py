@@ -108,26 +108,6 @@ def get_chat(call: ApiCall) -> Json:
     }
 
 
-def get_chat_member(call: ApiCall) -> Json:
-    telegram = call.telegram
-    chat = call.get_active_chat()
-    user_id = call.integer("user_id")
-    if user_id != telegram.bot_id and user_id not in telegram.data.people:
-        raise bad_request("PARTICIPANT_ID_INVALID")
-    is_about_other = chat.kind != "private" and user_id != telegram.bot_id
-    if is_about_other and chat.bot_status != "administrator":
-        raise bad_request("CHAT_ADMIN_REQUIRED")  # Telegram may answer, but does not promise to
-    if user_id == telegram.bot_id:
-        status = chat.bot_status
-    elif user_id in chat.admin_ids:
-        status = "creator" if user_id == chat.admin_ids[0] else "administrator"
-    elif user_id in chat.member_ids:
-        status = "member"
-    else:
-        status = "left"
-    return member_json(telegram.user_object(user_id), status)
-
-
 def get_chat_administrators(call: ApiCall) -> list[Json]:
     """List the people who administer a group, which any member may ask for."""
     chat = call.get_active_chat()

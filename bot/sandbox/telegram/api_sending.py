@@ -10,7 +10,6 @@ from telegram.constants import ChatAction
 from bot.sandbox.telegram.api_call import ApiCall
 from bot.sandbox.telegram.api_objects import attachment_fields, image_size
 from bot.sandbox.telegram.models import AcceptedMessage, Chat, Json, StoredFile, Upload, bad_request
-from bot.sandbox.telegram.params import require_int
 from bot.sandbox.telegram.reply_markup import parse_markup
 from bot.sandbox.telegram.text import clean_file_name
 
@@ -106,12 +105,12 @@ def _post(call: ApiCall, chat: Chat, fields: Json, markup: list[list[Json]] | No
         raise bad_request(
             f"Not enough rights to send {KINDS_IN_REFUSALS[fields['kind']]} to the chat"
         )
-    reply_to = _parse_reply_to(call, chat)
-    thread_id = call.get_thread_id(chat, reply_to)
+    call.refuse_unsupported("reply_parameters")
+    call.refuse_unsupported("reply_to_message_id")
+    thread_id = call.get_thread_id(chat)
     message = telegram.new_message(chat, telegram.bot_id)
     for name, value in fields.items():
         setattr(message, name, value)
-    message.reply_to = reply_to
     message.thread_id = thread_id
     message.inline_keyboard = markup
     message.is_silent = call.flag("disable_notification")
@@ -120,23 +119,6 @@ def _post(call: ApiCall, chat: Chat, fields: Json, markup: list[list[Json]] | No
         AcceptedMessage(telegram.now(), chat.id, message.message_id, message.text)
     )
     return telegram.message_object(message)
-
-
-def _parse_reply_to(call: ApiCall, chat: Chat) -> int | None:
-    reply = call.json_object(
-        "reply_parameters", error_message="Can't parse reply parameters JSON object"
-    )
-    if reply:
-        message_id = require_int(reply, "message_id")
-    else:
-        message_id = call.integer("reply_to_message_id")
-    if not message_id:
-        return None
-    if call.telegram.find_message(chat.id, message_id):
-        return message_id
-    if reply and reply.get("allow_sending_without_reply"):
-        return None
-    raise bad_request("Message to be replied not found")
 
 
 def get_file(call: ApiCall) -> Json:

@@ -49,7 +49,7 @@ _NESTING_ORDER = (
 SUPPORTED_TAGS = frozenset({*_STYLE_TAGS, "blockquote", "code", "pre", "a", "tg-emoji", "tg-time"})
 _RANKS = {kind: rank for rank, kinds in enumerate(_NESTING_ORDER) for kind in kinds}
 
-SPLITTABLE = ("bold", "italic", "underline", "strikethrough", "spoiler")
+_SPLITTABLE = ("bold", "italic", "underline", "strikethrough", "spoiler")
 """The styles, which Telegram cuts into pieces where they overlap another entity."""
 _QUOTES = frozenset({"blockquote", "expandable_blockquote"})
 _CODE_TYPES = frozenset({"pre", "code"})
@@ -125,13 +125,13 @@ def append_tag_entity(entities: list[Json], tag: Tag, span: Json) -> None:
         is_number = re.fullmatch("[0-9]{1,10}", tag.argument)
         unix_time = int(tag.argument) if is_number else 0
         entities.append(
-            {"type": "date_time", **date_time_fields(unix_time, tag.time_format), **span}
+            {"type": "date_time", **_date_time_fields(unix_time, tag.time_format), **span}
         )
     else:
         _append_code_entity(entities, tag, span)
 
 
-def date_time_fields(unix_time: int, time_format: str) -> Json:
+def _date_time_fields(unix_time: int, time_format: str) -> Json:
     """Return the fields that only a `date_time` entity has; raises BotApiError if invalid."""
     if not 0 < unix_time < _UNIX_TIME_LIMIT:
         raise parse_error("Invalid date specified")
@@ -207,7 +207,7 @@ def merge_entities(entities: list[Json]) -> list[Json]:
     for entity in sort_entities([entity for entity in entities if entity["length"] > 0]):
         if entity["type"] in _QUOTES:
             quotes.append(entity)
-        elif entity["type"] in SPLITTABLE:
+        elif entity["type"] in _SPLITTABLE:
             styles.append(entity)
         else:
             unsplittable.append(entity)

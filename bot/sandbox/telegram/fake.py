@@ -39,7 +39,6 @@ METHODS: dict[str, Callable[[ApiCall], object]] = {
     "editmessagecaption": api_editing.edit_message_caption,
     "editmessagereplymarkup": api_editing.edit_message_reply_markup,
     "deletemessage": api_editing.delete_message,
-    "deletemessages": api_editing.delete_messages,
     "answercallbackquery": api_editing.answer_callback_query,
     "setmycommands": api_profile.set_my_commands,
     "getmycommands": api_profile.get_my_commands,
@@ -51,7 +50,6 @@ METHODS: dict[str, Callable[[ApiCall], object]] = {
     "setchatmenubutton": api_profile.set_chat_menu_button,
     "getchatmenubutton": api_profile.get_chat_menu_button,
     "getchat": api_profile.get_chat,
-    "getchatmember": api_profile.get_chat_member,
     "getchatadministrators": api_profile.get_chat_administrators,
 }
 """The supported methods by their names in lower case, since the Bot API ignores case."""

@@ -76,23 +76,6 @@ def require_str(source: Json, name: str, *, error_prefix: str = "") -> str:
     return value
 
 
-def require_int(source: Json, name: str, *, error_prefix: str = "") -> int:
-    """Return a field holding an integer or its digits; otherwise raise BotApiError."""
-    number = parse_int(_require_field(source, name, error_prefix))
-    if number is None:
-        raise bad_request(f'{error_prefix}Field "{name}" must be a Number')
-    return number
-
-
-def parse_int(value: object) -> int | None:
-    """Return an integer given as an int or a decimal string; None for anything else."""
-    if isinstance(value, int) and not isinstance(value, bool):
-        return value
-    if isinstance(value, str) and re.fullmatch(r"-?[0-9]{1,18}", value):
-        return int(value)
-    return None
-
-
 def _require_field(source: Json, name: str, error_prefix: str) -> object:
     if name not in source:
         raise bad_request(f'{error_prefix}Can\'t find field "{name}"')

@@ -9,20 +9,16 @@ import re
 from dataclasses import dataclass, field
 
 from bot.sandbox.telegram.entities import (
-    SPLITTABLE,
     SUPPORTED_TAGS,
     Tag,
     add_detected_entities,
     append_tag_entity,
-    date_time_fields,
     merge_entities,
     normalise_formatted_text,
     parse_error,
     sort_entities,
 )
-from bot.sandbox.telegram.links import normalise_link
 from bot.sandbox.telegram.models import BotApiError, Json, bad_request
-from bot.sandbox.telegram.params import require_int, require_str
 from bot.sandbox.telegram.text import ascii_lower, utf16_length
 
 _NAMED_REFERENCES = {b"lt": "<", b"gt": ">", b"amp": "&", b"quot": '"'}
@@ -42,10 +38,6 @@ _SURROGATE_ERROR = (
 _SPACE_OR_END = frozenset(b" \t\r\n\v\0")
 
 MAX_ENTITIES = 100
-_ERROR_PREFIX = "Can't parse MessageEntity: "
-_AUTODETECTED_TYPES = frozenset(
-    {"mention", "hashtag", "cashtag", "bot_command", "url", "email", "phone_number"}
-)
 
 
 @dataclass
@@ -241,10 +233,10 @@ def _read_end_tag(state: _ParserState, begin: int) -> None:
         append_tag_entity(state.entities, tag, span)
 
 
-def parse_formatted_text(text: str, *, mode: str, raw_entities: object) -> tuple[str, list[Json]]:
+def parse_formatted_text(text: str, *, mode: str) -> tuple[str, list[Json]]:
     """Return (plain text, up to 100 entities), including auto-detected ones.
 
-    `mode` is the call's `parse_mode`; `raw_entities` is used only if it is empty.
+    `mode` is the call's `parse_mode`.
 
     Raises:
         BotApiError: If the markup is invalid or the mode is neither HTML nor empty.
@@ -256,60 +248,6 @@ def parse_formatted_text(text: str, *, mode: str, raw_entities: object) -> tuple
     elif mode:
         raise bad_request("Unsupported parse_mode")
     else:
-        entities = _parse_entities(raw_entities, text)
+        entities = []
     text, entities = normalise_formatted_text(text, entities)
     return text, merge_entities(add_detected_entities(text, entities))[:MAX_ENTITIES]
-
-
-def _parse_entities(entities: object, text: str) -> list[Json]:
-    if not isinstance(entities, list):
-        return []
-    parsed = []
-    for source in entities:
-        entity = _parse_entity(source)
-        if entity is not None:
-            parsed.append(entity)
-    end = utf16_length(text)
-    for entity in parsed:
-        offset = entity["offset"]
-        length = entity["length"]
-        if offset < 0 or length < 0:
-            raise bad_request(f"Receive an entity with incorrect offset {offset}")
-        if offset + length > end:
-            detail = f"ends after the end of the text at UTF-16 offset {end}"
-            raise bad_request(f"Entity beginning at UTF-16 offset {offset} {detail}")
-    return sort_entities(parsed)
-
-
-def _parse_entity(source: object) -> Json | None:
-    """Parse one MessageEntity; return None for the types that Telegram detects itself."""
-    if not isinstance(source, dict):
-        raise bad_request(f"{_ERROR_PREFIX}Expected an Object")
-    kind = require_str(source, "type", error_prefix=_ERROR_PREFIX)
-    entity: Json = {"type": kind}
-    for name in ("offset", "length"):
-        entity[name] = require_int(source, name, error_prefix=_ERROR_PREFIX)
-    if kind in _AUTODETECTED_TYPES:
-        return None
-    return entity | _parse_type_specific_fields(kind, source)
-
-
-def _parse_type_specific_fields(kind: str, source: Json) -> Json:
-    if kind == "pre" and source.get("language"):
-        return {"language": require_str(source, "language")}
-    if kind == "text_link":
-        url = require_str(source, "url", error_prefix=_ERROR_PREFIX)
-        normalised = normalise_link(url)
-        if normalised is None:
-            raise bad_request(f"Entity URL '{url}' is invalid: Wrong HTTP URL")
-        return {"url": normalised}
-    if kind == "text_mention":
-        if not isinstance(source.get("user"), dict):
-            raise bad_request(f'{_ERROR_PREFIX}Can\'t find field "user"')
-        return {"user_id": require_int(source["user"], "id", error_prefix=_ERROR_PREFIX)}
-    if kind == "date_time":
-        unix_time = require_int(source, "unix_time", error_prefix=_ERROR_PREFIX)
-        return date_time_fields(unix_time, str(source.get("date_time_format", "")))
-    if kind not in {*SPLITTABLE, "blockquote", "expandable_blockquote", "code", "pre"}:
-        raise bad_request(f"{_ERROR_PREFIX}Unsupported type specified")
-    return {}

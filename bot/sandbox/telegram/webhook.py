@@ -90,7 +90,6 @@ class WebhookSender:
             self._record_error(webhook, "Connection failed")
             return 0.0
         if response.is_success:
-            self._execute_reply_method(response.content)
             return None
         status = f"{response.status_code} {response.reason_phrase}"
         self._record_error(webhook, f"Wrong response from the webhook: {status}")
@@ -100,12 +99,3 @@ class WebhookSender:
     def _record_error(self, webhook: Webhook, message: str) -> None:
         webhook.last_error_date = self._telegram.timestamp()
         webhook.last_error_message = message
-
-    def _execute_reply_method(self, body: bytes) -> None:
-        """Execute the Bot API call in the webhook's response body, if any."""
-        try:
-            payload = json.loads(body)
-        except ValueError:
-            return
-        if isinstance(payload, dict) and isinstance(payload.get("method"), str):
-            self._telegram.call(payload.pop("method"), payload)

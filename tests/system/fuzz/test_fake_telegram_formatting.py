@@ -216,29 +216,21 @@ def test_commands_links_and_addresses_are_detected_like_telegram(text: str) -> N
 
 
 def test_outer_whitespace_is_trimmed_except_at_an_entity_start() -> None:
-    text, entities = parse_formatted_text("  \n<b> ООО </b>\n ", mode="HTML", raw_entities=None)
+    text, entities = parse_formatted_text("  \n<b> ООО </b>\n ", mode="HTML")
     assert text == " ООО"
     assert entities == [{"type": "bold", "offset": 0, "length": 4}]
 
 
-def test_explicit_entities_are_validated() -> None:
-    bold = {"type": "bold", "offset": 0, "length": 3}
-    text, entities = parse_formatted_text("ООО", mode="", raw_entities=[bold])
-    assert (text, entities) == ("ООО", [bold])
-    with pytest.raises(BotApiError, match="Unsupported type"):
-        parse_formatted_text("ООО", mode="", raw_entities=[{**bold, "type": "huge"}])
-
-
 def test_entities_are_limited_to_one_hundred() -> None:
-    _, entities = parse_formatted_text("<b>x</b> " * 101, mode="HTML", raw_entities=None)
+    _, entities = parse_formatted_text("<b>x</b> " * 101, mode="HTML")
     assert len(entities) == 100
 
 
 def test_unknown_parse_mode_is_rejected() -> None:
     with pytest.raises(BotApiError, match="unsupported parse_mode"):
-        parse_formatted_text("x", mode="BBCode", raw_entities=None)
+        parse_formatted_text("x", mode="BBCode")
 
 
 def test_markdown_is_rejected_as_not_implemented() -> None:
     with pytest.raises(BotApiError, match="Not Implemented"):
-        parse_formatted_text("*x*", mode="MarkdownV2", raw_entities=None)
+        parse_formatted_text("*x*", mode="MarkdownV2")

@@ -68,6 +68,6 @@ def test_no_link_is_lost_in_a_text_with_very_many(separator: str, document: str 
     text = separator.join(f'<a href="{url}">a b</a>' for url in urls)
     shown = []
     for part in split_into_messages(RenderedScreen(text), document=document):
-        _text, entities = parse_formatted_text(part.text, mode="HTML", raw_entities=None)
+        _text, entities = parse_formatted_text(part.text, mode="HTML")
         shown += [entity["url"] for entity in entities]
     assert shown == urls

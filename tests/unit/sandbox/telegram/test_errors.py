@@ -205,16 +205,12 @@ def test_chat_is_not_found_until_the_person_starts_the_bot(
     assert api_error("setMyCommands", commands=[], scope=scope) == "Bad Request: chat not found"
 
 
-def test_reply_to_a_missing_message_is_rejected_unless_allowed(
-    anna: Person, call_api: CallApi, api_error: CallExpectingError
+@pytest.mark.parametrize("name", ["entities", "reply_parameters", "reply_to_message_id"])
+def test_parameter_that_is_not_imitated_fails_loudly(
+    anna: Person, api_error: CallExpectingError, name: str
 ) -> None:
-    missing = {"message_id": 999}
-    description = api_error("sendMessage", chat_id=anna.id, text="x", reply_parameters=missing)
-    assert description == "Bad Request: message to be replied not found"
-    optional_reply = {**missing, "allow_sending_without_reply": True}
-    assert "reply_to_message" not in call_api(
-        "sendMessage", chat_id=anna.id, text="x", reply_parameters=optional_reply
-    )
+    description = api_error("sendMessage", chat_id=anna.id, text="x", **{name: 1})
+    assert description == f"Not Implemented: the fake does not support {name}"
 
 
 @pytest.mark.parametrize(("method", "params", "content", "description"), INVALID_FILES)

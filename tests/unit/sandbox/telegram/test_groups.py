@@ -112,12 +112,10 @@ def test_message_in_a_topic_names_it_and_replies_to_its_creation(
     assert message.chat.is_forum
     assert (message.message_thread_id, message.is_topic_message) == (topic, True)
     assert message.reply_to_message.forum_topic_created.name == "Собрания"
-    reply = {"message_id": message.message_id}
-    call_api("sendMessage", chat_id=forum.id, text="Ответ", reply_parameters=reply)
     call_api("sendMessage", chat_id=forum.id, text="В тему", message_thread_id=topic)
     call_api("sendMessage", chat_id=forum.id, text="Всем")
     threads = [m["thread_id"] for m in telegram.history(anna.id, forum.id)]
-    assert threads == [topic, topic, topic, None]
+    assert threads == [topic, topic, None]
 
 
 def test_reply_in_a_supergroup_has_a_thread_that_is_not_a_topic(
@@ -182,25 +180,18 @@ def test_bot_without_the_right_cannot_write(
     assert api_error("sendMessage", chat_id=group.id, text="x") == error
 
 
-def test_chat_member_has_their_status(
+def test_administrators_are_listed_with_their_status(
     telegram: FakeTelegram, anna: Person, ivan: Person, call_api: CallApi
 ) -> None:
-    group = telegram.add_group("Кластер", [anna.id])
-    refused = telegram.call("getChatMember", {"chat_id": group.id, "user_id": anna.id})
-    assert refused.body["description"] == "Bad Request: CHAT_ADMIN_REQUIRED"
-    [owner] = call_api("getChatAdministrators", chat_id=group.id)
-    assert ptb.ChatMember.de_json(owner, None).user.id == anna.id
-    telegram.set_bot_status(anna.id, group.id, "administrator")
+    group = telegram.add_group("Кластер", [anna.id, ivan.id])
 
-    def status(person: Person) -> str:
-        body = call_api("getChatMember", chat_id=group.id, user_id=person.id)
-        return ptb.ChatMember.de_json(body, None).status
+    def list_statuses() -> dict[int, str]:
+        body = call_api("getChatAdministrators", chat_id=group.id)
+        return {admin.user.id: admin.status for admin in ptb.ChatMember.de_list(body, None)}
 
-    assert (status(anna), status(ivan)) == ("creator", "left")
-    telegram.join(ivan.id, group.id)
-    assert status(ivan) == "member"
-    telegram.join(ivan.id, group.id, as_admin=True)
-    assert status(ivan) == "administrator"
+    assert list_statuses() == {anna.id: "creator"}
+    group.admin_ids.append(ivan.id)
+    assert list_statuses() == {anna.id: "creator", ivan.id: "administrator"}
 
 
 def test_sends_and_edits_share_twenty_a_minute(

@@ -79,12 +79,6 @@ def test_photo_sizes_are_listed_smallest_first(telegram: FakeTelegram, anna: Per
         ("getMe", {}, types.User, ptb.User),
         ("getWebhookInfo", {}, types.WebhookInfo, ptb.WebhookInfo),
         ("getChat", {"chat_id": 500_000_001}, types.ChatFullInfo, ptb.ChatFullInfo),
-        (
-            "getChatMember",
-            {"chat_id": 500_000_001, "user_id": 5_000_000},
-            types.ChatMemberMember,
-            ptb.ChatMember,
-        ),
     ],
 )
 def test_bot_and_chat_information_parses(

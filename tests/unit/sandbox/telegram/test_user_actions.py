@@ -322,14 +322,6 @@ def test_date_entity_needs_a_valid_time_and_format(
         assert "Invalid date" in api_error("sendMessage", **message(attributes))
 
 
-def test_bulk_delete_skips_missing_messages(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
-) -> None:
-    message_ids = [call_api("sendMessage", chat_id=anna.id, text=t)["message_id"] for t in "абв"]
-    call_api("deleteMessages", chat_id=anna.id, message_ids=[*message_ids[:2], 999])
-    assert [m["deleted"] for m in telegram.history(anna.id)[-3:]] == [True, True, False]
-
-
 def test_mention_of_an_unknown_user_is_dropped(anna: Person, call_api: CallApi) -> None:
     text = f"<a href='tg://user?id={anna.id}'>Анна</a> <a href='tg://user?id=42'>Некто</a>"
     sent = call_api("sendMessage", chat_id=anna.id, text=text, parse_mode="HTML")

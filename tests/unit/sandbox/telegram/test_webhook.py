@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 import pytest
 from starlette.applications import Starlette
 from starlette.requests import Request
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 from starlette.routing import Route
 
 from bot.sandbox.telegram.fake import FakeTelegram
@@ -103,17 +103,6 @@ async def test_slow_update_blocks_only_the_same_persons_updates(
     assert receiver.received.empty()
     receiver.release_slow.set()
     assert await receiver.next_text() == "потом"
-
-
-async def test_webhook_response_can_contain_an_api_call(
-    telegram: FakeTelegram, anna: Person, receiver: Receiver
-) -> None:
-    call = {"method": "sendMessage", "chat_id": anna.id, "text": "Ответ"}
-    receiver.responses = [JSONResponse(call)]
-    set_webhook(telegram, receiver)
-    telegram.say(anna.id, "Вопрос")
-    await wait_until_delivered(telegram)
-    assert telegram.history(anna.id)[-1]["text"] == "Ответ"
 
 
 async def test_deleting_the_webhook_returns_updates_to_polling(
