@@ -49,9 +49,9 @@ def create_sandbox_app(
     clock: SandboxClock,
     *,
     restart: Callable[[Language | None], Awaitable[None]],
-    api: BotApi | None = None,
-    streams: EventStreams | None = None,
-    demo: DemoInfo | None = None,
+    api: BotApi,
+    streams: EventStreams,
+    demo: DemoInfo,
     zone: str = "UTC",
     extra_routes: Sequence[BaseRoute] = (),
 ) -> Starlette:
@@ -62,21 +62,18 @@ def create_sandbox_app(
     `extra_routes` take precedence. Close `api` and `streams` before stopping the server, or it
     waits for their open requests.
     """
-    bot_api = api or BotApi(telegram)
-    control = ControlApi(
-        telegram, clock, streams or EventStreams(telegram), restart, demo or DemoInfo(), zone
-    )
+    control = ControlApi(telegram, clock, streams, restart, demo, zone)
     return Starlette(
         routes=[
             *extra_routes,
-            *bot_api.routes,
+            *api.routes,
             Route("/", lambda _request: FileResponse(PAGE_DIR / "index.html")),
             Mount("/sandbox/site", CachedStaticFiles()),  # for the website's fonts and logo
             Mount("/sandbox/page", StaticFiles(directory=PAGE_DIR)),
             Mount("/sandbox", control.build_app()),
         ],
         middleware=[Middleware(OriginCheckMiddleware)],
-        lifespan=bot_api.open,
+        lifespan=api.open,
     )
 
 

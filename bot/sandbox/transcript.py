@@ -18,8 +18,7 @@ def format_transcript(history: list[Json], zone: tzinfo) -> str:
 def _message_lines(message: Json, zone: tzinfo) -> list[str]:
     sent_at = datetime.fromtimestamp(message["date"], zone).strftime("%Y-%m-%d %H:%M")
     flags = [flag for flag in ("edited", "deleted") if message[flag]]
-    body_parts = [_attachment_label(message), message["text"]]
-    body = " ".join(part for part in body_parts if part)
+    body = f"{_attachment_label(message)} {message['text']}".strip()
     sender = ", ".join([message["from"]["name"], *flags])
     lines = [f"{sent_at}  {sender}: {body}"]
     for row in message["buttons"]:

@@ -18,6 +18,7 @@ from bot.sandbox.clock import SandboxClock
 from bot.sandbox.control_api import DemoInfo
 from bot.sandbox.event_stream import EventStreams
 from bot.sandbox.server import create_sandbox_app
+from bot.sandbox.telegram.bot_api import BotApi
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Upload
 from tests.support.http_server import NoSignalsServer
@@ -174,6 +175,7 @@ class SandboxHarness:
             self.telegram,
             self.clock,
             restart=self.reset,
+            api=BotApi(self.telegram),
             streams=self.streams,
             demo=DemoInfo(notes, self.guide),
             zone="Asia/Novosibirsk",

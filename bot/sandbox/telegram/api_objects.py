@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import struct
-from contextlib import suppress
+from io import BytesIO
 
+from PIL import Image
 from telegram import ChatAdministratorRights, ChatPermissions
 
 from bot.sandbox.telegram.models import (
@@ -25,9 +25,6 @@ _RECORDING_FIELDS: dict[str, Json] = {
     "video": {"width": 320, "height": 240},
     "video_note": {"length": 240},
 }
-
-PNG_SIGNATURE = b"\x89PNG\r\n\x1a\n"
-JPEG_FRAME_MARKERS = frozenset(range(0xC0, 0xD0)) - {0xC4, 0xC8, 0xCC}
 
 
 def user_json(person: Person) -> Json:
@@ -158,30 +155,8 @@ def _photo_sizes(stored: StoredFile) -> list[Json]:
 
 def image_size(content: bytes) -> tuple[int, int] | None:
     """Return (width, height) in pixels of a PNG, GIF or JPEG; None for anything else."""
-    width = height = 0
-    with suppress(struct.error, IndexError):
-        if content.startswith(PNG_SIGNATURE):
-            width, height = struct.unpack_from(">II", content, 16)
-        elif content.startswith((b"GIF87a", b"GIF89a")):
-            width, height = struct.unpack_from("<HH", content, 6)
-        elif content.startswith(b"\xff\xd8\xff"):
-            width, height = _jpeg_size(content)
-    if not width or not height:
+    try:
+        with Image.open(BytesIO(content), formats=["PNG", "GIF", "JPEG"]) as image:
+            return image.size
+    except (OSError, ValueError, Image.DecompressionBombError):
         return None
-    return width, height
-
-
-def _jpeg_size(content: bytes) -> tuple[int, int]:
-    """Return (width, height) from the first frame header of a JPEG, or (0, 0) if it has none.
-
-    Each segment begins with 0xFF, a marker and its length in two bytes.
-    """
-    position = 2
-    while content.startswith(b"\xff", position):
-        marker = content[position + 1]
-        if marker in JPEG_FRAME_MARKERS:
-            height, width = struct.unpack_from(">HH", content, position + 5)
-            return width, height
-        segment_length = int.from_bytes(content[position + 2 : position + 4])
-        position += 2 + segment_length
-    return 0, 0

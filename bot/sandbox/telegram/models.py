@@ -6,6 +6,7 @@ The field names of `TelegramData` and its contents are stored in telegram.db; th
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -240,7 +241,7 @@ def bad_request(description: str) -> BotApiError:
 
     Adds "Bad Request: " and lowercases the first letter, unless the text is an ERROR_CODE.
     """
-    is_code = len(description) > 1 and (description[1] == "_" or "A" <= description[1] <= "Z")
+    is_code = re.match(".[A-Z_]", description)
     if not is_code:
         description = description[:1].lower() + description[1:]
     return BotApiError(400, f"Bad Request: {description}")

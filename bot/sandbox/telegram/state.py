@@ -107,7 +107,7 @@ class TelegramState:
         if chat_id is None:
             chat_id = person_id
         chat = self.data.chats[chat_id]
-        if person_id != chat.id and person_id not in chat.member_ids:
+        if person_id not in chat.member_ids:
             raise KeyError(f"{person_id} is not a member of {chat.id}")
         return chat
 

@@ -3,14 +3,23 @@
 from __future__ import annotations
 
 import struct
+from io import BytesIO
 
 import pytest
+from PIL import Image
 
 from bot.sandbox.telegram.api_objects import image_size
 from tests.support.scripted_bot import make_png
 
-JPEG = b"\xff\xd8\xff\xe0\x00\x04ab\xff\xc0\x00\x11\x08" + struct.pack(">HH", 480, 640) + b"\x03"
-GIF = b"GIF89a" + struct.pack("<HH", 640, 480)
+
+def make_image(image_format: str) -> bytes:
+    content = BytesIO()
+    Image.new("L", (640, 480)).save(content, image_format)
+    return content.getvalue()
+
+
+JPEG = make_image("JPEG")
+GIF = make_image("GIF")
 
 
 @pytest.mark.parametrize("image", [make_png(640, 480), JPEG, GIF], ids=["PNG", "JPEG", "GIF"])
