@@ -8,6 +8,7 @@ from functools import partial
 from bot.sandbox.telegram.fake import FakeTelegram
 from tests.support.bot_process import wait_until
 from tests.support.labels import ru
+from tests.support.presses import press_label
 
 
 async def ask_for_website_link(telegram: FakeTelegram, person: int) -> str:
@@ -15,7 +16,7 @@ async def ask_for_website_link(telegram: FakeTelegram, person: int) -> str:
     telegram.start(person)
     for label in (ru("consent-agree"), ru("menu-website")):
         await wait_until(partial(_find_message, telegram, label))
-        telegram.press_label(person, _find_message(telegram, label), label)
+        press_label(telegram, person, _find_message(telegram, label), label)
     await wait_until(partial(_find_message, telegram, "/login/link/"))
     message = telegram.data.messages[_find_message(telegram, "/login/link/")]
     return re.findall(r"/login/link/[\w-]+", str(message.inline_keyboard))[0]

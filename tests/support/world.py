@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pickle
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -23,7 +23,7 @@ from bot.lib.address import telegram_address
 from bot.lib.plugins import list_installed
 from bot.runtime.delivery.rate_limit import RateLimiter
 from bot.runtime.file_store import FILES_FOLDER
-from bot.sandbox.demo.driver import ChatDriver, InstantClock, name_buttons
+from bot.sandbox.demo.driver import ChatDriver, InstantClock, button_label, name_buttons
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.sandbox.telegram.models import Json
@@ -173,6 +173,16 @@ class World(ChatDriver):
         vars(self.telegram).update(pickle.loads(snapshot.telegram))
         self.clock.current_time = snapshot.current_time
         _write_stored_files(self.settings.data_dir, snapshot.files)
+
+    async def all_press_keys(self, user_ids: Collection[int], *keys: str) -> None:
+        """Have all the users press the button with each of these locale keys in turn."""
+        for key in keys:
+            await self.all_press(dict.fromkeys(user_ids, button_label(self, key)))
+
+    async def shares_contact(self, user_id: int, phone: str, *, of: int | None = None) -> str:
+        """Share the user's own contact, or that of user `of`; return the bot's newest text."""
+        self.telegram.share_contact(user_id, phone, of=of)
+        return await self._settle_and_read(user_id)
 
     def keyboard(self, user_id: int) -> list[list[str]]:
         """Return the rows of the newest message's buttons, with numbers as numbers."""

@@ -36,6 +36,7 @@ from tests.support.http_server import serve_asgi
 from tests.support.imap_server import serve_imap
 from tests.support.jobs import patch_job
 from tests.support.labels import ru
+from tests.support.presses import press_label
 from tests.support.steps.application_form import fill_application
 from tests.support.steps.people import register_organisers
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -70,7 +71,8 @@ async def deployment(prepared: WorldTemplate, tmp_path: Path) -> AsyncIterator[P
 
 
 def press_submit(deployment: ProcessHarness) -> None:
-    deployment.telegram.press_label(
+    press_label(
+        deployment.telegram,
         APPLICANT,
         deployment.world.find_message_with_button(APPLICANT, ru("form-send-application")),
         ru("form-send-application"),

@@ -29,6 +29,7 @@ from tests.support.http_server import serve_asgi
 from tests.support.labels import ru
 from tests.support.paths import ROOT
 from tests.support.plugins import collect
+from tests.support.presses import press_label
 from tests.support.programs import require_program
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
@@ -124,7 +125,7 @@ async def test_init_and_run_lead_to_a_signed_in_organiser_and_a_website(tmp_path
 
         async with start(*PROGRAM, "run", cwd=tmp_path, env=environment):
             await wait_until(lambda: last_message()["buttons"])
-            telegram.press_label(OPERATOR, last_message()["message_id"], ru("consent-agree"))
+            press_label(telegram, OPERATOR, last_message()["message_id"], ru("consent-agree"))
             await wait_until(lambda: "Вы организатор" in last_message()["text"])
 
             async with start_caddy(tmp_path, https_port, bot_port):

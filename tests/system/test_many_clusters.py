@@ -33,6 +33,7 @@ from tests.support import fork_server
 from tests.support.bot_process import free_port, kill_and_wait, wait_for_exit, wait_until
 from tests.support.http_server import serve_asgi
 from tests.support.labels import ru
+from tests.support.presses import press_label
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.website_link import ask_for_website_link
 
@@ -224,7 +225,7 @@ async def test_commands_reach_only_the_named_cluster(centre: Centre) -> None:
         await wait_until(
             lambda messages=telegram.data.messages: ru("consent-agree") in repr(messages)
         )
-        telegram.press_label(PERSON, max(telegram.data.messages), ru("consent-agree"))
+        press_label(telegram, PERSON, max(telegram.data.messages), ru("consent-agree"))
         await wait_until(lambda messages=telegram.data.messages: "вы организатор" in repr(messages))
     for arguments in (["backup"], ["backup", "--cluster", "../north"]):
         centre.output.write_text("")

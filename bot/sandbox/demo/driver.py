@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 from textwrap import shorten
 
@@ -120,11 +120,6 @@ class ChatDriver:
             self.telegram.press(user_id, *await self._find_button(user_id, label))
         await self.settle()
 
-    async def all_press_keys(self, user_ids: Collection[int], *keys: str) -> None:
-        """Have all the users press the button with each of these locale keys in turn."""
-        for key in keys:
-            await self.all_press(dict.fromkeys(user_ids, button_label(self, key)))
-
     async def all_trigger(self, callbacks: Mapping[int, Callback]) -> None:
         """Send a callback for each user id at once, as if from a button on the newest message."""
         for user_id, callback in callbacks.items():
@@ -139,11 +134,6 @@ class ChatDriver:
         for user_id, text in texts.items():
             self.telegram.say(user_id, text)
         await self.settle()
-
-    async def shares_contact(self, user_id: int, phone: str, *, of: int | None = None) -> str:
-        """Share the user's own contact, or that of user `of`; return the bot's newest text."""
-        self.telegram.share_contact(user_id, phone, of=of)
-        return await self._settle_and_read(user_id)
 
     async def sends_file(
         self, user_id: int, name: str, content: bytes, *, mime: str, as_photo: bool = False

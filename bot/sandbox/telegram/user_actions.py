@@ -16,7 +16,7 @@ from bot.sandbox.telegram.models import (
     Message,
     Upload,
 )
-from bot.sandbox.telegram.text import plain_spaces, sanitise_and_trim, split_text
+from bot.sandbox.telegram.text import sanitise_and_trim, split_text
 
 MAX_STORED_CALLBACK_QUERIES = 1000
 
@@ -183,32 +183,6 @@ class UserActions(Membership):
         if message is None:
             return {"chat": self.chat_object(chat), "message_id": message_id, "date": 0}
         return self.message_object(message)
-
-    def press_label(
-        self, person_id: int, message_id: int, label: str, *, chat_id: int | None = None
-    ) -> str | None:
-        """Press the button with this label, or else the first whose label contains it.
-
-        Returns the callback query id, or None for a link button.
-
-        Raises:
-            LookupError: If no button matches.
-        """
-        message = self.data.messages[message_id]
-        buttons = []
-        for row in message.inline_keyboard or []:
-            buttons += row
-        label = plain_spaces(label)
-        matches = [button for button in buttons if plain_spaces(button["text"]) == label]
-        if not matches:
-            matches = [button for button in buttons if label in plain_spaces(button["text"])]
-        if not matches:
-            labels = [button["text"] for button in buttons]
-            raise LookupError(f"no button reads {label!r} among {labels}")
-        data = matches[0].get("callback_data")
-        if data is None:
-            return None
-        return self.press(person_id, message_id, data, chat_id=chat_id)
 
     def edit(
         self, person_id: int, message_id: int, text: str, *, chat_id: int | None = None

@@ -6,6 +6,7 @@ import pytest
 
 from tests.support import users
 from tests.support.labels import ru
+from tests.support.presses import press_label
 from tests.support.steps.absentee import QUESTION, send_vote
 from tests.support.steps.application_form import chat_transcript
 from tests.support.steps.people import register_organisers, submit_application
@@ -60,7 +61,7 @@ async def test_double_tap_on_a_vote_leaves_one_receipt(
     await world.presses(MAKER, *labels[:-1])
     message_id = world.messages(MAKER)[-1]["message_id"]
     for _ in range(2):
-        world.telegram.press_label(MAKER, message_id, labels[-1])
+        press_label(world.telegram, MAKER, message_id, labels[-1])
     await world.settle()
     await world.presses(MAKER, DETAILS)
     assert len(TRACKING_CODE.findall(chat_transcript(world, MAKER))) == 1
@@ -72,11 +73,11 @@ async def test_double_tap_on_a_permanent_message_gets_one_reply(
     message_id = world.messages(MAKER)[-1]["message_id"]
     before = len(world.messages(MAKER))
     for _ in range(2):
-        world.telegram.press_label(MAKER, message_id, DETAILS)
+        press_label(world.telegram, MAKER, message_id, DETAILS)
     await world.settle()
     assert len(world.messages(MAKER)) == before + 1
     world.clock.tick(seconds=5)
-    world.telegram.press_label(MAKER, message_id, DETAILS)
+    press_label(world.telegram, MAKER, message_id, DETAILS)
     await world.settle()
     assert len(world.messages(MAKER)) == before + 2, "a later press sends it again"
     assert vote_receipt in chat_transcript(world, MAKER)

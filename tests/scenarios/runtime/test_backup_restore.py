@@ -10,6 +10,7 @@ from bot.config.data_dir import WEB_SECRET_FILE
 from bot.features.people.callbacks import Invite
 from bot.sandbox.telegram.faults import Fault
 from tests.support.labels import ru
+from tests.support.presses import press_label
 from tests.support.steps import absentee
 from tests.support.steps.accounts import request_code
 from tests.support.steps.announcements import (
@@ -123,7 +124,7 @@ async def test_button_of_a_lost_ballot_cannot_vote_in_one_reusing_its_id(
     world = await restart_from_backup(cluster, backup, is_database_lost=True)
     await absentee.send_vote(world)
     assert await world.rows("SELECT max(id) FROM ballots") == [(1,)]
-    world.telegram.press_label(ANNA, stale_message_id, ru("ballot-choice-for"))
+    press_label(world.telegram, ANNA, stale_message_id, ru("ballot-choice-for"))
     await world.settle()
     assert "устарела" in world.alert(ANNA)
     await world.presses(ANNA, ru("ballot-choice-for"))

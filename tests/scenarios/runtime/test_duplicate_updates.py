@@ -10,6 +10,7 @@ import pytest
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.labels import en, ru
+from tests.support.presses import press_label
 from tests.support.steps.application_form import (
     chat_transcript,
     fill_application,
@@ -67,7 +68,7 @@ def queue_callback(world: World, person: int, label: str, *, times: int = 1) -> 
     """Press the button on the newest message that has it, without waiting for a reply."""
     message = world.find_message_with_button(person, label)
     for _ in range(times):
-        world.telegram.press_label(person, message, label)
+        press_label(world.telegram, person, message, label)
 
 
 @pytest.mark.parametrize("concurrently", [True, False], ids=["concurrent", "sequential"])

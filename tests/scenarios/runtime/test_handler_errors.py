@@ -25,6 +25,7 @@ from bot.sandbox.demo.cluster import start_and_consent
 from storage.people.people import PersonRepository
 from tests.support import users
 from tests.support.labels import ru
+from tests.support.presses import press_label
 from tests.support.steps.people import register_organisers, submit_application
 from tests.support.world import TOKEN, World
 
@@ -118,7 +119,7 @@ async def test_failed_update_is_not_retried(world: World) -> None:
     await start_and_consent(world, APPLICANT)
     break_route(world, StartApplication)
     message = world.find_message_with_button(APPLICANT, ru("newcomer-apply"))
-    world.telegram.press_label(APPLICANT, message, ru("newcomer-apply"))
+    press_label(world.telegram, APPLICANT, message, ru("newcomer-apply"))
     [update] = await world.fetch_updates()
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM handled_updates WHERE error_code <> ''") == [(1,)]

@@ -19,6 +19,7 @@ from storage.outbox import Priority
 from storage.store import Store
 from tests.support import users
 from tests.support.labels import ru
+from tests.support.presses import press_label
 from tests.support.virtual_time import VirtualTime
 from tests.support.world import Clock, World, make_settings
 
@@ -131,8 +132,11 @@ async def test_callback_is_answered_immediately_during_a_broadcast(
     sending = asyncio.create_task(world.app.telegram_outbox.deliver_due())
     await simulation.virtual_time.run_until_complete(simulation.virtual_time.sleep(2))
     pressed_at = world.clock.now()
-    world.telegram.press_label(
-        VERA, world.find_message_with_button(VERA, ru("newcomer-apply")), ru("newcomer-apply")
+    press_label(
+        world.telegram,
+        VERA,
+        world.find_message_with_button(VERA, ru("newcomer-apply")),
+        ru("newcomer-apply"),
     )
     await simulation.settle()
     assert "шаг 1" in world.screen(VERA)

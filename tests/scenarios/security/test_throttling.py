@@ -6,6 +6,7 @@ from bot.runtime.inbound.events import IncomingUpdate
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.labels import ru
+from tests.support.presses import press_label
 from tests.support.steps.application_form import chat_transcript, fill_application
 from tests.support.steps.people import register_organisers, submit_applications
 from tests.support.world import World
@@ -138,8 +139,8 @@ async def test_organiser_can_accept_many_applications_quickly(world: World) -> N
     await world.says(users.ORGANISER, *["/help"] * 15)
     for message in world.messages(users.ORGANISER):
         if "Заявка №" in message["text"]:
-            world.telegram.press_label(
-                users.ORGANISER, message["message_id"], ru("application-accept")
+            press_label(
+                world.telegram, users.ORGANISER, message["message_id"], ru("application-accept")
             )
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM organisations") == [(12,)]

@@ -12,6 +12,7 @@ from tests.plugins.spreadsheet_import.steps import (
 )
 from tests.scenarios.channels.test_message_kinds import Json, numbered, paste, table
 from tests.support.labels import ru
+from tests.support.presses import press_label
 from tests.support.steps.announcements import set_up_audience
 from tests.support.steps.files import refuse_downloads, retry_until_given_up
 from tests.support.steps.people import register_organisers
@@ -37,7 +38,7 @@ async def test_a_double_tap_imports_once_and_adds_no_message(world: World) -> No
     assert NAME not in world.unfolded(ORGANISER)
     message_id = world.messages(ORGANISER)[-1]["message_id"]
     for _ in range(2):
-        world.telegram.press_label(ORGANISER, message_id, ru("import-confirm"))
+        press_label(world.telegram, ORGANISER, message_id, ru("import-confirm"))
     await world.settle()
     assert ru("import-done") in world.screen(ORGANISER)
     assert not world.alert(ORGANISER)

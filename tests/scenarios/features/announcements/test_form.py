@@ -7,6 +7,7 @@ import pytest
 from bot.sandbox.telegram.api_objects import attachment_fields
 from bot.sandbox.telegram.models import Upload
 from tests.support.labels import en, ru
+from tests.support.presses import press_label
 from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
@@ -65,7 +66,7 @@ async def test_double_press_after_a_restart_sends_it_once(cluster: World) -> Non
     restarted = await cluster.restart()
     review_id = restarted.find_message_with_button(ORGANISER, ru("form-send-announcement"))
     for _ in range(2):
-        restarted.telegram.press_label(ORGANISER, review_id, ru("form-send-announcement"))
+        press_label(restarted.telegram, ORGANISER, review_id, ru("form-send-announcement"))
     await wait(restarted)
     assert texts(restarted, ANNA, ANNOUNCEMENT_TEXT) == [NOTICE]
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.support.labels import ru
+from tests.support.presses import press_label
 from tests.support.steps import absentee
 from tests.support.steps.announcements import ANNA, ORGANISER, set_up_audience
 from tests.support.steps.inbox import SEND, let_staff_hear, open_inbox, reply_to_newest
@@ -48,7 +49,7 @@ async def test_filing_never_replaces_a_later_answer_of_their_own(
     cluster.telegram.say(ANNA, "Наверное, буду", reply_to=notice_id)
     await cluster.settle()
     await let_staff_hear(cluster)
-    cluster.telegram.press_label(ANNA, notice_id, ru("rsvp-not_coming"))
+    press_label(cluster.telegram, ANNA, notice_id, ru("rsvp-not_coming"))
     await cluster.settle()
     before = await cluster.rows(RSVPS)
     await cluster.presses(ORGANISER, ru("rsvp-coming"))

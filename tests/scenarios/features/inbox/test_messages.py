@@ -11,6 +11,7 @@ from bot.features.inbox import callbacks, services
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.models import Json, Upload
 from tests.support.labels import ru
+from tests.support.presses import press_label
 from tests.support.records.clients import ChatClient
 from tests.support.steps.announcements import (
     ANNA,
@@ -94,7 +95,7 @@ async def test_text_goes_nowhere_until_it_is_sent_and_then_only_once(cluster: Wo
     assert QUESTION not in await staff.send(callbacks.ShowInboxItem(1))
     restarted = await cluster.restart()
     for _ in range(2):
-        restarted.telegram.press_label(ANNA, offer_id, SEND)
+        press_label(restarted.telegram, ANNA, offer_id, SEND)
     await restarted.settle()
     await let_staff_hear(restarted)
     assert len(texts(restarted, SECOND_ORGANISER, QUESTION)) == 1

@@ -29,6 +29,7 @@ from tests.support.http_server import serve_asgi
 from tests.support.imap_server import serve_imap
 from tests.support.labels import ru
 from tests.support.paths import ROOT
+from tests.support.presses import press_label
 from tests.support.smtp_server import SENDER, serve_smtp
 from tests.support.stub_http_server import serve_stub
 from tests.support.world import make_settings
@@ -201,7 +202,7 @@ def follow_prompt(telegram: FakeTelegram, prompt: str) -> None:
         telegram.open_link(CHAT_ID, link[0])
     elif prompt.startswith("Press the button"):
         message_id = telegram.history(CHAT_ID, CHAT_ID)[-1]["message_id"]
-        telegram.press_label(CHAT_ID, message_id, ru("smoke-test-press-button"))
+        press_label(telegram, CHAT_ID, message_id, ru("smoke-test-press-button"))
     elif prompt.startswith("Send the bot"):
         telegram.send_file(CHAT_ID, "Passport.pdf", b"x" * 2048, mime="application/pdf")
 

@@ -11,6 +11,7 @@ from aiogram import types
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Person
 from tests.support.fake_telegram import Clock
+from tests.support.presses import press_label
 
 CallApi = Callable[..., Json]
 ApiError = Callable[..., str]
@@ -93,7 +94,7 @@ def test_answer_to_a_subscriber_who_never_started_the_bot_opens_the_private_chat
     channel = telegram.add_channel("Новости", anna.id, ivan.id)
     telegram.set_bot_status(anna.id, channel.id, "administrator")
     card = call_api("sendMessage", chat_id=channel.id, text="Собрание", reply_markup=BUTTONS)
-    telegram.press_label(ivan.id, card["message_id"], "Буду", chat_id=channel.id)
+    press_label(telegram, ivan.id, card["message_id"], "Буду", chat_id=channel.id)
     query = take_updates(telegram)[-1].callback_query
     assert (query.from_user.id, query.message.chat.id) == (ivan.id, channel.id)
     call_api("answerCallbackQuery", callback_query_id=query.id, url=f"{BOT_LINK}?start=m-1")

@@ -24,6 +24,7 @@ from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.sandbox.telegram.models import Person
 from tests.support.fake_telegram import TOKEN
+from tests.support.presses import press_label
 
 
 async def no_sleep(_: float) -> None:
@@ -44,7 +45,7 @@ async def test_message_and_callback_round_trip(
     sent = await bot.send_message(
         anna.id, "<b>Да</b>?", parse_mode="HTML", api_kwargs={"reply_markup": button}
     )
-    telegram.press_label(anna.id, sent.message_id, "Да")
+    press_label(telegram, anna.id, sent.message_id, "Да")
     update = (await bot.get_updates())[0]
     assert update.callback_query is not None
     await update.callback_query.answer("Учтено", show_alert=True)

@@ -10,6 +10,7 @@ from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Person
 from bot.sandbox.telegram.persistence import TelegramPersistence
 from tests.support.fake_telegram import TOKEN, Clock
+from tests.support.presses import press_label
 
 
 def load_telegram(path: Path, clock: Clock) -> FakeTelegram:
@@ -25,7 +26,7 @@ def populate(telegram: FakeTelegram, anna: Person) -> None:
     markup = {"inline_keyboard": [[{"text": "Да", "callback_data": "yes"}]]}
     params = {"chat_id": anna.id, "text": "Да?", "reply_markup": markup}
     message_id = telegram.call("sendMessage", params).body["result"]["message_id"]
-    telegram.press_label(anna.id, message_id, "Да")
+    press_label(telegram, anna.id, message_id, "Да")
     telegram.mark_read(anna.id)
 
 

@@ -12,6 +12,7 @@ from pydantic import TypeAdapter
 
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Person, Upload
+from tests.support.presses import press_label
 from tests.support.scripted_bot import make_png
 
 BUTTONS = {
@@ -131,7 +132,7 @@ def test_user_action_updates_parse(
 def test_callback_and_edit_updates_parse(telegram: FakeTelegram, anna: Person) -> None:
     params = {"chat_id": anna.id, "text": "Да?", "reply_markup": BUTTONS}
     message_id = telegram.call("sendMessage", params).body["result"]["message_id"]
-    telegram.press_label(anna.id, message_id, "Да")
+    press_label(telegram, anna.id, message_id, "Да")
     press = last_update(telegram).callback_query
     assert (press.data, press.message.text) == ("yes", "Да?")
     sent = telegram.say(anna.id, "Приве")

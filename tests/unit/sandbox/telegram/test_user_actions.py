@@ -10,6 +10,7 @@ import pytest
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Change, Json, Person
 from tests.support.fake_telegram import Clock
+from tests.support.presses import press_label
 
 CallApi = Callable[..., Any]
 
@@ -64,7 +65,7 @@ def test_callback_answer_is_shown_as_an_alert(
     sent = call_api(
         "sendMessage", chat_id=anna.id, text="Да?", reply_markup=inline_keyboard("Да", "Нет")
     )
-    query = telegram.press_label(anna.id, sent["message_id"], "Нет")
+    query = press_label(telegram, anna.id, sent["message_id"], "Нет")
     assert query is not None
     assert telegram.callback_answer(query) is None
     call_api("answerCallbackQuery", callback_query_id=query, text="Учтено", show_alert=True)
@@ -77,12 +78,12 @@ def test_exact_button_label_is_preferred_to_a_partial_match(
 ) -> None:
     markup = inline_keyboard("Отклонить всё", "Отклонить")
     sent = call_api("sendMessage", chat_id=anna.id, text="?", reply_markup=markup)["message_id"]
-    telegram.press_label(anna.id, sent, "Отклонить")
-    telegram.press_label(anna.id, sent, "всё")
+    press_label(telegram, anna.id, sent, "Отклонить")
+    press_label(telegram, anna.id, sent, "всё")
     pressed = [u["callback_query"]["data"] for u in get_updates(telegram)]
     assert pressed == ["Отклонить", "Отклонить всё"]
     with pytest.raises(LookupError, match="Принять"):
-        telegram.press_label(anna.id, sent, "Принять")
+        press_label(telegram, anna.id, sent, "Принять")
 
 
 def test_url_button_sends_no_update(
@@ -90,7 +91,7 @@ def test_url_button_sends_no_update(
 ) -> None:
     markup = {"inline_keyboard": [[{"text": "Сайт", "url": "https://ya.ru"}]]}
     sent = call_api("sendMessage", chat_id=anna.id, text="?", reply_markup=markup)["message_id"]
-    assert telegram.press_label(anna.id, sent, "Сайт") is None
+    assert press_label(telegram, anna.id, sent, "Сайт") is None
     assert get_updates(telegram) == []
 
 

@@ -12,6 +12,7 @@ from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.labels import ru, ticked
+from tests.support.presses import press_label
 from tests.support.snapshots import cached_step
 from tests.support.statements import count_rows
 from tests.support.steps import assembly
@@ -100,8 +101,11 @@ async def test_a_vote_is_changed_until_the_close(cluster):
 async def test_a_double_tap_casts_one_vote(cluster):
     await open_card(cluster, FIRST, await open_remote_ballot(cluster))
     for _ in range(2):
-        cluster.telegram.press_label(
-            FIRST, cluster.messages(FIRST)[-1]["message_id"], ru("ballot-choice-for")
+        press_label(
+            cluster.telegram,
+            FIRST,
+            cluster.messages(FIRST)[-1]["message_id"],
+            ru("ballot-choice-for"),
         )
     await cluster.settle()
     assert TRACKING_CODE.search(cluster.screen(FIRST))
