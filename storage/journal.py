@@ -100,12 +100,10 @@ class JournalRepository(Repository):
         """Return the ids of all ballots, including those that only the journal still knows."""
         return [row[0] for row in self._sql.all("list_journal_ballot_ids")]
 
-    def verify(self, first: int = 1, last: int | None = None) -> JournalVerification:
-        """Check the numbering and hashes of a range of entries, up to the first invalid one."""
-        last_valid = first - 1
-        head_hash = self._sql.value("find_journal_hash", id=last_valid)
-        if head_hash is None:
-            head_hash = GENESIS_HASH
+    def verify(self) -> JournalVerification:
+        """Check the numbering and hashes of the entries, up to the first invalid one."""
+        last_valid = 0
+        head_hash = GENESIS_HASH
         while rows := self._sql.all(
             "list_journal_entries", after=last_valid, limit=_VERIFY_BATCH_SIZE
         ):
@@ -114,8 +112,6 @@ class JournalRepository(Repository):
                     return JournalVerification(last_valid, head_hash, first_broken=last_valid + 1)
                 last_valid = row["id"]
                 head_hash = row["hash"]
-                if last_valid == last:
-                    return JournalVerification(last_valid, head_hash, first_broken=None)
         return JournalVerification(last_valid, head_hash, first_broken=None)
 
 

@@ -60,17 +60,12 @@ def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
         if not _pending_migrations(connection, folder):
             return []
         connection.execute("BEGIN IMMEDIATE")
-        try:
+        with connection:  # commits, or rolls back after an error
             pending = _pending_migrations(connection, folder)
             if pending and _schema_version(connection):
                 next_version, _path = pending[0]
                 _back_up(database, backup_name=f"{database.name}.before-{next_version:04}")
             _apply(connection, pending)
-        except BaseException:
-            if connection.in_transaction:
-                connection.execute("ROLLBACK")
-            raise
-        connection.execute("COMMIT")
         return [version for version, _ in pending]
 
 
@@ -106,17 +101,22 @@ def _check_upgradable(database: Path, folder: Path) -> None:
         _pending_migrations(connection, folder)
 
 
-def _pending_migrations(connection: sqlite3.Connection, folder: Path) -> list[tuple[int, Path]]:
-    current_version = _schema_version(connection)
+def list_migrations_after(current_version: int, folder: Path) -> list[tuple[int, Path]]:
+    """Return those that a database of this version lacks; raise NewerSchemaError if it is ahead."""
     migrations = list_migrations(folder)
-    _first_version, first_path = migrations[0]
-    latest_version, _latest_path = migrations[-1]
-    stored_checksum = connection.execute("PRAGMA application_id").fetchone()[0]
-    if current_version > 0 and stored_checksum != checksum(first_path):
-        raise UnsupportedSchemaError
+    latest_version, _path = migrations[-1]
     if current_version > latest_version:
         raise NewerSchemaError
     return [(version, path) for version, path in migrations if version > current_version]
+
+
+def _pending_migrations(connection: sqlite3.Connection, folder: Path) -> list[tuple[int, Path]]:
+    current_version = _schema_version(connection)
+    _first_version, first_path = list_migrations(folder)[0]
+    stored_checksum = connection.execute("PRAGMA application_id").fetchone()[0]
+    if current_version > 0 and stored_checksum != checksum(first_path):
+        raise UnsupportedSchemaError
+    return list_migrations_after(current_version, folder)
 
 
 def _schema_version(connection: sqlite3.Connection) -> int:

@@ -14,11 +14,11 @@ from pathlib import Path
 
 from storage.migrate import (
     MIGRATIONS_DIR,
-    NewerSchemaError,
     OlderSchemaError,
     UnsupportedSchemaError,
     checksum,
     list_migrations,
+    list_migrations_after,
 )
 from storage.postgresql.adapter import Adapter
 from storage.postgresql.schema import changes_triggers, rebuilds_table, translate
@@ -71,12 +71,7 @@ def schema_version(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> int:
 
 
 def _pending_migrations(connection: Adapter, folder: Path) -> list[tuple[int, Path]]:
-    current_version = schema_version(connection, folder)
-    migrations = list_migrations(folder)
-    latest_version, _path = migrations[-1]
-    if current_version > latest_version:
-        raise NewerSchemaError
-    return [(version, path) for version, path in migrations if version > current_version]
+    return list_migrations_after(schema_version(connection, folder), folder)
 
 
 def _read_script(version: int, path: Path) -> str:

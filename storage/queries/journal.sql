@@ -11,10 +11,6 @@ VALUES (:id, :entry, :previous_hash, :hash, :ballot_id);
 -- List a batch of entries after the given number, in order.
 SELECT * FROM journal WHERE id > :after ORDER BY id LIMIT :limit;
 
--- name: find_journal_hash$
--- Return the hash of one entry.
-SELECT hash FROM journal WHERE id = :id;
-
 -- name: find_last_restore_hash$
 -- Return the hash of the latest restore's entry. An entry's keys are sorted, so "action" comes first.
 SELECT hash FROM journal WHERE entry LIKE '{"action":"database restored",%' ORDER BY id DESC LIMIT 1;
