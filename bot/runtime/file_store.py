@@ -285,10 +285,11 @@ class FileStore:
         if self._download is None or LOCAL_FILE_PREFIX in file.reference:
             raise DeliveryError(_MISSING)
         content = await self._download(file.reference)
-        is_document = file.reference.startswith("document:")
-        if is_document and not content_matches_extension(file.name, content):
+        if not file.reference.startswith("document:"):
+            return content
+        if not content_matches_extension(file.name, content):
             raise WrongContentError("file-wrong-content")
-        if is_document and await self.has_credentials(content):
+        if await self.has_credentials(content):
             raise WrongContentError("file-has-credentials")
         return content
 

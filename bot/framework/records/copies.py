@@ -205,9 +205,7 @@ def _build_notice(
 ) -> Screen:
     """Build a record's notice with its files."""
     record_type = type_of(context, record)
-    notice = screen()
-    if record_type.messages.notice:
-        notice = record_type.messages.notice(context, record)
+    notice = record_type.build_notice(context, record)
     notice = notice.append(Attachments(" ".join(record_type.files(record))))
     notice = notice.marked(marker_of(context, record_type))
     if is_invited:

@@ -19,7 +19,6 @@ from bot.framework.screen import (
     Text,
     Unfolded,
     by_channel,
-    screen,
 )
 
 
@@ -42,9 +41,7 @@ def build_correction(
         lines: What each changed field was and is now.
     """
     record_type = type_of(context, record)
-    notice = screen()
-    if record_type.messages.notice:
-        notice = record_type.messages.notice(context, record)
+    notice = record_type.build_notice(context, record)
 
     kind = Text.of("record-changed-kind", field=_find_only_field(changes))
     news = record_type.messages.correction_news(context, record, changes)

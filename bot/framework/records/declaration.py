@@ -328,6 +328,12 @@ class RecordType(Generic[R]):
         """Return the whole record as answers to its form, including the related ones."""
         return {**self.editing.to_answers(record), **self.editing.related_answers(context, record)}
 
+    def build_notice(self, context: Context, record: R) -> Screen:
+        """Return the record's notice without its files; an empty screen if the type has none."""
+        if self.messages.notice is None:
+            return Screen(())
+        return self.messages.notice(context, record)
+
     def list_editable(self, request: Request, record: R) -> Answers:
         """Return the current answers that this user may change."""
         answers = self.read_answers(request, record)

@@ -101,7 +101,7 @@ def _changes_table(
             details.append(Text.of("record-reason", reason=change.new_value))
         else:
             title_key = _ACTION_TEXT_KEYS[change.action]
-            if change.field is not None and change.field in questions:
+            if change.field in questions:
                 details.append(_describe_edit(questions[change.field], change))
             elif change.field is not None and describe_part:
                 details.append(describe_part(change))

@@ -36,7 +36,7 @@ def build_reminder(
 ) -> Screen:
     """Build the reminder; `remainder` says what is left for one who has answered a part."""
     record_type = type_of(context, record)
-    notice = _build_notice(context, record)
+    notice = record_type.build_notice(context, record)
     news = Text.of(record_type.responding.reminder_news, by=dates.by_time(due_at))
     if due_at <= context.now:
         news = Text.of("reminder-late-news", day=dates.local_day(context, due_at))
@@ -67,7 +67,7 @@ def repeat_notice(context: Context, record: Record, news: Text) -> Screen:
     An email gets the title, the options, the buttons that answer, and "Open".
     """
     record_type = type_of(context, record)
-    notice = _build_notice(context, record)
+    notice = record_type.build_notice(context, record)
     heading = notice.heading
     rest = notice.blocks
     if heading in rest:
@@ -129,16 +129,9 @@ def repeat_question(context: Context, record: Record) -> Screen:
 
     The facts are those under its title or, if there are none, its first `Facts`.
     """
-    notice = _build_notice(context, record)
+    notice = type_of(context, record).build_notice(context, record)
     buttons = [button for button in notice.actions if button.kind in _ANSWER_KINDS]
     if notice.heading and notice.heading.meta:
         return screen(lines(*(fact.text for fact in notice.heading.meta)), buttons=buttons)
     facts = [block for block in notice.blocks if isinstance(block, Facts)]
     return screen(*facts[:1], buttons=buttons)
-
-
-def _build_notice(context: Context, record: Record) -> Screen:
-    build_notice = type_of(context, record).messages.notice
-    if build_notice is None:
-        return screen()
-    return build_notice(context, record)

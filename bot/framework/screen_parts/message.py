@@ -259,11 +259,7 @@ class Screen:
     def section_callbacks(self) -> list[Callback | None]:
         """Those of the sections, even if `buttons` repeats one as another kind for the chat."""
         buttons = [*self.block_buttons, *self.buttons]
-        callbacks = []
-        for button in buttons:
-            if button.kind is ButtonKind.SECTION and button.callback not in callbacks:
-                callbacks.append(button.callback)
-        return callbacks
+        return [button.callback for button in buttons if button.kind is ButtonKind.SECTION]
 
     @property
     def primary_button(self) -> Button | None:

@@ -13,7 +13,7 @@ from bot.framework.forms.services import handle_answer, handle_typed_navigation,
 from bot.framework.permissions import is_outsider
 from bot.framework.request import Request
 from bot.framework.screen import Screen
-from bot.lib.parsing.rich_text import RichText, strip_html
+from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
 from bot.runtime.file_quota import remaining_bytes
 from bot.runtime.file_store import MAX_FILE_BYTES
@@ -23,6 +23,7 @@ from bot.runtime.inbound.events import (
     OtherContent,
     TextMessage,
 )
+from bot.runtime.inbound.free_messages import to_free_message
 from storage.files import NewFile
 
 FORGOTTEN_REVIEW_AGE = timedelta(days=1)
@@ -233,7 +234,7 @@ def _apply_message_answer(
         if question and question.file_extensions:
             check_file(event, question.file_extensions)
         queue_download(request, event, owner_id=None)
-    return handle_answer(request, draft, _to_rich_text(event).to_json())
+    return handle_answer(request, draft, to_free_message(event).content.to_json())
 
 
 def queue_download(request: Request, file: FileMessage, *, owner_id: int | None) -> None:
@@ -246,12 +247,6 @@ def queue_download(request: Request, file: FileMessage, *, owner_id: int | None)
         raise Refusal("form-file-over-quota")
     new_file = replace(new_file, is_from_outsider=is_outsider(store, sender))
     store.files.queue_download(new_file, sender_id=request.actor.id)
-
-
-def _to_rich_text(event: TextMessage | FileMessage) -> RichText:
-    if isinstance(event, TextMessage):
-        return RichText(event.html)
-    return RichText(event.caption, event.reference)
 
 
 def _wrong_input_key(question: Question | None) -> str:

@@ -21,7 +21,6 @@ from bot.lib.refusal import Refusal
 from bot.runtime.inbound.events import (
     EmailReceived,
     FileMessage,
-    InboundEvent,
     IncomingUpdate,
     Paste,
     RepliedTo,
@@ -37,8 +36,8 @@ Telegram's clients cut a long text at a paragraph anywhere past this length.
 """
 
 
-def to_free_message(event: InboundEvent) -> FreeMessage | None:
-    """Convert a text, file or email for the features' hooks; None for other events."""
+def to_free_message(event: TextMessage | FileMessage | EmailReceived) -> FreeMessage:
+    """Convert a text, file or email for the features' hooks."""
     match event:
         case EmailReceived():
             content = RichText(html.escape(event.text, quote=False), event.files)
@@ -52,7 +51,6 @@ def to_free_message(event: InboundEvent) -> FreeMessage | None:
                 forwarded_from=event.forwarded_from,
                 is_from_field=bool(event.target),
             )
-    return None
 
 
 def find_quote(

@@ -98,9 +98,11 @@ class Router:
                 return response
         mask = create_mask(request, event, draft, is_new=is_new)
         response = self._route_masked(request, mask.event(event), draft, is_new=is_new)
-        if response and mask.has_cut_invitation and request.actor.is_organiser:
+        if response is None:
+            return None
+        if mask.has_cut_invitation and request.actor.is_organiser:
             response = response.prepend(Text("invitation-cut"))
-        if response and mask.has_revoked_code:
+        if mask.has_revoked_code:
             response = response.prepend(Text("code-cancelled"))
         return response
 
@@ -253,8 +255,6 @@ class Router:
         Returns None if the inbox has taken it, because its receipt goes through the outbox.
         """
         message = free_messages.to_free_message(email)
-        if message is None:
-            return None
         if response := self._handle_confidential_message(request, message):
             return response
         try:
@@ -270,15 +270,18 @@ class Router:
 
         Returns None for any other event, and before the user has consented.
         """
-        message = free_messages.to_free_message(event)
+        if request.actor.person_id is None:
+            return None
         if isinstance(event, OtherContent):
             message = other_content.to_free_message(request, event)
-        if message is None or request.actor.person_id is None:
+        elif isinstance(event, TextMessage | FileMessage):
+            message = free_messages.to_free_message(event)
+        else:
             return None
         if isinstance(event, TextMessage) and event.files and not inbox.is_stranger(request):
             references = " ".join(file.reference for file in event.files)
             message = replace(message, content=replace(message.content, file=references))
-        if isinstance(event, TextMessage | FileMessage | OtherContent) and event.replied_to:
+        if event.replied_to:
             buttons = self._authorised_callbacks(request, event.replied_to.buttons)
             quote = free_messages.find_quote(request, event.replied_to, buttons, draft)
             return replace(message, quote=quote)
@@ -321,7 +324,7 @@ class Router:
     def _handle_field(self, request: Request, event: TextMessage, *, is_new: bool) -> Screen:
         """Pass the text of a screen's web field to that screen's handler, and to no other."""
         message = free_messages.to_free_message(event)
-        if is_new and message:
+        if is_new:
             response = self._run_text_handler(request, event.target, message)
         else:
             response = self.refresh_screen(request, event.target)
