@@ -169,6 +169,11 @@ def cluster_file(folder: Path, name: str | None) -> Path:
     return folder / f"{name}.env"
 
 
+def is_process_setting(name: str) -> bool:
+    """Return whether a lower-case name is one of PROCESS_SETTINGS, or that of its secret's file."""
+    return name in PROCESS_SETTINGS or name.removesuffix("_file") in PROCESS_SETTINGS
+
+
 def host_name(url: str) -> str:
     """Return the URL's host in lower-case ASCII and without the port; "" if it has none."""
     try:
@@ -235,13 +240,13 @@ def _build_settings(path: Path, values: dict[str, str], process: Settings) -> Se
         raise SettingsError("the file's name is invalid; allowed: up to 40 of a-z 0-9 _ -")
     check_env_file(path, allowed_names=allowed_env_names(), secrets=secret_field_names())
     for name in values:
-        if name.removesuffix("_file") in PROCESS_SETTINGS or name in PROCESS_SETTINGS:
+        if is_process_setting(name):
             raise SettingsError(
                 f"{name.upper()}: it applies to the whole process; "
                 "allowed: in the environment or .env, not in a cluster's file"
             )
     settings = _combine(path, values, process)
-    if not (settings.has_bot_token or settings.has_email):
+    if not settings.has_channel:
         raise SettingsError(
             "BOT_TOKEN: it is empty, and so is MAIL_URL; allowed: either in the cluster's own file"
         )
@@ -252,9 +257,7 @@ def _build_settings(path: Path, values: dict[str, str], process: Settings) -> Se
 
 def _reject_conflicts(clusters: list[ClusterConfig]) -> list[ClusterConfig]:
     """Return the clusters, with a `problem` instead of settings in those that conflict."""
-    problems = _find_shared_claims(clusters)
-    for name, problem in _find_misplaced_webhooks(clusters).items():
-        problems.setdefault(name, problem)
+    problems = _find_misplaced_webhooks(clusters) | _find_shared_claims(clusters)
     checked = []
     for cluster in clusters:
         problem = problems.get(cluster.name, "")

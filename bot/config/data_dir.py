@@ -74,10 +74,10 @@ def filesystem_type(folder: Path, *, mounts: Path = MOUNTS) -> str:
     for line in lines:
         _device, mount_point, type_name, *_options = line.split()
         type_by_mount[mount_point.replace("\\040", " ")] = type_name  # an escaped space
-    parent_mounts = [mount for mount in type_by_mount if path.is_relative_to(mount)]
-    if not parent_mounts:
-        return ""
-    return type_by_mount[max(parent_mounts, key=len)]
+    for parent in (path, *path.parents):
+        if str(parent) in type_by_mount:
+            return type_by_mount[str(parent)]
+    return ""
 
 
 def has_free_space(folder: Path) -> bool:

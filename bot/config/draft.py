@@ -9,7 +9,12 @@ from pathlib import Path
 
 from dotenv import set_key
 
-from bot.config.clusters import INHERITED_SETTINGS, PROCESS_SETTINGS, cluster_file
+from bot.config.clusters import (
+    INHERITED_SETTINGS,
+    PROCESS_SETTINGS,
+    cluster_file,
+    is_process_setting,
+)
 from bot.config.env_file import check_env_file, read_env_file, resolve_secret_files, select_values
 from bot.config.errors import FatalError, SettingsError
 from bot.config.settings import (
@@ -78,8 +83,7 @@ class SettingsDraft:
     def save(self) -> None:
         """Write what has changed, keeping all other lines; raise FatalError if that fails."""
         for name in sorted(self._changed):
-            is_shared = name in PROCESS_SETTINGS or name.removesuffix("_file") in PROCESS_SETTINGS
-            path = ENV_FILE if is_shared else self.path
+            path = ENV_FILE if is_process_setting(name) else self.path
             try:
                 _write(path, name.upper(), self._values[name])
             except OSError as error:

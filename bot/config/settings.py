@@ -343,6 +343,11 @@ class Settings(BaseSettings):
         return bool(self.bot_token.get_secret_value())
 
     @property
+    def has_channel(self) -> bool:
+        """Whether the bot can reach anybody, by Telegram or by email."""
+        return self.has_bot_token or self.has_email
+
+    @property
     def has_email(self) -> bool:
         """Whether outgoing email, and with it sign-in by email, is configured."""
         return bool(self.mail_url.get_secret_value())
@@ -373,7 +378,7 @@ def read_settings(env_file: Path = Path(".env")) -> Settings:
 
 def describe_missing_channel(settings: Settings) -> str:
     """Return what to tell the operator if neither Telegram nor email is set up; otherwise ""."""
-    if settings.has_bot_token or settings.has_email:
+    if settings.has_channel:
         return ""
     env_file = Path(".env").absolute()
     if env_file.exists():

@@ -71,7 +71,7 @@ def _parse_address_list(value: str | tuple[Address, ...]) -> tuple[Address, ...]
     """Parse a list such as `1, a@example.org`, dropping duplicates."""
     if not isinstance(value, str):
         return value
-    parts = [part for part in re.split(r"[,;\s]+", value) if part]
+    parts = re.findall(r"[^,;\s]+", value)
     return tuple(dict.fromkeys(map(parse_person_address, parts)))
 
 

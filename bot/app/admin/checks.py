@@ -101,7 +101,7 @@ def check_cluster(settings: Settings) -> list[Problem]:
         return problems
     except FatalError as error:
         return [*problems, database_problem(str(error))]
-    if settings.has_bot_token or settings.has_email:  # otherwise the bot cannot run to make any
+    if settings.has_channel:  # otherwise the bot cannot run to make any
         problems += find_backup_problems(settings, now)
     return without_repeats(problems)
 
@@ -248,9 +248,8 @@ def list_advice(settings: Settings) -> list[str]:
             f"SQLite {sqlite3.sqlite_version} can damage a database to which two programs write at "
             "once (fixed in 3.51.3, 3.50.7 and 3.44.6): only the bot and its commands may write"
         )
-    has_channel = settings.has_bot_token or settings.has_email
     can_reach_operator = any(to.channel in settings.channels for to in settings.operator_contact)
-    if has_channel and not can_reach_operator:
+    if settings.has_channel and not can_reach_operator:
         notes.append(
             "nobody is told of problems: OPERATOR_CONTACT has no address that can be reached"
         )

@@ -247,12 +247,14 @@ class _HtmlConverter(HTMLParser):
     def _mark_boundary(self, tag: str) -> None:
         if tag in {"tr", "table", "blockquote", "pre"}:
             self._is_in_cell = False
-        is_block = _BLOCK_TAG.fullmatch(tag)
-        if is_block and self._is_in_cell:
-            self.chunks.append(_BREAK_IN_CELL)
-        elif is_block and self._quote_depth > 0:
-            self.chunks.append("\n> ")
-        elif is_block:
-            self.chunks.append("\n")
+        if _BLOCK_TAG.fullmatch(tag):
+            self.chunks.append(self._line_break())
         elif tag in _STRUCK_TAGS:
             self.chunks.append("~~")
+
+    def _line_break(self) -> str:
+        if self._is_in_cell:
+            return _BREAK_IN_CELL
+        if self._quote_depth > 0:
+            return "\n> "
+        return "\n"

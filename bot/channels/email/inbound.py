@@ -273,7 +273,7 @@ class EmailReceiver:
         are not repeated: a forger may have written them.
         """
         buttons = reply.rendered.all_buttons if email.is_verified else ()
-        links = "".join(button.data or "" for button in buttons)
+        links = "".join(button.data for button in buttons)
         if reply.refused and not await self._claim_daily_reply(email, links):
             return
         thread = ThreadContext(reply.language)

@@ -48,8 +48,6 @@ class LinkBuilder:
 
         `caption` is the HTML above them.
         """
-        if not rendered.files:
-            return rendered
         files = self.store.files.list_by_reference(rendered.files)
         if not files:
             return rendered

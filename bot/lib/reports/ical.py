@@ -51,8 +51,8 @@ def render_ical(event: CalendarEvent) -> str:
     entry.add("summary", event.title)
     status = "CANCELLED" if event.is_cancelled else "CONFIRMED"
     entry.add("status", status)
-    if event.place or event.link:
-        entry.add("location", event.place or event.link)
+    if location := event.place or event.link:
+        entry.add("location", location)
     if event.link:
         entry.add("url", event.link)
     paragraphs = [text for text in (event.link, event.description) if text]
