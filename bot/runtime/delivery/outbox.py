@@ -426,11 +426,9 @@ def prepare_message(
     If the check fails, the message is sent as queued, so that one bad row cannot block the outbox.
     """
     kind = MessageKind.DECLARED.get(message.kind)
-    if kind is None:
-        return message.body
-    if timing.is_needless_reminder(context, kind, message):
+    if kind and timing.is_needless_reminder(context, kind, message):
         return None
-    if kind.before_send is None:
+    if kind is None or kind.before_send is None:
         return message.body
     check = kind.before_send
     if is_email and kind.before_email:

@@ -73,6 +73,7 @@ def get_webhook_info(call: ApiCall) -> Json:
         info["max_connections"] = webhook.max_connections
     if webhook.last_error_date:
         info["last_error_date"] = webhook.last_error_date
+    if webhook.last_error_message:
         info["last_error_message"] = webhook.last_error_message
     if data.allowed_updates:
         info["allowed_updates"] = data.allowed_updates

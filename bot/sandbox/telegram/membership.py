@@ -89,17 +89,6 @@ class Membership(TelegramState):
             self._send_service_message(new, ANONYMOUS_ADMIN_ID, {"migrate_from_chat_id": old.id})
         return new
 
-    def join(self, person_id: int, chat_id: int, *, as_admin: bool = False) -> None:
-        """Make the person a member of a group or channel, if they are not one yet."""
-        chat = self.data.chats[chat_id]
-        user = self.user_object(person_id)
-        if as_admin and person_id not in chat.admin_ids:
-            chat.admin_ids.append(person_id)
-        if person_id not in chat.member_ids:
-            chat.member_ids.append(person_id)
-            self._send_service_message(chat, person_id, {"new_chat_members": [user]})
-        self.notify_change("people", chat_id=chat_id)
-
     def set_bot_status(self, person_id: int, chat_id: int, status: str) -> None:
         """Set the bot's status in a chat as `person_id` and queue a my_chat_member update.
 

@@ -70,13 +70,9 @@ def _as_text(value: object) -> str:
 
 def require_str(source: Json, name: str, *, error_prefix: str = "") -> str:
     """Return a string field; raises BotApiError if it is missing or of another type."""
-    value = _require_field(source, name, error_prefix)
+    if name not in source:
+        raise bad_request(f'{error_prefix}Can\'t find field "{name}"')
+    value = source[name]
     if not isinstance(value, str):
         raise bad_request(f'{error_prefix}Field "{name}" must be of type String')
     return value
-
-
-def _require_field(source: Json, name: str, error_prefix: str) -> object:
-    if name not in source:
-        raise bad_request(f'{error_prefix}Can\'t find field "{name}"')
-    return source[name]
