@@ -53,9 +53,8 @@ def open_form_with_defaults(
         Refusal: If the user may not fill in the form, or a required picker has no options.
     """
     route = authorise_form(request, form.name, subject)
-    if form.build_for:
-        route = _with_questions(request, route, subject)
-        form = route.form
+    route = _with_questions(request, route, subject)
+    form = route.form
     initial = _initial_answers(request, route, subject)
     given = dict(answers or {})
     if engine.HIDDEN_KEY in given:
