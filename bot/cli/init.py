@@ -81,7 +81,7 @@ def _complete_and_save(draft: SettingsDraft, *, can_ask: bool, check: bool) -> N
         questions.ask_all(draft, check=check)
     settings = draft.validate()
     check_postgres_driver(settings)
-    if not (settings.has_bot_token or settings.has_email):
+    if not settings.has_channel:
         raise SettingsError(f"{questions.NO_CHANNEL_MESSAGE}, in the environment or on a terminal")
     if check and not can_ask:
         questions.check_all(draft)

@@ -147,7 +147,7 @@ def run() -> int:
 
     settings = read_settings()
     check_postgres_driver(settings)
-    if not (settings.clusters_dir or settings.has_bot_token or settings.has_email):
+    if not (settings.clusters_dir or settings.has_channel):
         check_sandbox_fallback_allowed(settings)
         _end_with_the_terminal()
         return _start_sandbox(settings, empty=False, fresh=False)
@@ -236,7 +236,7 @@ def smoke_test(*, chat_id: int | None, as_json: bool) -> int:
     from bot.config.logs import configure_logging
 
     settings = _cluster_settings()
-    if not (settings.has_bot_token or settings.has_email):
+    if not settings.has_channel:
         raise SettingsError("BOT_TOKEN: it is empty, and so is MAIL_URL; allowed: either or both")
     configure_logging(settings)
     prompt = partial(click.echo, err=True)
