@@ -69,12 +69,12 @@ class ApiCall(Params):
 
     def get_thread_id(self, chat: Chat) -> int | None:
         """Return the thread of a new message; fails if its topic is unknown or closed."""
-        topic_id = self.integer("message_thread_id")
+        topic_id = self.integer("message_thread_id") or None  # None is the General topic
         if topic_id and topic_id not in chat.topic_ids:
             raise bad_request("Message thread not found")
         if topic_id in chat.closed_topic_ids and chat.bot_status != "administrator":
             raise bad_request("TOPIC_CLOSED")
-        return topic_id or None
+        return topic_id
 
     def get_message(self, chat: Chat, *, error_message: str) -> Message:
         """Return the chat's message `message_id`, or fail with `error_message`."""
