@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, fields
 from enum import StrEnum
 from inspect import get_annotations
+from operator import attrgetter
 from typing import (
     Annotated,
     Any,
@@ -27,7 +28,7 @@ _MAX_INT = 36**12 - 1
 
 
 @dataclass_transform(frozen_default=True)
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False, repr=False)
 class Callback:
     """The payload of a button. `class Vote(Callback, tag="zv")` declares a frozen dataclass.
 
@@ -42,12 +43,27 @@ class Callback:
     """Whether the fields may hold a secret vote, so that they must not be logged or hashed."""
     IS_SUBMISSION: ClassVar[bool] = False
     """Whether it may use up a draft, so that the second press of a double tap finds nothing."""
+    _GET_KEY = attrgetter("__class__")
+    """Returns what equal callbacks share: their type and the values of the compared fields."""
 
     def __init_subclass__(cls, tag: str = "") -> None:
         types = cls.FIELD_TYPES | get_annotations(cls, eval_str=True)
-        dataclass(frozen=True)(cls)
+        # Compiling the three methods below anew for each of some 300 types would slow the start.
+        dataclass(frozen=True, eq=False, repr=False)(cls)
         cls.FIELD_TYPES = {field.name: types[field.name] for field in fields(cls)}
         cls.TAG = tag
+        compared = [field.name for field in fields(cls) if field.compare]
+        cls._GET_KEY = attrgetter("__class__", *compared)
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Callback) and self._GET_KEY(self) == other._GET_KEY(other)
+
+    def __hash__(self) -> int:
+        return hash(self._GET_KEY(self))
+
+    def __repr__(self) -> str:
+        values = ", ".join(f"{name}={value!r}" for name, value in vars(self).items())
+        return f"{type(self).__qualname__}({values})"
 
 
 class ShowPage(Callback, tag="page"):
