@@ -9,14 +9,15 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from fluent.runtime import FluentBundle, FluentResource
+from fluent.runtime import FluentBundle
+from fluent.syntax import FluentParser, ast
 
 if TYPE_CHECKING:
     from fluent.runtime.resolver import Message
 
 _KEY = r"-?[a-zA-Z][\w-]*"
-_ENTRY_START = re.compile(rf"^({_KEY}) *=", re.MULTILINE)
-"""Matches the start of a message or a term. Further lines of its text must be indented."""
+_ENTRY = re.compile(rf"^({_KEY}) *= *(.*(?:\n+[ {{}}\[*.].*)*)", re.MULTILINE)
+"""Matches a message or a term. Its further lines are indented, or begin with Fluent's own signs."""
 
 _REFERENCE = re.compile(rf"[{{(]\s*({_KEY})")
 """Matches a reference such as `{ other-message }`, and some words that only look like one."""
@@ -27,8 +28,7 @@ class LazyBundle(FluentBundle):
 
     def __init__(self, language: str, source: str) -> None:
         super().__init__([language], use_isolating=False)
-        _, *keys_and_texts = _ENTRY_START.split(source)
-        self._texts = dict(zip(keys_and_texts[::2], keys_and_texts[1::2], strict=True))
+        self._texts: dict[str, str] = dict(_ENTRY.findall(source))
 
     def has_message(self, message_id: str) -> bool:
         return message_id in self._texts
@@ -45,4 +45,12 @@ class LazyBundle(FluentBundle):
         references = self._texts.keys() & _REFERENCE.findall(text)
         for reference in references - referrers:
             self._parse(reference, referrers)
-        self.add_resource(FluentResource(f"{key} ={text}"))
+        self.add_resource(_parse_entry(key, text))
+
+
+def _parse_entry(key: str, text: str) -> ast.Resource:
+    """Parse a message or a term. Most are one line of plain text, which needs no parser."""
+    if "{" in text or "\n" in text or key.startswith("-"):
+        return FluentParser(with_spans=False).parse(f"{key} = {text}")
+    pattern = ast.Pattern([ast.TextElement(text.rstrip(" "))])
+    return ast.Resource([ast.Message(ast.Identifier(key), pattern)])
