@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Iterable
-from contextlib import aclosing, suppress
+from contextlib import AsyncExitStack, aclosing, suppress
+from functools import cached_property
 
 import httpx
 import structlog
@@ -35,10 +36,17 @@ class Forwarder:
     """Streams requests and responses, so that the owner's limits on bodies apply unchanged."""
 
     def __init__(self) -> None:
+        self._resources = AsyncExitStack()
+
+    @cached_property
+    def _transport(self) -> httpx.AsyncHTTPTransport:
+        """The connections. Preparing them is slow, and most processes never forward a request."""
         # A client would add headers of its own, and keep one visitor's cookies for the next.
-        self._transport = httpx.AsyncHTTPTransport(
+        transport = httpx.AsyncHTTPTransport(
             limits=httpx.Limits(max_connections=None, keepalive_expiry=KEEPALIVE_SECONDS)
         )
+        self._resources.push_async_callback(transport.aclose)
+        return transport
 
     async def forward(
         self,
@@ -72,7 +80,7 @@ class Forwarder:
             await unavailable_page()(request.scope, request.receive, send)
 
     async def close(self) -> None:
-        await self._transport.aclose()
+        await self._resources.aclose()
 
     async def _send_request(
         self, request: Request, settings: Settings, owner: str

@@ -12,8 +12,6 @@ from math import ceil
 from textwrap import wrap
 from typing import Any
 
-from xlsxwriter import Workbook
-
 from bot.lib.parsing.decimals import to_typed
 from bot.lib.reports.paper import UNKNOWN
 
@@ -85,6 +83,8 @@ class Table:
 
 def render_xlsx(table: Table) -> bytes:
     """Return an XLSX file with a frozen, filterable header. Text never becomes a formula."""
+    from xlsxwriter import Workbook  # noqa: PLC0415 - slow to import, and seldom needed
+
     widths = [_column_width(table, index) for index in range(len(table.header))]
     buffer = BytesIO()
     with Workbook(buffer, {"in_memory": True}) as book:
