@@ -1,7 +1,8 @@
-"""Start-up time and memory, beside the baseline bots."""
+"""Start-up time and memory, beside the previous release and the baseline bots."""
 
 from __future__ import annotations
 
+import sys
 import time
 from collections.abc import Sequence
 from pathlib import Path
@@ -9,33 +10,91 @@ from pathlib import Path
 from tests.bench.actions import open_ballot
 from tests.bench.cluster import create_cluster
 from tests.bench.effort import Effort
-from tests.bench.processes import BASELINES, VECHE, resident_megabytes, run_bot
+from tests.bench.previous import PREVIOUS_VERSION, previous_checkout
+from tests.bench.processes import BASELINES, VECHE, resident_megabytes, run_bot, run_process
 from tests.bench.results import Result, compare
 
 ORGANISATIONS = 100
+OURS = "Veche"
+LIBRARY_IMPORT = "importing python-telegram-bot"
+COMPARISONS = (
+    # The figure, its unit, the other side, and the limit of their ratio.
+    ("start.version", "s", LIBRARY_IMPORT, 1),
+    ("start.help", "s", LIBRARY_IMPORT, 1),
+    ("start.ready", "s", PREVIOUS_VERSION, 0.667),
+    *(("start.ready", "s", bot, None) for bot in BASELINES),
+    ("start.no_plugins", "s", PREVIOUS_VERSION, 0.5),
+    ("start.first_press", "ms", PREVIOUS_VERSION, 1),
+    ("start.memory", "MB", PREVIOUS_VERSION, 1),
+    *(("start.memory", "MB", bot, None) for bot in BASELINES),
+)
+CREATE_CLUSTER_SCRIPT = f"""
+import asyncio, pathlib
+from tests.bench.cluster import create_cluster
+asyncio.run(create_cluster(pathlib.Path.cwd(), {ORGANISATIONS}))
+"""
+
+Figures = dict[str, float]
 
 
 async def measure(effort: Effort) -> list[Result]:
-    rounds = await effort.repeat(_start_each_bot)
-    return [
-        compare(
-            name, [(each["Veche"][name], each[bot][name]) for each in rounds], unit, against=bot
-        )
-        for name, unit in (("start.ready", "s"), ("start.memory", "MB"))
-        for bot in BASELINES
-    ]
+    rounds = await effort.repeat(_measure_each_side)
+    results = []
+    for name, unit, other, goal in COMPARISONS:
+        if other in rounds[0]:
+            pairs = [(sides[OURS][name], sides[other][name]) for sides in rounds]
+            results.append(compare(name, pairs, unit, against=other, goal=goal))
+    return results
 
 
-async def _start_each_bot(folder: Path, _effort: Effort) -> dict[str, dict[str, float]]:
-    await create_cluster(folder, ORGANISATIONS)
-    commands = {"Veche": VECHE, **BASELINES}
-    return {name: await _start(folder, command) for name, command in commands.items()}
+async def _measure_each_side(folder: Path, _effort: Effort) -> dict[str, Figures]:
+    sides = {}
+    if checkout := previous_checkout():
+        sides[PREVIOUS_VERSION] = await _measure_previous(folder / "previous", checkout)
+    sides[OURS] = await _measure_ours(folder)
+    seconds = await _run_to_end(folder, [sys.executable, "-c", "import telegram"])
+    sides[LIBRARY_IMPORT] = {"start.version": seconds, "start.help": seconds}
+    for name, command in BASELINES.items():
+        sides[name] = await _start(folder, command)
+    return sides
 
 
-async def _start(folder: Path, command: Sequence[str]) -> dict[str, float]:
+async def _measure_previous(folder: Path, checkout: Path) -> Figures:
+    """Start the previous release on a cluster that it has created: it cannot read a newer one."""
+    folder.mkdir()
+    create = [sys.executable, "-c", CREATE_CLUSTER_SCRIPT]
+    await _run_to_end(folder, create, PYTHONPATH=str(checkout))
+    figures = await _start(folder, VECHE, PYTHONPATH=str(checkout))
+    figures["start.no_plugins"] = figures["start.ready"]  # it can switch nothing off
+    return figures
+
+
+async def _measure_ours(folder: Path) -> Figures:
+    await create_cluster(folder / "whole", ORGANISATIONS)
+    await create_cluster(folder / "core", ORGANISATIONS)
+    figures = await _start(folder / "whole", VECHE)
+    core = await _start(folder / "core", VECHE, PLUGINS="none")
+    figures["start.no_plugins"] = core["start.ready"]
+    figures["start.version"] = await _run_to_end(folder, [*VECHE, "--version"])
+    figures["start.help"] = await _run_to_end(folder, [*VECHE, "--help"])
+    return figures
+
+
+async def _start(folder: Path, command: Sequence[str], **settings: str) -> Figures:
     started_at = time.perf_counter()
-    async with run_bot(folder, command) as bot:
+    async with run_bot(folder, command, api=None, **settings) as bot:
         seconds = time.perf_counter() - started_at
-        for voter in range(1, ORGANISATIONS + 1):
-            await open_ballot(bot.api, voter)
-        return {"start.ready": seconds, "start.memory": resident_megabytes(bot.pid)}
+        latencies = [await open_ballot(bot.api, voter) for voter in range(1, ORGANISATIONS + 1)]
+        return {
+            "start.ready": seconds,
+            "start.first_press": latencies[0],
+            "start.memory": resident_megabytes(bot.pid),
+        }
+
+
+async def _run_to_end(folder: Path, command: Sequence[str], **settings: str) -> float:
+    """Run a command that must succeed; return the seconds that it took."""
+    started_at = time.perf_counter()
+    async with run_process(command, folder, settings) as process:
+        assert await process.wait() == 0
+        return time.perf_counter() - started_at
