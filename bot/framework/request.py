@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
+from functools import partial
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from bot.framework.callbacks import Callback, mark_permanent
@@ -28,6 +29,7 @@ if TYPE_CHECKING:
     from storage.store import Store
 
 R = TypeVar("R", bound=Record)
+T = TypeVar("T")
 
 RECEIPT_FALLBACK_DELAY = timedelta(seconds=20)
 """How long the queued copy of a receipt waits for the direct reply to make it needless."""
@@ -281,8 +283,8 @@ class Request(Context):
     """Outbox ids of the receipts queued by `queue_receipt` during this request."""
     checked_acting: dict[Callback, ActingFor] = field(default_factory=dict, init=False)
     """For whom a pressed button acts, kept from the router's check until its handler is called."""
-    _found_records: dict[tuple[str, int, int], Any] = field(default_factory=dict, init=False)
-    """By type, id and the `Sql.revision` at which they were loaded."""
+    _loaded: dict[tuple[Hashable, int], Any] = field(default_factory=dict, init=False)
+    """The results of `_load_once`, by key and the `Sql.revision` at which they were loaded."""
 
     @property
     def actor_ref(self) -> str:
@@ -318,18 +320,24 @@ class Request(Context):
         The policy, the handler and several buttons of a card each ask for the same record, and an
         announcement comes with the ids of all its recipients.
         """
-        key = (record_type.name, record_id, self.store.sql.revision)
-        if key not in self._found_records:
-            self._found_records[key] = record_type.load(self, record_id)
-        record: R | None = self._found_records[key]
-        return record
+        key = (record_type.name, record_id)
+        return self._load_once(key, partial(record_type.load, self, record_id))
+
+    def _load_once(self, key: Hashable, load: Callable[[], T]) -> T:
+        """Return the result of `load`, which is kept until this request writes or rolls back."""
+        current_key = (key, self.store.sql.revision)
+        if current_key not in self._loaded:
+            self._loaded[current_key] = load()
+        result: T = self._loaded[current_key]
+        return result
 
     def has_permission(self, permission: Permission) -> bool:
         return is_allowed(self.actor, permission)
 
     def list_own_organisations(self) -> list[Organisation]:
         """Return the participants for which the user is listed, even if only as a contact."""
-        organisations = self.store.organisations.list_for_person(self.actor.id)
+        load = partial(self.store.organisations.list_for_person, self.actor.id)
+        organisations = self._load_once("own organisations", load)
         return [organisation for organisation in organisations if organisation.is_participant]
 
     def list_own_ids(self) -> list[int]:
@@ -338,7 +346,8 @@ class Request(Context):
 
     def list_acting_ids(self) -> list[int]:
         """Return the ids of the participants for which the user may act."""
-        return self.store.organisations.list_acting_ids(self.actor.id)
+        load = partial(self.store.organisations.list_acting_ids, self.actor.id)
+        return list(self._load_once("acting ids", load))
 
     def may_act_for(self, organisation_id: int | None) -> bool:
         return organisation_id in self.list_acting_ids()

@@ -149,13 +149,11 @@ class Screen:
 
     def for_chat(self) -> Screen:
         """Return a copy with only the blocks and buttons that a chat shows."""
-        selected = replace(self, blocks=tuple(select_for_chat(self.blocks)))
-        return selected.keep_buttons(lambda button: button.is_in_chat)
+        return self._select(tuple(select_for_chat(self.blocks)), lambda button: button.is_in_chat)
 
     def for_page(self) -> Screen:
         """Return a copy with only the blocks and buttons that a page or an email shows."""
-        selected = replace(self, blocks=tuple(select_for_page(self.blocks)))
-        return selected.keep_buttons(lambda button: button.is_elsewhere)
+        return self._select(tuple(select_for_page(self.blocks)), lambda button: button.is_elsewhere)
 
     def amend_heading(self, **changes: Any) -> Screen:  # noqa: ANN401 - fields of `Heading`
         """Return a copy in which these fields of the first heading are replaced."""
@@ -208,8 +206,11 @@ class Screen:
 
     def keep_buttons(self, is_kept: Callable[[Button], bool]) -> Screen:
         """Return a copy with only those of the `actions` for which `is_kept` is true."""
-        blocks = tuple(_keep_buttons(self.blocks, is_kept))
-        return replace(self, blocks=blocks, buttons=tuple(filter(is_kept, self.buttons)))
+        return self._select(self.blocks, is_kept)
+
+    def _select(self, blocks: Sequence[Block], is_kept: Callable[[Button], bool]) -> Screen:
+        kept_blocks = tuple(_keep_buttons(blocks, is_kept))
+        return replace(self, blocks=kept_blocks, buttons=tuple(filter(is_kept, self.buttons)))
 
     @property
     def flat_blocks(self) -> list[Block]:
