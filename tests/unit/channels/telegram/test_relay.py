@@ -123,6 +123,7 @@ async def test_no_call_blames_the_token_or_passes_for_done(
         lambda client: client.get_me(),
         lambda client: client.read_updates(None, 0, ()),
         lambda client: client.delete_message(PEOPLE[0], 1),
+        lambda client: client.edit_message_text("text", PEOPLE[0], 1),
     ]
     for relay.answer in foreign_answers(status):
         for call in calls:
