@@ -57,8 +57,7 @@ def show_values(request: Request, organisation: Organisation) -> Screen:
 def describe_loss(context: Context, organisation: Organisation) -> Text | None:
     """Say how many values would be deleted with an organisation; None if it has none."""
     repository = context.store.use(RegisterColumnRepository)
-    cells = repository.load_cells_of_organisations([organisation.id])
-    count = sum(cell.value is not None for cell in cells.values())
+    count = len(repository.load_values_of_organisations([organisation.id]))
     if not count:
         return None
     return Text.of("column-loss-with-organisation", count=count)
@@ -80,9 +79,9 @@ def _describe_seen_values(
     asked_by_place = context.store.use(FigureRequestRepository).load_asked_ids()
     column_ids = set()
     repository = context.store.use(RegisterColumnRepository)
-    for key, cell in repository.load_cells_of_organisations(ids).items():
+    for key in repository.load_values_of_organisations(ids):
         asked_ids = asked_by_place.get((key.column_id, key.year), set())
-        if cell.value is not None and ids & asked_ids:
+        if ids & asked_ids:
             column_ids.add(key.column_id)
     if not column_ids:
         return None

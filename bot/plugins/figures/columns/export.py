@@ -12,7 +12,7 @@ from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.plugins.figures.columns.headings import to_heading
 from bot.plugins.figures.columns.labels import value_text
-from bot.plugins.figures.columns.models import NO_YEAR, Cell, CellKey, ColumnKind, RegisterColumn
+from bot.plugins.figures.columns.models import NO_YEAR, ColumnKind, RegisterColumn
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 
 
@@ -20,18 +20,20 @@ def list_columns(context: Context, language: Language) -> list[ExportColumn]:
     translate = context.app.renderer.translator.to_plain_text
     repository = context.store.use(RegisterColumnRepository)
     columns = repository.list_all()
-    cells = repository.load_cells_of_columns([column.id for column in columns])
+    known = repository.load_values_of_columns([column.id for column in columns])
     values: dict[tuple[int, int], dict[int, str | Decimal]] = defaultdict(dict)
-    for key, cell in cells.items():
-        value = cell.value
+    years = defaultdict(set)
+    for key, value in known.items():
+        years[key.column_id].add(key.year)
+        by_organisation = values[key.column_id, key.year]
         if isinstance(value, bool):
-            value = translate(value_text(value), language)
-        if value is not None:
-            values[key.column_id, key.year][key.organisation_id] = value
+            by_organisation[key.organisation_id] = translate(value_text(value), language)
+        else:
+            by_organisation[key.organisation_id] = value
 
     mark = translate(Text("sheet-own-column"), language)
     exported = []
-    for column, year in _list_columns_with_years(columns, cells, context.local_now.year):
+    for column, year in _list_columns_with_years(columns, years, context.local_now.year):
         heading = to_heading(column, year, columns, mark)
         is_numeric = column.kind is ColumnKind.NUMBER
         exported.append(ExportColumn(heading, values[column.id, year], is_numeric))
@@ -39,17 +41,13 @@ def list_columns(context: Context, language: Language) -> list[ExportColumn]:
 
 
 def _list_columns_with_years(
-    columns: Sequence[RegisterColumn], cells: Mapping[CellKey, Cell], this_year: int
+    columns: Sequence[RegisterColumn], years: Mapping[int, set[int]], this_year: int
 ) -> list[tuple[RegisterColumn, int]]:
     """Return each column with every year that has a value. An empty one has this year."""
-    years = defaultdict(set)
-    for key, cell in cells.items():
-        if cell.value is not None:
-            years[key.column_id].add(key.year)
     listed = []
     for column in columns:
         if column.is_yearly:
-            listed += [(column, year) for year in sorted(years[column.id] or {this_year})]
+            listed += [(column, year) for year in sorted(years.get(column.id, {this_year}))]
         else:
             listed.append((column, NO_YEAR))
     return listed

@@ -101,11 +101,11 @@ def _list_years(
 ) -> list[Block]:
     """Return a line for each column by year, with the organisation's values of all years."""
     repository = context.store.use(RegisterColumnRepository)
-    cells = repository.load_cells_of_organisations([organisation.id])
+    values = repository.load_values_of_organisations([organisation.id])
     values_by_column: dict[int, list[Text]] = {}
-    for key, cell in cells.items():
-        if key.year != NO_YEAR and cell.value is not None:
-            text = Text.of("cell-in-year", year=str(key.year), value=labels.value_text(cell.value))
+    for key, value in values.items():
+        if key.year != NO_YEAR:
+            text = Text.of("cell-in-year", year=str(key.year), value=labels.value_text(value))
             values_by_column.setdefault(key.column_id, []).append(text)
     if not values_by_column:
         return []

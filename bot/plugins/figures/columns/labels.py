@@ -5,6 +5,7 @@ from __future__ import annotations
 from decimal import Decimal
 
 from bot.framework.screen import Text
+from bot.plugins.figures.columns.headings import join_label
 from bot.plugins.figures.columns.models import (
     NO_YEAR,
     CellValue,
@@ -16,12 +17,7 @@ from bot.plugins.figures.columns.models import (
 
 def column_label(column: RegisterColumn, year: int = NO_YEAR) -> Text:
     """Return "Revenue, million roubles, 2025", or as much of that as there is."""
-    parts = [column.name]
-    if column.unit:
-        parts.append(column.unit)
-    if year != NO_YEAR:
-        parts.append(str(year))
-    return Text.of("as-is", text=", ".join(parts))
+    return Text.of("as-is", text=join_label(column, year))
 
 
 def value_text(value: CellValue | None, unit: str | None = None) -> Text:

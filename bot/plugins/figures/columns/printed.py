@@ -42,19 +42,27 @@ def load_printed_columns(
     context: Context, organisation_ids: Collection[int]
 ) -> list[PrintedColumn]:
     """Return the columns that have something to print about these organisations, in order."""
-    repository = context.store.use(RegisterColumnRepository)
-    columns = [each for each in repository.list_all() if each.printing is not Printing.NOT_PRINTED]
-    cells_by_column: dict[int, list[Cell]] = defaultdict(list)
-    for key, cell in repository.load_cells_of_columns([column.id for column in columns]).items():
-        if key.organisation_id in organisation_ids:
-            cells_by_column[key.column_id].append(cell)
-
+    columns = context.store.use(RegisterColumnRepository).list_all()
+    cells_by_column = load_printed_cells(context, columns, organisation_ids)
     printed_columns = []
     for column in columns:
         printed = select_printed(column, cells_by_column[column.id], context.today.year)
         if printed is not None:
             printed_columns.append(printed)
     return printed_columns
+
+
+def load_printed_cells(
+    context: Context, columns: Sequence[RegisterColumn], organisation_ids: Collection[int]
+) -> defaultdict[int, list[Cell]]:
+    """Return these organisations' cells by column id. A column that is not printed has none."""
+    repository = context.store.use(RegisterColumnRepository)
+    printed_ids = [each.id for each in columns if each.printing is not Printing.NOT_PRINTED]
+    cells_by_column = defaultdict(list)
+    for key, cell in repository.load_cells_of_columns(printed_ids).items():
+        if key.organisation_id in organisation_ids:
+            cells_by_column[key.column_id].append(cell)
+    return cells_by_column
 
 
 def select_printed(

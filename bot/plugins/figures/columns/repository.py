@@ -9,7 +9,14 @@ from typing import Any
 
 from bot.framework.records.models import Change
 from bot.plugins.figures.columns import rules
-from bot.plugins.figures.columns.models import Cell, CellKey, ColumnKind, Printing, RegisterColumn
+from bot.plugins.figures.columns.models import (
+    Cell,
+    CellKey,
+    CellValue,
+    ColumnKind,
+    Printing,
+    RegisterColumn,
+)
 from storage.sql import Repository, from_row
 
 
@@ -47,6 +54,16 @@ class RegisterColumnRepository(Repository):
         cells = self._sql.list_of("list_cells_of_organisations", _cell_from_row, ids=ids)
         return {cell.key: cell for cell in cells}
 
+    def load_values_of_columns(self, column_ids: Collection[int]) -> dict[CellKey, CellValue]:
+        """Return the known values, also those of former participants."""
+        return _known_values(self.load_cells_of_columns(column_ids))
+
+    def load_values_of_organisations(
+        self, organisation_ids: Collection[int]
+    ) -> dict[CellKey, CellValue]:
+        """Return the known values, of all columns and years."""
+        return _known_values(self.load_cells_of_organisations(organisation_ids))
+
     def load_cells_of_years(self, years: Mapping[int, int]) -> dict[CellKey, Cell]:
         """Return the cells of one year of each column, given as {column id: year}."""
         wanted = [{"column_id": column_id, "year": year} for column_id, year in years.items()]
@@ -78,6 +95,10 @@ class RegisterColumnRepository(Repository):
                 {**cell.key._asdict(), "value": value, "printing_limit": cell.printing_limit}
             )
         self._sql.change("save_register_cells", cells=json.dumps(rows))
+
+
+def _known_values(cells: Mapping[CellKey, Cell]) -> dict[CellKey, CellValue]:
+    return {key: cell.value for key, cell in cells.items() if cell.value is not None}
 
 
 def _cell_from_row(row: Any) -> Cell:  # noqa: ANN401 - a database row

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import replace
-from decimal import Decimal
 from zlib import crc32
 
 from bot.framework.dates import until_time
@@ -24,13 +23,13 @@ from bot.framework.records import access
 from bot.framework.records.models import Response, Subject, type_name
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text, lines
-from bot.lib.parsing.decimals import to_typed
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
 from bot.plugins.figures.columns import rules, services
 from bot.plugins.figures.columns.labels import value_text
 from bot.plugins.figures.columns.models import Cell, CellKey, CellValue, ColumnKind
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
+from bot.plugins.figures.columns.views import to_typed
 from bot.plugins.figures.requests.models import AskedColumn, FigureRequest
 from bot.plugins.figures.requests.wording import (
     PROMISES,
@@ -40,7 +39,6 @@ from bot.plugins.figures.requests.wording import (
 )
 from bot.plugins.figures.vocabulary.quantities import NO_WORDS
 
-_DECIMAL_MARKS = {Language.RU: ",", Language.EN: "."}
 _TWO_NUMBERS = re.compile(r"\d\D*\s\D*\d")
 
 
@@ -51,13 +49,6 @@ def question_key(asked: AskedColumn) -> str:
     """
     meaning = f"{asked.column.kind} {asked.column.unit} {asked.year}"
     return f"figure_{asked.column.id}_{crc32(meaning.encode()):x}"
-
-
-def _to_answer(value: CellValue | None, language: Language) -> str:
-    """Return a value as it stands in its field; "" if it is unknown."""
-    if isinstance(value, Decimal):
-        return to_typed(value, _DECIMAL_MARKS[language])
-    return rules.to_stored(value) or ""
 
 
 def _explain(refusal: Refusal, text: str, *, has_later_questions: bool) -> Refusal:
@@ -78,7 +69,7 @@ def _build_question(
 
     def parse(text: str, context: ParseContext) -> str:
         try:
-            return _to_answer(rules.parse_value(text, column), language)
+            return to_typed(rules.parse_value(text, column), language)
         except Refusal as refusal:
             is_in_chat = not context.is_whole_answer
             raise _explain(refusal, text, has_later_questions=is_in_chat and not is_last) from None
@@ -118,7 +109,7 @@ def _build_form(request: Request, subject: int) -> Form:
     form = replace(
         ANSWER_FORM,
         questions=tuple(questions),
-        is_edit=has_answered(request, figure_request, organisation_id),
+        is_edit=organisation_id in load_answered(request, figure_request),
     )
     if is_own:
         summary = lines(
@@ -140,7 +131,8 @@ def _describe_staff_values(
     cells = repository.load_cells_of_organisations([organisation_id])
     for asked in figure_request.asked_columns:
         key = asked.cell_of(organisation_id)
-        if find_value(cells, key) is not None and cells[key].printing_limit is None:
+        cell = cells.get(key, Cell(key, None))
+        if cell.value is not None and cell.printing_limit is None:
             return Text("figures-staff-values")
     return None
 
@@ -154,18 +146,10 @@ def _describe_deadline(context: Context, figure_request: FigureRequest) -> Text:
 ANSWER_FORM = Form("figure_answer", (), build_for=_build_form)
 
 
-def find_response(
-    context: Context, figure_request: FigureRequest, organisation_id: int
-) -> Response | None:
-    for response in context.store.responses.list_for(Subject.of(figure_request)):
-        if response.organisation_id == organisation_id:
-            return response
-    return None
-
-
-def has_answered(request: Request, figure_request: FigureRequest, organisation_id: int) -> bool:
-    response = find_response(request, figure_request, organisation_id)
-    return response is not None and response.answered_at is not None
+def load_answered(context: Context, figure_request: FigureRequest) -> dict[int, Response]:
+    """Return the responses of those who have answered, by organisation id."""
+    all_responses = context.store.responses.list_for(Subject.of(figure_request))
+    return {each.organisation_id: each for each in all_responses if each.answered_at}
 
 
 def initial_answers(
@@ -173,13 +157,13 @@ def initial_answers(
 ) -> Answers:
     """Return the present values. Until the organisation has answered, a missing one is asked."""
     repository = request.store.use(RegisterColumnRepository)
-    cells = repository.load_cells_of_organisations([organisation_id])
-    is_correction = has_answered(request, figure_request, organisation_id)
+    values = repository.load_values_of_organisations([organisation_id])
+    is_correction = organisation_id in load_answered(request, figure_request)
     answers = {}
     for asked in figure_request.asked_columns:
-        value = find_value(cells, asked.cell_of(organisation_id))
+        value = values.get(asked.cell_of(organisation_id))
         if value is not None or is_correction:
-            answers[question_key(asked)] = _to_answer(value, request.language)
+            answers[question_key(asked)] = to_typed(value, request.language)
     return answers
 
 
@@ -210,7 +194,7 @@ def check_sizes(
     descriptions = []
     for key, value in changes.items():
         entry = f"doubted_{key.column_id}"
-        typed = _to_answer(value, request.language)
+        typed = to_typed(value, request.language)
         if draft_answers.get(entry) != typed and services.is_far_off(request, key, value):
             column = columns[key.column_id]
             doubted[entry] = typed
@@ -218,9 +202,3 @@ def check_sizes(
     if doubted:
         reason = Refusal("figures-far-off", figures="; ".join(descriptions))
         raise QuestionNeededError(reason, doubted)
-
-
-def find_value(cells: Mapping[CellKey, Cell], key: CellKey) -> CellValue | None:
-    if key not in cells:
-        return None
-    return cells[key].value

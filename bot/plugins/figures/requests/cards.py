@@ -43,11 +43,11 @@ from bot.framework.screen import (
 )
 from bot.plugins.figures.columns.callbacks import NewColumn
 from bot.plugins.figures.columns.labels import column_label, coverage_text, total_text, value_text
-from bot.plugins.figures.columns.models import Cell, CellKey, ColumnKind, Printing
+from bot.plugins.figures.columns.models import CellKey, CellValue, ColumnKind, Printing
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.columns.rules import add_up
 from bot.plugins.figures.requests import views
-from bot.plugins.figures.requests.answer_form import find_value
+from bot.plugins.figures.requests.answer_form import load_answered
 from bot.plugins.figures.requests.callbacks import (
     AskForFigures,
     GiveFigures,
@@ -56,7 +56,7 @@ from bot.plugins.figures.requests.callbacks import (
     ShowFigureRequests,
 )
 from bot.plugins.figures.requests.models import AskedColumn, FigureRequest, Turnout
-from bot.plugins.figures.requests.policies import list_represented
+from bot.plugins.figures.requests.policies import list_asked_ids, list_represented
 from bot.plugins.figures.requests.repository import FigureRequestRepository
 from bot.plugins.figures.requests.wording import PROMISES, PROMISES_FOR_STAFF, title, value_label
 
@@ -64,7 +64,7 @@ MAX_MAIN_COLUMNS = 3
 """How many values a chat and a phone show in a row of answers. The row opens them all."""
 MAX_VALUES_ON_ORGANISATION_CARD = 12
 
-Cells = Mapping[CellKey, Cell]
+KnownValues = Mapping[CellKey, CellValue]
 
 
 def request_card(request: Request, figure_request: FigureRequest) -> Screen:
@@ -112,7 +112,7 @@ def _promises(figure_request: FigureRequest, wording: Mapping[Printing, Text]) -
 
 def _without_values_callout(request: Request, figure_request: FigureRequest) -> Callout:
     """Lead a representative with an emailed link to the form; tell a contact who answers."""
-    asked_ids = {each.organisation_id for each in responses.list_for(request, figure_request)}
+    asked_ids = set(list_asked_ids(request, figure_request))
     if asked_ids.isdisjoint(request.list_acting_ids()):
         return Callout("neutral", Text("figures-for-representatives"))
     return Callout(
@@ -131,7 +131,7 @@ def _own_blocks(
     if not organisations:
         return []
     repository = request.store.use(RegisterColumnRepository)
-    cells = repository.load_cells_of_organisations(
+    known = repository.load_values_of_organisations(
         [organisation.id for organisation in organisations]
     )
     responses_by_id = {response.organisation_id: response for response in all_responses}
@@ -139,7 +139,7 @@ def _own_blocks(
     blocks: list[Block] = []
     for organisation in organisations:
         response = responses_by_id[organisation.id]
-        values = [find_value(cells, asked.cell_of(organisation.id)) for asked in asked_columns]
+        values = [known.get(asked.cell_of(organisation.id)) for asked in asked_columns]
         has_values = any(value is not None for value in values)
         callout = _answer_callout(figure_request, response, has_values=has_values)
         if len(organisations) > 1 or request.actor.is_organiser:
@@ -147,7 +147,7 @@ def _own_blocks(
         else:
             blocks.append(Closing(callout))
         if response.answered_at or has_values:
-            blocks.append(_value_facts(asked_columns, organisation.id, cells))
+            blocks.append(_value_facts(asked_columns, organisation.id, known))
     return blocks
 
 
@@ -172,10 +172,12 @@ def _naming(callout: Callout, organisation: Organisation) -> list[Block]:
     return [NotInChat(named), ChatOnly(Table([row], lambda row: row))]
 
 
-def _value_facts(asked_columns: Sequence[AskedColumn], organisation_id: int, cells: Cells) -> Facts:
+def _value_facts(
+    asked_columns: Sequence[AskedColumn], organisation_id: int, known: KnownValues
+) -> Facts:
     pairs = []
     for asked in asked_columns:
-        value = find_value(cells, asked.cell_of(organisation_id))
+        value = known.get(asked.cell_of(organisation_id))
         pairs.append((value_label(asked), value_text(value, asked.column.unit)))
     return Facts(pairs)
 
@@ -187,7 +189,7 @@ def _staff_blocks(
     request: Request, figure_request: FigureRequest, all_responses: Sequence[Response]
 ) -> list[Block]:
     """Return the totals of the answers, and who answered what."""
-    given = {each.organisation_id: each for each in all_responses if each.answered_at}
+    given = load_answered(request, figure_request)
     if not given and figure_request.has_earlier_answers:
         hint = Text("figures-asked-again-hint")
         return [Callout("neutral", Text("figures-asked-again"), text=hint)]
@@ -195,13 +197,13 @@ def _staff_blocks(
         return [
             Callout("neutral", Text("figures-no-answers"), text=Text("figures-no-answers-hint"))
         ]
-    cells = request.store.use(RegisterColumnRepository).load_cells_of_organisations(given)
+    known = request.store.use(RegisterColumnRepository).load_values_of_organisations(given)
     figures = []
     for asked in figure_request.asked_columns:
         if asked.column.kind is not ColumnKind.TEXT:
-            figures.append(_total_figure(asked, list(given), cells, len(all_responses)))
+            figures.append(_total_figure(asked, list(given), known, len(all_responses)))
     blocks: list[Block] = [
-        NotInChat(_answers_table(request, figure_request, given, cells)),
+        NotInChat(_answers_table(request, figure_request, given, known)),
         ChatOnly(Section(Text("figures-answers"), ShowFigureAnswers(figure_request.id))),
     ]
     if not figures:
@@ -210,23 +212,22 @@ def _staff_blocks(
 
 
 def answers_screen(request: Request, figure_request: FigureRequest) -> Screen:
-    all_responses = responses.list_for(request, figure_request)
-    given = {each.organisation_id: each for each in all_responses if each.answered_at}
-    cells = request.store.use(RegisterColumnRepository).load_cells_of_organisations(given)
+    given = load_answered(request, figure_request)
+    known = request.store.use(RegisterColumnRepository).load_values_of_organisations(given)
     back = Button(Text("form-back"), ShowFigureRequest(figure_request.id))
     return screen(
         Heading(title(figure_request)),
-        _answers_table(request, figure_request, given, cells),
+        _answers_table(request, figure_request, given, known),
         buttons=[back.as_back()],
         source=ShowFigureAnswers(figure_request.id),
     )
 
 
 def _total_figure(
-    asked: AskedColumn, answered_ids: Sequence[int], cells: Cells, asked_count: int
+    asked: AskedColumn, answered_ids: Sequence[int], known: KnownValues, asked_count: int
 ) -> Figure:
     column = asked.column
-    total = add_up([find_value(cells, asked.cell_of(each)) for each in answered_ids], column)
+    total = add_up([known.get(asked.cell_of(each)) for each in answered_ids], column)
     if total.amount is None:
         return Figure(column.name, value_text(None), note=coverage_text(total, asked_count))
     amount = value_text(total.amount)
@@ -237,7 +238,10 @@ def _total_figure(
 
 
 def _answers_table(
-    request: Request, figure_request: FigureRequest, given: Mapping[int, Response], cells: Cells
+    request: Request,
+    figure_request: FigureRequest,
+    given: Mapping[int, Response],
+    known: KnownValues,
 ) -> Table[Organisation]:
     organisations = [each for each in request.store.organisations.list_all() if each.id in given]
     names = request.store.use(FigureRequestRepository).load_answerer_names(figure_request.id)
@@ -250,7 +254,7 @@ def _answers_table(
         columns.append(Column(label, is_main=position < MAX_MAIN_COLUMNS, is_numeric=is_numeric))
 
     def to_row(organisation: Organisation) -> Row:
-        values = [find_value(cells, asked.cell_of(organisation.id)) for asked in asked_columns]
+        values = [known.get(asked.cell_of(organisation.id)) for asked in asked_columns]
         note = _describe_response(request, given[organisation.id], names.get(organisation.id))
         return Row(
             lines(organisation.name, note),
@@ -334,7 +338,7 @@ def organisation_part(request: Request, organisation_id: int) -> Screen:
         for asked in figure_request.asked_columns:
             asked_by_cell.setdefault(asked.cell_of(organisation_id), asked)
     latest = list(asked_by_cell.values())[:MAX_VALUES_ON_ORGANISATION_CARD]
-    cells = request.store.use(RegisterColumnRepository).load_cells_of_organisations(
+    known = request.store.use(RegisterColumnRepository).load_values_of_organisations(
         [organisation_id]
     )
 
@@ -345,7 +349,7 @@ def organisation_part(request: Request, organisation_id: int) -> Screen:
         link = Button(Text("figures-change"), give)
     return screen(
         Heading(Text("figures-on-card"), link=link),
-        _value_facts(latest, organisation_id, cells),
+        _value_facts(latest, organisation_id, known),
         Text("figures-on-card-hint"),
         buttons=[link.as_rare()],  # in a chat it takes no place from the card's own buttons
     )

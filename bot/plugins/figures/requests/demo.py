@@ -18,7 +18,6 @@ from bot.plugins.figures.columns.demo import load_columns
 from bot.plugins.figures.columns.models import CellKey, CellValue
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.requests import forms, services
-from bot.plugins.figures.requests.answer_form import find_value
 from bot.plugins.figures.requests.handlers import FIGURE_REQUEST
 from bot.plugins.figures.requests.models import FigureRequest
 from bot.sandbox.demo.scene import Scene
@@ -87,12 +86,12 @@ def _invent_values(
 ) -> dict[CellKey, CellValue | None]:
     """Return the year before's numbers, grown by a few per cent. An unknown one stays unknown."""
     repository = request.store.use(RegisterColumnRepository)
-    cells = repository.load_cells_of_organisations([organisation_id])
+    known = repository.load_values_of_organisations([organisation_id])
     growth = 1 + Decimal(organisation_id % 7 + 2) / 100
     values: dict[CellKey, CellValue | None] = {}
     for asked in figure_request.asked_columns:
         year_before = replace(asked, year=asked.year - 1)
-        earlier = find_value(cells, year_before.cell_of(organisation_id))
+        earlier = known.get(year_before.cell_of(organisation_id))
         if isinstance(earlier, Decimal):
             values[asked.cell_of(organisation_id)] = (earlier * growth).quantize(earlier)
     return values

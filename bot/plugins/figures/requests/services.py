@@ -10,14 +10,14 @@ from dataclasses import replace
 
 from bot.framework.acting import ActingFor
 from bot.framework.records import copies, responses
-from bot.framework.records.models import MAX_DAILY_CORRECTIONS, Audience, Response, Subject
+from bot.framework.records.models import MAX_DAILY_CORRECTIONS, Audience, Subject
 from bot.framework.request import Context, JobContext, Request
 from bot.lib.refusal import Refusal
 from bot.plugins.figures.columns.models import Cell, CellKey, CellValue, Printing
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.columns.rules import least_open
 from bot.plugins.figures.columns.services import set_values
-from bot.plugins.figures.requests.answer_form import find_response, find_value
+from bot.plugins.figures.requests.answer_form import load_answered
 from bot.plugins.figures.requests.forms import list_voter_ids
 from bot.plugins.figures.requests.models import FigureRequest
 from bot.plugins.figures.requests.policies import list_asked_ids
@@ -57,10 +57,7 @@ def save(
     is_past = edited.due_at <= request.now
     if is_past and old.is_for_everybody and edited.is_for_everybody:
         asked_ids = list_asked_ids(request, old)  # those who joined later would be late at once
-    answered_ids = []
-    for response in responses.list_for(request, old):
-        if response.answered_at:
-            answered_ids.append(response.organisation_id)
+    answered_ids = list(load_answered(request, old))
     asked_ids = {*asked_ids, *answered_ids}
     if not asked_ids:
         raise Refusal("figures-nobody-to-ask")
@@ -122,8 +119,9 @@ def follow_column(context: Context, column_id: int) -> None:
 # Answering
 
 
-def _is_own_answer(response: Response | None) -> bool:
-    return response is not None and response.answered_at is not None and not response.is_entered
+def _has_own_answer(context: Context, figure_request: FigureRequest, organisation_id: int) -> bool:
+    response = load_answered(context, figure_request).get(organisation_id)
+    return response is not None and not response.is_entered
 
 
 def check_not_overtaken(
@@ -138,12 +136,11 @@ def check_not_overtaken(
         seen: The values with which their form opened.
     """
     organisation_id = acting_for.organisation_id
-    response = find_response(context, figure_request, organisation_id)
-    if not (acting_for.is_entered and _is_own_answer(response)):
+    if not (acting_for.is_entered and _has_own_answer(context, figure_request, organisation_id)):
         return
     repository = context.store.use(RegisterColumnRepository)
-    cells = repository.load_cells_of_organisations([organisation_id])
-    if any(find_value(cells, key) != value for key, value in seen.items()):
+    values = repository.load_values_of_organisations([organisation_id])
+    if any(values.get(key) != value for key, value in seen.items()):
         raise Refusal("figures-own-answer-stands")
 
 
@@ -164,8 +161,7 @@ def answer(
         Refusal: If staff enter an answer without any value.
     """
     organisation_id = acting_for.organisation_id
-    response = find_response(request, figure_request, organisation_id)
-    is_correction = _is_own_answer(response)
+    is_correction = _has_own_answer(request, figure_request, organisation_id)
     repository = request.store.use(RegisterColumnRepository)
     cells = repository.load_cells_of_organisations([organisation_id])
     values_by_limit: dict[Printing, dict[CellKey, CellValue | None]] = {}

@@ -137,14 +137,18 @@ def _count_values(
 ) -> int:
     """Return how many of the asked cells are filled in already."""
     repository = context.store.use(RegisterColumnRepository)
-    cells = repository.load_cells_of_columns(figure_request.column_ids)
+    values = repository.load_values_of_columns(figure_request.column_ids)
+    places = _list_places(figure_request)
     count = 0
-    for asked in figure_request.asked_columns:
-        for organisation_id in asked_ids:
-            cell = cells.get(asked.cell_of(organisation_id))
-            if cell is not None and cell.value is not None:
-                count += 1
+    for key in values:
+        if (key.column_id, key.year) in places and key.organisation_id in asked_ids:
+            count += 1
     return count
+
+
+def _list_places(figure_request: FigureRequest) -> set[tuple[int, int]]:
+    """Return the column's id and the year of everything that is asked for."""
+    return {(asked.column.id, asked.year) for asked in figure_request.asked_columns}
 
 
 def _overlaps(
@@ -154,8 +158,7 @@ def _overlaps(
     other: FigureRequest,
 ) -> bool:
     """Return whether another request asks one of these organisations for one of the same cells."""
-    places = {(asked.column.id, asked.year) for asked in figure_request.asked_columns}
-    if not any((asked.column.id, asked.year) in places for asked in other.asked_columns):
+    if _list_places(figure_request).isdisjoint(_list_places(other)):
         return False
     return not set(asked_ids).isdisjoint(list_asked_ids(context, other))
 
