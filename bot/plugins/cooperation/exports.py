@@ -30,8 +30,9 @@ from bot.lib.reports.paper import UNKNOWN
 from bot.lib.reports.spreadsheet_writer import Cell, PaperLayout, Table
 from bot.plugins.cooperation import connectedness, services, views
 from bot.plugins.cooperation.labels import HAS_CONTRACT_LABELS, LINK_KIND_LABELS
-from bot.plugins.cooperation.models import Link, Project
+from bot.plugins.cooperation.models import Project
 from bot.plugins.cooperation.repository import LinkRepository
+from bot.plugins.cooperation.rules import Connectedness
 
 MAX_GRID_SIZE = 40
 """The most participants in a matrix that is laid out as a grid. A larger one is nearly empty."""
@@ -66,7 +67,7 @@ def matrix_table(context: Context, language: Language) -> Table:
         "paper-annex-subtitle", cluster=context.app.cluster_name, day=context.today
     )
     figures = connectedness.load(context)
-    cells = _matrix_cells(figures.links)
+    cells = _matrix_cells(figures)
     names = {participant.id: participant.name for participant in figures.participants}
 
     rows: list[tuple[Cell, ...]] = []
@@ -88,10 +89,10 @@ def matrix_table(context: Context, language: Language) -> Table:
     return Table(title, header, tuple(rows), context.local_now, paper=layout)
 
 
-def _matrix_cells(links: Sequence[Link]) -> dict[tuple[int, int], str]:
+def _matrix_cells(figures: Connectedness) -> dict[tuple[int, int], str]:
     """Return the text of each filled cell, by the ids of its supplier and its customer."""
-    active = Counter(link.side_ids for link in links if link.is_active)
-    planned = Counter(link.side_ids for link in links if not link.is_active)
+    active = Counter(link.side_ids for link in figures.active_links)
+    planned = Counter(link.side_ids for link in figures.planned_links)
     cells = {pair: str(count) for pair, count in active.items()}
     for pair, count in planned.items():
         if pair in cells:

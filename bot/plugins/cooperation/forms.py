@@ -42,21 +42,22 @@ _HAS_CONTRACT_BY_ANSWER = {"yes": True, "no": False, "unstated": None}
 _ANSWER_BY_HAS_CONTRACT = {True: "yes", False: "no", None: "unstated"}
 
 
+def _select_own(context: Context, names: dict[int, str]) -> dict[int, str]:
+    own_ids = context.store.organisations.list_acting_ids(context.actor_id)
+    return {id_: name for id_, name in names.items() if id_ in own_ids}
+
+
 def _list_own_first(context: Context) -> dict[int, str]:
     """Return the participants' names by id, first those for which the user acts."""
-    own_ids = context.store.organisations.list_acting_ids(context.actor_id)
     names = questions.list_participants(context)
-    own_names = {id_: name for id_, name in names.items() if id_ in own_ids}
-    return own_names | names
+    return _select_own(context, names) | names
 
 
 def _list_possible_leads(context: Context) -> dict[int, str]:
     """Offer staff every participant, and a member only those for which they act."""
-    names = _list_own_first(context)
     if context.actor_id in context.store.organisers.list_ids():
-        return names
-    own_ids = context.store.organisations.list_acting_ids(context.actor_id)
-    return {id_: name for id_, name in names.items() if id_ in own_ids}
+        return _list_own_first(context)
+    return _select_own(context, questions.list_participants(context))
 
 
 def _parse_date(text: str, context: ParseContext) -> str:

@@ -244,8 +244,10 @@ def show_connectedness(request: Request) -> Screen:
     unconfirmed = [link for link in links if is_staff and not link.is_confirmed]
 
     blocks: list[Block | None] = [Heading(Text("connectedness-title"))]
+    buttons = []
     if figures.links:
         blocks.append(Folded(connectedness.main_figures(figures)))
+        buttons.append(Button(Text("connectedness-matrix"), callbacks.DownloadLinkMatrix()))
     else:
         blocks.append(Callout("neutral", Text("connectedness-none"), text=Text("links-how")))
     if is_staff:
@@ -258,9 +260,6 @@ def show_connectedness(request: Request) -> Screen:
         *views.participant_tables(figures, is_staff=is_staff),
     ]
 
-    buttons = []
-    if figures.links:
-        buttons.append(Button(Text("connectedness-matrix"), callbacks.DownloadLinkMatrix()))
     if is_staff and len(figures.participants) > 1:
         buttons.append(Button(Text("link-survey"), callbacks.StartLinkSurvey()).as_primary())
     buttons.append(views.TO_COOPERATION)

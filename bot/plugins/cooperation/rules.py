@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
@@ -47,7 +48,7 @@ def edit_link(old: Link, new: Link, own_ids: Collection[int], *, is_staff: bool)
     edit keeps the answer: the other side is told, and can still say that the link is wrong.
     """
     has_other_sides = set(new.side_ids) != set(old.side_ids)
-    is_edited_by_side = any(side_id in own_ids for side_id in old.side_ids)
+    is_edited_by_side = not set(own_ids).isdisjoint(old.side_ids)
     if has_other_sides or (is_edited_by_side and not old.is_confirmed):
         return state_link(new, own_ids, is_staff=is_staff)
     return replace(new, state=old.state, asked_id=old.asked_id, is_entered=old.is_entered)
@@ -118,9 +119,7 @@ class Connectedness:
     @property
     def industrial_with_contract(self) -> list[Organisation]:
         """The industrial participants that are a side of one of `contracted_links`."""
-        side_ids: set[int] = set()
-        for link in self.contracted_links:
-            side_ids.update(link.side_ids)
+        side_ids = count_by_side(self.contracted_links).keys()
         return [participant for participant in self.industrial if participant.id in side_ids]
 
     @property
@@ -132,6 +131,14 @@ class Connectedness:
         return round(100 * self.pair_count / possible_pairs, 1)
 
 
+def count_by_side(links: Iterable[Link]) -> Counter[int]:
+    """Count the links of each organisation, whether it supplies or receives."""
+    counts: Counter[int] = Counter()
+    for link in links:
+        counts.update(link.side_ids)
+    return counts
+
+
 def measure(participants: Sequence[Organisation], links: Sequence[Link]) -> Connectedness:
     """Compute the figures, in linear time. Links that are not confirmed do not count."""
     confirmed = [link for link in links if link.is_confirmed]
@@ -139,9 +146,7 @@ def measure(participants: Sequence[Organisation], links: Sequence[Link]) -> Conn
     eligible = [participant for participant in participants if participant.votes]
     neighbours = find_neighbours([participant.id for participant in eligible], active)
     group_sizes = [len(group) for group in list_groups(neighbours) if len(group) > 1]
-    linked_ids: set[int] = set()
-    for link in active:
-        linked_ids.update(link.side_ids)
+    linked_ids = count_by_side(active).keys()
 
     industrial = [
         participant

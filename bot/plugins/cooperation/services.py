@@ -192,9 +192,8 @@ def _update_project(request: Request, old: Project, new: Project) -> None:
 
 def leave_project(request: Request, project: Project, acting_for: ActingFor) -> Project:
     """Take a participant off a project, tell the lead, and return the project as stored."""
-    staying = {
-        id_: name for id_, name in project.ticked.items() if id_ != acting_for.organisation_id
-    }
+    staying = dict(project.ticked)
+    del staying[acting_for.organisation_id]
     changed = replace(project, ticked=staying)
     _update_project(request, project, changed)
     request.store.changes.add(

@@ -238,11 +238,10 @@ def partner_table(
             return _partner_project_row(item, organisation_id)
         return _partner_row(item, organisation_id)
 
-    from_suppliers = [link for link in links if link.customer_id == organisation_id]
-    to_customers = [link for link in links if link.supplier_id == organisation_id]
+    suppliers_first = sorted(links, key=lambda link: link.customer_id != organisation_id)
     by_sides: dict[tuple[int, int], list[Link]] = {}
     single_links = []
-    for link in [*from_suppliers, *to_customers]:
+    for link in suppliers_first:
         by_sides.setdefault((link.supplier_id, link.customer_id), []).append(link)
         single_links.append([link])
     in_chat: Table[list[Link] | Project] = Table([*single_links, *projects], to_row)
@@ -415,18 +414,15 @@ def describe_project(project: Project) -> Facts:
 
 def project_aside(context: Context, project: Project) -> Aside:
     """Return a project's terms and its participants, as far as it has any."""
-    terms: dict[str, Value] = {}
-    if project.budget:
-        terms["label-project_budget"] = project.budget
+    terms: dict[str, Value] = {"label-project_budget": project.budget}
     if project.starts_on:
         terms["label-project_start"] = short_day(context, project.starts_on)
     if project.ends_on:
         terms["label-project_until"] = short_day(context, project.ends_on)
-    if project.priority:
-        terms["label-project_priority"] = project.priority
+    terms["label-project_priority"] = project.priority
 
     blocks: list[Block] = []
-    if terms:
+    if any(terms.values()):
         blocks += [Heading(Text("project-terms")), Facts(terms)]
     names = list(project.participants.values())
     caption = Text("label-project_participants")

@@ -56,8 +56,12 @@ def find_courses(plan: Plan) -> list[Course]:
             points = _loop(first, last, start.step_out(loop_widths[arrow]).x)
         elif arrow.passage:
             middle = find_box(plan, arrow.passage).expand(GAP)
-            entry_x = middle.left if start.side == RIGHT else middle.right
-            exit_x = middle.right if start.side == RIGHT else middle.left
+            if start.side == RIGHT:
+                entry_x = middle.left
+                exit_x = middle.right
+            else:
+                entry_x = middle.right
+                exit_x = middle.left
             points = _sweep(first, Point(entry_x, arrow.passage.y))
             points += _sweep(Point(exit_x, arrow.passage.y), last)
         else:
@@ -88,7 +92,7 @@ def _spread_ends(plan: Plan) -> Ends:
 
 def _rank_end(arrow: Arrow, node: Node) -> tuple[int, float]:
     """Order ends from the top: loops that go up, arrows to other columns, loops that go down."""
-    other = arrow.end if node is arrow.start else arrow.start
+    other = arrow.other_end(node)
     if other.column != node.column:
         return 1, (arrow.passage or other).y
     if other.y < node.y:

@@ -92,6 +92,9 @@ class Arrow:
     passage: Node | None = None
     """Where it crosses the middle column, if it does."""
 
+    def other_end(self, node: Node) -> Node:
+        return self.end if node is self.start else self.start
+
 
 @dataclass
 class Plan:
@@ -106,7 +109,7 @@ class Plan:
 
     def find_side(self, arrow: Arrow, node: Node) -> int:
         """Return on which side of one of its two boxes an arrow ends: LEFT or RIGHT."""
-        other = arrow.end if node is arrow.start else arrow.start
+        other = arrow.other_end(node)
         if other.column != node.column:
             return RIGHT if other.column > node.column else LEFT
         if len(self.columns) == 1:  # both sides are free, so the arrows share them
