@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from enum import Enum, auto
@@ -26,6 +26,7 @@ from bot.plugins.cooperation.models import Project
 from bot.plugins.cooperation.repository import ProjectRepository
 from bot.plugins.cooperation.rules import Connectedness
 from bot.plugins.documents.repository import DocumentRepository
+from bot.plugins.dossier.decision_table import list_printed
 from bot.plugins.dossier.models import ALL_TIME, ClusterProfile
 from bot.plugins.dossier.proceedings import Proceedings, load_proceedings
 from bot.plugins.dossier.register import register_table
@@ -147,7 +148,8 @@ def load_contents(context: Context, language: Language) -> Contents:
     )
     decisions = {decision.id: decision for decision in oldest_first}
     valid_minutes = list_valid_minutes(context, language)
-    minutes = _omit_fruitless_votes(valid_minutes, decisions.values())
+    proceedings = load_proceedings(context, all_decisions, valid_minutes, ALL_TIME)
+    minutes = [meeting.minutes for meeting in list_printed(proceedings) if meeting.minutes]
     organisations = {
         organisation.id: organisation for organisation in store.organisations.list_all()
     }
@@ -190,7 +192,7 @@ def load_contents(context: Context, language: Language) -> Contents:
         milestones=store.action_items.list_cluster_milestones(),
         has_project_milestones=any(each.project_id in project_ids for each in all_milestones),
         minutes=minutes,
-        proceedings=load_proceedings(context, all_decisions, valid_minutes, ALL_TIME),
+        proceedings=proceedings,
         decisions=decisions,
         connectedness=figures,
         projects=projects,
@@ -216,18 +218,6 @@ def _find_legal_form_vote(context: Context) -> LegalFormVote | None:
             return LegalFormVote(meeting.ends_at.astimezone(context.app.zone).date())
         return LegalFormVote(None)
     return None
-
-
-def _omit_fruitless_votes(
-    minutes: Sequence[IssuedMinutes], decisions: Iterable[Decision]
-) -> list[IssuedMinutes]:
-    """Leave out the minutes of the absentee votes that adopted nothing."""
-    deciding_meeting_ids = {decision.meeting_id for decision in decisions}
-    remaining = []
-    for issued in minutes:
-        if not issued.content.is_remote or issued.edition.meeting_id in deciding_meeting_ids:
-            remaining.append(issued)
-    return remaining
 
 
 def list_projects(context: Context) -> list[Project]:

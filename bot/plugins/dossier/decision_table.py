@@ -49,7 +49,7 @@ def decision_table(proceedings: Proceedings, translate: Translate) -> RuledTable
 
 
 def describe_counts(proceedings: Proceedings, translate: Translate) -> str:
-    """Say how many meetings and absentee votes were held, and what they decided; "" if none was."""
+    """Say how many meetings and absentee votes were held, at least one, and what they decided."""
     meetings = proceedings.meeting_count
     votes = proceedings.absentee_vote_count
     sentences = []
@@ -57,10 +57,8 @@ def describe_counts(proceedings: Proceedings, translate: Translate) -> str:
         sentences.append(translate("proceedings-held-both", meetings=meetings, votes=votes))
     elif meetings:
         sentences.append(translate("proceedings-held-meetings", count=meetings))
-    elif votes:
-        sentences.append(translate("proceedings-held-votes", count=votes))
     else:
-        return ""
+        sentences.append(translate("proceedings-held-votes", count=votes))
 
     without_quorum = 0
     repealed = 0

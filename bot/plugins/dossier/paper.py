@@ -52,8 +52,10 @@ class Chapters:
     def add_prose(self, *spans: Span) -> None:
         self.blocks.append(paragraph(*spans, style=Style.PROSE))
 
-    def add_remark(self, text: str) -> None:
-        self.blocks.append(paragraph(text, style=Style.REMARK))
+    def add_remark(self, *sentences: str) -> None:
+        """Add small print, unless there is nothing to say."""
+        if text := " ".join(sentences).strip():
+            self.blocks.append(paragraph(text, style=Style.REMARK))
 
     def add_table(self, title: str, table: RuledTable) -> int:
         """Add a table under its caption, and return its number."""

@@ -28,7 +28,7 @@ class ReportedDecision:
     """The sums of its ballot's box; None if it was typed."""
     has_dissent: bool
     repeal: Decision | None
-    """The later decision that repealed it."""
+    """The later decision that repealed it, if that was by the end of the period."""
 
     @cached_property
     def outcome(self) -> Outcome | None:
@@ -102,7 +102,7 @@ def load_proceedings(
         all_decisions: The whole register, as `store.decisions.list_all` returns it.
         valid_minutes: All that `list_valid_minutes` returns, of any period.
     """
-    decisions_by_meeting = _load_decisions(context, all_decisions)
+    decisions_by_meeting = _load_decisions(context, all_decisions, period.last)
     meetings = {}
     for issued in valid_minutes:
         meetings[issued.edition.meeting_id] = ReportedMeeting(
@@ -139,7 +139,7 @@ def load_proceedings(
 
 
 def _load_decisions(
-    context: Context, all_decisions: Sequence[Decision]
+    context: Context, all_decisions: Sequence[Decision], last_day: date
 ) -> dict[int, list[ReportedDecision]]:
     """Return the register by meeting id, each meeting's decisions in the order of their clauses."""
     store = context.store
@@ -153,8 +153,9 @@ def _load_decisions(
         if decision.ballot:
             ballot_totals = totals[decision.ballot.id]
         repeal = None
-        if decision.repealed_by_id is not None:
-            repeal = register.get(decision.repealed_by_id)
+        repeal_id = decision.repealed_by_id
+        if repeal_id in register and register[repeal_id].decided_on <= last_day:
+            repeal = register[repeal_id]
         has_dissent = decision.id in ids_with_dissents
         reported = ReportedDecision(decision, ballot_totals, has_dissent, repeal)
         by_meeting[decision.meeting_id].append(reported)

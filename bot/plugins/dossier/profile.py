@@ -36,6 +36,18 @@ SPECIALISATION = "cluster_specialisation"
 SPECIALISED_ORGANISATION = "specialised_organisation"
 REGISTRATION_NUMBER = "registration_number"
 
+_TEXT_FIELDS = {
+    ADDRESSEE: "addressee",
+    ABOUT: "about",
+    PROPOSALS: "proposals",
+    SIGNER_POST: "signer_post",
+    SIGNER_NAME: "signer_name",
+    SPECIALISATION: "specialisation",
+    SPECIALISED_ORGANISATION: "specialised_organisation",
+    REGISTRATION_NUMBER: "registration_number",
+}
+"""The field of `ClusterProfile` that holds each typed answer."""
+
 
 def note_length(answers: Answers) -> list[Text]:
     """Return a warning if the paragraphs will push the summary onto a second page."""
@@ -74,34 +86,18 @@ FORM = Form(
 
 
 def to_answers(profile: ClusterProfile) -> dict[str, str]:
-    return {
-        ADDRESSEE: profile.addressee or "",
-        ABOUT: profile.about or "",
-        PROPOSALS: profile.proposals or "",
-        SIGNER_POST: profile.signer_post or "",
-        SIGNER_NAME: profile.signer_name or "",
-        CLUSTER_TYPE: profile.cluster_type or "",
-        SPECIALISATION: profile.specialisation or "",
-        SPECIALISED_ORGANISATION: profile.specialised_organisation or "",
-        REGISTRATION_NUMBER: profile.registration_number or "",
-    }
+    answers = {CLUSTER_TYPE: str(profile.cluster_type or "")}
+    for key, field in _TEXT_FIELDS.items():
+        answers[key] = getattr(profile, field) or ""
+    return answers
 
 
 def _from_answers(answers: Answers) -> ClusterProfile:
     cluster_type = None
     if answers[CLUSTER_TYPE]:
         cluster_type = ClusterType(answers[CLUSTER_TYPE])
-    return ClusterProfile(
-        cluster_type=cluster_type,
-        specialisation=answers[SPECIALISATION] or None,
-        specialised_organisation=answers[SPECIALISED_ORGANISATION] or None,
-        registration_number=answers[REGISTRATION_NUMBER] or None,
-        addressee=answers[ADDRESSEE] or None,
-        about=answers[ABOUT] or None,
-        proposals=answers[PROPOSALS] or None,
-        signer_post=answers[SIGNER_POST] or None,
-        signer_name=answers[SIGNER_NAME] or None,
-    )
+    texts = {field: answers[key] or None for key, field in _TEXT_FIELDS.items()}
+    return ClusterProfile(cluster_type=cluster_type, **texts)
 
 
 def load_answers(request: Request) -> dict[str, str]:

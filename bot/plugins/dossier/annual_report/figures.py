@@ -121,8 +121,7 @@ def _add_comparison(chapters: Chapters, report: Report, standing: Standing) -> N
         remarks.append(translate("annual-comparison-unfinished", year=str(report.year), day=day))
     if report.comparisons:
         remarks.append(translate("annual-comparison-basis"))
-    if remarks:
-        chapters.add_remark(" ".join(remarks))
+    chapters.add_remark(*remarks)
 
 
 def _list_count_rows(report: Report, standing: Standing) -> list[Row]:

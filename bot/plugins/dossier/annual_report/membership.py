@@ -75,7 +75,7 @@ def list_moves(changes: Sequence[MembershipChange], start: datetime, end: dateti
         if change.act is Act.ORGANISATIONS_MERGED:
             if organisation_id in got_vote:
                 del got_vote[organisation_id]
-            elif has_voted and change.other_id is not None and change.other_id in got_vote:
+            elif has_voted and change.other_id in got_vote:
                 del got_vote[change.other_id]  # an old participant goes on under the new record
             elif has_voted:
                 moves.append(Move(MoveKind.MERGED, organisation_id, change.at))

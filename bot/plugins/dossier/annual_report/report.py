@@ -31,6 +31,7 @@ from bot.plugins.figures.columns.models import Cell, ColumnKind, Printing
 from bot.plugins.figures.columns.printed import load_printed_columns
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.columns.rules import is_additive
+from bot.plugins.figures.requests.forms import list_voter_ids
 
 
 @dataclass(frozen=True)
@@ -141,7 +142,7 @@ def load_report(request: Request, year: int) -> Report:
         names={organisation.id: organisation.name for organisation in moved.values()},
         comparisons=comparisons,
         uncompared_names=uncompared_names,
-        proceedings=_without_later_repeals(proceedings, year),
+        proceedings=proceedings,
         projects=_list_begun_projects(request, year),
         planned=planned,
         also_reached=also_reached,
@@ -219,7 +220,7 @@ def _load_comparisons(
         if cell.value is not None:
             cells[key.column_id].setdefault(key.year, {})[key.organisation_id] = cell
 
-    voter_ids = {each.id for each in store.organisations.list_all() if each.votes}
+    voter_ids = set(list_voter_ids(context))
     dossier_ids = {}
     for printed in load_printed_columns(context, voter_ids):
         if printed.total is not None:
@@ -236,20 +237,6 @@ def _load_comparisons(
         elif column.printing is not Printing.NOT_PRINTED and has_both_years:
             uncompared_names.append(column.name)
     return comparisons, uncompared_names
-
-
-def _without_later_repeals(proceedings: Proceedings, year: int) -> Proceedings:
-    """Unmark the decisions that were still in force at the end of the year."""
-    meetings = []
-    for meeting in proceedings.meetings:
-        decisions = []
-        for reported in meeting.decisions:
-            if reported.repeal and reported.repeal.decided_on.year > year:
-                decisions.append(replace(reported, repeal=None))
-            else:
-                decisions.append(reported)
-        meetings.append(replace(meeting, decisions=decisions))
-    return replace(proceedings, meetings=meetings)
 
 
 def _list_begun_projects(context: Context, year: int) -> list[Project]:

@@ -48,16 +48,12 @@ def add_chapter(chapters: Chapters, contents: Contents) -> None:
     if dissolved := _list_dissolved_names(contents):
         names = "; ".join(dissolved)
         remarks.append(translate("bodies-dissolved", count=len(dissolved), names=names))
-    chapters.add_remark(" ".join(remarks))
+    chapters.add_remark(*remarks)
 
 
 def _list_members(contents: Contents, body: Body) -> list[Organisation]:
-    members = []
-    for organisation in contents.organisations.values():
-        is_listed = body.is_assembly or organisation.id in body.member_ids
-        if is_listed and organisation.is_participant:
-            members.append(organisation)
-    return members
+    participants = contents.connectedness.participants
+    return [each for each in participants if body.is_assembly or each.id in body.member_ids]
 
 
 def _members_cell(contents: Contents, body: Body) -> Cell:
@@ -79,10 +75,9 @@ def _describe_election(contents: Contents, body: Body) -> str | None:
     members = _list_members(contents, body)
     ballot_ids = [body.election_ids[each.id] for each in members if each.id in body.election_ids]
     elections = []
-    for meeting in contents.proceedings.meetings:
-        for reported in meeting.decisions:
-            if reported.decision.ballot and reported.decision.ballot.id in ballot_ids:
-                elections.append(reported.decision)
+    for decision in contents.decisions.values():
+        if decision.ballot and decision.ballot.id in ballot_ids:
+            elections.append(decision)
     if not elections:
         return None
     sources = "; ".join(contents.plain(decision_source(election)) for election in elections)

@@ -6,7 +6,6 @@ shares appear only in an average. See `bot.features.people.disclosure`.
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Sequence
 
 from bot.features.people.models import Organisation
@@ -24,7 +23,7 @@ from bot.lib.reports.models import Translate
 from bot.lib.reports.paper import UNKNOWN
 from bot.plugins.cooperation.map_by_roles import map_for_staff
 from bot.plugins.cooperation.models import Link
-from bot.plugins.cooperation.rules import Connectedness, average_confidential_share
+from bot.plugins.cooperation.rules import Connectedness, average_confidential_share, count_by_side
 from bot.plugins.dossier.contents import AnnexKind, Contents
 from bot.plugins.dossier.models import ClusterType
 from bot.plugins.dossier.paper import Chapters, number_column
@@ -110,11 +109,7 @@ def _add_industrial(chapters: Chapters, contents: Contents) -> None:
     table = RuledTable(tuple(heads), tuple(rows))
     chapters.add_table(translate("dossier-links-industrial"), table)
 
-    remarks = _explain_shares(figures.industrial, translate)
-    if average:
-        remarks.append(average)
-    if remarks:
-        chapters.add_remark(" ".join(remarks))
+    chapters.add_remark(*_explain_shares(figures.industrial, translate), average)
 
 
 def _list_industrial_columns(
@@ -128,7 +123,7 @@ def _list_industrial_columns(
     }
     columns = {}
     for key, links in links_by_key.items():
-        link_counts = _count_by_side(links)
+        link_counts = count_by_side(links)
         counts = [link_counts[participant.id] for participant in industrial]
         if any(counts):
             columns[key] = [str(count) for count in counts]
@@ -136,13 +131,6 @@ def _list_industrial_columns(
         shares = [_share_cell(participant, translate) for participant in industrial]
         columns["dossier-links-share"] = shares
     return columns
-
-
-def _count_by_side(links: Iterable[Link]) -> Counter[int]:
-    counts: Counter[int] = Counter()
-    for link in links:
-        counts.update(link.side_ids)
-    return counts
 
 
 def _has_printed_share(participants: Iterable[Organisation]) -> bool:
@@ -169,12 +157,10 @@ def _explain_shares(industrial: Sequence[Organisation], translate: Translate) ->
     return sentences
 
 
-def _describe_confidential_shares(
-    industrial: Sequence[Organisation], translate: Translate
-) -> str | None:
+def _describe_confidential_shares(industrial: Sequence[Organisation], translate: Translate) -> str:
     average = average_confidential_share(industrial)
     if average is None:
-        return None
+        return ""
     return translate("dossier-links-share-average", count=average.count, percent=average.percent)
 
 

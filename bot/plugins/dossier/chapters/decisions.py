@@ -28,5 +28,4 @@ def add_chapter(chapters: Chapters, contents: Contents) -> None:
             caption += f" ({annexes})"
         chapters.add_lead(counts)
         chapters.add_table(caption, table)
-    if omissions := describe_omissions(proceedings, translate):
-        chapters.add_remark(omissions)
+    chapters.add_remark(describe_omissions(proceedings, translate))

@@ -21,7 +21,7 @@ from bot.lib.reports.paper import UNKNOWN
 from bot.plugins.dossier import column_tables
 from bot.plugins.dossier.contents import AnnexKind, Contents
 from bot.plugins.dossier.paper import Chapters, number_column
-from bot.plugins.dossier.roles import GROUP_TITLES, Groups, group_by_role
+from bot.plugins.dossier.roles import GROUP_TITLES, Groups, group_by_role, sort_by_role
 from bot.plugins.figures.columns.models import ColumnKind
 from bot.plugins.figures.columns.printed import PrintedColumn
 
@@ -34,7 +34,7 @@ ROOM_BESIDE_SHORT_NAME_MM = 105
 
 def add_chapter(chapters: Chapters, contents: Contents) -> None:
     observers = [each for each in contents.connectedness.participants if not each.votes]
-    if not contents.voters and not observers:
+    if not contents.connectedness.participants:
         return
     translate = contents.translate
     chapters.start(translate("participants-chapter"))
@@ -54,8 +54,7 @@ def add_chapter(chapters: Chapters, contents: Contents) -> None:
     if observers:
         names = "; ".join(observer.name for observer in observers).removesuffix(".")
         chapters.add_prose(Strong(translate("participants-observers")), f" {names}.")
-    if contents.voters:
-        _add_totals(chapters, contents)
+    _add_totals(chapters, contents)
 
 
 def _add_tables(chapters: Chapters, contents: Contents) -> None:
@@ -75,20 +74,18 @@ def _add_tables(chapters: Chapters, contents: Contents) -> None:
     sentences = _explain(contents, table, columns)
     if annex := contents.cite_annexes(AnnexKind.REGISTER):
         sentences.append(contents.translate("participants-register", annex=annex))
-    if sentences:
-        chapters.add_remark(" ".join(sentences))
+    chapters.add_remark(*sentences)
 
     remaining = figures[len(columns) :] + texts
     while remaining:
         columns = column_tables.take_fitting(contents, remaining, ROOM_BESIDE_SHORT_NAME_MM)
         remaining = remaining[len(columns) :]
-        table = _further_table(contents, groups, columns)
+        table = _further_table(contents, columns)
         chapters.add_table(contents.translate("participants-table-further"), table)
         sentences = _explain(contents, table, columns)
         if len(table.rows) < len(contents.voters):
             sentences.append(contents.translate("participants-only-known"))
-        if sentences:
-            chapters.add_remark(" ".join(sentences))
+        chapters.add_remark(*sentences)
 
 
 def _has_identifiers(contents: Contents) -> bool:
@@ -125,20 +122,15 @@ def _main_table(contents: Contents, groups: Groups, columns: Sequence[PrintedCol
     return _with_columns(contents, headers, rows, columns)
 
 
-def _further_table(
-    contents: Contents, groups: Groups, columns: Sequence[PrintedColumn]
-) -> RuledTable:
+def _further_table(contents: Contents, columns: Sequence[PrintedColumn]) -> RuledTable:
     """Return the participants that have a value here, under their numbers in the first table."""
     rows: list[Row | GroupRow] = []
-    number = 0
-    for members in groups.values():
-        for member in members:
-            number += 1
-            if any(member.id in printed.values for printed in columns):
-                values = [column_tables.value_cell(contents, each, member.id) for each in columns]
-                rows.append((str(number), member.name, *values))
+    for number, member in enumerate(sort_by_role(contents.voters), 1):
+        if any(member.id in printed.values for printed in columns):
+            values = [column_tables.value_cell(contents, each, member.id) for each in columns]
+            rows.append((str(number), member.name, *values))
     headers = [
-        number_column(contents.translate, number),
+        number_column(contents.translate, len(contents.voters)),
         RuledColumn(contents.translate("participants-column-name")),
     ]
     return _with_columns(contents, headers, rows, columns)

@@ -32,23 +32,20 @@ def add_chapter(chapters: Chapters, contents: Contents) -> None:
         remarks.append(translate("dossier-roadmap-estimates"))
     if contents.has_project_milestones:
         remarks.append(translate("dossier-roadmap-projects"))
-    if remarks:
-        chapters.add_remark(" ".join(remarks))
+    chapters.add_remark(*remarks)
 
 
 def _lead(contents: Contents) -> str:
     """Return the sentences that count the milestones, without the kinds of which there are none."""
     translate = contents.translate
     progress = count_progress(contents.milestones, contents.today)
-    parts = []
-    if progress.done_count:
-        parts.append(translate("dossier-roadmap-done", count=progress.done_count))
-    if progress.reported_count:
-        parts.append(translate("dossier-roadmap-reported", count=progress.reported_count))
-    if progress.ahead_count:
-        parts.append(translate("dossier-roadmap-ahead", count=progress.ahead_count))
-    if progress.late_count:
-        parts.append(translate("dossier-roadmap-late", count=progress.late_count))
+    counts = {
+        "dossier-roadmap-done": progress.done_count,
+        "dossier-roadmap-reported": progress.reported_count,
+        "dossier-roadmap-ahead": progress.ahead_count,
+        "dossier-roadmap-late": progress.late_count,
+    }
+    parts = [translate(key, count=count) for key, count in counts.items() if count]
 
     if len(parts) > 1:
         lead = translate("dossier-roadmap-lead", total=progress.total, parts=", ".join(parts))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 
@@ -21,7 +20,7 @@ from bot.plugins.figures.columns.models import (
     Printing,
     RegisterColumn,
 )
-from bot.plugins.figures.columns.printed import select_year
+from bot.plugins.figures.columns.printed import load_printed_cells, select_year
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.columns.views import name_with_year
 from bot.plugins.figures.requests.callbacks import AskForFigures, ShowFigureRequest
@@ -61,15 +60,9 @@ class ColumnState:
 
 def load_states(request: Request, participants: Sequence[Organisation]) -> list[ColumnState]:
     """Return all columns, in the order of the register."""
-    repository = request.store.use(RegisterColumnRepository)
-    columns = repository.list_all()
-    printed_ids = [each.id for each in columns if each.printing is not Printing.NOT_PRINTED]
+    columns = request.store.use(RegisterColumnRepository).list_all()
     voter_ids = {participant.id for participant in participants if participant.votes}
-    cells_by_column: dict[int, list[Cell]] = defaultdict(list)
-    for key, cell in repository.load_cells_of_columns(printed_ids).items():
-        if key.organisation_id in voter_ids and cell.value is not None:
-            cells_by_column[key.column_id].append(cell)
-
+    cells_by_column = load_printed_cells(request, columns, voter_ids)
     states = []
     for column in columns:
         year, cells = select_year(cells_by_column[column.id], request.today.year)
