@@ -190,14 +190,18 @@ def show_documents(request: Request) -> Screen:
     """List the documents of which the user may read a version, and those that they draft."""
     is_staff = request.actor.is_organiser
     acting_ids = request.list_acting_ids()
+
+    def sees_drafts(record: Document | DocumentVersion) -> bool:
+        return is_staff or record.drafter_id in acting_ids
+
     readable_versions = defaultdict(list)
     repository = request.store.use(DocumentRepository)
     for version in repository.list_all_versions():
-        if version.is_public or is_staff or version.drafter_id in acting_ids:
+        if version.is_public or sees_drafts(version):
             readable_versions[version.document_id].append(version)
     documents = []
     for document in repository.list_all():
-        if readable_versions[document.id] or is_staff or document.drafter_id in acting_ids:
+        if readable_versions[document.id] or sees_drafts(document):
             documents.append(document)
 
     def to_row(document: Document) -> Row:

@@ -67,17 +67,14 @@ def choose_earlier(
 ) -> DocumentVersion | None:
     """Return the latest earlier version that members have seen or, failing that, any.
 
-    `versions` are those of its document, newest first.
+    `versions` are those of its document.
     """
     earlier_versions = []
     for other in versions:
         has_file = other.file and other.readability != Readability.MISSING
         if has_file and other.edition < version.edition:
             earlier_versions.append(other)
-    for other in earlier_versions:
-        if other.is_public:
-            return other
-    return earlier_versions[0] if earlier_versions else None
+    return max(earlier_versions, key=lambda other: (other.is_public, other.edition), default=None)
 
 
 def list_unread_versions(store: Store) -> list[UnreadVersion]:

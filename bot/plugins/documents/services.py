@@ -15,7 +15,7 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import LazyFile, Text
 from bot.lib.refusal import Refusal
 from bot.plugins.documents import forms, views
-from bot.plugins.documents.models import Document, DocumentVersion, VersionChanges
+from bot.plugins.documents.models import Document, DocumentVersion, VersionChanges, VersionStatus
 from bot.plugins.documents.policies import may_read_version
 from bot.plugins.documents.repository import DocumentRepository, ReviewRepository
 from bot.plugins.documents.review import services as reviews
@@ -235,7 +235,7 @@ def list_ballot_notes(request: Request, ballot: Ballot) -> list[Text]:
     if any(other.is_in_review for other in versions):
         notes.append(Text("version-will-close-review"))
     for other in versions:
-        if other.adopted_by_id and not other.is_outdated:
+        if other.status is VersionStatus.IN_FORCE:
             notes.append(Text.of("version-will-replace", edition=other.edition))
     return notes
 

@@ -78,10 +78,8 @@ def document_status(document: Document, versions: Iterable[DocumentVersion]) -> 
     if document.cancel_reason:
         return status_badge(VersionStatus.CANCELLED)
     statuses = {version.status for version in versions}
-    for status in VersionStatus:
-        if status in statuses:
-            return status_badge(status)
-    return status_badge(VersionStatus.DRAFT)
+    most_advanced = min(statuses, key=list(VersionStatus).index, default=VersionStatus.DRAFT)
+    return status_badge(most_advanced)
 
 
 def cancellation(reason: str | None) -> Callout | None:

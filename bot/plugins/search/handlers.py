@@ -36,8 +36,6 @@ def show_search(request: Request) -> Screen:
     has_full_match = any(hit.word_count == len(results.terms) for hit in results.hits)
     if request.query and not has_full_match and not request.actor.is_organiser:
         shown = shown.prepend_buttons(write_button().as_primary())
-    # The offer that it replaces is permanent, and such a message has no row for the way back.
-    shown = shown.append_buttons(menu_button().as_fallback())
     return replace(shown.append_buttons(menu_button()), source=ShowSearch())
 
 

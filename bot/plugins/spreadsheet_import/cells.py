@@ -141,8 +141,8 @@ class RowParser:
             if is_altered:
                 details = {"cell": excerpt(cell), "value": values[column]}
                 notes.append(Note(NoteKind.READ_AS, column, details))
-            if is_altered and column in {"phone", "email"}:
-                notes += self._note_surplus(column, cell, values[column])
+                if column in {"phone", "email"}:
+                    notes += self._note_surplus(column, cell, values[column])
         values.update(self._find_misplaced_contacts(cells))
         if "status" in cells:  # a status that was not understood must not give the vote
             values.setdefault("status", OrganisationStatus.OBSERVES)
@@ -155,9 +155,8 @@ class RowParser:
             with suppress(Refusal):
                 if self._parsers[column](part) == taken:
                     continue
-            if column == "phone" and "@" in part:  # see `_find_misplaced_contacts`
-                continue
-            if column == "phone" or "@" in part:
+            kind = "email" if "@" in part else "phone"
+            if kind == column:  # for the other kind, see `_find_misplaced_contacts`
                 surplus.append(part)
         if not surplus:
             return []

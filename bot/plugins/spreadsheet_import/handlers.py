@@ -192,18 +192,9 @@ def confirm_import(request: Request, import_id: int, fingerprint: int) -> Screen
         raise Refusal("import-changed")
     task_count = services.apply_plan(request, plan)
     request.store.use(ImportRepository).delete_of_person(request.actor.id)
-    result = views.result_screen(plan, len(list_unwelcomed_ids(request)), task_count)
-    return replace(_with_preview(request, result), edit_in_place=True, permanent=True)
-
-
-def _with_preview(request: Request, result: Screen) -> Screen:
-    """Put "Preview the email" right after "Welcome everybody", if the screen offers that."""
-    buttons = []
-    for button in result.buttons:
-        buttons.append(button)
-        if isinstance(button.callback, callbacks.WelcomeEverybody):
-            buttons.append(preview_button(request.app.renderer.codec, button.callback))
-    return replace(result, buttons=tuple(buttons))
+    preview = preview_button(request.app.renderer.codec, callbacks.WelcomeEverybody())
+    result = views.result_screen(plan, len(list_unwelcomed_ids(request)), task_count, preview)
+    return replace(result, edit_in_place=True, permanent=True)
 
 
 @routes.button(DiscardImport, refresh=show_import)

@@ -435,7 +435,7 @@ def _assign_keys(
 
 def _score_cells(key: str, cells: Sequence[str]) -> int:
     """Return how well the cells suit a column key; higher is better."""
-    distinct = {cell for cell in cells if cell}
+    distinct = set(cells) - {""}
     if key in PERSON_COLUMNS:
         return 1 if distinct else 0
     score = len(distinct)  # regions and banks repeat; participants do not

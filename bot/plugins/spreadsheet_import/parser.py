@@ -17,7 +17,6 @@ from bot.plugins.spreadsheet_import.headers import (
     MAX_COLUMNS,
     Header,
     find_header,
-    is_column_of_people,
     match_columns,
 )
 from bot.plugins.spreadsheet_import.models import (
@@ -28,6 +27,7 @@ from bot.plugins.spreadsheet_import.models import (
     Layout,
     Note,
     NoteKind,
+    OtherColumn,
     ParsedList,
 )
 from bot.plugins.spreadsheet_import.own_columns.headings import ColumnFinder
@@ -39,7 +39,7 @@ MAX_ROWS = 5000
 _HEADER_CHOICES = 10
 _SHOWN_VALUES = 3
 _GLANCED_ROWS = 60
-"""How much of an unread sheet or column shows whether it has participants or people."""
+"""How much of an unread sheet shows whether it has participants."""
 _TOTAL_LABEL = re.compile(TOTAL_LABELS)
 _DITTO = re.compile(rf"(?:{DITTO_WORDS})\.?|{DITTO_MARKS}|//|[\"»]", re.IGNORECASE)
 _LIST_NUMBER = re.compile(r"\d{1,4}(?:\.\d{1,3})?[.)]?")
@@ -66,14 +66,13 @@ def parse_sheets(
     if sheet not in tables:
         return ParsedList(fault=Fault.EMPTY)
     rows = tables[sheet]
-    header_row = layout.header_row
-    if header_row is None and known_keys:
-        header_row = 0
     finder = ColumnFinder(own_columns)
-    if header_row is None:
-        header = other_columns.find_header_with_own(rows, finder)
+    if layout.header_row is not None:
+        header = find_header(rows, layout.header_row)
+    elif known_keys:
+        header = Header()
     else:
-        header = find_header(rows, header_row)
+        header = other_columns.find_header_with_own(rows, finder)
     own_numbers = other_columns.find_own_numbers(header, layout, finder)
     other_rows, other_header = other_columns.hide_columns(rows, header, own_numbers)
     keys = layout.override(known_keys or match_columns(other_rows, other_header, parser))
@@ -112,7 +111,7 @@ def parse_sheets(
         skipped=_summarise(skipped),
         left_out=[
             *_note_other_sheets(sheets, sheet, parser),
-            *_note_other_people(header, {*keys, *dict(layout.columns), *own_numbers}, body),
+            *_note_other_people(others),
         ],
         other_columns=others,
         hidden_rows=[number for number, cells in skipped if _is_hidden(cells, keys)],
@@ -149,14 +148,10 @@ def _note_other_sheets(
             yield Note(NoteKind.OTHER_SHEET, values={"cell": title, "short_name": names[-1]})
 
 
-def _note_other_people(header: Header, settled: set[int], body: Sequence[Row]) -> Iterator[Note]:
-    """Yield a note for each column of people, unless it is read or staff left it out."""
-    for index, heading in enumerate(header.headings[:MAX_COLUMNS]):
-        if index + 1 in settled:
-            continue
-        column = [cells[index] for _, cells in body[:_GLANCED_ROWS] if index < len(cells)]
-        if is_column_of_people(heading, column):
-            yield Note(NoteKind.OTHER_PEOPLE, values={"cell": excerpt(header.titles[index])})
+def _note_other_people(columns: Sequence[OtherColumn]) -> Iterator[Note]:
+    for column in columns:
+        if column.has_people:
+            yield Note(NoteKind.OTHER_PEOPLE, values={"cell": excerpt(column.title)})
 
 
 def parse_pasted(

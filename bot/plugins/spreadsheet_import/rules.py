@@ -582,12 +582,12 @@ def _add_row(plan: OrganisationPlan, entry: Entry, details: OrganisationDetails)
 
 def _with_inferred_legal_form(details: OrganisationDetails) -> OrganisationDetails:
     """Fill in the legal form that the INN or a name shows. Show it before saving it."""
-    form = details.legal_form
-    if not form and organisation_rules.is_entrepreneur_inn(details.inn):
-        form = organisation_rules.ENTREPRENEUR
-    if not form:
-        form = find_legal_form(details.short_name) or find_legal_form(details.full_name) or None
-    return replace(details, legal_form=form)
+    if details.legal_form:
+        return details
+    if organisation_rules.is_entrepreneur_inn(details.inn):
+        return replace(details, legal_form=organisation_rules.ENTREPRENEUR)
+    form = find_legal_form(details.short_name) or find_legal_form(details.full_name)
+    return replace(details, legal_form=form or None)
 
 
 def _apply_defaults(plan: OrganisationPlan) -> None:
@@ -757,13 +757,13 @@ def _apply_answers(
     """Mark the shared mailboxes, and make one person of the names that are said to be one."""
     first_at: dict[str, PersonPlan] = {}
     for person in list(plan.people):
-        holder = holders.get(person.address)
+        holder = holders.get(person.address, Holder(None))
         question = questions.get(person.address)
         first = first_at.setdefault(person.address, person)
         if person.listing and "email" not in person.filled:
             continue
         if question is None:
-            person.is_shared_mailbox = bool(holder and holder.is_shared_mailbox)
+            person.is_shared_mailbox = holder.is_shared_mailbox
         elif question.is_shared and not question.holder.is_organiser:
             person.is_shared_mailbox = True
         elif question.is_shared:  # an organiser keeps their address, so the others get none

@@ -90,7 +90,8 @@ def show(context: Context, pending: Import) -> Screen:
 def make_plan(context: Context, pending: Import) -> Plan:
     """Compare the list with the participants as they are now, without changing anything."""
     store = context.store
-    entries = _spell_mailboxes_alike(context, pending.parsed.entries if pending.parsed else ())
+    parsed = pending.parsed or ParsedList()
+    entries = _spell_mailboxes_alike(context, parsed.entries)
     register = rules.Register(
         [*store.organisations.list_all(), *store.organisations.list_merged()],
         store.listings.list_by_organisation(),
@@ -98,17 +99,18 @@ def make_plan(context: Context, pending: Import) -> Plan:
         _find_holders(context, entries),
         store.organisations.list_former_names(),
     )
-    if pending.parsed and pending.parsed.other_columns:
+    if parsed.other_columns:
         entries = rules.name_by_numbers(entries, register.organisations)
     plan = rules.plan_import(
         entries, register, pending.shared_mailboxes, pending.same_organisations
     )
     names = {organisation.name for organisation in register.organisations}
     names |= {planned.organisation.name for planned in plan.organisations}
-    notes = pending.parsed.left_out if pending.parsed else ()
     # A sheet whose last participant is known has been imported already.
-    left_out = [note for note in notes if note.values.get("short_name") not in names]
-    columns = own_columns.make_plan(context, pending, plan.organisations, register.organisations)
+    left_out = [note for note in parsed.left_out if note.values.get("short_name") not in names]
+    columns = own_columns.make_plan(
+        context, parsed, pending.layout.column_answers, plan.organisations, register.organisations
+    )
     for title in columns.imported_titles:
         kept_people = Note(NoteKind.OTHER_PEOPLE, values={"cell": excerpt(title)})
         left_out = [note for note in left_out if note != kept_people]

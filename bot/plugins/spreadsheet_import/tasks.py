@@ -80,8 +80,8 @@ def _to_task(
         listing = find_listing(listings.get(task.organisation_id, ()), task.person_id)
         if listing:
             button = Button(Text("import-task-open"), callbacks.ShowListing(listing.id))
-        if listing and listing.name:
-            name = f"{name}, {listing.name}"
+            if listing.name:
+                name = f"{name}, {listing.name}"
     if task.other_id:
         text = Text.of("import-task-duplicate", name=name, other=organisations[task.other_id].name)
         problem = Text("import-task-duplicate-hint")

@@ -237,11 +237,14 @@ def _unread_row(names: Mapping[int, str], unread: UnreadValue) -> Row:
     return Row(names[unread.key.organisation_id], [note_text(unread.row, unread.note)])
 
 
-def result_screen(plan: Plan, unwelcomed_count: int, task_count: int) -> Screen:
+def result_screen(
+    plan: Plan, unwelcomed_count: int, task_count: int, preview_welcome: Button
+) -> Screen:
     not_joined = Button(Text("not-joined"), callbacks.ShowNotJoined())
     if unwelcomed_count:
         label = Text.of("welcome-everybody", count=unwelcomed_count)
-        buttons = [Button(label, callbacks.WelcomeEverybody()).as_primary(), not_joined]
+        welcome = Button(label, callbacks.WelcomeEverybody()).as_primary()
+        buttons = [welcome, preview_welcome, not_joined]
     else:
         buttons = [not_joined.as_primary()]
     figures = [
@@ -302,7 +305,7 @@ def _describe_layout(parsed: ParsedList, own_labels: Mapping[int, Text]) -> tupl
         rows.append(Row(title, [column.first_values]))
     heads = [Column(Text("import-columns")), Column(Text("import-first-values"))]
     blocks: list[Block] = []
-    if parsed.sheet and len(parsed.sheet_names) > 1:
+    if len(parsed.sheet_names) > 1:
         blocks.append(Facts({"import-sheet": parsed.sheet_names[parsed.sheet - 1]}))
     table = Table(rows, lambda row: row, heads, caption=Text("import-layout"))
     meanings = Table(rows, lambda row: Row(row.title), caption=table.caption)

@@ -51,9 +51,13 @@ from bot.plugins.documents.review import services, views
 from bot.plugins.documents.views import cancellation, version_title
 
 
-def _table_file(request: Request, review: Review) -> LazyFile:
+def _check_may_read_comments(request: Request, review: Review) -> None:
     if review.cancel_reason and not request.actor.is_organiser:
         raise Refusal("record-is-cancelled")
+
+
+def _table_file(request: Request, review: Review) -> LazyFile:
+    _check_may_read_comments(request, review)
     agreeing, silent = services.split_responses(request, review)
     names_by_label = {"review-table-no-comments": agreeing, "review-table-silent": silent}
     comments = request.store.use(ReviewRepository).list_comments(review.id)
@@ -149,7 +153,7 @@ def show_review(request: Request, review: Review) -> Screen:
     if review.cancel_reason and not is_staff:
         return card(request, review, cancellation(review.cancel_reason))
     comments = request.store.use(ReviewRepository).list_comments(review.id)
-    unanswered = [comment for comment in comments if not comment.conclusion]
+    unanswered = services.select_unanswered(comments)
     agreeing, silent = services.split_responses(request, review)
 
     question = _find_question(request, review)
@@ -164,24 +168,26 @@ def show_review(request: Request, review: Review) -> Screen:
         NotInChat(views.comments_table(comments)),
     ]
     aside: list[Block] = []
-    if not (is_staff and review.is_open):  # their card has the same number, with the delivery
+    may_close = is_staff and review.is_open
+    if not may_close:  # their card has the same number, with the delivery
         aside.append(views.progress(len(review.commenter_ids) + len(agreeing), len(silent)))
     if agreeing:
         aside.append(Text.of("review-agreeing", count=len(agreeing)))
 
     buttons = [button.chat_only() for button in views.reading_buttons(review)]
     answers = _answer_buttons(request, review, unanswered)
-    if answers and is_staff and review.is_open and silent:
+    if answers and may_close and silent:
         # A chat's blue button is then "Who has not answered", which must stay in view.
         [answer] = answers
         answers = [answer.not_in_chat(), Button(answer.label, answer.callback, row=1).chat_only()]
     enter = None
     close = None
-    if is_staff and review.is_open:
+    if may_close:
+        close = Button(Text("review-close"), callbacks.CloseReview(review.id))
+        staff_buttons = [close]
         if question is None:  # they enter "no comments" for others in the call list
             enter = views.write_button(review).in_row(1)
-        close = Button(Text("review-close"), callbacks.CloseReview(review.id))
-        staff_buttons = [button for button in (enter, close) if button]
+            staff_buttons = [enter, close]
         note = Text("review-stays-open")
         aside += [NotInChat(Callout("neutral", note, buttons=staff_buttons)), ChatOnly(note)]
     return card(
@@ -200,10 +206,9 @@ def show_review(request: Request, review: Review) -> Screen:
 @routes.page(callbacks.ShowComments, path="/reviews/{}/comments")
 def show_comments(request: Request, review: Review) -> Screen:
     """List the comments, for which the review's card has no room in a chat."""
-    if review.cancel_reason and not request.actor.is_organiser:
-        raise Refusal("record-is-cancelled")
+    _check_may_read_comments(request, review)
     comments = request.store.use(ReviewRepository).list_comments(review.id)
-    unanswered = [comment for comment in comments if not comment.conclusion]
+    unanswered = services.select_unanswered(comments)
     counts = Text.of("review-counts", total=len(comments), unanswered=len(unanswered))
     back = Button(Text("form-back"), callbacks.ShowReview(review.id)).as_back()
     return screen(
@@ -290,8 +295,7 @@ def confirm_no_comments(request: Request, review: Review, acting_for: ActingFor)
     callbacks.UndoNoComments, permission=Permission.MANAGE, refresh=show_review, acting=_ASKED
 )
 def undo_no_comments(request: Request, review: Review, acting_for: ActingFor) -> Screen:
-    if acting_for.organisation_id in review.commenter_ids:
-        raise Refusal("review-has-comments", name=acting_for.name)
+    services.check_has_no_comments(review, acting_for)
     responses.undo_entry(request, review, acting_for.organisation_id)
     return responses.call_list_screen(request, review)
 
@@ -381,7 +385,7 @@ def _list_unanswered_after(request: Request, current: Comment) -> list[Comment]:
     ids = [comment.id for comment in comments]
     position = ids.index(current.id) if current.id in ids else 0
     rotated = comments[position:] + comments[:position]
-    return [comment for comment in rotated if not comment.conclusion]
+    return services.select_unanswered(rotated)
 
 
 @routes.button(callbacks.AnswerComment, refresh=show_comment)

@@ -250,18 +250,26 @@ def _mark_answered(request: Request, review: Review, acting_for: ActingFor, answ
     return responses.mark_answered(request, review, acting_for, answer)
 
 
-def confirm_no_comments(request: Request, review: Review, acting_for: ActingFor) -> None:
+def check_has_no_comments(review: Review, acting_for: ActingFor) -> None:
     if acting_for.organisation_id in review.commenter_ids:
         raise Refusal("review-has-comments", name=acting_for.name)
+
+
+def confirm_no_comments(request: Request, review: Review, acting_for: ActingFor) -> None:
+    check_has_no_comments(review, acting_for)
     _mark_answered(request, review, acting_for, Text("review-no-comments"))
 
 
 # Comments
 
 
+def select_unanswered(comments: list[Comment]) -> list[Comment]:
+    return [comment for comment in comments if not comment.conclusion]
+
+
 def count_unanswered(context: Context, review_id: int) -> int:
     comments = context.store.use(ReviewRepository).list_comments(review_id)
-    return sum(not comment.conclusion for comment in comments)
+    return len(select_unanswered(comments))
 
 
 def add_comment(

@@ -278,9 +278,10 @@ def _list_candidates(lines: list[Line], indexes: list[int]) -> list[_Candidate]:
 
 def _merge_mixed_series(candidates: list[_Candidate]) -> list[_Candidate]:
     """Treat "I.", "2.", "3." as one series, unless Roman and Arabic numbers each have their own."""
-    roman = [candidate.number for candidate in candidates if candidate.series == _ROMAN]
-    arabic = [candidate.number for candidate in candidates if candidate.series == _ARABIC]
-    if 1 in roman and 1 in arabic and len(roman) > 1:
+    numbers = defaultdict(list)
+    for candidate in candidates:
+        numbers[candidate.series].append(candidate.number)
+    if 1 in numbers[_ROMAN] and 1 in numbers[_ARABIC] and len(numbers[_ROMAN]) > 1:
         return candidates
     merged = []
     for candidate in candidates:

@@ -10,7 +10,7 @@ from bot.framework.request import Context, Request
 from bot.plugins.figures.columns import rules, services
 from bot.plugins.figures.columns.models import CellKey, CellValue
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
-from bot.plugins.spreadsheet_import.models import Import, ImportTask, Note, NoteKind
+from bot.plugins.spreadsheet_import.models import ImportTask, Note, NoteKind, ParsedList
 from bot.plugins.spreadsheet_import.own_columns.models import ColumnsPlan
 from bot.plugins.spreadsheet_import.own_columns.offers import list_offers
 from bot.plugins.spreadsheet_import.own_columns.planning import plan_values
@@ -20,16 +20,16 @@ from bot.plugins.spreadsheet_import.rules import OrganisationPlan
 
 def make_plan(
     context: Context,
-    pending: Import,
+    parsed: ParsedList,
+    answers: Mapping[str, int],
     organisations: Sequence[OrganisationPlan],
     known: Sequence[Organisation],
 ) -> ColumnsPlan:
     """Compare the other columns of a list with the register's, without changing anything."""
-    if pending.parsed is None or not pending.parsed.other_columns:
+    if not parsed.other_columns:
         return ColumnsPlan()
     repository = context.store.use(RegisterColumnRepository)
-    answers = pending.layout.column_answers
-    offers = list_offers(pending.parsed, repository.list_all(), answers, context.local_now.year)
+    offers = list_offers(parsed, repository.list_all(), answers, context.local_now.year)
     stored = repository.load_cells_of_columns([each.column.id for each in offers if each.column])
     participants = [organisation for organisation in known if organisation.is_participant]
     return plan_values(offers, organisations, participants, stored, answers)
@@ -51,8 +51,7 @@ def apply_plan(
         column_id = column_ids.get(key.column_id, key.column_id)
         return CellKey(column_id, organisation_ids[key.organisation_id], key.year)
 
-    if plan.changes:
-        services.set_values(request, {to_real(change.key): change.new for change in plan.changes})
+    services.set_values(request, {to_real(change.key): change.new for change in plan.changes})
     _delete_answered_tasks(request, plan)
 
     tasks = []
@@ -107,9 +106,6 @@ def _find_cell(task: ImportTask) -> CellKey | None:
     return CellKey(int(values["column_id"]), task.organisation_id, int(values["year"]))
 
 
-def _load_values(context: Context, keys: Sequence[CellKey]) -> dict[CellKey, CellValue | None]:
-    organisation_ids = {key.organisation_id for key in keys}
-    cells = context.store.use(RegisterColumnRepository).load_cells_of_organisations(
-        organisation_ids
-    )
-    return {key: cell.value for key, cell in cells.items()}
+def _load_values(context: Context, keys: Sequence[CellKey]) -> dict[CellKey, CellValue]:
+    repository = context.store.use(RegisterColumnRepository)
+    return repository.load_values_of_organisations({key.organisation_id for key in keys})
