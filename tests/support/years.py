@@ -1,4 +1,8 @@
-"""Gives a cluster a past: years of meetings, announcements, documents and finished work."""
+"""Gives a cluster a past: years of meetings, announcements and finished work.
+
+A plug-in's `tests/plugins/NAME/years.py` may define `EACH_YEAR`: pairs of a number and a function
+that adds one record.
+"""
 
 from __future__ import annotations
 
@@ -21,13 +25,12 @@ from bot.lib.address import telegram_address
 from bot.lib.parsing.text_folding import fold_words
 from bot.sandbox.demo.cluster import load_participants
 from storage.store import Store
+from tests.support.plugins import collect_items
 from tests.support.world import World
 
 MEETINGS, BALLOTS_PER_MEETING, ANNOUNCEMENTS = 12, 5, 200
-DOCUMENTS, VERSIONS_PER_DOCUMENT, LINKS, POLLS = 8, 3, 20, 6
+POLLS = 6
 """These are the numbers of one year."""
-DOCUMENT_SENTENCES = 300
-"""About 15 pages."""
 YEAR = timedelta(days=365)
 QUIET_TIME = timedelta(days=100)
 """Between the end of the past and now, so that it leaves nobody a task."""
@@ -48,12 +51,11 @@ async def add_years(world: World, years: range, *, organiser: int, chair: int) -
             return Request(at, store, app, actor, app.default_language, Sender(address, ""))
 
         for year in reversed(years):
-            start, texts = world.clock.now() - QUIET_TIME - (year + 1) * YEAR, _Texts(year)
+            start, texts = world.clock.now() - QUIET_TIME - (year + 1) * YEAR, Texts(year)
             for count, add in (
                 (MEETINGS, lambda request, t: _hold(request, act_as(chair, request.now), t)),
                 (ANNOUNCEMENTS, _announce),
-                (DOCUMENTS, _add_document),
-                (LINKS, _add_link),
+                *collect_items("years", "EACH_YEAR"),
                 (POLLS, _add_poll),
             ):
                 for number in range(count):
@@ -71,7 +73,7 @@ def _list_words() -> list[str]:
     return fold_words(" ".join(texts))
 
 
-class _Texts:
+class Texts:
     """Repeatable nonsense in the words of the demo's participants."""
 
     def __init__(self, seed: int) -> None:
@@ -88,17 +90,17 @@ def _execute(store: Store, sql: str, **params: object) -> None:
     store.sql._connection.execute(sql, params)
 
 
-def _insert(request: Request, table: str, **row: object) -> int:
+def insert(request: Request, table: str, **row: object) -> int:
     values = ", ".join(f":{column}" for column in row)
     sql = f"INSERT INTO {table} ({', '.join(row)}) VALUES ({values}) RETURNING id"
     return request.store.sql._connection.execute(sql, row).fetchall()[0][0]
 
 
-def _list_member_ids(request: Request) -> list[int]:
+def list_member_ids(request: Request) -> list[int]:
     return [each.organisation_id for each in request.store.bodies.list_members(ASSEMBLY_ID)]
 
 
-def _hold(secretary: Request, chair: Request, texts: _Texts) -> None:
+def _hold(secretary: Request, chair: Request, texts: Texts) -> None:
     """Hold a meeting with a decision and a finished action item for each item of its agenda.
 
     The first action item is a milestone.
@@ -134,7 +136,7 @@ def _hold(secretary: Request, chair: Request, texts: _Texts) -> None:
     signing.sign(chair, store.meetings.get(meeting.id), 1, fingerprint(content, []))
     today = secretary.today.isoformat()
     for item_id in item_ids:
-        _insert(
+        insert(
             secretary,
             "action_items",
             text=texts.sentence(),
@@ -148,10 +150,10 @@ def _hold(secretary: Request, chair: Request, texts: _Texts) -> None:
         )
 
 
-def _announce(request: Request, texts: _Texts) -> None:
+def _announce(request: Request, texts: Texts) -> None:
     """One in ten asks for an acknowledgement, which nobody ever gives."""
     due_at = request.now + timedelta(days=7) if texts.random.randrange(10) == 0 else None
-    announcement_id = _insert(
+    announcement_id = insert(
         request,
         "announcements",
         html=f"<b>{texts.sentence(5)}</b>\n{texts.paragraphs(4)}",
@@ -163,45 +165,12 @@ def _announce(request: Request, texts: _Texts) -> None:
     )
     if due_at:
         subject = Subject("announcement", announcement_id)
-        request.store.responses.add_all(subject, _list_member_ids(request), due_at)
+        request.store.responses.add_all(subject, list_member_ids(request), due_at)
 
 
-def _add_document(request: Request, texts: _Texts) -> None:
-    document_id = _insert(request, "documents", title=texts.sentence(4))
-    for edition in range(1, VERSIONS_PER_DOCUMENT + 1):
-        _insert(
-            request,
-            "document_versions",
-            document_id=document_id,
-            edition=edition,
-            file=f"document:past-{document_id}-{edition}",
-            note=texts.sentence(),
-            uploaded_at=request.now,
-            is_sent=1,
-            readability="read",
-            text=texts.paragraphs(DOCUMENT_SENTENCES),
-        )
-
-
-def _add_link(request: Request, texts: _Texts) -> None:
-    supplier_id, customer_id = texts.random.sample(_list_member_ids(request), 2)
-    _insert(
-        request,
-        "links",
-        supplier_id=supplier_id,
-        customer_id=customer_id,
-        kind="supply",
-        subject=texts.sentence(4),
-        is_active=1,
-        state="confirmed",
-        asked_id=customer_id,
-        is_entered=0,
-    )
-
-
-def _add_poll(request: Request, texts: _Texts) -> None:
+def _add_poll(request: Request, texts: Texts) -> None:
     options = [[key, texts.sentence(3)] for key in (1, 2, 3)]
-    _insert(
+    insert(
         request,
         "polls",
         body_id=ASSEMBLY_ID,
