@@ -123,7 +123,7 @@ class AppContext:
     @cached_property
     def query_route(self) -> Route | None:
         """The page that answers the box in the website's header. Without one there is no box."""
-        return next(filter(attrgetter("takes_query"), self.features.routes), None)
+        return next(filter(attrgetter("query_box"), self.features.routes), None)
 
     @cached_property
     def forms(self) -> Mapping[str, FormRoute]:

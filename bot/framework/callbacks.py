@@ -84,12 +84,11 @@ class ShowMoreButtons(Callback, tag="more"):
 class LongJob(StrEnum):
     """The organisers' jobs that a chat first offers to do on the website."""
 
-    IMPORT = "import"
-    COLUMNS = "columns"
     MERGE = "merge"
     RULES = "rules"
     MINUTES = "minutes"
-    TEXTS = "texts"
+    FORM = "form"
+    """Any other form. If it is named after a type of record, that type can reword the offer."""
 
 
 class StartLongJob(Callback, tag="job"):

@@ -139,6 +139,17 @@ class CommandPlace:
 
 
 @dataclass(frozen=True)
+class QueryBox:
+    """The words of the box in the website's header."""
+
+    label: str
+    """The locale key of the link that a phone has in its place."""
+    hint: str
+    """That of the words in the empty box."""
+    help_topic: Row
+
+
+@dataclass(frozen=True)
 class Route:
     """Binds a command or a button type to its handler and the required permission.
 
@@ -191,8 +202,8 @@ class Route:
 
     As for a menu entry, the message `search-words-<key>` adds synonyms.
     """
-    takes_query: bool = False
-    """Whether the page answers `Request.query`. The website's header then has a box for it."""
+    query_box: QueryBox | None = None
+    """Set if the page answers `Request.query`. The website's header then has a box for it."""
     command_place: CommandPlace | None = None
     """Set for a command."""
 

@@ -37,6 +37,7 @@ from bot.framework.feature import (
     MenuEntry,
     MenuSection,
     PagePart,
+    QueryBox,
     Route,
     merge_features,
 )
@@ -93,7 +94,7 @@ class Routes:
         setting: tuple[str, int] | None = None,
         dashboard: tuple[str, int] | None = None,
         found_as: tuple[str, int] | None = None,
-        takes_query: bool = False,
+        query_box: QueryBox | None = None,
         required_channel: str = "",
         allows_email_link: bool = False,
         authorise: Callable[..., object] | None = None,
@@ -107,7 +108,7 @@ class Routes:
             setting: The same for an entry under "Settings".
             dashboard: The same for a section of the start page; see `DashboardSection`.
             found_as: See `Route.found_as`.
-            takes_query: See `Route.takes_query`.
+            query_box: See `Route.query_box`.
             required_channel: Its buttons are hidden unless this channel is configured.
             allows_email_link: See `Route.allows_email_link`.
             authorise: See `Route.authorise`.
@@ -134,7 +135,7 @@ class Routes:
                 required_channel=required_channel,
                 path=path,
                 found_as=found_as,
-                takes_query=takes_query,
+                query_box=query_box,
                 section=self._section,
                 marker=self._marker,
                 functions=(handler,),

@@ -20,7 +20,6 @@ email-kind = { $type ->
         [ballot] Ballot
         [body] Governing bodies
         [group_chat] Telegram group
-        [import] Register of participants
         [inbox_answer] Correspondence
         [inbox_item] Correspondence
         [listing] Register of participants

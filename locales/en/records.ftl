@@ -46,9 +46,6 @@ record-changed-kind = { $field ->
         [meeting_link] New link
         [absentee_open_until] New deadline
         [poll_until] New deadline
-        [review_due] New deadline
-        [figure_until] New deadline
-        [project_lead] New lead
        *[other] Changed
     }
 record-changed-subject = { $kind }: { $title }

@@ -20,7 +20,6 @@ email-kind = { $type ->
         [ballot] Голосование
         [body] Органы кластера
         [group_chat] Группа в Telegram
-        [import] Реестр участников
         [inbox_answer] Переписка
         [inbox_item] Переписка
         [listing] Реестр участников

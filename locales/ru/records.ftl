@@ -46,9 +46,6 @@ record-changed-kind = { $field ->
         [meeting_link] Новая ссылка
         [absentee_open_until] Новый срок
         [poll_until] Новый срок
-        [review_due] Новый срок
-        [figure_until] Новый срок
-        [project_lead] Новый ответственный
        *[other] Исправлено
     }
 record-changed-subject = { $kind }: { $title }

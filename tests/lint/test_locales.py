@@ -176,6 +176,7 @@ def list_optional_keys() -> set[str]:
             keys.add(text_keys.field_key(route.form, question, answers={}))
     for record_type in ALL_FEATURES.record_types.values():
         keys.add(record_type.replaced_text.key)
+    keys.update(f"record-name-{name}" for name in ALL_FEATURES.policies)  # for their own wording
     for command in ALL_FEATURES.routes:
         if command.command_place:
             keys.add(f"command-page-{command.trigger}")

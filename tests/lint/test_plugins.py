@@ -82,6 +82,13 @@ def test_no_text_outside(plugin: str):
     assert_not_named(plugin, r'\b(?:Text|Text\.of|Refusal|translate|ru|en)\(\s*"(\w+)"', keys)
 
 
+def test_no_text_of_the_core_has_a_case_for_its_questions(plugin: str):
+    """Its record type rewords the message instead; see `bot.framework.i18n`."""
+    questions = find_in((PLUGINS_DIR / plugin).rglob("*.ftl"), r"^question-(\w+) *=")
+    cases = find_in((ROOT / "locales").rglob("*.ftl"), r"^ +\*?\[(\w+)\]")
+    assert not questions & cases
+
+
 def test_no_query_outside(plugin: str):
     queries = find_in((PLUGINS_DIR / plugin).rglob("*.sql"), r"^-- name: (\w+)")
     assert_not_named(plugin, _QUOTED_NAME, queries)

@@ -17,7 +17,7 @@ _TRIED_COMMANDS = {
     MenuSection.DECISIONS: ("decision", "resolution", "minutes", "protocol"),
     MenuSection.ROADMAP: ("road", "milestone", "plan", "progress"),
     MenuSection.PARTICIPANTS: ("reg", "join", "apply", "signup", "member", "participant", "compan"),
-    MenuSection.DOCUMENTS: ("doc", "file", "strategy", "charter", "dossier"),
+    MenuSection.DOCUMENTS: ("doc", "file", "strategy", "charter"),
     MenuSection.MESSAGES: ("news", "announcement", "message", "inbox", "notif"),
 }
 """The beginnings of commands that other bots have: "vot" stands for /vote, /votes and /voting."""
@@ -26,9 +26,15 @@ _TRIED_COMMANDS = {
 def find_nearest_page(request: Request, command: str) -> Callback | None:
     """Return the section for a command that the user does not have; None if it suggests none.
 
+    A command that is the address of one of the user's pages in the menu opens that page.
     If the section is closed to them or has no tabs, return the menu, from which they can join.
     """
-    tabs_by_section = group_tabs(list_entries(request))
+    entries = list_entries(request)
+    for entry in entries:
+        if request.app.routes[type(entry.callback)].path == f"/{command}":
+            return entry.callback
+
+    tabs_by_section = group_tabs(entries)
     for section, beginnings in _TRIED_COMMANDS.items():
         if not command.startswith(beginnings):
             continue

@@ -71,8 +71,8 @@ def website_help_screen(app: AppContext, write_button: Button | None = None) -> 
         Row(Text("help-meetings"), [Text("help-meetings-text")], lead=Icon.CALENDAR),
         Row(Text("help-voting"), [Text("help-voting-text")], lead=Icon.VOTE),
     ]
-    if app.query_route:
-        topics.append(Row(Text("help-search"), [Text("help-search-text")], lead=Icon.EYE))
+    if app.query_route and app.query_route.query_box:
+        topics.append(app.query_route.query_box.help_topic)
     topics.append(Row(Text("help-drafts"), [Text("help-drafts-text")], lead=Icon.FILE))
     buttons = []
     if write_button:

@@ -43,7 +43,7 @@ def build_correction(
     record_type = type_of(context, record)
     notice = record_type.build_notice(context, record)
 
-    kind = Text.of("record-changed-kind", field=_find_only_field(changes))
+    kind = Text.of("record-changed-kind", type=record_type.name, field=_find_only_field(changes))
     news = record_type.messages.correction_news(context, record, changes)
     was_now = Text.of("lines", lines=tuple(lines))
     facts = [block for block in notice.for_page().blocks if isinstance(block, Facts | Callout)]

@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date
 
 from bot.lib.reports import render_process
 from bot.lib.reports.docx_model import (
     Block,
-    Column,
     Document,
     Paragraph,
     Style,
-    Table,
     paragraph,
-    table,
 )
 from bot.lib.reports.models import Translate
 
@@ -46,10 +43,3 @@ def render_document(
 def signature_line(role: str, name: str) -> Paragraph:
     """Return the role, a space to sign in, and the name, which may be empty."""
     return paragraph(f"{role}\t\t\t{name}", style=Style.SIGNATURE)
-
-
-def translated_table(
-    widths: Mapping[str, int], rows: Sequence[Sequence[str]], translate: Translate
-) -> Table:
-    """Return a table; `widths` has each column's relative width, by its heading's locale key."""
-    return table([Column(translate(key), width) for key, width in widths.items()], rows)

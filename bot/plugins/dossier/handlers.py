@@ -58,7 +58,7 @@ def show_dossier(request: Request) -> Screen:
         *views.list_blocks(gaps, request.store.use(DossierRepository).get_profile(), column_states),
         buttons=[
             Button(Text("dossier-download"), callbacks.DownloadDossier()).as_primary(),
-            Button(Text("dossier-report-new"), callbacks.NewAnnualReport(), long_job=LongJob.TEXTS),
+            Button(Text("dossier-report-new"), callbacks.NewAnnualReport(), long_job=LongJob.FORM),
             views.EDIT_TEXTS,
             *list_tabs(request, callbacks.ShowDossier()),
             menu_button(),

@@ -9,10 +9,11 @@ from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.inbox.models import InboxItem, ItemState
 from bot.features.inbox.views import send_button, write_button
+from bot.framework.feature import QueryBox
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Screen, Text, screen
+from bot.framework.screen import Button, Icon, Row, Screen, Text, screen
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
 from bot.plugins.search import services, views
@@ -20,10 +21,16 @@ from bot.plugins.search.callbacks import SearchForItem, ShowSearch
 from bot.plugins.search.groups import list_groups
 from bot.plugins.search.sections import Section, find_asked, list_sections
 
+_BOX = QueryBox(
+    label="search",
+    hint="page-search-hint",
+    help_topic=Row(Text("help-search"), [Text("help-search-text")], lead=Icon.EYE),
+)
+
 routes = Routes(Permission.SEE_MEETINGS)
 
 
-@routes.page(ShowSearch, path="/search", takes_query=True)
+@routes.page(ShowSearch, path="/search", query_box=_BOX)
 def show_search(request: Request) -> Screen:
     sections = list_sections(request)
     section = find_asked(request, request.query, sections)

@@ -101,7 +101,7 @@ _NOTE_TEXT_KEYS = {
 
 
 def import_button() -> Button:
-    return Button(Text("import-start"), ImportList(), long_job=LongJob.IMPORT)
+    return Button(Text("import-start"), ImportList(), long_job=LongJob.FORM)
 
 
 def _discard_button(pending: Import) -> Button:

@@ -89,18 +89,14 @@ website-link = The button signs you in: once, within { $minutes ->
     }. Do not forward this message.
 website-link-open = Go to the website
 long-job = { $job ->
-        [import] An import is
-        [columns] Adding a column is
         [merge] Merging is
         [rules] Changing the rules is
         [minutes] Correcting minutes is
-       *[texts] Writing the texts is
+       *[form] Writing the texts is
     } easier on the website
 long-job-why = { $job ->
-        [import] There you see the whole table at once.
-        [columns] There you fill it in right in the table.
         [merge] There you see the whole list at once.
-       *[texts] There all the fields are on one page.
+       *[form] There all the fields are on one page.
     }
 long-job-open = Open on the website
 long-job-continue = Continue here

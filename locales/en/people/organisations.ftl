@@ -95,6 +95,7 @@ question-organisation_partner_contact = <b>Whom should partners contact?</b>
 
     A name, and a phone or email. All participants will see them.
 label-organisation_partner_contact = Contact for partners
+# The promise names the dossier even while that plug-in is off: switched on, it prints the answer.
 question-organisation_cluster_share = <b>What share of the output do other participants use?</b>
 
     A percentage, such as 25. The organisation and the organisers will see it. It will be printed in the cluster’s dossier, which goes to the authorities. We do not show it to other participants.

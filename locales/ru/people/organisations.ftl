@@ -95,6 +95,7 @@ question-organisation_partner_contact = <b>К кому обращаться па
 
     Имя и телефон или почта. Их увидят все участники кластера.
 label-organisation_partner_contact = Контакт для партнёров
+# The promise names the dossier even while that plug-in is off: switched on, it prints the answer.
 question-organisation_cluster_share = <b>Какую долю продукции и услуг используют другие участники?</b>
 
     В процентах, например 25. Её увидят сама организация и организаторы. Она будет напечатана в досье кластера, которое направляют в органы власти. Другим участникам мы её не показываем.

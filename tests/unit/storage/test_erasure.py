@@ -5,7 +5,9 @@ from __future__ import annotations
 from zoneinfo import ZoneInfo
 
 from bot.framework.i18n import Translator
+from bot.lib.plugins import list_installed
 from storage.people.privacy import ERASURE, list_references
+from storage.plugin_tables import read_owners
 from tests.support.database import MINUTE, NOW, DatabaseHarness
 
 # Rows of an organisation or the cluster. They stay, and name a person who has no name.
@@ -27,8 +29,11 @@ def test_erasure_knows_every_column_that_names_a_person():
 
 def test_every_table_that_names_a_person_has_a_title_and_no_secret_has_a_label():
     texts = Translator(ZoneInfo("UTC"))
+    installed = list_installed()
+    always_empty = {table for table, owner in read_owners().items() if owner not in installed}
+    untitled = {"group_chats", *always_empty}
     for (table, _column), columns in list_references().items():
-        assert table == "group_chats" or texts.choose_key(f"data-table-{table}", ""), table
+        assert table in untitled or texts.choose_key(f"data-table-{table}", ""), table
         for column in columns:
             if any(word in column for word in ("sha256", "hash", "token", "salt", "code", "body")):
                 assert not texts.choose_key(f"data-column-{column}", ""), column

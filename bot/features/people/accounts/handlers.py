@@ -266,7 +266,8 @@ def start_long_job(request: Request, callback: StartLongJob) -> Screen:
         return route.handler(request, action)
     url = services.create_website_link(request, callback.action)
     origin = route.read_only_handler(request, action)
-    return views.long_job_screen(callback.job, url, action, origin).marked(route.marker)
+    form_name = route.opens_form.name if route.opens_form else ""
+    return views.long_job_screen(callback.job, form_name, url, action, origin).marked(route.marker)
 
 
 def _may_be_listed(request: Request) -> bool:

@@ -208,7 +208,9 @@ def code_email(cluster_name: str, code: str, purpose: Text) -> Screen:
     return replace(message, email_subject=Text.of("code-email-subject", cluster=cluster_name))
 
 
-def long_job_screen(job: LongJob, url: str, action: Callback, origin: Screen) -> Screen:
+def long_job_screen(
+    job: LongJob, form_name: str, url: str, action: Callback, origin: Screen
+) -> Screen:
     """Offer a job on the website. `origin` is where it was begun, or its own first screen."""
     buttons = [
         Button(Text("long-job-open"), url=url).as_primary(),
@@ -218,8 +220,9 @@ def long_job_screen(job: LongJob, url: str, action: Callback, origin: Screen) ->
         buttons += [button for button in origin.buttons if button.kind is ButtonKind.BACK]
     else:
         buttons.append(Button(Text("form-back"), origin.source).as_back())
+    about = {"job": job.value, "type": form_name}
     return screen(
-        Heading(Text.of("long-job", job=job.value), summary=Text.of("long-job-why", job=job.value)),
+        Heading(Text("long-job", about), summary=Text("long-job-why", about)),
         Closing(Text.of("website-link", minutes=rules.WEBSITE_LINK_MINUTES)),
         buttons=buttons,
     )

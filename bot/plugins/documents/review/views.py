@@ -37,7 +37,7 @@ from bot.framework.screen import (
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.reports import docx_model
 from bot.lib.reports.docx_model import Strong, Style, paragraph
-from bot.lib.reports.layout import render_document, translated_table
+from bot.lib.reports.layout import render_document
 from bot.plugins.documents import callbacks
 from bot.plugins.documents.models import Comment, Conclusion, Review
 from bot.plugins.documents.views import drafter_text, sender_meta, version_title
@@ -283,7 +283,10 @@ def table_file(
             paragraph(style=Style.GAP),
         ]
         if rows:
-            blocks.append(translated_table(_COLUMN_WIDTHS, rows, translate))
+            columns = []
+            for key, width in _COLUMN_WIDTHS.items():
+                columns.append(docx_model.Column(translate(key), width))
+            blocks.append(docx_model.table(columns, rows))
         else:
             blocks.append(paragraph(translate("review-table-empty")))
         for key, organisations in others.items():

@@ -93,7 +93,7 @@ _PRINTING_LABELS = {
 _COMPLETE = Callout("good", Text("dossier-complete"))
 
 EDIT_TEXTS = Button(
-    Text("dossier-edit-profile"), callbacks.EditClusterProfile(), long_job=LongJob.TEXTS
+    Text("dossier-edit-profile"), callbacks.EditClusterProfile(), long_job=LongJob.FORM
 )
 
 

@@ -42,7 +42,7 @@ from bot.plugins.figures.columns.register import load_own_columns
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.requests.views import list_register_buttons
 
-_NEW_COLUMN = Button(Text("column-new"), NewColumn(), long_job=LongJob.COLUMNS)
+_NEW_COLUMN = Button(Text("column-new"), NewColumn(), long_job=LongJob.FORM)
 
 routes = Routes(Permission.MANAGE, section=ShowDirectory, marker=Marker.ORGANISATION)
 

@@ -309,7 +309,7 @@ def list_screen(request: Request) -> Screen:
     buttons = []
     if is_staff and not request.store.use(RegisterColumnRepository).list_all():
         hint = Text("figures-needs-column-hint")
-        add = Button(Text("column-new"), NewColumn(), long_job=LongJob.COLUMNS).as_primary()
+        add = Button(Text("column-new"), NewColumn(), long_job=LongJob.FORM).as_primary()
         blocks.append(Callout("neutral", Text("figures-needs-column"), text=hint, buttons=[add]))
     else:
         if is_staff:

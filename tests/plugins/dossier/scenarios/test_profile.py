@@ -114,3 +114,9 @@ async def test_the_signers_name_is_exported_and_erased_with_that_person(
     await press(world, ORGANISER, EraseMyData())
 
     assert ((await load(world)).signer_name is None) is is_hers
+
+
+async def test_the_address_of_the_page_works_as_a_command(world: World):
+    await register_organisers(world)
+    await world.says(ORGANISER, "/dossier")
+    assert ru("dossier-download") in world.labels(ORGANISER)

@@ -34,7 +34,7 @@ from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
-QUERY_PATHS = [f"{route.path}?q=Каталог" for route in ALL_FEATURES.routes if route.takes_query]
+QUERY_PATHS = [f"{route.path}?q=Каталог" for route in ALL_FEATURES.routes if route.query_box]
 MEMBER_PATHS = (
     "/action-items/3",
     "/action-items/4",

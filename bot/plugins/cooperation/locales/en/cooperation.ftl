@@ -194,6 +194,10 @@ project-terms = Budget and dates
 project-place = priority { $place }
 project-new = Propose a project
 record-name-project = Joint project
+    .record-changed-kind = { $field ->
+            [project_lead] New lead
+           *[other] Changed
+        }
     .email-kind = Joint project
     .email-open = Open the project
     .record-delete-sure = Delete the project?

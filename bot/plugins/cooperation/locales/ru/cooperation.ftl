@@ -199,6 +199,10 @@ project-terms = Бюджет и сроки
 project-place = приоритет { $place }
 project-new = Предложить проект
 record-name-project = Совместный проект
+    .record-changed-kind = { $field ->
+            [project_lead] Новый ответственный
+           *[other] Исправлено
+        }
     .email-kind = Совместный проект
     .email-open = Открыть проект
     .record-delete-sure = Удалить проект?

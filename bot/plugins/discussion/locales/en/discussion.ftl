@@ -51,3 +51,5 @@ discussion-edited = Your comment is saved.
 discussion-delete-sure = Delete this comment?
 discussion-remove-effect = Its words will be erased for good. In its place, everybody will see that the organisers removed it.
 discussion-deleted = The comment is deleted.
+
+data-table-ballot_comments = Comments under ballots

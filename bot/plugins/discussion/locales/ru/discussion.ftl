@@ -52,3 +52,5 @@ discussion-edited = Комментарий сохранён.
 discussion-delete-sure = Удалить этот комментарий?
 discussion-remove-effect = Текст сотрётся навсегда. На его месте все увидят, что комментарий удалили организаторы.
 discussion-deleted = Комментарий удалён.
+
+data-table-ballot_comments = Комментарии к голосованиям

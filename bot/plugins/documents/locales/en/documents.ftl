@@ -124,6 +124,10 @@ version-will-replace = Its adoption supersedes version { $edition }, which is no
 # Reviews, comments and the table of comments.
 
 record-name-review = Review of a document
+    .record-changed-kind = { $field ->
+            [review_due] New deadline
+           *[other] Changed
+        }
     .email-kind = Review of a document
     .email-open = Open the review
     .email-reminder = This is a reminder that we await your organisation’s comments on the document. If there are none, please tell us so.

@@ -128,6 +128,10 @@ version-will-replace = После утверждения утратит силу
 # Reviews, comments and the table of comments.
 
 record-name-review = Обсуждение документа
+    .record-changed-kind = { $field ->
+            [review_due] Новый срок
+           *[other] Исправлено
+        }
     .email-kind = Обсуждение документа
     .email-open = Открыть обсуждение
     .email-reminder = Напоминаем, что мы ждём замечаний вашей организации к документу. Если их нет, просим сообщить и об этом.

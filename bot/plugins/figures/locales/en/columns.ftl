@@ -36,6 +36,8 @@ column-unit-invalid = Type only the unit, without a number, for example: million
 ## Adding, editing and deleting a column
 
 record-name-register_column = Register column
+    .long-job = Adding a column is easier on the website
+    .long-job-why = There you fill it in right in the table.
     .record-delete-sure = Delete the column?
 column-new = Add a column
 column-added = The column has been added. Enter its values here, in the register or on the organisations’ cards.

@@ -1,6 +1,10 @@
 # Requests for figures. No text here may get a value of a cell as its variable.
 
 record-name-figure_request = Request for figures
+    .record-changed-kind = { $field ->
+            [figure_until] New deadline
+           *[other] Changed
+        }
     .email-open = Open the request
     .email-reminder = This is a reminder that we await your organisation’s figures for the cluster’s register.
     .record-delete-sure = Delete the request for figures?

@@ -36,6 +36,8 @@ column-unit-invalid = Здесь нужна только единица изме
 ## Adding, editing and deleting a column
 
 record-name-register_column = Столбец реестра
+    .long-job = Добавить столбец удобнее на сайте
+    .long-job-why = Там его можно заполнить прямо в таблице.
     .record-delete-sure = Удалить столбец?
 column-new = Добавить столбец
 column-added = Столбец добавлен. Внесите значения здесь, в реестре или в карточках организаций.

@@ -1,6 +1,10 @@
 # Requests for figures. No text here may get a value of a cell as its variable.
 
 record-name-figure_request = Запрос сведений
+    .record-changed-kind = { $field ->
+            [figure_until] Новый срок
+           *[other] Исправлено
+        }
     .email-open = Открыть запрос
     .email-reminder = Напоминаем, что мы ждём от вашей организации сведения для реестра кластера.
     .record-delete-sure = Удалить запрос сведений?

@@ -35,3 +35,8 @@ search-void-left = left the cluster
 
 search-words-label-meeting_agenda = materials papers slides presentations discuss
 search-words-search-kind-decision = decided
+
+help-search = The search is at the top of every page
+help-search-text = One word finds participants, meetings, decisions and minutes.
+page-search-hint = Decisions, meetings, participants
+search = Search

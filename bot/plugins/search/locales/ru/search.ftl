@@ -35,3 +35,8 @@ search-void-left = организация выбыла
 
 search-words-label-meeting_agenda = повестка дня материалы презентации обсуждать
 search-words-search-kind-decision = решили решено
+
+help-search = Поиск — вверху каждой страницы
+help-search-text = Он находит участников, собрания, решения и протоколы по одному слову.
+page-search-hint = Решения, собрания, участники
+search = Поиск

@@ -248,3 +248,11 @@ import-note-value = “{ $cell }” in the column “{ $title }” { $outcome }:
     }
 import-note-other-column = The column “{ $cell }” { $outcome }: it has another unit, or names no year. Send the list again and answer the question about it.
 import-own-column = A column of your own
+
+record-name-import = Import
+    .email-kind = Register of participants
+    .long-job = An import is easier on the website
+    .long-job-why = There you see the whole table at once.
+
+data-table-import_tasks = What could not be read in an imported list
+data-table-imports = Uploaded lists of participants

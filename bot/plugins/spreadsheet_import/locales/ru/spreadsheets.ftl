@@ -260,3 +260,11 @@ import-note-value = «{ $cell }» в столбце «{ $title }» { $outcome }:
     }
 import-note-other-column = Столбец «{ $cell }» { $outcome }: в нём другая единица измерения или не указан год. Пришлите список ещё раз и ответьте на вопрос об этом столбце.
 import-own-column = Свой столбец
+
+record-name-import = Загрузка реестра
+    .email-kind = Реестр участников
+    .long-job = Загрузить реестр удобнее на сайте
+    .long-job-why = Там видна вся таблица сразу.
+
+data-table-import_tasks = Что не удалось прочитать в загруженном списке
+data-table-imports = Загруженные списки участников
