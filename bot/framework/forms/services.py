@@ -72,7 +72,10 @@ def open_form_with_defaults(
         draft = replace(draft, step=first.key)
     if step:
         draft = engine.jump_to_question(form, draft, step)
-    draft = replace(draft, version=_initial_version(request))
+    if saved and replace(draft, version=saved.version) == saved:
+        draft = saved  # as after a double tap: the question in the chat keeps its buttons
+    else:
+        draft = replace(draft, version=_initial_version(request))
     return replace(save_and_show_step(request, draft), send_as_new=bool(subject))
 
 

@@ -126,7 +126,7 @@ class DoubleTapGuard:
         """Return the reply, changed if it answers the second press of a double tap.
 
         A reply that would overwrite a message that has just become permanent is sent as a new
-        message. One that repeats the previous reply below a permanent message within
+        message. One that repeats the previous reply below the pressed message within
         DOUBLE_TAP_WINDOW is reduced to its alert. A form's "Send" is not refused as expired just
         after it has worked: the answer to the first press stands for both.
         """
@@ -141,8 +141,14 @@ class DoubleTapGuard:
             self._last_submissions[incoming.chat_id] = ((event.message_id, event.data), now)
         else:
             self._last_submissions.pop(incoming.chat_id, None)
-        if event.is_on_permanent and not reply.can_replace_message(event):
-            return self._suppress_duplicate(incoming.chat_id, event, reply, now)
+        if self._repeats_last_reply(incoming.chat_id, event, reply, now):
+            return replace(reply, rendered=RenderedScreen("", alert=reply.rendered.alert))
+        is_below_permanent = event.is_on_permanent and not reply.can_replace_message(event)
+        is_below_card = reply.send_as_new and not (reply.permanent or reply.refused)
+        if is_below_permanent or is_below_card:
+            self._last_replies[incoming.chat_id] = (_identify(event, reply), now)
+            return reply
+        self._last_replies.pop(incoming.chat_id, None)
         message_key = (incoming.chat_id, event.message_id)
         as_permanent = reply.rendered if reply.permanent else reply.rendered.as_permanent()
         digest = hash((as_permanent.html, as_permanent.buttons))
@@ -159,12 +165,14 @@ class DoubleTapGuard:
         is_same_button = previous == (press.message_id, press.data)
         return is_same_button and abs(now - previous_at) < DOUBLE_TAP_WINDOW
 
-    def _suppress_duplicate(
+    def _repeats_last_reply(
         self, chat_id: int, press: ButtonPress, reply: Reply, now: datetime
-    ) -> Reply:
-        current = (press.message_id, reply.rendered.content_hash())
-        previous, previous_at = self._last_replies.get(chat_id, (None, now))
-        self._last_replies[chat_id] = (current, now)
-        if previous == current and abs(now - previous_at) < DOUBLE_TAP_WINDOW:
-            return replace(reply, rendered=RenderedScreen("", alert=reply.rendered.alert))
-        return reply
+    ) -> bool:
+        if chat_id not in self._last_replies:
+            return False
+        previous, previous_at = self._last_replies[chat_id]
+        return abs(now - previous_at) < DOUBLE_TAP_WINDOW and previous == _identify(press, reply)
+
+
+def _identify(press: ButtonPress, reply: Reply) -> tuple[int | None, str, str]:
+    return press.message_id, press.data, reply.rendered.content_hash()

@@ -9,6 +9,7 @@ from tests.support.labels import ru
 from tests.support.presses import press_label
 from tests.support.steps.absentee import QUESTION, send_vote
 from tests.support.steps.application_form import chat_transcript
+from tests.support.steps.meetings import call_meeting, open_meeting
 from tests.support.steps.people import register_organisers, submit_application
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.steps.voting import CONFIRM, TRACKING_CODE
@@ -128,3 +129,36 @@ async def test_decided_application_card_is_edited_in_place(world: World) -> None
     assert len(world.messages(OLGA)) == before
     await world.presses(OLGA, ru("application-organisation"))
     assert ru("application-toast") in chat_transcript(world, OLGA)
+
+
+async def double_tap(world: World, message_id: int, label: str) -> None:
+    for _ in range(2):
+        world.telegram.press_label(OLGA, message_id, label)
+    await world.settle()
+
+
+async def test_double_tap_on_a_notice_asks_once_and_the_buttons_work(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
+    before = world.messages(OLGA)
+
+    await double_tap(world, before[-1]["message_id"], ru("application-refuse"))
+
+    assert len(world.messages(OLGA)) == len(before) + 1
+    question = world.screen(OLGA)
+    assert question not in await world.presses(OLGA, world.labels(OLGA)[-1])
+
+
+async def test_double_tap_on_a_card_opens_one_form_that_can_be_saved(world: World) -> None:
+    await add_voters(world, 2)
+    await call_meeting(world)
+    await open_meeting(world)
+    before = world.messages(OLGA)
+
+    await double_tap(world, before[-1]["message_id"], ru("record-edit"))
+
+    assert len(world.messages(OLGA)) == len(before) + 1
+    await world.presses(OLGA, ru("label-meeting_title"))
+    await world.says(OLGA, "Годовое собрание")
+    await world.presses(OLGA, ru("record-save"))
+    assert "Годовое собрание" in await world.says(MAKER, "/meetings")
