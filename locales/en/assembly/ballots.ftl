@@ -254,6 +254,7 @@ result-place = { $place ->
        *[other] { $place }th
     } place
 result-mark-needed = { $needed } needed
+result-present = Present
 result-took-part = Took part
 result-count = The count
 result-fact-recorded = Decision
@@ -283,6 +284,13 @@ result-more-options = { $count ->
        *[other] { $count } more options are
     } in the details.
 result-turnout = { $took_part } of { $eligible } took part{ $quorum ->
+        [0] .
+       *[other] ; the quorum is { $quorum }.
+    }
+result-attended = { $took_part } of { $eligible } { $took_part ->
+        [one] was
+       *[other] were
+    } present{ $quorum ->
         [0] .
        *[other] ; the quorum is { $quorum }.
     }

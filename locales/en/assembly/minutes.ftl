@@ -230,6 +230,7 @@ minutes-entered = <b>Entered for your organisation ({ $name }):</b>
     If anything is wrong, tell the organisers.
 minutes-entered-presence = • present, { $name }
 minutes-entered-vote = • { $question } — { $choice }
+minutes-entered-no-vote = • { $question } — did not vote
 minutes-signed = { $title } are signed
 
 minutes-not-issuer = Minutes are issued by an organiser or the secretary. Once they are signed, only an organiser can reissue them.

@@ -259,6 +259,7 @@ result-bars = Как распределились голоса
 result-share = · { $percent } %
 result-place = { $place }-е место
 result-mark-needed = нужно { $needed }
+result-present = Присутствовали
 result-took-part = Участвовали
 result-count = Подсчёт
 result-fact-recorded = Решение
@@ -291,6 +292,13 @@ result-more-options = Ещё { $count ->
 result-turnout = { $took_part ->
         [one] Участвовала
        *[other] Участвовали
+    } { $took_part } из { $eligible }{ $quorum ->
+        [0] .
+       *[other] , кворум — { $quorum }.
+    }
+result-attended = { $took_part ->
+        [one] Присутствовала
+       *[other] Присутствовали
     } { $took_part } из { $eligible }{ $quorum ->
         [0] .
        *[other] , кворум — { $quorum }.

@@ -235,6 +235,7 @@ minutes-entered = <b>За вашу организацию ({ $name }) внесе
     Если что-то не так, сообщите организаторам.
 minutes-entered-presence = • присутствие, { $name }
 minutes-entered-vote = • { $question } — { $choice }
+minutes-entered-no-vote = • { $question } — не голосовала
 minutes-signed = { $title } подписан
 
 minutes-not-issuer = Протокол оформляет организатор или секретарь. Переиздать подписанный может только организатор.

@@ -130,8 +130,11 @@ def _turnout(ballot: Ballot, outcome: Outcome) -> Figures:
     if outcome.quorum:
         mark = Mark(outcome.quorum, Text.of("ballot-mark-quorum", needed=outcome.quorum))
     count = verdict_and_bars.count_towards_quorum(outcome)
+    label = Text("ballot-voted" if outcome.is_withheld else "result-took-part")
+    if verdict_and_bars.count_silent(ballot, outcome):
+        label = Text("result-present")
     figure = Figure(
-        Text("ballot-voted" if outcome.is_withheld else "result-took-part"),
+        label,
         count,
         unit=Text.of("ballot-of-organisations", count=outcome.eligible),
         note=sentences(*verdict_and_bars.list_turnout_notes(ballot, outcome)),

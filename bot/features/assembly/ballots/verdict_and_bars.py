@@ -52,7 +52,7 @@ _TALLY_LABELS = {
 def result_blocks(ballot: Ballot, outcome: Outcome) -> list[Block]:
     """Return the verdict, bars and numbers, for a message or a hall's screen with the question."""
     blocks: list[Block] = [verdict_callout(ballot, outcome), *bar_blocks(ballot, outcome)]
-    numbers = [_describe_turnout(outcome), *list_turnout_notes(ballot, outcome)]
+    numbers = [_describe_turnout(ballot, outcome), *list_turnout_notes(ballot, outcome)]
     if ballot.file_sha256:
         numbers.append(Text.of("result-check-code", code=check_code(ballot.file_sha256)))
     blocks.append(Text.of("lines", lines=tuple(numbers)))
@@ -64,9 +64,18 @@ def count_towards_quorum(outcome: Outcome) -> int:
     return outcome.voted if outcome.is_withheld else outcome.took_part
 
 
-def _describe_turnout(outcome: Outcome) -> Text:
+def count_silent(ballot: Ballot, outcome: Outcome) -> int:
+    """Return how many of those shown beside the quorum were in the hall without voting."""
+    if ballot.is_on_paper:
+        return 0
+    return count_towards_quorum(outcome) - outcome.voted
+
+
+def _describe_turnout(ballot: Ballot, outcome: Outcome) -> Text:
     count = count_towards_quorum(outcome)
     key = "result-voted" if count == outcome.voted else "result-turnout"
+    if count_silent(ballot, outcome):
+        key = "result-attended"
     return Text.of(key, took_part=count, eligible=outcome.eligible, quorum=outcome.quorum)
 
 
@@ -92,7 +101,9 @@ def chat_numbers(ballot: Ballot, outcome: Outcome, *, if_final: Text | None = No
         del explanations[0]  # the bars have those votes
         if _has_threshold(ballot):
             explanations.insert(0, Text.of("result-needed", needed=outcome.needed))
-    numbers = lines(_describe_turnout(outcome), *list_turnout_notes(ballot, outcome), *explanations)
+    numbers = lines(
+        _describe_turnout(ballot, outcome), *list_turnout_notes(ballot, outcome), *explanations
+    )
     code = None
     if ballot.file_sha256:
         code = Text.of("result-check-code", code=check_code(ballot.file_sha256))
@@ -320,8 +331,7 @@ def list_turnout_notes(ballot: Ballot, outcome: Outcome) -> list[Text]:
     if outcome.is_withheld:
         return []
     notes = []
-    silent_count = outcome.took_part - outcome.voted
-    if silent_count and not ballot.is_on_paper:
+    if silent_count := count_silent(ballot, outcome):
         notes.append(Text.of("result-silent", count=silent_count))
     if outcome.invalid:
         notes.append(Text.of("result-invalid", count=outcome.invalid))

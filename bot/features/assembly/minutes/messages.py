@@ -113,7 +113,10 @@ def list_entered(content: Content) -> dict[int, Text]:
     for result in content.results:
         question = show_reference(result.ballot.question)
         for vote in result.votes:
-            if vote.choice and vote.is_entered:
+            if vote.choice is None:
+                line = Text.of("minutes-entered-no-vote", question=question)
+                lines.setdefault(vote.organisation_id, []).append(line)
+            elif vote.is_entered:
                 choice = wording.choice_text(result.ballot, vote.choice)
                 line = Text.of("minutes-entered-vote", question=question, choice=choice)
                 lines.setdefault(vote.organisation_id, []).append(line)
