@@ -160,6 +160,8 @@ class Question:
     display: Callable[[str], object] = lambda value: value
     """Converts the stored value to a `Text` variable for showing to the user."""
     optional: bool = False
+    empty_text_key: str = "form-no-answer"
+    """The message that stands for an empty answer. It must say so if a value is then assumed."""
     input_kind: InputKind = InputKind.TEXT
     widget: Widget = Widget.LINE
     file_extensions: tuple[str, ...] = ()

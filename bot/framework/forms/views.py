@@ -107,7 +107,7 @@ def answer_facts(questions: Sequence[Question], answers: Mapping[str, str]) -> F
 def display_answer(question: Question, answers: Mapping[str, str]) -> Text:
     answer = answers.get(question.key)
     if not answer:
-        return Text("form-no-answer")
+        return Text(question.empty_text_key)
     return Text.of("as-is", text=question.display(answer))
 
 

@@ -57,6 +57,7 @@ question-meeting_start = <b>When will it be?</b>
 
     For example: 17 March from 10:00 to 16:00. A past meeting is entered the same way, and nothing is sent.
 field-meeting_start = <b>Start</b> A past meeting is recorded in the same way, without invitations.
+meeting-default-end = by the agenda, or in 2 hours
 label-meeting_until = End
 question-meeting_until = <b>When does it end?</b>
 

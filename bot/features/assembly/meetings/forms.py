@@ -205,6 +205,7 @@ MEETING_FORM = Form(
             widget=Widget.DATETIME,
             display=datetime.fromisoformat,
             optional=True,
+            empty_text_key="meeting-default-end",
             default="",
             tell=Tell.ALWAYS,
         ),

@@ -514,3 +514,11 @@ async def test_past_meeting_shows_neither_its_planned_hours_nor_its_link(cluster
     assert PLACE in card
     assert SHORT_LINK not in card
     assert not planned_hours.search(card)
+
+
+async def test_the_form_says_where_an_end_that_nobody_typed_comes_from(cluster: World) -> None:
+    await call_meeting(cluster)
+    answers = await open_meeting(cluster, ORGANISER, ru("record-edit"))
+    if ru("label-meeting_until") not in answers:
+        answers = await cluster.presses(ORGANISER, ru("page-later-arrow"))
+    assert ru("meeting-default-end") in answers
