@@ -66,6 +66,12 @@ ORDER BY o.id;
 SELECT min(finished_at) FROM outbox
 WHERE subject_type = :type AND subject_id = :id AND kind = 'notice' AND created_at = :queued_at AND state = 'sent';
 
+-- name: list_sent_corrections
+-- List when each message about a record's edits was queued, and when its first copy was sent. Oldest first.
+SELECT created_at, min(finished_at) AS sent_at FROM outbox
+WHERE subject_type = :type AND subject_id = :id AND kind = 'notice changed' AND state = 'sent'
+GROUP BY created_at ORDER BY created_at;
+
 -- name: list_copy_parts
 -- List the chat messages, such as files, that were sent ahead of the messages about a record.
 SELECT m.outbox_id, m.message_id FROM outbox o JOIN outbox_parts m ON m.outbox_id = o.id

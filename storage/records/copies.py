@@ -17,7 +17,7 @@ from bot.framework.records.models import (
     Progress,
     Subject,
 )
-from storage.sql import Repository, from_optional_micros, from_row
+from storage.sql import Repository, from_micros, from_optional_micros, from_row
 
 
 class CopyRepository(Repository):
@@ -93,6 +93,11 @@ class CopyRepository(Repository):
             "find_notice_sent_time", type=subject.type, id=subject.id, queued_at=queued_at
         )
         return from_optional_micros(sent_at) or queued_at
+
+    def list_correction_times(self, subject: Subject) -> list[tuple[datetime, datetime]]:
+        """Return when each sent correction was queued and when it went out, oldest first."""
+        rows = self._sql.all("list_sent_corrections", type=subject.type, id=subject.id)
+        return [(from_micros(row["created_at"]), from_micros(row["sent_at"])) for row in rows]
 
     def list_replaced_ids(self, subject: Subject, since: datetime) -> set[int]:
         """Return the people who may have read a notice that has been taken back since then."""

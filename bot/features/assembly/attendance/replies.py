@@ -13,7 +13,7 @@ from bot.features.assembly.attendance.seats import (
     list_own_seats,
     rsvp_version,
 )
-from bot.features.assembly.models import Meeting, Rsvp
+from bot.features.assembly.models import MEETING_START_KEY, Meeting, Rsvp
 from bot.features.assembly.operations.roll import list_seats
 from bot.framework.acting import ActingFor
 from bot.framework.callbacks import Callback
@@ -40,7 +40,7 @@ def has_moved_since(context: Context, meeting: Meeting, version: int) -> bool:
     """Return whether the start has changed since this version of the calendar file."""
     oldest_first = context.store.changes.list_for(Subject.of(meeting))[::-1]
     later_changes = oldest_first[version + 1 :]  # version 0 is the creation
-    return any(change.field == "meeting_start" for change in later_changes)
+    return any(change.field == MEETING_START_KEY for change in later_changes)
 
 
 def list_calendar_rsvps(

@@ -16,7 +16,7 @@ from bot.features.assembly.bodies.forms import pick_body, picked_body_id
 from bot.features.assembly.meetings import rules
 from bot.features.assembly.meetings.agenda_question import AGENDA, AGENDA_QUESTION
 from bot.features.assembly.meetings.rules import GuestLine
-from bot.features.assembly.models import Meeting
+from bot.features.assembly.models import MEETING_START_KEY, Meeting
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Tell, Widget
 from bot.framework.forms.questions import to_picked_id
@@ -40,7 +40,7 @@ MAX_GUEST_LIST_CHARS = 1500
 
 TITLE = "meeting_title"
 BODY = "body"
-START = "meeting_start"
+START = MEETING_START_KEY
 END = "meeting_until"
 PLACE = "meeting_place"
 LINK = "meeting_link"

@@ -24,7 +24,14 @@ from bot.features.assembly.minutes.models import (
     Result,
     Section,
 )
-from bot.features.assembly.models import Ballot, BallotBox, Dissent, Meeting, Seat
+from bot.features.assembly.models import (
+    MEETING_START_KEY,
+    Ballot,
+    BallotBox,
+    Dissent,
+    Meeting,
+    Seat,
+)
 from bot.features.assembly.operations.ballots import count, decision_date, list_earlier_rounds
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.roadmap.models import ActionItem
@@ -65,10 +72,12 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
     if previous and previous.starts_at == meeting.starts_at:
         zone = ZoneInfo(previous.time_zone)
     notified_at = _find_notice_time(context, meeting)
+    move_notified_at = _find_move_notice_time(context, meeting)
     country: str | None = context.app.cluster.get().country
     legal_force = body.terms.legal_force
     if previous and previous.format > 1:  # later changes of the settings do not reach back
         notified_at = previous.notified_at
+        move_notified_at = previous.move_notified_at
         country = previous.country
         legal_force = previous.legal_force
     voter_count = sum(seat.votes for seat in seats)
@@ -84,6 +93,7 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
         ends_at=_end_time(meeting),
         day=minutes_date(meeting, zone),
         notified_at=notified_at,
+        move_notified_at=move_notified_at,
         began_at=meeting.began_at,
         ended_at=meeting.ended_at,
         country=country,
@@ -138,6 +148,26 @@ def _find_notice_time(context: Context, meeting: Meeting) -> datetime | None:
     if meeting.called_at is None:
         return None
     return context.store.copies.find_notice_time(Subject.of(meeting), meeting.called_at)
+
+
+def _find_move_notice_time(context: Context, meeting: Meeting) -> datetime | None:
+    """Return when people were last told of a new start.
+
+    An edit that was undone before anybody was told is no move, nor is one made after the event.
+    """
+    subject = Subject.of(meeting)
+    untold = [
+        change
+        for change in reversed(context.store.changes.list_for(subject))
+        if change.field == MEETING_START_KEY and change.at < meeting.held_at
+    ]
+    notified_at = None
+    for queued_at, sent_at in context.store.copies.list_correction_times(subject):
+        told = [change for change in untold if change.at <= queued_at]
+        untold = untold[len(told) :]
+        if told and (told[0].is_erased or told[0].old_value != told[-1].new_value):
+            notified_at = sent_at
+    return notified_at
 
 
 def _end_time(meeting: Meeting) -> datetime:

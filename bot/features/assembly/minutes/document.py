@@ -207,9 +207,11 @@ class MinutesDocument:
     def _notice(self) -> str:
         content = self.content
         if content.notified_at:
-            return self._translate(
-                "minutes-doc-notice-sent", at=self.phrases.day_and_time(content.notified_at)
-            )
+            at = self.phrases.day_and_time(content.notified_at)
+            if content.move_notified_at:
+                moved_at = self.phrases.day_and_time(content.move_notified_at)
+                return self._translate("minutes-doc-notice-moved", at=at, moved_at=moved_at)
+            return self._translate("minutes-doc-notice-sent", at=at)
         if content.is_remote:  # not sent yet
             return ""
         return self._translate("minutes-doc-recorded-afterwards")

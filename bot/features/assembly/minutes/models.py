@@ -190,6 +190,8 @@ class Content:
     """The date of the minutes: the day on which the meeting began, or an absentee vote closed."""
     notified_at: datetime | None = None
     """When the notice went out; None if the meeting was recorded afterwards, and in format 1."""
+    move_notified_at: datetime | None = None
+    """When the last notice of a new start went out; None if there was none, and before 1.2."""
     began_at: datetime | None = None
     """When a meeting really began; None if that is not known."""
     ended_at: datetime | None = None

@@ -13,15 +13,19 @@ from bot.features.assembly.meetings import forms as meeting_forms
 from bot.features.assembly.meetings import services as meeting_services
 from bot.features.assembly.meetings.agenda_question import AGENDA
 from bot.features.assembly.models import Meeting
+from bot.features.assembly.operations.attendance import check_in
 from bot.features.assembly.operations.meetings import close_meeting
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.request import Request
 from tests.support.labels import ru
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
 from tests.support.steps import assembly as steps
 from tests.support.steps.callbacks import press
+from tests.support.steps.meetings import call_meeting, edit_meeting
 from tests.support.steps.minutes import issue_minutes, read_minutes, sign_minutes
 from tests.support.steps.people import as_organiser
+from tests.support.steps.records import wait
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
@@ -187,3 +191,36 @@ async def test_absentee_vote_that_is_closed_early_ends_then(world: World) -> Non
     facts = await read_facts(world, vote)
     assert facts["Приём голосов"] == "с 02.03.2026, 10:00, по 03.03.2026, 15:20 (НСК)"
     assert facts["№ 1"] == "3 марта 2026 г."
+
+
+@pytest.mark.parametrize(
+    ("starts", "move_notice"),
+    [
+        (["04.03.2026 10:00"], "; о переносе — 02.03.2026, 12:10 (НСК)"),
+        (["05.03.2026 10:00", "04.03.2026 09:30"], ""),
+    ],
+    ids=["moved", "undone at once"],
+)
+async def test_minutes_say_when_a_move_was_announced(
+    world: World, starts: list[str], move_notice: str
+) -> None:
+    await call_meeting(world, when="04.03.2026 09:30")
+    world.clock.current_time = at(2, "12:00")
+    for start in starts:
+        await edit_meeting(world, ru("label-meeting_start"), start)
+    world.clock.current_time = at(2, "12:10")
+    await world.settle()
+    world.clock.current_time = at(2, "15:00")
+    await edit_meeting(world, ru("label-meeting_place"), "Малый зал")
+    await wait(world)
+
+    world.clock.current_time = at(4, "10:05")
+    meeting = await as_organiser(world, lambda request: request.store.meetings.get(1))
+    await as_organiser(
+        world, lambda request: check_in(request, meeting, list_seats(request, meeting))
+    )
+    await vote_at(world, meeting, at(4, "10:10"))
+    await issue_minutes(world, meeting)
+
+    facts = await read_facts(world, meeting)
+    assert facts["Извещение"] == f"направлено 02.03.2026, 10:00 (НСК){move_notice}"
