@@ -28,6 +28,7 @@ from bot.features.roadmap.callbacks import Place
 from bot.features.roadmap.cards import item_card
 from bot.features.roadmap.coming import build_overview
 from bot.features.roadmap.labels import STAGE_LABELS
+from bot.features.roadmap.lateness import stage_on_paper
 from bot.features.roadmap.models import ActionItem, Report, Stage, State
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.dates import local_day, short_day
@@ -499,7 +500,7 @@ def export_roadmap(context: Context, language: Language) -> spreadsheet_writer.T
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
     rows = []
     for item in context.store.action_items.list_milestones():
-        stage = translate(STAGE_LABELS[item.stage(context.today)])
+        stage = translate(STAGE_LABELS[stage_on_paper(item, context.today)])
         assignee = translate(views.assignee_text(item))
         phase = translate(Text.of("as-is", text=views.phase_text(item)))
         rows.append((item.text, item.due, stage, assignee, phase, item.done_on))

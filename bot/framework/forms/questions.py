@@ -20,7 +20,7 @@ from bot.framework.forms.engine import (
     always_ask,
 )
 from bot.framework.request import Context, Request
-from bot.framework.screen import Markup, Text, date_with_weekday
+from bot.framework.screen import Markup, Text, by_channel, date_with_weekday
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_past_date
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.rich_text import html_text_length, sanitise_html
@@ -299,8 +299,13 @@ def future_date_question(key: str) -> Question:
         key,
         parse_future_date_answer,
         widget=Widget.DATE,
-        display=lambda value: date_with_weekday(date.fromisoformat(value)),
+        display=_display_deadline,
     )
+
+
+def _display_deadline(value: str) -> Text:
+    day = date.fromisoformat(value)
+    return by_channel(chat=day, elsewhere=date_with_weekday(day))
 
 
 def parse_future_date_answer(text: str, context: ParseContext) -> str:

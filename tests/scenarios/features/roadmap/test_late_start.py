@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.features.roadmap.callbacks import ApplyTemplate
+from bot.features.roadmap.handlers import export_roadmap
 from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, meetings, minutes
 from tests.support.steps.absentee import draft_legal_form_ballot
@@ -15,6 +16,7 @@ from tests.support.steps.milestone_ballots import (
     send_ballot_and_vote,
     start_template,
 )
+from tests.support.steps.people import as_organiser
 from tests.support.steps.records import edit_fields, wait
 from tests.support.steps.roadmap import (
     OTHER,
@@ -25,6 +27,7 @@ from tests.support.steps.roadmap import (
     open_item,
     open_milestone,
     send_report,
+    start_item,
 )
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -171,3 +174,23 @@ async def test_held_meeting_completes_only_its_own_step(cluster: World) -> None:
 
     assert set(await list_done(cluster)) == {"assembly"}
     assert "Собрание состоялось. В нём участвовали 3 организации." in news
+
+
+@pytest.mark.parametrize("is_observer", [False, True])
+async def test_spreadsheet_calls_only_a_voter_late(cluster: World, is_observer: bool) -> None:
+    if is_observer:
+        await cluster.execute("UPDATE organisations SET status = 'observes'")
+    await add_item(cluster, "Каталог", OWNER_NAME, "05.03.2026", ru("phase-initiation"))
+    cluster.clock.tick(days=5)
+
+    table = await as_organiser(cluster, lambda request: export_roadmap(request, request.language))
+
+    [row] = table.rows
+    assert (ru("action-stage-overdue") not in row) == is_observer
+
+
+async def test_review_in_the_chat_gives_a_deadline_no_weekday(cluster: World) -> None:
+    await start_item(cluster, "Каталог", OWNER_NAME, "05.03.2026")
+    review = await cluster.presses(ORGANISER, ru("phase-initiation"))
+    assert "5 марта" in review
+    assert "четверг" not in review
