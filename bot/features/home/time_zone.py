@@ -173,7 +173,14 @@ def _notify_recipients(
         # Its times keep their days on the calendar, so they are not among the changes.
         opening = Text("cluster-zone-changed")
         lines = (by_channel(chat=opening), *lines, *other_lines)  # only an email has an opening
-        message = build_correction(request, record, other_changes, opening=opening, lines=lines)
+        message = build_correction(
+            request,
+            record,
+            other_changes,
+            opening=opening,
+            lines=lines,
+            kind=Text("cluster-zone-news"),
+        )
         return copies.fit_to_readers(request, record, message)
 
     answers = ReadersAnswers(request, record)

@@ -29,6 +29,7 @@ def build_correction(
     *,
     opening: Text,
     lines: Sequence[Text],
+    kind: Text | None = None,
 ) -> Screen:
     """Return a message that names a record and its changes, with its present facts and answers.
 
@@ -39,11 +40,14 @@ def build_correction(
         changes: Those that are told, oldest first.
         opening: The sentence above the changes in an email.
         lines: What each changed field was and is now.
+        kind: The news in a few words. By default it follows from the changed field.
     """
     record_type = type_of(context, record)
     notice = record_type.build_notice(context, record)
 
-    kind = Text.of("record-changed-kind", type=record_type.name, field=_find_only_field(changes))
+    kind = kind or Text.of(
+        "record-changed-kind", type=record_type.name, field=_find_only_field(changes)
+    )
     news = record_type.messages.correction_news(context, record, changes)
     was_now = Text.of("lines", lines=tuple(lines))
     facts = [block for block in notice.for_page().blocks if isinstance(block, Facts | Callout)]

@@ -56,4 +56,5 @@ cluster-zone-was-now = Was: { $old }
 cluster-zone-more = And { $count } more.
 cluster-zone-yes = Change the zone
 cluster-rest-saved = Your other changes are already saved.
+cluster-zone-news = New time zone
 cluster-zone-changed = The cluster has changed its time zone.

@@ -60,4 +60,5 @@ cluster-zone-more = И ещё { $count ->
     }.
 cluster-zone-yes = Сменить пояс
 cluster-rest-saved = Остальные изменения уже сохранены.
+cluster-zone-news = Новый часовой пояс
 cluster-zone-changed = Кластер сменил часовой пояс.

@@ -246,7 +246,7 @@ async def test_a_called_meeting_keeps_its_hour_in_a_new_zone_and_people_are_told
     world.clock.current_time += timedelta(hours=4)
     await world.settle()
     texts = [message.get("text", "") for message in world.messages(APPLICANT)]
-    corrections = [text for text in texts if text.startswith("Исправлено")]
+    corrections = [text for text in texts if text.startswith(ru("cluster-zone-news"))]
     assert len(corrections) == 3
     assert all("сменил часовой пояс" in each for each in corrections)
     assert any("Было: 16 марта 2026 г., понедельник, 10:00 (НСК)" in each for each in corrections)
