@@ -23,7 +23,7 @@ CHART_FIELDS_OF_1_0 = tuple(
     for name in ("arcs", "bars", "grid", "is_wide", "legend", "marker", "nodes", "title")
 )
 """The only fields that are gone. test_upgrade.py checks that such a message is still sent."""
-RETIRED_BUTTONS = {"button fh", "button talkheld"}
+RETIRED_BUTTONS = {"button bltsopen", "button fh", "button talkheld"}
 """A press on one of these is answered as outdated."""
 _SUBJECT_KIND = "minutes.content.sections.results.ballot.subject_kind"
 """A stored field whose values are declared by features, not by an enum."""

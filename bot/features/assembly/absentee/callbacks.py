@@ -9,10 +9,6 @@ class ShowClosedBallots(Callback, tag="bltsdone"):
     pass
 
 
-class ShowOpenBallots(Callback, tag="bltsopen"):
-    pass
-
-
 class AddQuestion(Callback, tag="absadd"):
     absentee_vote_id: int
 

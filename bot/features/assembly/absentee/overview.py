@@ -9,7 +9,7 @@ from functools import partial
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee import rules, views
-from bot.features.assembly.absentee.callbacks import ShowClosedBallots, ShowGuide, ShowOpenBallots
+from bot.features.assembly.absentee.callbacks import ShowClosedBallots, ShowGuide
 from bot.features.assembly.absentee.models import ClosedBallot
 from bot.features.assembly.ballot_words import (
     show_question,
@@ -237,12 +237,6 @@ def _list_screen(request: Request, tab: Callback, blocks: Sequence[Block]) -> Sc
     buttons += list_tabs(request, tab)
     buttons.append(menu_button())
     return screen(Heading(Text("menu-ballots")), *blocks, buttons=buttons, source=tab)
-
-
-@routes.page(ShowOpenBallots)
-def show_open_ballots(request: Request) -> Screen:
-    """Answer a link from the start page of version 1.0.0."""
-    return show_ballots(request)
 
 
 def _list_staff_tasks(request: Request) -> list[Task]:
