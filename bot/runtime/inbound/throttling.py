@@ -149,14 +149,18 @@ class DoubleTapGuard:
             self._last_replies[incoming.chat_id] = (_identify(event, reply), now)
             return reply
         self._last_replies.pop(incoming.chat_id, None)
-        message_key = (incoming.chat_id, event.message_id)
+        return self._protect_permanent((incoming.chat_id, event.message_id), event, reply)
+
+    def _protect_permanent(
+        self, message_key: tuple[int, int], press: ButtonPress, reply: Reply
+    ) -> Reply:
         as_permanent = reply.rendered if reply.permanent else reply.rendered.as_permanent()
         digest = hash((as_permanent.html, as_permanent.buttons))
         if message_key in self._permanent_digests and not reply.edit_in_place:
             if self._permanent_digests[message_key] == digest:
                 return replace(reply, rendered=as_permanent)
             return replace(reply, send_as_new=True)
-        if reply.permanent and reply.can_replace_message(event):
+        if reply.permanent and reply.can_replace_message(press):
             self._permanent_digests[message_key] = digest
         return reply
 
