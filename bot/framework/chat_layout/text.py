@@ -39,13 +39,27 @@ def fit_text(paragraphs: Sequence[Paragraph], max_lines: int, fold_caption: str)
     html = _write(paragraphs, fold_caption)
     for index in foldable:
         if count_lines(html) <= max_lines:
-            break
+            return html
         paragraphs[index] = replace(paragraphs[index], placement=Placement.FOLDED)
         shorter = _write(paragraphs, fold_caption)
         if paragraphs[index].has_buttons and count_lines(shorter) > max_lines:
-            break  # it scrolls anyway, so the numbers may as well be explained
+            return html  # it scrolls anyway, so the numbers may as well be explained
         html = min(html, shorter, key=count_lines)
-    return html
+    if count_lines(html) <= max_lines:
+        return html
+    return _fold_main_figures(paragraphs, max_lines, fold_caption) or html
+
+
+def _fold_main_figures(paragraphs: Sequence[Paragraph], max_lines: int, fold_caption: str) -> str:
+    """Return the HTML with as few of them folded as make it fit; "" if it scrolls anyway."""
+    paragraphs = list(paragraphs)
+    for index in range(len(paragraphs) - 1, 0, -1):
+        if paragraphs[index].placement == Placement.FOLDED_LAST:
+            paragraphs[index] = replace(paragraphs[index], placement=Placement.FOLDED)
+            html = _write(paragraphs, fold_caption)
+            if count_lines(html) <= max_lines:
+                return html
+    return ""
 
 
 def _join_quotations(paragraphs: Sequence[Paragraph]) -> list[Paragraph]:

@@ -45,6 +45,7 @@ from bot.framework.screen import (
     Facts,
     Figure,
     Figures,
+    FoldedLast,
     Heading,
     Icon,
     Linkified,
@@ -55,7 +56,6 @@ from bot.framework.screen import (
     Table,
     Text,
     TextInput,
-    Unfolded,
     by_channel,
     joined,
     lines,
@@ -513,7 +513,7 @@ def with_progress(
     in_group = Facts({"record-in-group": posts})
     return card.append(
         NotInChat(Aside(caption, Figures(figures, as_bars=True), in_group)),
-        ChatOnly(Unfolded(Figures(bars))),
+        ChatOnly(FoldedLast(Figures(bars))),
     )
 
 

@@ -173,6 +173,7 @@ class Placement(StrEnum):
     ORDINARY = ""
     """In view, unless the message would be taller than a phone."""
     FOLDED = "folded"
+    FOLDED_LAST = "folded last"
     UNFOLDED = "unfolded"
     CLOSING = "closing"
 
@@ -202,6 +203,12 @@ class Folded(Group):
     """What a chat puts into the message's one expandable quotation. Open it with a caption."""
 
     PLACEMENT = Placement.FOLDED
+
+
+class FoldedLast(Group):
+    """Main figures. A chat folds them after other blocks, and only if the message then fits."""
+
+    PLACEMENT = Placement.FOLDED_LAST
 
 
 class Unfolded(Group):

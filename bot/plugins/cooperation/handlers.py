@@ -52,6 +52,7 @@ from bot.framework.screen import (
     LazyFile,
     Marker,
     NotInChat,
+    Options,
     Row,
     Screen,
     Section,
@@ -345,13 +346,14 @@ def show_link(request: Request, link: Link) -> Screen:
     question = None
     if (is_asked or may_enter) and link.state is not LinkState.ENDED:
         question = views.link_question(link)
+    has_receipt = isinstance(question, Options) and question.receipt is not None
     with_contract = is_insider(request, link) and request.actor.link_subject is None
     return card(
         request,
         link,
         Unfolded(views.link_facts(link, with_contract=with_contract)),
         question,
-        heading=views.link_heading(link),
+        heading=views.link_heading(link, has_receipt=has_receipt),
         has_progress=link.state is LinkState.PROPOSED,
     )
 

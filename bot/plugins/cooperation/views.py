@@ -110,12 +110,21 @@ def confirmation_text(link: Link) -> Text:
     return answer
 
 
-def link_heading(link: Link) -> Heading:
-    meta = [Meta(Icon.COOPERATION, by_channel(chat=LINK_KIND_LABELS[link.kind]))]
+def link_heading(link: Link, *, has_receipt: bool) -> Heading:
+    """Head a link's card. A chat does not repeat an answer that the card's receipt gives."""
+    confirmation: Value = None
+    stated = None
     if link.state is not LinkState.ENDED:
-        meta.append(Meta(Icon.INFO, Capitalised(confirmation_text(link))))
+        confirmation = Capitalised(confirmation_text(link))
         if not link.is_confirmed:
-            meta.append(Meta(Icon.CALENDAR, _stated_as(link)))
+            stated = _stated_as(link)
+    if has_receipt:
+        confirmation = by_channel(elsewhere=confirmation)
+    meta = [
+        Meta(Icon.COOPERATION, by_channel(chat=joined(LINK_KIND_LABELS[link.kind], stated))),
+        Meta(Icon.INFO, confirmation),
+        Meta(Icon.CALENDAR, by_channel(elsewhere=stated)),
+    ]
     return Heading(
         Capitalised(link.subject),
         eyebrow=LINK_KIND_LABELS[link.kind],

@@ -33,12 +33,12 @@ from bot.framework.screen import (
     Button,
     ChatOnly,
     Figure,
+    FoldedLast,
     NotInChat,
     Options,
     Screen,
     Section,
     Text,
-    Unfolded,
     by_channel,
     joined,
     lines,
@@ -130,7 +130,7 @@ def _describe_own_seats(own_seats: Sequence[Seat], stage: Stage) -> Text | None:
     return lines(*sentences)
 
 
-def turnout(request: Request, meeting: Meeting) -> Unfolded:
+def turnout(request: Request, meeting: Meeting) -> FoldedLast:
     """Return the quorum's meter. Those who run a coming meeting also get the other answers."""
     quorum = count_quorum(request, meeting)
     voters = []
@@ -143,7 +143,7 @@ def turnout(request: Request, meeting: Meeting) -> Unfolded:
     if silent_count := answers.count(None):
         figures.append(Figure(Text("rsvp-silent"), silent_count))
     bar = quorum_bar(quorum, views.count_rsvps([seat for seat in voters if seat.rsvp]))
-    return Unfolded(NotInChat(quorum_figures(quorum, *figures)), ChatOnly(bar))
+    return FoldedLast(NotInChat(quorum_figures(quorum, *figures)), ChatOnly(bar))
 
 
 def list_answers(context: Context, meeting: Meeting) -> list[tuple[Audience, GivenAnswer]]:

@@ -12,11 +12,13 @@ from bot.framework.records.callbacks import ShowCallList
 from bot.framework.rendered import RenderedScreen
 from bot.framework.rendering import Viewport
 from tests.support.button_checks import measure_height
+from tests.support.labels import ru
+from tests.support.samples.minutes import CHAIR, add_members, hold_meeting, vote_by_hands
 from tests.support.steps import assembly
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.agenda import list_items
 from tests.support.steps.voters import VOTER_BASE, add_voters
-from tests.support.steps.voting import open_remote_ballot
+from tests.support.steps.voting import open_card, open_remote_ballot
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
@@ -77,3 +79,18 @@ async def test_main_screens_fit_a_phone_on_every_page(world: World) -> None:
     picker = await read_pages(world, ORGANISER, ShowSeat(meeting.id))
     labels = [button.label for page in picker for row in page.buttons[:-1] for button in row]
     assert labels == [str(number) for number in range(1, 25)]
+
+
+async def test_a_tall_result_folds_its_turnout_but_not_its_motion(world: World) -> None:
+    await add_members(world)
+    motion = (
+        "Признать необходимым создание специализированной организации "
+        "и поручить рабочей группе сравнить её возможные правовые формы"
+    )
+    ballot = await vote_by_hands(world, await hold_meeting(world), motion, "++++-0 ")
+
+    await open_card(world, CHAIR, ballot)
+
+    assert world.height(CHAIR) <= MAX_LINES, world.screen(CHAIR)
+    assert motion in world.unfolded(CHAIR)
+    assert ru("result-unsigned") in world.unfolded(CHAIR)
