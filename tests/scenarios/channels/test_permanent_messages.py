@@ -133,7 +133,7 @@ async def test_decided_application_card_is_edited_in_place(world: World) -> None
 
 async def double_tap(world: World, message_id: int, label: str) -> None:
     for _ in range(2):
-        world.telegram.press_label(OLGA, message_id, label)
+        press_label(world.telegram, OLGA, message_id, label)
     await world.settle()
 
 
