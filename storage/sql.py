@@ -241,7 +241,9 @@ def _column_converters(
     converters = []
     for position, name in enumerate(columns):
         if name in annotations_by_field:
-            converters.append((position, name, _choose_converter(cls, annotations_by_field[name])))
+            convert = _choose_converter(cls, annotations_by_field[name])
+            # Python compares a keyword that is not interned with each parameter's name in turn.
+            converters.append((position, sys.intern(name), convert))
     return converters
 
 
