@@ -296,8 +296,12 @@ class Form:
 
     @property
     def needs_changes(self) -> bool:
-        """Whether submitting the answers with which it opened would do nothing."""
-        return self.is_edit or not self.has_defaults
+        """Whether submitting the answers with which it opened would do nothing.
+
+        A form of one picker opens complete if there is only one option, with nothing to change.
+        """
+        is_single_picker = self.has_single_question and self.questions[0].is_picker
+        return self.is_edit or not (self.has_defaults or is_single_picker)
 
     @property
     def has_single_question(self) -> bool:

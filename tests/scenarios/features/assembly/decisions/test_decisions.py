@@ -120,6 +120,18 @@ async def test_a_decision_is_repealed_only_by_a_later_one_of_its_body_or_the_ass
     assert "Отменено" not in await cluster.presses(users.ORGANISER, ru("decision-undo-repeal"))
 
 
+async def test_the_only_later_decision_repeals_one_on_the_website(cluster):
+    await adopt(cluster, "Утвердить взнос")
+    await adopt(cluster, "Отменить взнос")
+    page = await telegram_user_browser(cluster, users.ORGANISER)
+    await page.opens("/decisions/1")
+
+    assert "Отменить взнос" in await page.presses(ru("decision-repeal"))
+    await page.presses(ru("form-send-repeal"))
+
+    assert ru("decision-repealed") in await page.opens("/decisions")
+
+
 @pytest.mark.essential
 async def test_a_dissent_from_a_final_decision_stands_beside_it_and_reaches_staff(cluster):
     ballot = await adopt(cluster, "Утвердить взнос")
