@@ -7,6 +7,7 @@ from dataclasses import replace
 from bot.framework.i18n import escape_user_text
 from bot.framework.rendered import RenderedBlock, RenderedFigure, RenderedRow
 from bot.framework.screen import Look
+from bot.lib.parsing.text import join_filled
 
 
 def list_lines(block: RenderedBlock) -> list[str]:
@@ -88,7 +89,7 @@ def row_text(table: RenderedBlock, row: RenderedRow, *, has_all_columns: bool = 
     if table.look == Look.THREAD:
         row = replace(row, cells=(bold(row.cells[0]), *row.cells[1:]))
     details = list_row_details(table, row, has_all_columns=has_all_columns)
-    text = "\n".join(filter(None, [row_title(row), *details]))
+    text = join_filled("\n", [row_title(row), *details])
     if table.columns:
         return text.replace("\n", " · ")
     return text

@@ -28,6 +28,7 @@ from bot.framework.screen import (
     flatten_blocks,
     select_for_page,
 )
+from bot.lib.parsing.text import join_filled
 from bot.lib.parsing.text_folding import fold_case
 
 _DEFAULT_ROWS_PER_PAGE = 25
@@ -97,7 +98,7 @@ class Renderer:
         parts = BlockRenderer(self.translator, self.codec, language, is_available)
         rendered = _PageRendering(parts, viewport).render(screen.for_page())
         paragraphs = ["\n".join(list_lines(block)) for block in rendered.blocks]
-        return replace(rendered, html="\n\n".join(filter(None, paragraphs)))
+        return replace(rendered, html=join_filled("\n\n", paragraphs))
 
     def render_message(
         self,

@@ -12,6 +12,7 @@ from html.parser import HTMLParser
 from itertools import count, repeat
 from typing import cast
 
+from bot.lib.parsing.text import join_filled
 from bot.lib.vocabulary.email import CAPITAL_THEN_SMALL, SMALL_THEN_CAPITAL
 
 _HIDDEN_TAGS = frozenset({"style", "script", "title"})
@@ -50,7 +51,7 @@ def read_text(part: Message) -> str:
             read_header(attached_email, "Subject"),
             *texts,
         ]
-    return "\n\n".join(text for text in texts if text)
+    return join_filled("\n\n", texts)
 
 
 def _mark_columns(text: str) -> str:

@@ -25,6 +25,7 @@ from bot.framework.rendered import (
 )
 from bot.framework.screen import ButtonKind, Icon, Look, Text
 from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.text import join_filled
 
 _BOLD_OPENING = re.compile(r"<b>(?P<title>[^<\n]{1,200}?)(?:\.</b>\s|\.?</b>(?:\n|\Z))\s*")
 """A bold first line or sentence, which serves as the title of a message that has no heading."""
@@ -166,7 +167,7 @@ class ContentBuilder:
         first_line = row_text(RenderedBlock("table"), replace(row, cells=(title,)))
         buttons = [self._anchor(button) for button in row.buttons if self._link(button).url]
         notes = [subtitle, *details, " · ".join(buttons)]
-        return Item(first_line, label, "\n".join(filter(None, notes)))
+        return Item(first_line, label, join_filled("\n", notes))
 
     def _list_action_parts(self, rendered: RenderedScreen) -> list[Part]:
         """Return the question, the main button, the other answers and the remaining actions."""
@@ -292,7 +293,7 @@ def _list_heading_facts(heading: RenderedBlock) -> tuple[Item, ...]:
 def _list_facts(block: RenderedBlock) -> tuple[Item, ...]:
     """Return what a block of facts, figures or a callout puts in a box."""
     if block.kind == "callout":
-        words = "\n".join(filter(None, [bold(block.html), block.quote]))
+        words = join_filled("\n", [bold(block.html), block.quote])
         if not words:
             return (Item(block.text),)
         return (Item(words, note=block.text),)

@@ -10,6 +10,7 @@ from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
 from bot.lib.parsing.person_names import split_name_and_position
 from bot.lib.parsing.polite_names import find_polite_name
+from bot.lib.parsing.text import join_filled
 
 
 @dataclass(frozen=True)
@@ -35,7 +36,7 @@ class Frame:
     def of_cluster(cls, app: AppContext, language: Language) -> Frame:
         """Return the frame that names no person. Its footer has the operator's name and address."""
         frame = cls(app.renderer.translator, language, app.cluster_name)
-        operator = ", ".join(filter(None, [app.operator_name, app.operator_address]))
+        operator = join_filled(", ", [app.operator_name, app.operator_address])
         if not operator:
             return frame
         return replace(frame, footer=(operator,))

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from bot.lib.parsing.text import normalise_text
+from bot.lib.parsing.text import join_filled, normalise_text
 from bot.runtime.inbound.events import ContentKind
 
 Json = dict[str, Any]
@@ -160,4 +160,4 @@ def _list_readable(value: object, depth: int) -> Iterator[str]:
 
 def _join(lines: list[str]) -> str:
     cleaned = [normalise_text(line) for line in lines]
-    return "\n".join(line for line in cleaned if line)[:_MAX_CHARS]
+    return join_filled("\n", cleaned)[:_MAX_CHARS]

@@ -15,6 +15,7 @@ from html import escape
 from typing import Any
 
 from bot.lib.parsing.rich_text import sanitise_html
+from bot.lib.parsing.text import join_filled
 
 Json = dict[str, Any]
 
@@ -134,7 +135,7 @@ def _read_text(value: object, depth: int) -> str:
         return "".join(_read_text(part, depth + 1) for part in value)
     node = _as_object(value)
     parts = [_read_text(node[name], depth + 1) for name in _TEXT_FIELDS if name in node]
-    text = " ".join(part for part in parts if part)
+    text = join_filled(" ", parts)
     url = node.get("url")
     if text and isinstance(url, str) and url.isprintable():
         return f'<a href="{escape(url)}">{text}</a>'

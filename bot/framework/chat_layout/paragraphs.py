@@ -11,6 +11,7 @@ from bot.framework.chat_layout.sizes import count_lines
 from bot.framework.i18n import escape_user_text
 from bot.framework.rendered import RenderedBlock, RenderedButton
 from bot.framework.screen import Look, Placement
+from bot.lib.parsing.text import join_filled
 
 BAR_CHARS = 8
 """The length of a bar that is drawn with characters."""
@@ -166,4 +167,4 @@ def describe_options(
 
 
 def _join_lines(*lines: str) -> str:
-    return "\n".join(filter(None, lines))
+    return join_filled("\n", lines)

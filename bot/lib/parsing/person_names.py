@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
-from bot.lib.parsing.text import normalise_text
+from bot.lib.parsing.text import join_filled, normalise_text
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
 from bot.lib.vocabulary.people import (
@@ -141,7 +141,7 @@ def split_name_and_position(text: str) -> NameAndPosition:
     titled = split_leading_title(stripped)
     if titled.name and titled.position:
         person = _split_name_and_rest(titled.name)
-        position = ", ".join(part for part in (titled.position, person.position) if part)
+        position = join_filled(", ", (titled.position, person.position))
         return NameAndPosition(person.name, normalise_text(position))
     return _split_name_and_rest(stripped)
 

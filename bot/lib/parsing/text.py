@@ -56,7 +56,7 @@ def normalise_text(text: str) -> str:
         return " ".join(text.split())
     visible = "".join(_normalise_character(character) for character in text)
     words = map(_limit_combining_marks, unicodedata.normalize("NFC", visible).split())
-    return " ".join(word for word in words if word)
+    return join_filled(" ", words)
 
 
 def _normalise_character(character: str) -> str:
@@ -140,7 +140,7 @@ def paragraph_parser(limit: int) -> Callable[[str], str]:
 
 def _parse_paragraph(text: str, *, limit: int) -> str:
     lines = map(normalise_text, text.splitlines())
-    return _validate_length("\n".join(line for line in lines if line), limit=limit)
+    return _validate_length(join_filled("\n", lines), limit=limit)
 
 
 def strip_list_markers(lines: Iterable[str]) -> list[str]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from bot.lib.parsing.text import join_filled
 from bot.lib.reports.docx_model import (
     Block,
     Style,
@@ -24,8 +25,8 @@ class Letterhead:
 
     @property
     def blocks(self) -> list[Block]:
-        contacts = " · ".join(filter(None, [self.address, self.email]))
-        details = "\n".join(filter(None, [self.operator, contacts]))
+        contacts = join_filled(" · ", [self.address, self.email])
+        details = join_filled("\n", [self.operator, contacts])
         return [
             paragraph(self.cluster, style=Style.LETTERHEAD),
             paragraph(details, style=Style.LETTERHEAD_DETAILS),

@@ -18,6 +18,7 @@ from bot.framework.acting import ActingFor
 from bot.framework.i18n import Language
 from bot.framework.records.editing import created
 from bot.framework.request import Request
+from bot.lib.parsing.text import join_filled
 from bot.plugins.cooperation import services
 from bot.plugins.cooperation.handlers import LINK, PROJECT
 from bot.plugins.cooperation.models import Link, LinkKind, LinkState, Project, Stage
@@ -108,7 +109,7 @@ async def seed_links(driver: ChatDriver, members: Members) -> None:
             old = store.organisations.get(organisation_id)
             representative = store.listings.list_for(organisation_id)[0]
             contact_parts = [representative.name, representative.email]
-            contact = ", ".join(part for part in contact_parts if part)
+            contact = join_filled(", ", contact_parts)
             details = replace(old.details, cluster_share=str(share), partner_contact=contact)
             update_details(request, old, details)
             store.organisations.update_share_disclosure(organisation_id, Disclosure.PRINTED)

@@ -68,6 +68,7 @@ from bot.plugins.cooperation import (
     exports,
     forms,
     map_by_roles,
+    policies,
     rules,
     services,
     views,
@@ -291,11 +292,9 @@ def show_links(request: Request, organisation: Organisation) -> Screen:
 
     Only its sides and staff see a link that is not confirmed.
     """
-    own_ids = {own.id for own in request.list_own_organisations()}
     links = []
     for link in request.store.use(LinkRepository).list_current():
-        sees_unconfirmed = request.actor.is_organiser or not own_ids.isdisjoint(link.side_ids)
-        if organisation.id in link.side_ids and (link.is_confirmed or sees_unconfirmed):
+        if organisation.id in link.side_ids and policies.may_read_link(request, link):
             links.append(link)
     projects = [
         project
@@ -410,7 +409,7 @@ def show_needs(request: Request) -> Screen:
     """List all needs: the user's own first, then those that their organisation may meet."""
     participants = services.list_participants(request)
     own_organisations = request.list_own_organisations()
-    own_ids = {organisation.id for organisation in own_organisations}
+    own_ids = request.list_own_ids()
     acting_ids = request.list_acting_ids()
 
     def sort_key(need: Need) -> tuple[bool, bool]:

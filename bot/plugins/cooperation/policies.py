@@ -10,11 +10,11 @@ from bot.plugins.cooperation.models import Link, Project
 
 def is_insider(request: Request, link: Link) -> bool:
     """Return whether the user is staff, or is listed for a side, even if only as a contact."""
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    own_ids = set(request.list_own_ids())
     return request.actor.is_organiser or not own_ids.isdisjoint(link.side_ids)
 
 
-def _may_read_link(request: Request, link: Link) -> bool:
+def may_read_link(request: Request, link: Link) -> bool:
     return link.is_confirmed or is_insider(request, link)
 
 
@@ -31,7 +31,7 @@ def _may_change_project(request: Request, project: Project) -> bool:
 LINK_POLICY = Policy(
     any_object={Permission.MANAGE},
     only_if={
-        Permission.READ: Condition(_may_read_link, "link-not-yours"),
+        Permission.READ: Condition(may_read_link, "link-not-yours"),
         Permission.REPRESENT: Condition(_may_change_link, "link-not-yours"),
     },
 )

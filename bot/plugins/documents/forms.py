@@ -7,6 +7,7 @@ from datetime import date, timedelta
 
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Tell, Widget
+from bot.framework.forms.questions import picked_id
 from bot.lib.parsing.text import line_parser, paragraph_parser
 from bot.lib.refusal import Refusal
 
@@ -89,5 +90,4 @@ EXPLANATION_FORM = Form(
 
 def read_drafter_id(answers: Answers) -> int | None:
     """Return the organisation that drafts a document, or None if the staff do."""
-    answer = answers.get(DRAFTER)
-    return int(answer) if answer else None
+    return picked_id(answers.get(DRAFTER))

@@ -18,7 +18,7 @@ from bot.framework.dates import until_day
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import BallotSubject, Feature, MenuSection, merge_features
 from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft
-from bot.framework.forms.questions import NO, YES, list_participants
+from bot.framework.forms.questions import YES, list_participants, yes_or_no
 from bot.framework.menu import list_tabs
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
@@ -95,7 +95,7 @@ def _document_to_answers(document: Document) -> Answers:
 
 
 def _version_to_answers(version: DocumentVersion) -> Answers:
-    send = YES if version.is_sent else NO
+    send = yes_or_no(version.is_sent)
     return {forms.FILE: version.file, forms.NOTE: version.note, forms.SEND: send}
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bot.lib.parsing.text import join_filled
 from bot.lib.reports.docx_model import (
     Block,
     ContentsEntry,
@@ -76,7 +77,7 @@ class Chapters:
 
 def describe_preparer(name: str | None, email: str, translate: Translate) -> str:
     """Return the line that says whom to ask about a paper; "" if there is nobody to name."""
-    contacts = ", ".join(filter(None, [name, email]))
+    contacts = join_filled(", ", [name, email])
     if not contacts:
         return ""
     return translate("dossier-preparer", contacts=contacts)

@@ -16,6 +16,7 @@ from bot.framework.records.models import SearchEntry, Void
 from bot.framework.request import Request
 from bot.lib.batches import load_in_batches
 from bot.lib.parsing.phone_and_email import format_phone
+from bot.lib.parsing.text import join_filled
 from bot.plugins.search import rules
 from bot.plugins.search.groups import list_groups
 from bot.plugins.search.models import Entry, Hit, Kind
@@ -62,7 +63,7 @@ def _to_entries(kind: str, records: Iterable[SearchEntry], zone: ZoneInfo) -> It
         if isinstance(when, datetime):
             when = when.astimezone(zone).date()
         day = when.isoformat() if when else ""
-        text = "\n".join(filter(None, record.lines))
+        text = join_filled("\n", record.lines)
         yield Entry(
             kind, record.id, record.title, text, day, record.number, record.void, record.names
         )
@@ -99,7 +100,7 @@ def _list_people(request: Request) -> Iterator[Entry]:
     """Yield everybody whose data is stored, with their contact details. This is for staff only."""
     for contact in request.store.use(SearchRepository).list_contacts():
         details = [contact.name, contact.full_name, contact.email, contact.phone]
-        names = "\n".join(detail for detail in details if detail)
+        names = join_filled("\n", details)
         if not names:
             continue
         title = names.partition("\n")[0]

@@ -10,6 +10,7 @@ from itertools import islice, zip_longest
 from bot.features.people.sheet_columns import IDENTITY_COLUMNS, PERSON_COLUMNS
 from bot.lib.parsing.shapes import looks_like_organisation, normalise_heading
 from bot.lib.parsing.tax_numbers import is_valid_inn
+from bot.lib.parsing.text import join_filled
 from bot.plugins.figures.columns.models import RegisterColumn
 from bot.plugins.spreadsheet_import import other_columns, pasted
 from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, RowParser, excerpt
@@ -302,6 +303,6 @@ def _summarise(rows: Iterable[Row]) -> list[tuple[int, str]]:
     summaries = []
     for number, cells in rows:
         texts = [cell.text if isinstance(cell, ExcludedCell) else cell for cell in cells]
-        text = "; ".join(filter(None, texts))
+        text = join_filled("; ", texts)
         summaries.append((number, excerpt(text)))
     return summaries

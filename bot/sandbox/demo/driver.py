@@ -26,6 +26,7 @@ from bot.framework.rendering import Viewport
 from bot.framework.request import Request, Sender
 from bot.framework.screen import Marker, Screen, Text
 from bot.lib.address import telegram_address
+from bot.lib.parsing.text import join_filled
 from bot.runtime.delivery.outbox import MAX_DATETIME
 from bot.runtime.inbound.reply import Reply
 from bot.runtime.inbound.router import Router
@@ -338,7 +339,7 @@ def name_buttons(text: str, buttons: Buttons, *, has_details: bool = False) -> B
         item = _MARKER.sub("", items[match[2]])
         if not has_details:
             item = item.partition("\n")[0]
-        named.append((match[1] + ": ".join(filter(None, [match[3], item])), data))
+        named.append((match[1] + join_filled(": ", [match[3], item]), data))
     return named
 
 

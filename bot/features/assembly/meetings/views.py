@@ -59,6 +59,7 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.address import EMAIL
+from bot.lib.parsing.text import join_filled
 from bot.lib.reports.ical import CALENDAR_DOWNLOAD, CALENDAR_FILE_NAME, CalendarEvent, render_ical
 
 MAX_NOTICE_AGENDA_CHARS = 1500
@@ -266,7 +267,7 @@ def _list_entries(items: Sequence[AgendaItem]) -> list[Text]:
         entry = Text.of(
             "meeting-agenda-line",
             number=item.number,
-            title=" — ".join(filter(None, [item.title, item.speaker])),
+            title=join_filled(" — ", [item.title, item.speaker]),
             speaker="",
             minutes=item.duration_minutes or 0,
             is_late=int(item.is_late),

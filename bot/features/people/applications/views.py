@@ -57,6 +57,7 @@ from bot.framework.screen import (
     lines,
     screen,
 )
+from bot.lib.parsing.text import join_filled
 
 _STATUS_BADGES = {
     ApplicationStatus.PENDING: Status(Text("application-status-pending"), "active"),
@@ -134,7 +135,7 @@ def card_heading(context: Context, application: Application) -> Heading:
 
 
 def _describe_applicant(answers: Answers) -> Text:
-    person = ", ".join(filter(None, [answers[models.NAME_KEY], answers.get(models.POSITION_KEY)]))
+    person = join_filled(", ", [answers[models.NAME_KEY], answers.get(models.POSITION_KEY)])
     return lines(person, phone_text(answers[models.PHONE_KEY]))
 
 

@@ -32,6 +32,7 @@ from bot.framework.screen import (
     lines,
 )
 from bot.lib.address import EMAIL, TELEGRAM
+from bot.lib.parsing.text import join_filled
 
 _JOINED_LABELS = {
     TELEGRAM: Text("listing-joined-telegram"),
@@ -116,7 +117,7 @@ def describe_people(people: Sequence[Listing], today: date, *, is_insider: bool)
     """Return a line for each person whom the reader may see; with contacts only for insiders."""
     described: list[Value] = []
     for listing in people:
-        name = ", ".join(filter(None, [listing.name, listing.position]))
+        name = join_filled(", ", [listing.name, listing.position])
         if is_insider:
             power = describe_power(listing.power, today) if listing.power else None
             described.append(joined(name, describe_phone(listing), listing.email, power))

@@ -70,7 +70,7 @@ def to_answers(column: RegisterColumn) -> Answers:
 
 
 def _to_number_answers(column: RegisterColumn) -> dict[str, str]:
-    summed = questions.YES if column.is_summed else questions.NO
+    summed = questions.yes_or_no(column.is_summed)
     return {UNIT: column.unit or "", SUMMED: summed}
 
 

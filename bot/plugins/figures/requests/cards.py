@@ -286,7 +286,7 @@ def list_screen(request: Request) -> Screen:
         figure_requests = repository.list_all()
         turnouts = repository.count_answers([each.id for each in figure_requests])
     else:
-        own_ids = [organisation.id for organisation in request.list_own_organisations()]
+        own_ids = request.list_own_ids()
         figure_requests = repository.list_asked_of(own_ids)
 
     def to_row(figure_request: FigureRequest) -> Row:
