@@ -102,8 +102,7 @@ def _list_for_staff(
     if acting.with_former:
         concerned = request.store.organisations.get_many(concerned_ids or ())
         return sorted(concerned.values(), key=lambda organisation: pad_numbers(organisation.name))
-    organisations = request.store.organisations.list_all()
-    return [organisation for organisation in organisations if organisation.is_participant]
+    return request.store.organisations.list_participants()
 
 
 def resolve(candidates: Sequence[ActingFor], chosen_id: int) -> ActingFor | None:

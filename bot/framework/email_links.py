@@ -65,9 +65,7 @@ def load_link_actor(
     if person is None:
         return Actor(address, link_subject=subject)
     roles = {Role.PERSON}
-    for organisation in store.organisations.list_for_person(person.id):
-        if not organisation.is_participant:
-            continue
+    for organisation in store.organisations.list_participants_for_person(person.id):
         if organisation.votes:
             roles.add(Role.REPRESENTATIVE)
         else:

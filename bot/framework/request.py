@@ -336,9 +336,8 @@ class Request(Context):
 
     def list_own_organisations(self) -> list[Organisation]:
         """Return the participants for which the user is listed, even if only as a contact."""
-        load = partial(self.store.organisations.list_for_person, self.actor.id)
-        organisations = self._load_once("own organisations", load)
-        return [organisation for organisation in organisations if organisation.is_participant]
+        load = partial(self.store.organisations.list_participants_for_person, self.actor.id)
+        return list(self._load_once("own organisations", load))
 
     def list_own_ids(self) -> list[int]:
         """Return the ids of `list_own_organisations`."""

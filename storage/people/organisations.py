@@ -115,6 +115,10 @@ class OrganisationRepository(Repository):
         organisations = self._sql.list_of("list_organisations", organisation_from_row)
         return sorted(organisations, key=lambda organisation: name_sort_key(organisation.name))
 
+    def list_participants(self) -> list[Organisation]:
+        """Return the present participants by name."""
+        return [organisation for organisation in self.list_all() if organisation.is_participant]
+
     def list_merged(self) -> list[Organisation]:
         """Return the organisations that were merged into others."""
         return self._sql.list_of("list_merged_organisations", organisation_from_row)
@@ -143,6 +147,11 @@ class OrganisationRepository(Repository):
         return self._sql.list_of(
             "list_organisations_for_person", organisation_from_row, person_id=person_id
         )
+
+    def list_participants_for_person(self, person_id: int) -> list[Organisation]:
+        """Return `list_for_person` without the former participants."""
+        organisations = self.list_for_person(person_id)
+        return [organisation for organisation in organisations if organisation.is_participant]
 
     def list_ids_for_person(self, person_id: int) -> list[int]:
         return [organisation.id for organisation in self.list_for_person(person_id)]

@@ -44,9 +44,8 @@ def list_choices(context: Context, item: InboxItem) -> list[FilingChoice]:
     if confidential.find_for_subject(context, item):
         return []
     organisations = []
-    for organisation in context.store.organisations.list_for_person(item.person_id):
-        if organisation.is_participant:
-            organisations.append(ActingFor(organisation.id, organisation.name, is_entered=True))
+    for organisation in context.store.organisations.list_participants_for_person(item.person_id):
+        organisations.append(ActingFor(organisation.id, organisation.name, is_entered=True))
     if item.subject is not None:
         subject_choices = _choices_for(context, item, item.subject, organisations)
         if subject_choices:

@@ -146,9 +146,8 @@ def _translator(context: Context, language: Language) -> Translate:
 def _list_participants(context: Context) -> list[tuple[Organisation, list[Listing]]]:
     people = context.store.listings.list_by_organisation()
     participants = []
-    for organisation in context.store.organisations.list_all():
-        if organisation.is_participant:
-            participants.append((organisation, people.get(organisation.id, [])))
+    for organisation in context.store.organisations.list_participants():
+        participants.append((organisation, people.get(organisation.id, [])))
     return participants
 
 

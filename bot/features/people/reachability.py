@@ -28,9 +28,8 @@ def list_unable_to_vote(context: Context, organisation_ids: Collection[int]) -> 
     repository = context.store.organisations
     able_ids = repository.filter_answering(organisation_ids, context.app.channels)
     names = []
-    for organisation in repository.list_all():
-        is_asked = organisation.is_participant and organisation.id in organisation_ids
-        if is_asked and organisation.id not in able_ids:
+    for organisation in repository.list_participants():
+        if organisation.id in organisation_ids and organisation.id not in able_ids:
             names.append(organisation.name)
     return names
 

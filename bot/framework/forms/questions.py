@@ -204,8 +204,7 @@ def in_user_language(context: Context, text: Text) -> str:
 
 def list_participants(context: Context) -> dict[int, str]:
     """Return {id: name} of the organisations that take part, by name."""
-    organisations = context.store.organisations.list_all()
-    participants = [organisation for organisation in organisations if organisation.is_participant]
+    participants = context.store.organisations.list_participants()
     return {participant.id: participant.name for participant in participants}
 
 

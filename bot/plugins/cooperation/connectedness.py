@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from bot.framework.request import Context
 from bot.framework.screen import Aside, Facts, Figure, Figures, Heading, Text, Value
-from bot.plugins.cooperation import rules, services
+from bot.plugins.cooperation import rules
 from bot.plugins.cooperation.repository import LinkRepository
 from bot.plugins.cooperation.rules import Connectedness
 
 
 def load(context: Context) -> Connectedness:
     return rules.measure(
-        services.list_participants(context), context.store.use(LinkRepository).list_current()
+        context.store.organisations.list_participants(),
+        context.store.use(LinkRepository).list_current(),
     )
 
 

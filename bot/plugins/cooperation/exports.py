@@ -28,7 +28,7 @@ from bot.lib.reports.docx_model import (
 from bot.lib.reports.models import Translate
 from bot.lib.reports.paper import UNKNOWN
 from bot.lib.reports.spreadsheet_writer import Cell, PaperLayout, Table
-from bot.plugins.cooperation import connectedness, services, views
+from bot.plugins.cooperation import connectedness, views
 from bot.plugins.cooperation.labels import HAS_CONTRACT_LABELS, LINK_KIND_LABELS
 from bot.plugins.cooperation.models import Project
 from bot.plugins.cooperation.repository import LinkRepository
@@ -108,7 +108,7 @@ def links_table(context: Context, language: Language) -> Table:
     The title, which names the file too, says so, lest it be taken for an annex of the dossier.
     """
     translate = context.app.renderer.translator.for_language(language)
-    participants = services.list_participants(context)
+    participants = context.store.organisations.list_participants()
     shares = {participant.id: participant.details.cluster_share for participant in participants}
     rows = []
     for link in context.store.use(LinkRepository).list_current():

@@ -187,7 +187,7 @@ def _may_create(request: Request, *, min_participants: int) -> bool:
     A contact may not: contacts are only informed.
     """
     may_act = request.actor.is_organiser or bool(request.list_acting_ids())
-    return may_act and len(services.list_participants(request)) >= min_participants
+    return may_act and len(request.store.organisations.list_participants()) >= min_participants
 
 
 @routes.page(
@@ -242,7 +242,7 @@ def show_connectedness(request: Request) -> Screen:
     """Show the cluster's figures and its map, and then the same as lists of participants."""
     is_staff = request.actor.is_organiser
     links = request.store.use(LinkRepository).list_current()
-    figures = rules.measure(services.list_participants(request), links)
+    figures = rules.measure(request.store.organisations.list_participants(), links)
     unconfirmed = [link for link in links if is_staff and not link.is_confirmed]
 
     blocks: list[Block | None] = [Heading(Text("connectedness-title"))]
@@ -407,7 +407,7 @@ def dispute_link(request: Request, link: Link, acting_for: ActingFor) -> Screen:
 @routes.page(callbacks.ShowNeeds, path="/needs", found_as=("needs", 40))
 def show_needs(request: Request) -> Screen:
     """List all needs: the user's own first, then those that their organisation may meet."""
-    participants = services.list_participants(request)
+    participants = request.store.organisations.list_participants()
     own_organisations = request.list_own_organisations()
     own_ids = request.list_own_ids()
     acting_ids = request.list_acting_ids()

@@ -6,7 +6,6 @@ from dataclasses import replace
 from datetime import datetime, time
 
 from bot.features.people import disclosure
-from bot.features.people.models import Organisation
 from bot.features.roadmap import lifecycle
 from bot.features.roadmap.services import mark_reported
 from bot.framework.acting import ActingFor
@@ -32,11 +31,6 @@ SURVEY_CODE = "link survey"
 """The code of the action item that asks everybody for their links."""
 
 PARTICIPANT_LEFT = MessageKind("project participant left")
-
-
-def list_participants(context: Context) -> list[Organisation]:
-    organisations = context.store.organisations.list_all()
-    return [organisation for organisation in organisations if organisation.is_participant]
 
 
 # Links
@@ -222,7 +216,7 @@ def leave_project(request: Request, project: Project, acting_for: ActingFor) -> 
 
 def list_needs(context: Context) -> list[Need]:
     """Return the needs on the participants' cards, then those of the open projects they lead."""
-    participants = list_participants(context)
+    participants = context.store.organisations.list_participants()
     needs = []
     for participant in participants:
         for text in split_needs(participant.details.needs):

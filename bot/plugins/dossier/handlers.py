@@ -26,7 +26,6 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.archives import file_name
-from bot.plugins.cooperation.services import list_participants
 from bot.plugins.dossier import callbacks, profile
 from bot.plugins.dossier.annual_report import forms as report_forms
 from bot.plugins.dossier.annual_report.handlers import make_report
@@ -48,7 +47,7 @@ def recommend_annexes(_request: Request) -> Screen:
 
 @routes.page(callbacks.ShowDossier, path="/dossier")
 def show_dossier(request: Request) -> Screen:
-    participants = list_participants(request)
+    participants = request.store.organisations.list_participants()
     column_states = columns.load_states(request, participants)
     gaps = list_gaps(request, participants, column_states)
     page = screen(
@@ -70,12 +69,13 @@ def show_dossier(request: Request) -> Screen:
 
 @routes.page(callbacks.ShowDossierColumns)
 def show_columns(request: Request) -> Screen:
-    return views.columns_screen(columns.load_states(request, list_participants(request)))
+    participants = request.store.organisations.list_participants()
+    return views.columns_screen(columns.load_states(request, participants))
 
 
 @routes.page(callbacks.ShowDossierGap)
 def show_gap(request: Request, gap: GapKind) -> Screen:
-    participants = list_participants(request)
+    participants = request.store.organisations.list_participants()
     gaps = list_gaps(request, participants, columns.load_states(request, participants))
     gaps_by_kind = {each.kind: each for each in gaps}
     return replace(views.gap_screen(gap, gaps_by_kind.get(gap)), is_checklist=True)

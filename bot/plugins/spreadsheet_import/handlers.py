@@ -60,7 +60,7 @@ def offer_in_register(request: Request) -> Screen:
     if not request.actor.is_organiser:
         return screen()
     button = replace(views.import_button(), label=Text("directory-import"))
-    if any(each.is_participant for each in request.store.organisations.list_all()):
+    if request.store.organisations.list_participants():
         return screen(buttons=[button.as_rare()])
     return screen(Text("import-register-hint"), buttons=[button.as_primary()])
 

@@ -43,8 +43,7 @@ def from_lines(context: Context, text: str) -> list[ActionItem]:
     """
     participants = {
         organisation.id: organisation
-        for organisation in context.store.organisations.list_all()
-        if organisation.is_participant
+        for organisation in context.store.organisations.list_participants()
     }
     listings = context.store.listings.list_of_participants()
     organisers = context.store.organisers.list_all()

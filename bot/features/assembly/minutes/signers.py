@@ -71,10 +71,8 @@ def identify(context: Context, person_id: int) -> str:
     The issuer may have typed the name, and may have invited the person as a guest. The place is
     what lets members see who really signed, and find their listing in the activity log.
     """
-    places = []
-    for organisation in context.store.organisations.list_for_person(person_id):
-        if organisation.is_participant:
-            places.append(organisation.name)
+    organisations = context.store.organisations.list_participants_for_person(person_id)
+    places = [organisation.name for organisation in organisations]
     if person_id in context.store.organisers.list_ids():
         places = [context.app.in_default_language(Text("minutes-signer-is-organiser"))]
     elif not places:

@@ -169,7 +169,7 @@ def list_register_buttons(context: Context, *, has_columns: bool) -> list[Button
     Without columns, "Ask for figures" leads to the page that offers to add one.
     """
     buttons = []
-    if any(each.is_participant for each in context.store.organisations.list_all()):
+    if context.store.organisations.list_participants():
         target = AskForFigures() if has_columns else ShowFigureRequests()
         buttons.append(Button(Text("figures-ask"), target))
     if context.store.use(FigureRequestRepository).list_all():
