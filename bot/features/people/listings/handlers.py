@@ -9,10 +9,10 @@ from difflib import SequenceMatcher
 from bot.features.people import callbacks
 from bot.features.people.callbacks import Place
 from bot.features.people.listings import forms, losses, rules, services, views
+from bot.features.people.merge_choice import merge_choice_screen
 from bot.features.people.models import Listing, ListingDetails, ListingRole, Organisation, Person
 from bot.features.people.organisations.directory import show_directory
 from bot.features.people.organisations.handlers import show_by_id, show_organisation
-from bot.features.people.organisations.views import MAX_FOUND
 from bot.features.people.policies import LISTING_POLICY, may_manage_people
 from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
@@ -32,9 +32,7 @@ from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Aside,
-    Block,
     Button,
-    ChatOnly,
     Heading,
     Marker,
     NotInChat,
@@ -42,8 +40,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    TextInput,
-    Unfolded,
     by_channel,
     screen,
 )
@@ -297,7 +293,6 @@ def _people_screen(request: Request, duplicate: Listing, words: str) -> Screen:
         for listing in listings:
             if listing.name and listing.person_id != duplicate.person_id:
                 others[listing.person_id] = listing
-    matches = [other for other in others.values() if contains_words(other.name or "", words)]
 
     def likeness(other: Listing) -> float:
         return SequenceMatcher(
@@ -310,25 +305,15 @@ def _people_screen(request: Request, duplicate: Listing, words: str) -> Screen:
         state = views.describe_state(other)
         return Row(other.name, [where, by_channel(elsewhere=state)], link, lead=views.avatar(other))
 
-    summary = Text.of("merge-which", name=views.title(duplicate))
-    blocks: list[Block] = [
-        Heading(Text("merge-title"), summary=by_channel(elsewhere=summary)),
-        ChatOnly(Unfolded(summary)),
-    ]
-    if not matches:
-        blocks.append(Text("pick-no-match"))
-    candidates = sorted(matches or others.values(), key=likeness, reverse=True)
-    if words and matches:
-        candidates = candidates[:MAX_FOUND]
-    blocks.append(Table(candidates, to_row, search=Text("directory-search-people")))
-
-    whole_list = callbacks.ChooseSamePerson(duplicate.id)
-    source = None if words and matches else whole_list  # a filtered list cannot be shown again
-    return screen(
-        *blocks,
-        buttons=[Button(Text("form-back"), callbacks.ShowListing(duplicate.id)).as_back()],
-        source=source,
-        text_input=TextInput(whole_list),
+    candidates = sorted(others.values(), key=likeness, reverse=True)
+    matches = [other for other in candidates if contains_words(other.name or "", words)]
+    return merge_choice_screen(
+        views.title(duplicate),
+        Table(candidates, to_row, search=Text("directory-search-people")),
+        matches,
+        words=words,
+        whole_list=callbacks.ChooseSamePerson(duplicate.id),
+        back=callbacks.ShowListing(duplicate.id),
     )
 
 

@@ -10,6 +10,7 @@ from bot.features.people import callbacks
 from bot.features.people.labels import STATUS_LABELS
 from bot.features.people.listings import views as listing_views
 from bot.features.people.listings.rules import find_listing
+from bot.features.people.merge_choice import merge_choice_screen
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations import forms, rules, services, views
 from bot.features.people.organisations.search_entries import list_search_entries
@@ -44,9 +45,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    TextInput,
-    Unfolded,
-    by_channel,
     lines,
     screen,
 )
@@ -242,33 +240,22 @@ def filter_survivors(
 
 def _survivors_screen(request: Request, duplicate: Organisation, words: str) -> Screen:
     """List the other participants, the most similar name first, filtered by any typed words."""
-    organisations = request.store.organisations.list_all()
-    others = [other for other in organisations if other.is_participant and other.id != duplicate.id]
-    matches = [other for other in others if contains_words(other.name, words)]
+    participants = request.store.organisations.list_participants()
+    others = [other for other in participants if other.id != duplicate.id]
+    candidates = rules.sort_by_likeness(duplicate.name, others)
+    matches = [other for other in candidates if contains_words(other.name, words)]
 
     def to_row(survivor: Organisation) -> Row:
         link = callbacks.MergeOrganisations(duplicate.id, survivor.id)
         return Row(views.describe(survivor), link=link, lead=views.avatar(survivor))
 
-    summary = Text.of("merge-which", name=duplicate.name)
-    blocks: list[Block] = [
-        Heading(Text("merge-title"), summary=by_channel(elsewhere=summary)),
-        ChatOnly(Unfolded(summary)),
-    ]
-    if not matches:
-        blocks.append(Text("pick-no-match"))
-    candidates = rules.sort_by_likeness(duplicate.name, matches or others)
-    if words and matches:
-        candidates = candidates[: views.MAX_FOUND]
-    blocks.append(Table(candidates, to_row, search=Text("merge-search")))
-
-    whole_list = callbacks.ChooseSurvivor(duplicate.id)
-    source = None if words and matches else whole_list  # a filtered list cannot be shown again
-    return screen(
-        *blocks,
-        buttons=[Button(Text("form-back"), callbacks.ShowOrganisation(duplicate.id)).as_back()],
-        source=source,
-        text_input=TextInput(whole_list),
+    return merge_choice_screen(
+        duplicate.name,
+        Table(candidates, to_row, search=Text("merge-search")),
+        matches,
+        words=words,
+        whole_list=callbacks.ChooseSurvivor(duplicate.id),
+        back=callbacks.ShowOrganisation(duplicate.id),
     )
 
 
