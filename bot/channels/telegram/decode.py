@@ -226,8 +226,9 @@ def _decode_group_message(update_id: int, message: Message) -> IncomingUpdate | 
     if added_bots:  # being added to a group is answered like a request for help
         text = f"/help@{added_bots[0].username}"
     replied_bot = _find_replied_bot(message)
-    is_reply = replied_bot is not None and not text.startswith("/")
-    if replied_bot is not None and is_reply:  # so is a reply to a post, and its words are dropped
+    is_reply = False
+    if replied_bot and not text.startswith("/"):  # so is a reply to a post; its words are dropped
+        is_reply = True
         text = f"/help@{replied_bot.username}"
     if not text.startswith("/") or message.forward_origin:
         return None
@@ -249,10 +250,17 @@ def _decode_group_message(update_id: int, message: Message) -> IncomingUpdate | 
     return IncomingUpdate(update_id, chat.id, sender, event)
 
 
-def _find_replied_bot(message: Message) -> User | None:
-    """Return the bot to whose message somebody has replied."""
+def _find_replied_bot_message(message: Message) -> Message | None:
     original = message.reply_to_message
     if original is None or original.from_user is None or not original.from_user.is_bot:
+        return None
+    return original
+
+
+def _find_replied_bot(message: Message) -> User | None:
+    """Return the bot to whose message somebody has replied."""
+    original = _find_replied_bot_message(message)
+    if original is None:
         return None
     # Every message in a topic comes as a reply to the topic's creation.
     if original.forum_topic_created or other_content.is_service_message(message.to_dict()):
@@ -380,8 +388,8 @@ def _signed_title(chat: Chat, signature: str | None) -> str:
 
 def _replied_to(message: Message) -> RepliedTo | None:
     """Return the bot message being replied to; its text is the quoted part, if any."""
-    original = message.reply_to_message
-    if original is None or original.from_user is None or not original.from_user.is_bot:
+    original = _find_replied_bot_message(message)
+    if original is None:
         return None
     if message.quote:
         text = message.quote.text

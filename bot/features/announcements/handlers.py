@@ -131,29 +131,22 @@ routes.tab(MenuSection.MESSAGES, callbacks.ShowAnnouncements(), "menu-announceme
 @routes.page(callbacks.ShowAnnouncements, path="/announcements")
 def show_announcements(request: Request) -> Screen:
     """List all announcements for staff, and for a member those that were sent to them."""
-    own_ids = request.list_own_ids()
     if request.actor.is_organiser:
         headlines = request.store.announcements.list_all()
+        hint = Text("announcements-none-staff-hint")
+        write = Button(Text("announcement-new"), callbacks.NewAnnouncement()).as_primary()
     else:
-        headlines = request.store.announcements.list_sent_to(own_ids)
+        headlines = request.store.announcements.list_sent_to(request.list_own_ids())
+        hint = Text("announcements-none-hint")
+        write = write_button()
 
     blocks: list[Block] = [
         Heading(Text("menu-messages")),
         Table(headlines, lambda headline: views.list_row(request, headline)),
     ]
     if not headlines:
-        hint = Text("announcements-none-hint")
-        if request.actor.is_organiser:
-            hint = Text("announcements-none-staff-hint")
         blocks.append(Callout("neutral", Text("announcements-none"), text=hint))
-
-    buttons = []
-    if request.actor.is_organiser:
-        buttons.append(Button(Text("announcement-new"), callbacks.NewAnnouncement()).as_primary())
-    else:
-        buttons.append(write_button())
-    buttons += list_tabs(request, callbacks.ShowAnnouncements())
-    buttons.append(menu_button())
+    buttons = [write, *list_tabs(request, callbacks.ShowAnnouncements()), menu_button()]
     return screen(*blocks, buttons=buttons, source=callbacks.ShowAnnouncements())
 
 

@@ -131,9 +131,14 @@ def _numbered(titles: Sequence[str | Text]) -> Text | None:
     entries = []
     for number, title in enumerate(titles[:MAX_LINES], 1):
         entries.append(Text.of("group-numbered", number=number, text=title))
-    if len(titles) > MAX_LINES:
-        entries.append(Text.of("group-more", count=len(titles) - MAX_LINES))
-    return lines(*entries)
+    return lines(*entries, _describe_rest(titles))
+
+
+def _describe_rest(items: Sequence[object]) -> Text | None:
+    """Say how many items follow the first MAX_LINES, if any do."""
+    if len(items) <= MAX_LINES:
+        return None
+    return Text.of("group-more", count=len(items) - MAX_LINES)
 
 
 def _turnout(context: Context, record: Record, key: str) -> Text:
@@ -242,8 +247,7 @@ def _results(context: Context, meeting: Meeting) -> Screen | None:
         outcome = ballots.count(context, ballot)
         result = absentee_views.short_result(_with_public_options(ballot), outcome)
         blocks.append(lines(question, round_note(context, ballot), *result))
-    if len(published) > MAX_LINES:
-        blocks.append(Text.of("group-more", count=len(published) - MAX_LINES))
+    blocks.append(_describe_rest(published))
     return screen(*blocks, buttons=[_open_button(context, meeting)])
 
 
@@ -323,8 +327,7 @@ def milestone_news(context: Context, news: News) -> Screen:
         for item in items:
             title = Text.of("group-milestone-line", text=_public(item.text))
             blocks.append(lines(title, _describe_milestone(context, event, item)))
-    if len(news) > MAX_LINES:
-        blocks.append(Text.of("group-more", count=len(news) - MAX_LINES))
+    blocks.append(_describe_rest(news))
     blocks.append(milestone_notices.describe_next(context, news, _public))
 
     button = Button(Text("roadmap-show"), url=context.app.start_link(start_code(ROADMAP)))

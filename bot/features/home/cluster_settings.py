@@ -161,9 +161,9 @@ def save_cluster_settings(request: Request, answers: Answers) -> Screen:
         change_zone = callbacks.ChangeTimeZone(int(zone_id))
         response = request.app.routes[type(change_zone)].handler(request, change_zone)
         is_confirmation = response.source is None
-        if is_confirmation and changed:
-            return response.append(Text("cluster-rest-saved"))
         if is_confirmation:
+            if changed:
+                return response.append(Text("cluster-rest-saved"))
             return response
     if not old.is_described:
         next_step = Button(Text("checklist"), callbacks.ShowChecklist()).as_primary()

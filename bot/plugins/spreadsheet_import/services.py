@@ -215,7 +215,7 @@ def _find_person_id(person: PersonPlan, colleagues: Sequence[Listing]) -> int | 
     details = person.details
     for listing in colleagues:
         if details.name:
-            is_found = is_same_name(details.name, listing.name or "")
+            is_found = is_same_name(details.name, listing.name)
         elif details.email:
             is_found = listing.email == person.address
         else:

@@ -154,10 +154,9 @@ def _parse_ogrn(text: str, context: ParseContext) -> str:
 
 def _read_name_and_position(text: str, _context: ParseContext) -> _Updates:
     person = split_name_and_position(text)
-    position = _parse_person(person.position) if person.position else ""
     updates = {NAME: _parse_person(person.name)}
-    if position:
-        updates[POSITION] = position
+    if person.position:
+        updates[POSITION] = _parse_person(person.position)
     return updates
 
 

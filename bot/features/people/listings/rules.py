@@ -37,9 +37,9 @@ def higher_role(one: ListingRole, other: ListingRole) -> ListingRole:
     return min(one, other, key=lambda role: _RANKS[role])
 
 
-def is_same_name(one: str, other: str) -> bool:
-    """Return whether the names have the same words, in any case and order."""
-    return sorted(fold_words(one)) == sorted(fold_words(other))
+def is_same_name(one: str | None, other: str | None) -> bool:
+    """Return whether the names have the same words, in any case and order. None has no words."""
+    return sorted(fold_words(one or "")) == sorted(fold_words(other or ""))
 
 
 def fill_missing(old: ListingDetails, new: ListingDetails) -> ListingDetails:

@@ -52,7 +52,7 @@ def _find_holder(context: Context, name: str | None, email: str | None) -> Perso
     holder = store.people.find_by_address(email_address(email))
     if holder is None or holder.has_signed_in or store.listings.count_places(holder.id):
         return holder
-    if name and rules.is_same_name(holder.name or "", name):
+    if name and rules.is_same_name(holder.name, name):
         return holder
     return None
 
@@ -229,7 +229,7 @@ def has_typed_name(context: Context, listing: Listing) -> bool:
     Staff who act on such a card mean the person whom it names, so the real one must be left alone.
     """
     own_name = context.store.people.get(listing.person_id).name
-    return not rules.is_same_name(listing.name or "", own_name or "")
+    return not rules.is_same_name(listing.name, own_name)
 
 
 def rename(request: Request, listing: Listing, name: str | None) -> None:
@@ -326,7 +326,7 @@ def replace_person(
     )
     request.store.files.delete_unused(listing.scans)
     repository = request.store.listings
-    is_same_name = rules.is_same_name(listing.name or "", details.name or "")
+    is_same_name = rules.is_same_name(listing.name, details.name)
     is_mended = is_same_name and not (listing.has_signed_in or has_typed_name(request, listing))
     if (
         is_mended

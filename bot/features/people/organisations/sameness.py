@@ -319,11 +319,11 @@ class OrganisationIndex:
         for key in sorted(rules.sameness_keys(details)):
             for candidate_id in sorted(self._ids_by_key[key]):
                 merged = self.by_id[candidate_id]
-                survivor = self.by_id.get(merged.merged_into_id or merged.id)
-                if not (
-                    merged.merged_into_id and survivor and rules.is_same(details, merged.details)
+                if merged.merged_into_id not in self.by_id or not rules.is_same(
+                    details, merged.details
                 ):
                     continue
+                survivor = self.by_id[merged.merged_into_id]
                 without_numbers = replace(details, inn=None, ogrn=None)
                 has_its_ogrn = details.ogrn and details.ogrn == merged.details.ogrn
                 if has_its_ogrn or not rules.is_same(without_numbers, survivor.details):

@@ -53,7 +53,7 @@ def _list_records_before_invitation(
         replaced.update(context.store.invitations.list_replaced(account.id))
     records = []
     for record in sorted(replaced - set(accounts), key=lambda record: record.id):
-        is_namesake = is_same_name(record.name or "", person.name or "")
+        is_namesake = is_same_name(record.name, person.name)
         if is_namesake and not context.store.listings.count_places(record.id):
             records.append(record)
     return records
