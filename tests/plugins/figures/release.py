@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from bot.framework.forms.questions import NO
+from bot.plugins.figures.columns.callbacks import NewColumn
 from bot.plugins.figures.requests.callbacks import GiveFigures
 from bot.sandbox.demo import cluster as demo
 from tests.support.releases.activity import (
@@ -10,6 +12,11 @@ from tests.support.releases.activity import (
 
 ANSWERING_MEMBER = demo.REPRESENTATIVE_ID_BASE + 16
 """Has typed the first of the two figures that the demo's request asks for."""
+
+
+async def add_records(activity: Activity) -> None:
+    answers = {"column_name": "Год основания", "column_content": "number", "column_summed": NO}
+    await activity.submit(NewColumn(), answers)
 
 
 async def leave_drafts(activity: Activity) -> None:

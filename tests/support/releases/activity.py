@@ -29,6 +29,7 @@ from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.polls.callbacks import AnswerPoll
 from bot.features.inbox import choices as filing_choices
 from bot.features.inbox.callbacks import FileItem, WriteToOrganisers
+from bot.features.roadmap.callbacks import MarkReached, NewRoadmapItem
 from bot.framework.callbacks import Callback
 from bot.framework.forms import engine
 from bot.framework.forms.questions import NOW, YES, to_picked
@@ -247,6 +248,8 @@ class Activity:
     async def _begin_meeting(self) -> None:
         """Leave a meeting running, with an open ballot of each kind and a prepared one."""
         _meeting, (first_item, second_item) = await self._open_meeting("Идущее заседание")
+        await self.press(callbacks.ShowAgendaItem(first_item))
+        await self.world.says(SECRETARY, "Решили: принять доклад к сведению")
         for procedure in ("open", "secret"):
             for question, (_answers, choices) in KINDS.items():
                 ballot = await self._put_to_vote(first_item, question, procedure)
@@ -313,6 +316,7 @@ class Activity:
     async def _add_other_records(self) -> None:
         await self._add_edited_poll()
         await self._file_inbox_item()
+        await self._add_milestones()
 
         await self.press(NewAnnouncement())
         await self.world.says(SECRETARY, "Программа форума во вложении.")
@@ -331,6 +335,15 @@ class Activity:
                 await self.world.says(SECRETARY, "/menu")
                 client.writer = VOTERS[-1]
                 await client.create(record_type)
+
+    async def _add_milestones(self) -> None:
+        """Add two that have no owner, and reach the second with a result."""
+        due = self.world.clock.now().date() + timedelta(days=20)
+        for text in ("Подписать договор аренды", "Осмотреть площадки"):
+            answers = {"action_text": text, "action_due": due.isoformat(), "action_for": "nobody"}
+            await self.submit(NewRoadmapItem(), answers)
+        await self.press(MarkReached(await self.find_latest_id("action_items")))
+        await self.world.says(SECRETARY, "Осмотрены три площадки")
 
     async def _add_edited_poll(self) -> None:
         """Take away an option that was chosen, so that the poll keeps a dropped answer."""
