@@ -20,6 +20,7 @@ from bot.framework.i18n import restore_links
 from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import Text
 from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
+from bot.lib.parsing.text import filled_lines
 
 MAX_SUBJECT_CHARS = 120
 """Enough for a usual question after "Reminder:"."""
@@ -198,7 +199,7 @@ def derive_subject(body_html: str) -> str:
 
     The result is cut at a word boundary if it exceeds MAX_SUBJECT_CHARS.
     """
-    lines = [" ".join(line.split()) for line in strip_html(body_html).splitlines() if line.strip()]
+    lines = [" ".join(line.split()) for line in filled_lines(strip_html(body_html))]
     if not lines:
         return ""
     subject = lines[0]

@@ -23,7 +23,7 @@ from bot.lib.parsing.legal_forms import (
 from bot.lib.parsing.phone_and_email import parse_email, parse_phone
 from bot.lib.parsing.requisite_labels import Section, split_into_sections
 from bot.lib.parsing.tax_numbers import is_valid_inn, is_valid_kpp, is_valid_ogrn, to_ascii_digits
-from bot.lib.parsing.text import count_letters, normalise_text
+from bot.lib.parsing.text import count_letters, normalise_filled, normalise_text
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
@@ -363,7 +363,7 @@ def _find_name_after_number(sections: Sequence[Section]) -> list[str]:
 
 def _join_wrapped_names(text: str) -> list[str]:
     """Return the lines, with each name on one: from its legal form to its closing quote."""
-    lines = [line for line in map(normalise_text, text.splitlines()) if line][:_MAX_HEADER_LINES]
+    lines = normalise_filled(text.splitlines())[:_MAX_HEADER_LINES]
     joined = []
     while lines:
         count = _count_lines_of_name(lines)

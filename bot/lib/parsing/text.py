@@ -190,6 +190,18 @@ def reason_parser(limit: int) -> Callable[[str], str]:
     return validate
 
 
+def filled_lines(text: str | None) -> list[str]:
+    """Return the lines that are not blank, without the spaces around them."""
+    if text is None:
+        return []
+    return [line.strip() for line in text.splitlines() if line.strip()]
+
+
+def normalise_filled(texts: Iterable[str]) -> list[str]:
+    """Return the normalised texts that are not empty."""
+    return [text for text in map(normalise_text, texts) if text]
+
+
 def join_filled(separator: str, parts: Iterable[str | None]) -> str:
     """Join the parts that are neither None nor empty."""
     return separator.join(part for part in parts if part)

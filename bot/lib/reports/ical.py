@@ -7,6 +7,8 @@ from datetime import UTC, datetime
 
 import icalendar
 
+from bot.lib.parsing.text import join_filled
+
 CALENDAR_DOWNLOAD = "calendar"
 """The name in `RecordType.downloads` of a file that emails carry as an attachment."""
 CALENDAR_FILE_NAME = "meeting.ics"
@@ -55,9 +57,8 @@ def render_ical(event: CalendarEvent) -> str:
         entry.add("location", location)
     if event.link:
         entry.add("url", event.link)
-    paragraphs = [text for text in (event.link, event.description) if text]
-    if paragraphs:
-        entry.add("description", "\n\n".join(paragraphs))
+    if description := join_filled("\n\n", (event.link, event.description)):
+        entry.add("description", description)
 
     file = icalendar.Calendar()
     file.add("version", "2.0")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bot.lib.parsing.text import join_filled
+from bot.lib.parsing.text import filled_lines, join_filled
 from bot.lib.reports.docx_model import (
     Block,
     Style,
@@ -35,8 +35,4 @@ class Letterhead:
 
 def typed_prose(text: str | None) -> list[Block]:
     """Return a text that somebody has typed, with a paragraph for each line that is not blank."""
-    blocks: list[Block] = []
-    for line in (text or "").splitlines():
-        if line.strip():
-            blocks.append(paragraph(line.strip(), style=Style.PROSE))
-    return blocks
+    return [paragraph(line, style=Style.PROSE) for line in filled_lines(text)]

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from bot.features.people.models import Organisation
 from bot.features.people.organisations.partners import ROOT_CHARS, describe_offers
 from bot.lib.parsing.matching import Term, list_keywords, stem
+from bot.lib.parsing.text import filled_lines
 from bot.lib.parsing.text_folding import fold_spelling
 from bot.plugins.cooperation.vocabulary import GENERIC_OFFER_WORDS
 
@@ -33,7 +34,6 @@ def find_suppliers(need: str, organisations: Iterable[Organisation]) -> list[Org
 def split_needs(text: str | None) -> list[str]:
     """Return the needs in a text, one per line, without repeats."""
     needs: dict[str, str] = {}
-    for line in (text or "").splitlines():
-        if need := line.strip():
-            needs.setdefault(need.casefold(), need)
+    for need in filled_lines(text):
+        needs.setdefault(need.casefold(), need)
     return list(needs.values())

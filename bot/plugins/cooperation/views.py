@@ -37,6 +37,7 @@ from bot.framework.screen import (
     lines,
     screen,
 )
+from bot.lib.parsing.text import filled_lines
 from bot.plugins.cooperation import callbacks
 from bot.plugins.cooperation.labels import HAS_CONTRACT_LABELS, LINK_KIND_LABELS, STAGE_LABELS
 from bot.plugins.cooperation.models import Link, LinkState, Need, Project
@@ -457,14 +458,10 @@ def project_texts(project: Project) -> dict[str, list[str]]:
     """Return {label key: lines} of the roles and the open needs, where there are any."""
     texts = {}
     if project.roles:
-        texts["label-project_roles"] = _split_lines(project.roles)
+        texts["label-project_roles"] = filled_lines(project.roles)
     if project.needs and project.is_open:
-        texts["label-project_needs"] = _split_lines(project.needs)
+        texts["label-project_needs"] = filled_lines(project.needs)
     return texts
-
-
-def _split_lines(text: str) -> list[str]:
-    return [line for line in text.splitlines() if line]
 
 
 def _open_project(project: Project) -> Button:

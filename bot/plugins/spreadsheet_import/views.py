@@ -34,6 +34,7 @@ from bot.framework.screen import (
     lines,
     screen,
 )
+from bot.lib.parsing.text import join_filled
 from bot.plugins.spreadsheet_import.callbacks import (
     AnswerAboutAddress,
     AnswerAboutOrganisation,
@@ -414,11 +415,11 @@ def _describe_changes(plan: OrganisationPlan) -> Iterator[Text]:
 
 def _describe_new_person(person: PersonPlan) -> Text:
     details = person.details
-    known = [text for text in (details.name, details.position, details.email) if text]
+    known = join_filled(", ", (details.name, details.position, details.email))
     phone = phone_text(details.phone) if details.phone else None
     return Text.of(
         "import-person",
-        details=", ".join(known) or Text("person-nameless"),
+        details=known or Text("person-nameless"),
         phone=phone,
         role=_value_text("role", str(person.role)),
     )

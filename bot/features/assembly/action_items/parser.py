@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bot.features.people.models import OrganisationDetails
+from bot.lib.parsing.text import filled_lines
 from bot.lib.parsing.text_folding import fold_case, fold_words
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary import meetings as vocabulary
@@ -58,7 +59,7 @@ def parse_action_item_lines(text: str) -> list[ActionItemLine]:
     Raises:
         Refusal: If a line lacks one of the three, or there are more than MAX_INPUT_LINES.
     """
-    lines = [line.strip() for line in text.splitlines() if line.strip()]
+    lines = filled_lines(text)
     if len(lines) > MAX_INPUT_LINES:
         raise Refusal("action-too-many", limit=MAX_INPUT_LINES)
     return [_parse_line(number, line) for number, line in enumerate(lines, 1)]

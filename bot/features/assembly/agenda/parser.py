@@ -12,12 +12,12 @@ from __future__ import annotations
 
 import re
 import textwrap
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
 from bot.features.assembly.models import AgendaLine
-from bot.lib.parsing.text import join_filled, normalise_text
+from bot.lib.parsing.text import join_filled, normalise_filled
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary import meetings as vocabulary
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
@@ -200,7 +200,7 @@ def parse_edited_agenda(text: str, stored: str) -> list[AgendaLine] | None:
     Raises:
         Refusal: If a changed line is invalid.
     """
-    lines = _normalise_all(text.splitlines())
+    lines = normalise_filled(text.splitlines())
     old_lines = stored.splitlines()
     old_items = dict(zip(old_lines, decode_agenda(stored), strict=True))
     is_list = any(_strip_marker(line) != line for line in _split_lines(text))
@@ -211,12 +211,6 @@ def parse_edited_agenda(text: str, stored: str) -> list[AgendaLine] | None:
 
 def _has_letters(text: str) -> bool:
     return any(map(str.isalpha, text))
-
-
-def _normalise_all(texts: Iterable[str]) -> list[str]:
-    """Return the normalised texts that are not empty."""
-    normalised = [normalise_text(text) for text in texts]
-    return [text for text in normalised if text]
 
 
 def _split_lines(text: str) -> list[str]:
@@ -233,7 +227,7 @@ def _to_plain_number(keycaps: re.Match[str]) -> str:
 
 def _join_cells(line: str) -> str:
     """Turn a row of a pasted table into "1. title — speaker — minutes"."""
-    cells = _normalise_all(line.split("\t"))
+    cells = normalise_filled(line.split("\t"))
     if not cells:
         return ""
     first, *rest = cells

@@ -9,6 +9,7 @@ from bot.features.assembly.decisions.wording import capitalise, starts_with_verb
 from bot.features.assembly.models import AgendaItem
 from bot.framework.request import Context
 from bot.lib.parsing.edited_lines import match_lines
+from bot.lib.parsing.text import filled_lines
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary import meetings as vocabulary
 
@@ -34,10 +35,7 @@ def split_resolutions(item: AgendaItem) -> list[str]:
     """
     own_mark = re.compile(rf"^(?:{_BULLET}|[0-9]{{1,2}}[.)]\s+|{item.number}\.[0-9]{{1,2}}\.\s+)")
     resolutions: list[list[str]] = []
-    for untrimmed in item.decided.splitlines():
-        line = untrimmed.strip()
-        if not line:
-            continue
+    for line in filled_lines(item.decided):
         if resolutions and _continues(resolutions[-1], line):
             resolutions[-1].append(line)
         else:

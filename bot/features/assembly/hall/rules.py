@@ -18,6 +18,7 @@ from bot.features.assembly.models import (
     PaperCount,
     RollEntry,
 )
+from bot.lib.parsing.text import filled_lines
 from bot.lib.refusal import Refusal
 
 ABSENT = "absent"
@@ -125,10 +126,9 @@ def parse_totals(ballot: Ballot, text: str) -> dict[str, int]:
     """
     if ballot.is_ranked:
         rankings = Counter[str]()
-        for line in text.splitlines():
-            if line.strip():
-                choice, papers = _parse_ranking(ballot, line.strip())
-                rankings[choice] += papers
+        for line in filled_lines(text):
+            choice, papers = _parse_ranking(ballot, line)
+            rankings[choice] += papers
         return dict(rankings)
     numbers = [parse_number(number) for number in re.findall(r"[^\s,;]+", text)]
     if len(numbers) != len(ballot.keys):

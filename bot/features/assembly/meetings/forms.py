@@ -25,6 +25,7 @@ from bot.framework.screen import Linkified, Text
 from bot.lib.parsing.datetimes import parse_period
 from bot.lib.parsing.phone_and_email import parse_email
 from bot.lib.parsing.text import (
+    filled_lines,
     join_filled,
     line_parser,
     name_parser,
@@ -57,7 +58,7 @@ _ADDRESS = re.compile(r"[^\s,;<>()]*@[^\s,;<>()]*")
 
 def _parse_title(text: str) -> str:
     """Accept one line only: several usually mean an agenda pasted at the wrong step."""
-    lines = [line for line in text.splitlines() if line.strip()]
+    lines = filled_lines(text)
     if len(lines) > 1:
         raise Refusal("meeting-title-lines", count=len(lines))
     return name_parser(MAX_TITLE_CHARS)(text)

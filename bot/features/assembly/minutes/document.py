@@ -39,6 +39,7 @@ from bot.features.assembly.models import (
     Verdict,
 )
 from bot.framework.i18n import Language
+from bot.lib.parsing.text import filled_lines
 from bot.lib.reports import layout, render_process
 from bot.lib.reports.docx_model import (
     Block,
@@ -340,7 +341,8 @@ class MinutesDocument:
 
     def _labelled(self, label_key: str, text: str) -> list[Paragraph]:
         """Return a text with a bold label; nothing if the text is empty."""
-        lines = [wording.with_full_stop(line) for line in _split_lines(text)]
+        # Each line gets a paragraph, or justifying would stretch it.
+        lines = [wording.with_full_stop(line) for line in filled_lines(text)]
         if not lines:
             return []
         if len(lines) == 1:
@@ -377,10 +379,10 @@ class MinutesDocument:
     def _clause(self, section: Section, resolution: Resolution) -> list[Paragraph]:
         """Return a numbered resolution, in bold if it is all that an absentee vote was about."""
         words = self.phrases.plain(wording.clause_text(section, resolution))
-        first_line, *other_lines = _split_lines(words)
+        first_line, *other_lines = filled_lines(words)
         if resolution.correction:
             correction = self._translate("minutes-doc-correction", text=resolution.correction)
-            other_lines += _split_lines(correction)
+            other_lines += filled_lines(correction)
 
         is_only_subject = self.content.is_remote and len(self.content.sections) == 1
         if is_only_subject and not other_lines:
@@ -499,8 +501,3 @@ def _keep_with_next(blocks: Sequence[Block]) -> list[Block]:
 def _numbered(number: int | str, text: str, style: Style) -> Paragraph:
     """Return a paragraph with this very number: Word's own numbering cannot have gaps."""
     return paragraph(f"{number}.\t{text}", style=style)
-
-
-def _split_lines(text: str) -> list[str]:
-    """Return the lines of a text. Each gets a paragraph, or justifying would stretch it."""
-    return [line.strip() for line in text.splitlines() if line.strip()]

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
+from bot.lib.parsing.text import join_filled
 from bot.plugins.documents.word.package import Element, Package, W
 from bot.plugins.documents.word.rules import MAX_TITLE_CHARS
 from bot.plugins.documents.word.styles import Numbering, Styles
@@ -139,7 +140,7 @@ class TextReader:
     def read_comment(self, comment: Element) -> str:
         """Return the text of a `w:comment`, with a line for each paragraph."""
         texts = (wording(paragraph.pieces) for paragraph in self._read(comment))
-        return "\n".join(text for text in texts if text)
+        return join_filled("\n", texts)
 
     def _split(self, paragraph: _Paragraph, numbering: Numbering) -> Iterator[Line]:
         """Yield a paragraph's lines. Text pasted from a website has breaks for paragraph marks."""
