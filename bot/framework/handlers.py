@@ -19,7 +19,7 @@ from bot.framework.routing import Routes
 from bot.framework.screen import Button, Screen, Text
 from bot.lib.address import EMAIL
 from bot.lib.parsing.rich_text import strip_html
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, require_target
 
 routes = Routes(Permission.USE_OWN_DATA)
 
@@ -46,9 +46,7 @@ def show_current_state(request: Request, callback: Confirm | PreviewEmail) -> Sc
 def run_confirmed(request: Request, callback: Confirm) -> Screen:
     """Act if the confirmation would still read the same; otherwise ask again."""
     action = decode_and_authorise(request, callback.action)
-    handler = request.app.routes[type(action)].confirmed_handler
-    if handler is None:
-        raise Refusal("button-expired")
+    handler = require_target(request.app.routes[type(action)].confirmed_handler)
     return handler(request, action, callback.digest)
 
 
@@ -68,9 +66,7 @@ def preview_email(request: Request, callback: PreviewEmail) -> Screen:
     declared_action = action
     if isinstance(action, Confirm):
         declared_action = decode_and_authorise(request, action.action)
-    preview = request.app.routes[type(declared_action)].email_preview
-    if preview is None:
-        raise Refusal("button-expired")
+    preview = require_target(request.app.routes[type(declared_action)].email_preview)
 
     buttons = [Button(Text("email-preview-send"), action).as_primary()]
     if origin := show_current_state(request, callback).source:

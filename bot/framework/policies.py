@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Any
 from bot.framework.callbacks import Callback
 from bot.framework.email_links import is_open_to_link
 from bot.framework.permissions import Permission
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, require_target
 
 if TYPE_CHECKING:
     from bot.framework.feature import Feature, FormRoute
@@ -124,9 +124,7 @@ def decode_and_authorise(request: Request, data: str) -> Callback:
     Raises:
         Refusal: If the data is unknown or the button is not allowed.
     """
-    callback = request.app.renderer.codec.find(data)
-    if callback is None:
-        raise Refusal("button-expired")
+    callback = require_target(request.app.renderer.codec.find(data))
     authorise_callback(request, callback)
     return callback
 

@@ -52,7 +52,7 @@ from bot.framework.records.declaration import RecordType, marker_of
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.framework.screen import Marker, Screen, Text
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import require_target
 
 H = TypeVar("H", bound=Callable[..., Screen])
 T = TypeVar("T")
@@ -487,9 +487,7 @@ def _call(
         if name == acting_module.FIELD:
             acting_for = request.checked_acting.pop(callback, None)
             if acting_for is None:
-                acting_for = _resolve_acting(request, callback)
-            if acting_for is None:
-                raise Refusal("button-expired")
+                acting_for = require_target(_resolve_acting(request, callback))
             arguments.append(acting_for)
         elif name in values:
             arguments.append(values[name])

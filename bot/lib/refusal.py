@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from typing import Protocol, TypeVar
+
+T = TypeVar("T")
+
 
 class Refusal(Exception):  # noqa: N818 - an expected outcome, not a failure
     """A business rule or validation rejected the user's action.
@@ -17,3 +21,22 @@ class Refusal(Exception):  # noqa: N818 - an expected outcome, not a failure
         self.key = key
         self.details = details
         self.suggestion = suggestion
+
+
+class Cancellable(Protocol):
+    """A record that is cancelled with a reason."""
+
+    @property
+    def cancel_reason(self) -> str | None: ...
+
+
+def refuse_if_cancelled(record: Cancellable) -> None:
+    if record.cancel_reason:
+        raise Refusal("record-is-cancelled")
+
+
+def require_target(target: T | None) -> T:
+    """Return what a button refers to; refuse the button as expired if that was not found."""
+    if target is None:
+        raise Refusal("button-expired")
+    return target

@@ -19,7 +19,7 @@ from bot.framework.records.filing import Reply
 from bot.framework.records.models import Audience, Change
 from bot.framework.request import Context, Request
 from bot.framework.screen import Markup, NotInChat, Screen, Text
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import refuse_if_cancelled
 
 SEND_JOB = "send announcement"
 """The job that sends a scheduled announcement. Its key is the announcement's id."""
@@ -147,8 +147,7 @@ def list_asked_ids(_context: Context, announcement: Announcement) -> tuple[int, 
     Raises:
         Refusal: If it is cancelled.
     """
-    if announcement.cancel_reason:
-        raise Refusal("record-is-cancelled")
+    refuse_if_cancelled(announcement)
     if announcement.acknowledge_by is None:
         return ()
     return announcement.organisation_ids

@@ -8,7 +8,7 @@ from datetime import date, datetime, timedelta
 from enum import StrEnum
 from typing import NamedTuple
 
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, refuse_if_cancelled
 
 ASSEMBLY_ID = 1
 """The id of the general assembly, which is built in."""
@@ -201,8 +201,7 @@ class Meeting:
         return bool(self.closed_at or self.cancel_reason)
 
     def check_is_not_cancelled(self) -> None:
-        if self.cancel_reason:
-            raise Refusal("record-is-cancelled")
+        refuse_if_cancelled(self)
 
     @property
     def officer_ids(self) -> list[int]:

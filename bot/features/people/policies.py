@@ -7,7 +7,7 @@ from bot.features.people.models import Listing, Organisation, Person
 from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
 from bot.framework.request import Context, Request
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, require_target
 
 
 def may_manage_people(context: Context, person_id: int, organisation_id: int) -> bool:
@@ -84,10 +84,7 @@ def _load_survivor(request: Request, organisation_id: int) -> Organisation:
 
 
 def _load_person(request: Request, person_id: int) -> Person:
-    person = request.store.people.find(person_id)
-    if person is None:
-        raise Refusal("button-expired")
-    return person
+    return require_target(request.store.people.find(person_id))
 
 
 POLICIES = {

@@ -24,7 +24,7 @@ from bot.framework.records.models import (
     type_name,
 )
 from bot.framework.screen import Button, Figure, Icon, LazyFile, Marker, Row, Screen, Text, TextFile
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, require_target
 
 if TYPE_CHECKING:
     from bot.framework.request import Context, Request
@@ -348,9 +348,7 @@ class RecordType(Generic[R]):
         if record is not None:
             return record
         deletion = context.store.changes.find(Subject(self.name, record_id), Action.DELETED)
-        if deletion is None:
-            raise Refusal("button-expired")
-        raise Refusal("record-is-deleted", kind=self.label, at=deletion.at)
+        raise Refusal("record-is-deleted", kind=self.label, at=require_target(deletion).at)
 
 
 def marker_of(context: Context, record_type: RecordType[Any]) -> Marker | None:
@@ -360,7 +358,4 @@ def marker_of(context: Context, record_type: RecordType[Any]) -> Marker | None:
 
 def type_of(context: Context, record: Record) -> RecordType[Any]:
     """Return the declaration of a record or `Subject`; raise Refusal for an unknown type."""
-    record_type = context.app.features.record_types.get(Subject.of(record).type)
-    if record_type is None:
-        raise Refusal("button-expired")
-    return record_type
+    return require_target(context.app.features.record_types.get(Subject.of(record).type))

@@ -26,7 +26,7 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.address import TELEGRAM
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, require_target
 
 FILE = MessageKind("file")
 
@@ -82,9 +82,7 @@ def send_stored_file(request: Request, callback: callbacks.GetStoredFile) -> Scr
 def build_file(request: Request, callback: callbacks.GetGeneratedFile) -> TextFile | LazyFile:
     """Return the generated file that a button names; raise Refusal if there is no such file."""
     subject = callback.subject
-    build = type_of(request, subject).downloads.get(callback.name)
-    if build is None:
-        raise Refusal("button-expired")
+    build = require_target(type_of(request, subject).downloads.get(callback.name))
     return build(request, access.load(request, subject))
 
 

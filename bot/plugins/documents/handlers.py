@@ -56,7 +56,7 @@ from bot.framework.screen import (
     Unfolded,
     screen,
 )
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, refuse_if_cancelled
 from bot.plugins.documents import callbacks, forms, policies, services, uploads, views
 from bot.plugins.documents.models import (
     Document,
@@ -373,8 +373,7 @@ def _all_changes_button(version: DocumentVersion, changes: VersionChanges) -> Bu
 
 def prepare_upload(request: Request, document: Document) -> Answers:
     """Refuse a cancelled document, and hide the question about sending from all but staff."""
-    if document.cancel_reason:
-        raise Refusal("record-is-cancelled")
+    refuse_if_cancelled(document)
     if request.actor.is_organiser:
         return {}
     return {HIDDEN_KEY: forms.SEND}
@@ -447,8 +446,7 @@ def upload_notice(version: DocumentVersion) -> Screen:
 
 def confirm_publishing(request: Request, document_version: DocumentVersion) -> Confirmation | None:
     version = document_version
-    if version.cancel_reason:
-        raise Refusal("record-is-cancelled")
+    refuse_if_cancelled(version)
     question = _describe_publishing(request, views.version_title(version), version.file)
     if version.is_sent:
         return None

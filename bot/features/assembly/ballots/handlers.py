@@ -25,7 +25,7 @@ from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Marker, Screen
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import require_target
 
 routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowBallots, marker=Marker.BALLOT)
 
@@ -52,9 +52,7 @@ def show_ballot_votes(request: Request, ballot: Ballot) -> Screen:
 
 @routes.page(ShowBallotSubject, permission=Permission.READ)
 def show_ballot_subject(request: Request, ballot: Ballot) -> Screen:
-    subject = find_subject(request, ballot)
-    if subject is None:
-        raise Refusal("button-expired")
+    subject = require_target(find_subject(request, ballot))
     return subject.show(request, ballot)
 
 

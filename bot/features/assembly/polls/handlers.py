@@ -39,7 +39,7 @@ from bot.framework.records.filing import Filing
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Heading, Icon, Marker, Screen, Text, Unfolded, joined
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, refuse_if_cancelled
 
 
 def _read_answers(request: Request, answers: Answers, old: Poll | None = None) -> Poll:
@@ -132,8 +132,7 @@ def show_answers(request: Request, poll: Poll) -> Screen:
 
 
 def _list_asked_ids(request: Request, poll: Poll) -> list[int]:
-    if poll.cancel_reason:
-        raise Refusal("record-is-cancelled")
+    refuse_if_cancelled(poll)
     if not poll.is_open(request.now):
         raise Refusal("poll-is-closed")
     return [answer.organisation_id for answer in request.store.polls.list_answers(poll.id)]

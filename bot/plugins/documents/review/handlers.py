@@ -43,7 +43,7 @@ from bot.framework.screen import (
     joined,
     screen,
 )
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, refuse_if_cancelled
 from bot.plugins.documents import callbacks, forms, policies
 from bot.plugins.documents.models import Comment, Conclusion, Review
 from bot.plugins.documents.repository import DocumentRepository, ReviewRepository
@@ -135,8 +135,7 @@ COMMENT = RecordType[Comment](
 
 def list_answering_ids(context: Context, review: Review) -> Collection[int]:
     """Return the organisations that may respond; refuse once the review is over."""
-    if review.cancel_reason:
-        raise Refusal("record-is-cancelled")
+    refuse_if_cancelled(review)
     if review.is_closed:
         raise Refusal("review-is-closed")
     return services.list_asked_ids(context, review.drafter_id)

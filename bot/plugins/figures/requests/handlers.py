@@ -27,7 +27,7 @@ from bot.framework.records.editing import created
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Marker, Screen, Text, screen
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, refuse_if_cancelled
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.requests import answer_form, cards, forms, services, views, wording
 from bot.plugins.figures.requests.callbacks import (
@@ -146,8 +146,7 @@ def submit_request(request: Request, answers: Answers) -> Screen:
 
 
 def _list_answering_ids(request: Request, figure_request: FigureRequest) -> list[int]:
-    if figure_request.cancel_reason:
-        raise Refusal("record-is-cancelled")
+    refuse_if_cancelled(figure_request)
     if not figure_request.columns:
         raise Refusal("figures-no-columns-left")
     return list_asked_ids(request, figure_request)
