@@ -131,13 +131,17 @@ def _validate_database_url(value: SecretStr) -> SecretStr:
     return value
 
 
+def _is_local_http(parts: SplitResult) -> bool:
+    return parts.scheme == "http" and is_loopback(parts.hostname or "")
+
+
 def _validate_webhook_url(value: str) -> str:
     """Accept a URL that Telegram can call, or loopback HTTP for a local Bot API server."""
     if not value:
         return value
     parts = _split_url(value)
     is_public = parts.scheme == "https" and parts.port in WEBHOOK_PORTS
-    is_local = parts.scheme == "http" and is_loopback(parts.hostname or "")
+    is_local = _is_local_http(parts)
     if not parts.hostname or not (is_public or is_local):
         raise ValueError("Telegram cannot call this address")
     if parts.path in RESERVED_PATHS or parts.query or parts.fragment:
@@ -150,7 +154,7 @@ def _validate_public_url(value: str) -> str:
     if not value:
         return value
     parts = _split_url(value)
-    is_local = parts.scheme == "http" and is_loopback(parts.hostname or "")
+    is_local = _is_local_http(parts)
     if not parts.hostname or not (parts.scheme == "https" or is_local):
         raise ValueError("this is not an https address")
     if parts.path.strip("/") or parts.query or parts.fragment:

@@ -82,6 +82,9 @@ class Routes:
         self._marker = marker
         self._parts: list[Feature] = []
 
+    def _or_default(self, permission: Permission | None) -> Permission:
+        return permission or self._permission
+
     def page(  # noqa: PLR0913 - named options
         self,
         callback_type: type[Callback],
@@ -115,7 +118,7 @@ class Routes:
 
         A page with a command, an entry or a section has a callback without fields.
         """
-        permission = permission or self._permission
+        permission = self._or_default(permission)
         if menu:
             self.menu_entry(callback_type(), *menu, permission=permission)
         if setting:
@@ -166,7 +169,7 @@ class Routes:
             route = Route(
                 name,
                 _bind(handler),
-                permission or self._permission,
+                self._or_default(permission),
                 _bind_optional(refresh),
                 command_place=place,
             )
@@ -187,7 +190,7 @@ class Routes:
         is_pinned: bool = False,
     ) -> None:
         """Declare an entry that `page` cannot; for the arguments, see `MenuEntry`."""
-        permission = permission or self._permission
+        permission = self._or_default(permission)
         entry = MenuEntry(label, callback, permission, position, is_hidden, is_setting, is_pinned)
         self._parts.append(Feature(menu=(entry,)))
 
@@ -212,7 +215,7 @@ class Routes:
         The menu opens a section at the first tab that the user has. The page itself adds
         `bot.framework.menu.list_tabs` to its buttons.
         """
-        permission = permission or self._permission
+        permission = self._or_default(permission)
         entry = MenuEntry(
             label, callback, permission, position, is_hidden, section=section, count=count
         )
@@ -249,7 +252,7 @@ class Routes:
             route = Route(
                 callback_type,
                 _bind(handler),
-                permission or self._permission,
+                self._or_default(permission),
                 refresh=_bind(refresh),
                 required_channel=required_channel,
                 section=self._section,
@@ -302,7 +305,7 @@ class Routes:
             checks: See `FormRoute.checks`.
             email_preview: See `FormRoute.email_preview`.
         """
-        permission = permission or self._permission
+        permission = self._or_default(permission)
         opener_type = callback_type or Callback
 
         def open_form(request: Request, callback: Callback) -> Screen:

@@ -525,9 +525,18 @@ class Ballot:
         return not (self.opened_at or self.cancel_reason)
 
     @property
+    def is_final_or_cancelled(self) -> bool:
+        return bool(self.final_at or self.cancel_reason)
+
+    @property
+    def has_public_votes(self) -> bool:
+        """Whether it is counted and not secret, so that each vote may be shown."""
+        return bool(self.verdict) and not self.is_secret
+
+    @property
     def awaits_signature(self) -> bool:
         """Whether it is counted, but neither final nor cancelled."""
-        return bool(self.verdict and not self.final_at and not self.cancel_reason)
+        return bool(self.verdict) and not self.is_final_or_cancelled
 
     @property
     def is_secret(self) -> bool:
@@ -816,6 +825,10 @@ class Dissent:
     """Whether staff entered it for the organisation."""
     at: datetime
     agenda_item_id: int | None = None
+
+    def is_written_by_another(self, person_id: int) -> bool:
+        """Return whether the organisation wrote it itself, through somebody else."""
+        return not self.is_entered and self.author_id != person_id
 
     def is_about(self, subject: Ballot | AgendaItem) -> bool:
         if isinstance(subject, Ballot):

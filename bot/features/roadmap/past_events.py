@@ -91,6 +91,6 @@ def _list_pending_ballots(context: Context) -> list[Ballot]:
     coming = [*context.store.meetings.list_unclosed(), *context.store.absentee_votes.list_running()]
     for meeting in coming:
         for ballot in context.store.ballots.list_for_meeting(meeting.id):
-            if not ballot.final_at and not ballot.cancel_reason:
+            if not ballot.is_final_or_cancelled:
                 ballots[ballot.id] = ballot
     return [ballot for ballot in ballots.values() if _is_on_legal_form(context, ballot)]

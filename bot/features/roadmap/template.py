@@ -145,7 +145,7 @@ def _list_steps_decided_at(context: Context, meeting: Meeting) -> list[tuple[Act
     """Return the template's open steps on which a meeting or vote has yet to bring a decision."""
     steps = []
     for ballot in context.store.ballots.list_for_meeting(meeting.id):
-        if ballot.milestone_id is None or ballot.final_at or ballot.cancel_reason:
+        if ballot.milestone_id is None or ballot.is_final_or_cancelled:
             continue
         item = context.store.action_items.find(ballot.milestone_id)
         if item and item.is_open and rules.is_from_template(item):

@@ -101,7 +101,7 @@ def _rules_aside(ballot: Ballot, box: BallotBox, body: Body) -> Aside:
         "ballot-fact-final": ballot.final_at,
     }
     rules: list[Block] = [Heading(Text("ballot-rules")), Facts(facts)]
-    if ballot.is_secret or not ballot.verdict:
+    if not ballot.has_public_votes:
         rules.append(status_and_terms.publicity_text(ballot))
     if ballot.procedure is Procedure.SECRET:
         rules.append(Text("ballot-secrecy-limits"))
@@ -288,7 +288,7 @@ def _describe_votes(
             else:
                 lines.append(_VoteLine(entry.name, Text("ballot-roll-absent"), None))
             continue
-        if ballot.verdict and not ballot.is_secret:
+        if ballot.has_public_votes:
             choice = status_and_terms.choice_text(ballot, vote.choice)
         else:
             choice = Text("ballot-roll-voted")

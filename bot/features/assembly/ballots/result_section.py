@@ -173,7 +173,7 @@ def votes_screen(request: Request, ballot: Ballot) -> Screen:
     Raises:
         Refusal: If its votes are not public, or differ from the journal.
     """
-    if ballot.is_secret or not ballot.verdict:
+    if not ballot.has_public_votes:
         raise Refusal("ballot-votes-not-public")
     check_may_be_shown(request, ballot)
     box = request.store.votes.load_box(ballot)

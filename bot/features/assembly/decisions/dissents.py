@@ -182,7 +182,7 @@ def _find_changeable(request: Request, ballot: Ballot, organisation_id: int) -> 
         Refusal: If the user may not change it.
     """
     dissent = _find_dissent(request, ballot, organisation_id)
-    if dissent is None or dissent.is_entered or dissent.author_id == request.actor.id:
+    if dissent is None or not dissent.is_written_by_another(request.actor.id):
         return dissent
     box = request.store.votes.load_box(ballot)
     [entry] = [entry for entry in box.roll if entry.organisation_id == organisation_id]
@@ -243,7 +243,7 @@ def _find_changeable_on_item(
     unless they have been staff since.
     """
     dissent = _find_dissent(request, item, organisation_id)
-    if dissent is None or dissent.is_entered or dissent.author_id == request.actor.id:
+    if dissent is None or not dissent.is_written_by_another(request.actor.id):
         return dissent
     is_staff = request.store.votes.has_been_organiser(request.actor.id, since=dissent.at)
     for listing in request.store.listings.list_for_person(request.actor.id):

@@ -95,7 +95,7 @@ def ask_for_hands(request: Request, ballot: Ballot, mark: HandMark) -> Screen:
 
 
 def _takes_entries(meeting: Meeting, ballot: Ballot) -> bool:
-    return services.is_changeable(meeting) and not ballot.final_at and not ballot.cancel_reason
+    return services.is_changeable(meeting) and not ballot.is_final_or_cancelled
 
 
 def find_voter(request: Request, callback: AskForHands, message: FreeMessage) -> Screen | None:

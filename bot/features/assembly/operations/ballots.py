@@ -261,7 +261,7 @@ def is_relied_on(context: Context, ballot: Ballot) -> bool:
 
 def may_reword(ballot: Ballot) -> bool:
     """Return whether its words can still change: it is unfinished and has no pressed vote."""
-    return not (ballot.is_pressed or ballot.final_at or ballot.cancel_reason)
+    return not (ballot.is_pressed or ballot.is_final_or_cancelled)
 
 
 def may_change_procedural(ballot: Ballot) -> bool:
