@@ -285,8 +285,7 @@ def _find_shared_claims(clusters: list[ClusterConfig]) -> dict[str, str]:
         if len(names) > 1:
             sharers = " and ".join(names)
             problem = f"{setting}: it is the same in {sharers}; allowed: one for each cluster"
-            for name in names:
-                problems[name] = problem
+            problems.update(dict.fromkeys(names, problem))
     return problems
 
 

@@ -55,7 +55,7 @@ class PollRepository(Repository):
     def _save(self, poll_id: int, answers: Iterable[PollAnswer]) -> None:
         rows = []
         for answer in answers:
-            marks = " ".join(str(key) for key in sorted(answer.keys))
+            marks = " ".join(map(str, sorted(answer.keys)))
             dropped = None
             if answer.dropped is not None:
                 dropped = json.dumps(asdict(answer.dropped), default=str)

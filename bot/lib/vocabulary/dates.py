@@ -33,8 +33,7 @@ def _expand_synonyms(meanings: Mapping[str, _Meaning]) -> dict[str, _Meaning]:
     """Turn {"may|мая": 5} into {"may": 5, "мая": 5}."""
     by_word = {}
     for synonyms, meaning in meanings.items():
-        for word in synonyms.split("|"):
-            by_word[word] = meaning
+        by_word.update(dict.fromkeys(synonyms.split("|"), meaning))
     return by_word
 
 

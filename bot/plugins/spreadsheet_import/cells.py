@@ -96,8 +96,7 @@ def list_choice_spellings(texts: Translator) -> Spellings:
                 translate = texts.for_language(language)
                 value_by_spelling[fold_case(translate(label))] = value
         for value, synonyms in _CHOICE_SYNONYMS.get(column, {}).items():
-            for synonym in synonyms:
-                value_by_spelling[synonym] = value
+            value_by_spelling.update(dict.fromkeys(synonyms, value))
         spellings[column] = value_by_spelling
     return spellings
 

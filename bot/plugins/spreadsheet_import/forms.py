@@ -110,7 +110,7 @@ def _parse_row_numbers(text: str) -> str:
     if has_backward_range or has_other_text or not 0 < sum(map(len, ranges)) <= MAX_ROWS:
         raise Refusal("import-row-numbers")
     numbers = set().union(*ranges)
-    return ", ".join(str(number) for number in sorted(numbers))
+    return ", ".join(map(str, sorted(numbers)))
 
 
 LAYOUT_FORM = Form(

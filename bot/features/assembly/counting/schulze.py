@@ -18,8 +18,7 @@ def count_preferences(options: Sequence[str], rankings: Mapping[Ranking, int]) -
     for ranking, voters in rankings.items():
         ranks = dict.fromkeys(options, len(ranking))
         for rank, group in enumerate(ranking):
-            for option in group:
-                ranks[option] = rank
+            ranks.update(dict.fromkeys(group, rank))
         for first, second in pairwise:
             if ranks[first] < ranks[second]:
                 pairwise[first, second] += voters

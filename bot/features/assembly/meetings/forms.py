@@ -162,7 +162,7 @@ def read_guests(text: str) -> list[GuestLine]:
 
 def _parse_guests(text: str) -> str:
     guests = read_guests(paragraph_parser(MAX_GUEST_LIST_CHARS)(text))
-    return "\n".join(str(guest) for guest in guests)
+    return "\n".join(map(str, guests))
 
 
 def _list_people(context: Context, *, with_former: bool = False) -> dict[int, str]:
