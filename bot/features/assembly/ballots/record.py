@@ -139,7 +139,7 @@ BALLOT = RecordType[Ballot](
         is_relied_on=ballots.is_relied_on,
         cancel=_cancel,
         cancel_wording="ballot",
-        is_permanent=lambda _context, ballot: bool(ballot.is_final_or_cancelled),
+        is_permanent=lambda _context, ballot: ballot.is_final_or_cancelled,
     ),
     messages=Messages(concerned_ids=_list_remote_voter_ids),
     downloads=downloads.DOWNLOADS,
