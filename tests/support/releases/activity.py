@@ -341,7 +341,7 @@ class Activity:
         due = self.world.clock.now().date() + timedelta(days=20)
         for text in ("Подписать договор аренды", "Осмотреть площадки"):
             answers = {"action_text": text, "action_due": due.isoformat(), "action_for": "nobody"}
-            await self.submit(NewRoadmapItem(), answers)
+            await self.submit(NewRoadmapItem(), answers | {"action_phase": "0"})
         await self.press(MarkReached(await self.find_latest_id("action_items")))
         await self.world.says(SECRETARY, "Осмотрены три площадки")
 
