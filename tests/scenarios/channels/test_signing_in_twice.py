@@ -160,6 +160,12 @@ async def test_invitation_survives_double_presses_in_the_chat(world: World) -> N
         assert ru("invitation-take") in world.labels(users.STRANGER)
 
 
+async def test_own_invitation_is_not_called_broken(world: World, site: WebSite) -> None:
+    vera = await site.new_client().logs_in(EMAIL, f"/c/start/{await invite(world)}")
+    assert ru("start-code-refused") not in await vera.presses(ru("consent-agree"))
+    assert NAME in await vera.opens("/account")
+
+
 async def test_invitation_survives_double_clicks(world: World, site: WebSite) -> None:
     vera = await site.new_client().logs_in("home@example.org", f"/c/start/{await invite(world)}")
     await double_click(vera, vera.button(ru("consent-agree")))

@@ -96,7 +96,11 @@ def give_consent(request: Request, language: Language, code: callbacks.Code) -> 
     if person.name is None and request.sender.name:  # named in ORGANISERS by account alone
         store.people.rename(person.id, request.sender.name)
     store.people.set_language(person.id, language)
+    code_hash = rules.hash_text(code)
+    invitation = store.invitations.find(code_hash)
     store.accounts.verify_address(person.id, address, request.now)
+    if invitation and not store.invitations.find(code_hash):
+        code = ""  # it was their own invitation, which ended as they joined
 
     text = app.renderer.translator.to_plain_text(views.consent_text(app), language)
     consent = rules.Consent(rules.CONSENT_VERSION, language, rules.hash_text(text), request.now)
