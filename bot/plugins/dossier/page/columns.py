@@ -14,6 +14,7 @@ from bot.plugins.dossier.page.gaps import GapItem
 from bot.plugins.figures.columns import rules
 from bot.plugins.figures.columns.callbacks import ShowColumn
 from bot.plugins.figures.columns.models import (
+    NO_YEAR,
     PRINTING_KEY,
     Cell,
     CellFilter,
@@ -120,7 +121,8 @@ def _list_buttons(state: ColumnState, running: Sequence[FigureRequest]) -> list[
     column = state.column
     ask = Button(Text("figures-ask"), AskForFigures(column.id))
     for figure_request in running:
-        if column.id in figure_request.column_ids:
+        is_same_year = state.year in (NO_YEAR, figure_request.year)
+        if is_same_year and column.id in figure_request.column_ids:
             ask = Button(Text("gap-values-request"), ShowFigureRequest(figure_request.id))
     unknown_cells = ShowColumn(column.id, state.year, cell_filter=CellFilter.UNKNOWN)
     return [ask, Button(Text("gap-values-fill"), unknown_cells)]

@@ -406,6 +406,25 @@ async def test_a_total_that_was_asked_for_but_is_not_printed_is_a_gap(
     assert (ru("gap-totals-not-printed") in world.screen(ORGANISER)) is allows_total
 
 
+@pytest.mark.parametrize(("year", "is_offered"), [(2025, True), (2026, False)])
+async def test_a_gap_leads_only_to_a_request_for_its_year(
+    world: World, year: int, is_offered: bool
+):
+    await figures.set_up_figures(world)
+    await by_sql("UPDATE register_columns SET printing = 'by_organisation'")(world)
+    await figures.ask_for_figures(world)
+    cells = [Cell(CellKey(column_id, 1, year), Decimal(7), None) for column_id in (1, 2)]
+    await as_organiser(
+        world, lambda request: request.store.use(RegisterColumnRepository).save_cells(cells)
+    )
+
+    await press(world, ORGANISER, ShowDossierGap(GapKind.TOTALS))
+    await world.presses(ORGANISER, figures.EMPLOYEES)
+
+    expected = "Кто не ответил · 3" if is_offered else ru("form-send-figure_request")
+    assert expected in world.labels(ORGANISER)
+
+
 @needs_plugins("spreadsheet_import")
 async def test_an_empty_register_can_be_imported_from_the_page(world: World):
     await paper_clusters.fill_first_day(world)
