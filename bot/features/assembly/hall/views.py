@@ -109,6 +109,8 @@ def closing_button(hall: Hall) -> Button:
         if hall.awaits_hands_for:
             return close
         return close.as_primary()
+    if ballot.is_open:  # on paper, and not counted yet
+        return card_button(ballot)
     return Button(Text("hall-to-ballot"), callbacks.ShowBallot(ballot.id))
 
 

@@ -660,6 +660,7 @@ async def test_paper_totals_are_checked_and_wait_for_a_signature(world, meeting)
     await put_on_paper(world, meeting)
     assert await list_informed(world) == []
     assert ru("hall-close") not in world.labels(ORGANISER)
+    assert ru("hall-to-ballot") not in world.labels(ORGANISER)
     await world.presses(ORGANISER, ru("paper-enter"))
     assert "с правом голоса: 6" in await world.says(ORGANISER, "7")
     assert "чем выдано: 6" in await world.says(ORGANISER, "6", "7")
