@@ -478,7 +478,8 @@ def submit_report(
     files = tuple(answers[forms.REPORT_FILES].split())
     reply = Reply(answers[forms.REPORT_TEXT], files, request.now)
     report = services.add_report(request, action_item, acting_for, reply)
-    receipt = Text("report-to-confirm") if action_item.is_milestone else Text("report-saved")
+    awaits_staff = action_item.is_milestone and not request.actor.is_organiser
+    receipt = Text("report-to-confirm") if awaits_staff else Text("report-saved")
     return editing.created(request, REPORT, report.id).prepend(receipt)
 
 

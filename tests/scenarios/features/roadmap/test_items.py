@@ -192,6 +192,15 @@ async def test_staff_enter_a_report_that_came_by_telephone(cluster: World) -> No
     assert "Передали курьером" in await cluster.presses(OWNER, ru("record-details"))
 
 
+async def test_staff_are_not_told_that_staff_will_read_their_report(cluster: World) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
+    await cluster.presses(ORGANISER, ru("report-enter"))
+    await cluster.says(ORGANISER, "Передали курьером")
+    receipt = await cluster.presses(ORGANISER, ru("form-send-report"))
+    assert ru("report-saved") in receipt
+    assert ru("report-to-confirm") not in receipt
+
+
 async def test_reply_to_the_notice_is_filed_as_the_report(cluster: World) -> None:
     await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
     await reply_to_newest(cluster, OWNER, "Отправили вчера")
