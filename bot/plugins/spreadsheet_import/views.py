@@ -275,8 +275,9 @@ def _drop_zeros(figures: Sequence[Figure]) -> Figures:
 
 def _list_warnings(plan: Plan) -> list[Text]:
     warnings = []
-    if plan.unread_count:
-        warnings.append(Text.of("import-unread", count=plan.unread_count))
+    subheading_count = sum(note.key is NoteKind.DOUBTFUL for _row, note in plan.unread_rows)
+    if unread_count := plan.unread_count - subheading_count:  # those have their own warning
+        warnings.append(Text.of("import-unread", count=unread_count))
     warnings += [note_text(0, note) for note in plan.left_out[:_MAX_LISTED]]
     if plan.columns.unanswered:
         warnings.append(Text.of("import-column-questions", count=len(plan.columns.unanswered)))
@@ -286,6 +287,8 @@ def _list_warnings(plan: Plan) -> list[Text]:
         warnings.append(Text.of("import-values-kept", count=plan.columns.kept_count))
     if plan.sameness_questions:
         warnings.append(Text.of("import-likely-count", count=len(plan.sameness_questions)))
+    if plan.questions:
+        warnings.append(Text.of("import-shared-count", count=len(plan.questions)))
     if doubtful_count := sum(not row.is_participant for row in plan.doubtful_rows):
         warnings.append(Text.of("import-doubtful-count", count=doubtful_count))
     return warnings

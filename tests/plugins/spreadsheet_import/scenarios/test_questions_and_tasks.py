@@ -197,3 +197,18 @@ async def test_an_unread_sheet_is_a_task_until_it_is_imported(cluster: World) ->
     assert "Лист «Вузы»" in await cluster.says(ORGANISER, "/desk")
     await import_list(cluster, "НГУ")
     assert "Лист «Вузы»" not in await cluster.says(ORGANISER, "/desk")
+
+
+async def test_the_first_page_warns_of_each_doubt_once(cluster: World) -> None:
+    book = make_xlsx(
+        ("Организация", "ИНН", "ФИО", "Почта"),
+        ("Промышленность", "", "", ""),
+        ("ООО Лад", "123", "Орлова Анна", "o@example.org"),
+        ("ООО Эйдос", "", "Петров Иван", "p@example.org"),
+        ("ООО Луч", "", "Лосев Глеб", "o@example.org"),
+    )
+    await upload_spreadsheet(cluster, book)
+    first_page = cluster.screen(ORGANISER)
+    assert ru("import-is-subheading") in first_page
+    assert "Не удалось прочитать 1 значение" in first_page
+    assert "Адресов с несколькими именами: 1" in first_page

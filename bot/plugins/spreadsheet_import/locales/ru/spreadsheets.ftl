@@ -77,6 +77,7 @@ import-is-other-organisation = Считаем, что другая. Она до�
 import-is-undecided = Без ответа она добавится наблюдателем, с задачей это проверить.
 import-make-same-organisation = Та же самая
 import-make-other-organisation = Это другая
+import-shared-count = Адресов с несколькими именами: { $count }. Проверьте их ниже.
 import-shared = Один человек или общий ящик?
 import-shared-row = { $email }: { $names }
 import-is-shared = Считаем, что это общий ящик. Письма идут на него, а люди входят по приглашениям.
