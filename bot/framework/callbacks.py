@@ -36,6 +36,8 @@ class Callback:
     bytes>]`.
     """
 
+    FIELDS_WITHOUT_POLICY: ClassVar[tuple[str, ...]] = ()
+    """Integer fields that are plain values, or ids that the handler itself authorises."""
     TAG: ClassVar[str] = ""
     FIELD_TYPES: ClassVar[dict[str, Any]] = {}
     """The evaluated annotation of each field, in the order of encoding."""

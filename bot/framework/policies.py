@@ -45,10 +45,6 @@ _FIELDS_WITHOUT_POLICY = frozenset(
         *("voter", "invitee", "guest"),
         # Looked up only among the participants, and only for staff.
         "recipient",
-        # Looked up only among the user's comments under the ballot of the same callback.
-        "own_comment",
-        # Looked up only among the register's own columns, on a page that is only for staff.
-        *("filtered_by", "sorted_by", "column"),
         # Looked up only among the failed jobs, and only for staff.
         "job",
     }
@@ -175,11 +171,12 @@ def check_policy_coverage(features: Feature) -> None:
 
 def _object_types(callback_type: type[Callback]) -> Iterator[str]:
     for name, hint in callback_type.FIELD_TYPES.items():
-        if name in _FIELDS_WITHOUT_POLICY:
+        if name in {*_FIELDS_WITHOUT_POLICY, *callback_type.FIELDS_WITHOUT_POLICY}:
             continue
         if name.endswith("_id"):
             yield name.removesuffix("_id")
         elif hint is int:
             raise ValueError(
                 f"Name {callback_type.__name__}.{name} `<type>_id`, or list it as needing no policy"
+                " in the class's FIELDS_WITHOUT_POLICY"
             )

@@ -14,6 +14,9 @@ class WriteBallotComment(Callback, tag="talkwrite"):
     own_comment: int
     """The id of the user's comment to edit; 0 for a new one."""
 
+    FIELDS_WITHOUT_POLICY = ("own_comment",)
+    """Looked up only among the user's comments under this ballot."""
+
 
 class ShowBallotComment(Callback, tag="talkone"):
     ballot_comment_id: int

@@ -41,6 +41,9 @@ class ArrangeRegister(Callback, tag="reg"):
     year: int = NO_YEAR
     """That of all columns by year. With NO_YEAR, each shows its latest year that has a value."""
 
+    FIELDS_WITHOUT_POLICY = ("filtered_by", "sorted_by")
+    """Looked up only among the register's own columns, and only for staff."""
+
 
 class Origin(StrEnum):
     """Where a cell is being changed, and so what is shown afterwards."""
@@ -58,6 +61,9 @@ class WriteToFiltered(Callback, tag="regw"):
     filtered_by: int = 0
     cell_filter: CellFilter = CellFilter.ANY
     year: int = NO_YEAR
+
+    FIELDS_WITHOUT_POLICY = ("filtered_by",)
+    """Looked up only among the register's own columns, and only for staff."""
 
 
 class EditCell(Callback, tag="ce"):

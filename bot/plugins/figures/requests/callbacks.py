@@ -23,6 +23,9 @@ class AskForFigures(Callback, tag="fign"):
     column: int = 0
     """The id of the column that the form opens with; 0 for none."""
 
+    FIELDS_WITHOUT_POLICY = ("column",)
+    """Looked up only among the register's own columns, and only for staff."""
+
 
 class GiveFigures(Callback, tag="figa"):
     """Open the form in which an organisation answers, or staff enter its answer."""
