@@ -37,7 +37,7 @@ class Callback:
     """
 
     FIELDS_WITHOUT_POLICY: ClassVar[tuple[str, ...]] = ()
-    """Integer fields that are plain values, or ids that the handler itself authorises."""
+    """Integer fields that the handler itself checks. One named `<type>_id` always has a policy."""
     TAG: ClassVar[str] = ""
     FIELD_TYPES: ClassVar[dict[str, Any]] = {}
     """The evaluated annotation of each field, in the order of encoding."""

@@ -171,11 +171,11 @@ def check_policy_coverage(features: Feature) -> None:
 
 def _object_types(callback_type: type[Callback]) -> Iterator[str]:
     for name, hint in callback_type.FIELD_TYPES.items():
-        if name in {*_FIELDS_WITHOUT_POLICY, *callback_type.FIELDS_WITHOUT_POLICY}:
+        if name in _FIELDS_WITHOUT_POLICY:
             continue
         if name.endswith("_id"):
             yield name.removesuffix("_id")
-        elif hint is int:
+        elif hint is int and name not in callback_type.FIELDS_WITHOUT_POLICY:
             raise ValueError(
                 f"Name {callback_type.__name__}.{name} `<type>_id`, or list it as needing no policy"
                 " in the class's FIELDS_WITHOUT_POLICY"
