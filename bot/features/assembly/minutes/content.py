@@ -210,6 +210,11 @@ def list_dissents(context: Context, meeting_id: int, content: Content) -> list[D
     return dissents
 
 
+def with_current_dissents(context: Context, meeting_id: int, content: Content) -> Content:
+    """Return the content for a message after the issue, which must say what the card says."""
+    return replace(content, dissents=tuple(list_dissents(context, meeting_id, content)))
+
+
 def fingerprint(content: Content, dissents: Sequence[Dissent]) -> int:
     """Return a number for what a signer is shown, which the Sign button carries.
 

@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection, Mapping
 from functools import cache
 
 from bot.features.assembly.minutes import messages, signers
+from bot.features.assembly.minutes.content import with_current_dissents
 from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.summary import describe_attendance, fold_assignments
 from bot.features.people.models import Listing
@@ -155,6 +156,7 @@ def show_signature(context: Context, edition: Edition, content: Content) -> None
     An email that has gone cannot be edited; its link leads to the signed minutes.
     """
     subject = Subject("minutes", edition.meeting_id)
+    content = with_current_dissents(context, edition.meeting_id, content)
     latest = {}
     for copy in context.store.copies.list_current(subject):  # oldest first
         if copy.kind == ISSUED.name and copy.has_access and (copy.message_id or copy.is_pending):

@@ -7,7 +7,7 @@ from datetime import datetime
 from hashlib import sha256
 
 from bot.features.assembly.minutes import messages, notices, register, signers
-from bot.features.assembly.minutes.content import collect, name_person
+from bot.features.assembly.minutes.content import collect, name_person, with_current_dissents
 from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state, needs_signature
 from bot.features.assembly.minutes.summary import describe_attendance, fold_assignments
@@ -189,6 +189,7 @@ def remind_signer(job: JobContext) -> None:
         return
     if not is_asked_to_sign(job, state, edition.asked_id):
         return
+    content = with_current_dissents(job, meeting.id, content)
     reminder = messages.reminder(job, edition, content)
     reminder = reminder.append(fold_assignments(content), *describe_attendance(content))
     for person in job.store.copies.list_addressees(Audience(person_ids=[edition.asked_id])):

@@ -191,6 +191,10 @@ async def test_signer_sees_a_dissent_that_came_after_the_message(world: World, m
     assert await count_decisions(world) == 0
     await world.presses(CHAIR, ru("minutes-sign"))
     assert await count_decisions(world) == 1
+    for reader in (CHAIR, MEMBER + 1):
+        shown = [message.get("text", "") for message in world.messages(reader)]
+        [signed] = [text for text in shown if "подписан" in text.partition("\n")[0]]
+        assert "Наш голос записан неверно" in signed
     lines = await read_minutes(world, meeting)
     assert f"Особое мнение ({samples.name_of(3)}): «Сроки нереальны»." in lines
     assert "Наш голос записан неверно" not in " ".join(lines)
