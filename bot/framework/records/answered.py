@@ -10,7 +10,16 @@ from bot.framework.callbacks import Callback
 from bot.framework.records.declaration import GivenAnswer, type_of
 from bot.framework.records.models import Audience, Record, Subject
 from bot.framework.request import Context
-from bot.framework.screen import Button, ChatOnly, Options, Screen, Text, by_channel
+from bot.framework.screen import (
+    Button,
+    ChatOnly,
+    Closing,
+    Options,
+    Screen,
+    Text,
+    by_channel,
+    joined,
+)
 
 _RECORDED = GivenAnswer(Text("response-recorded"))
 
@@ -19,7 +28,7 @@ class ReadersAnswers:
     """The answers in force to one record."""
 
     def __init__(self, context: Context, record: Record) -> None:
-        """Load them. Somebody who still owes an answer for another organisation is shown none."""
+        """Load them. Somebody who still owes an answer for another organisation stays asked."""
         list_listings = cache(context.store.listings.list_by_organisation)
 
         def list_ids(audience: Audience) -> set[int]:
@@ -31,16 +40,23 @@ class ReadersAnswers:
         responses = context.store.responses.list_for(Subject.of(record))
         answered = Audience([each.organisation_id for each in responses if each.answered_at])
         awaited = Audience([each.organisation_id for each in responses if not each.answered_at])
+        self._awaited_ids = list_ids(awaited)
+        self._partial: dict[int, list[Text | None]] = {}
         named: dict[int, GivenAnswer] = {}
         for audience, answer in type_of(context, record).responding.list_answers(context, record):
             for person_id in list_ids(audience):
                 named[person_id] = _RECORDED if person_id in named else answer
+            for organisation_id in audience.organisation_ids:
+                for person_id in list_ids(Audience([organisation_id])) & self._awaited_ids:
+                    name = context.store.organisations.get(organisation_id).name
+                    self._partial.setdefault(person_id, []).append(joined(name, answer.receipt))
         self._by_person = dict.fromkeys(list_ids(answered), _RECORDED) | named
-        self._awaited_ids = list_ids(awaited)
         self._screens: dict[tuple[int, int], Screen] = {}
 
     def show(self, person_id: int, message: Screen) -> Screen:
         """Return the message for one reader. Equal answers share a screen, to be rendered once."""
+        if person_id in self._partial:
+            return message.append(ChatOnly(Closing(*self._partial[person_id])))
         answer = self._by_person.get(person_id)
         if answer is None or person_id in self._awaited_ids:
             return message

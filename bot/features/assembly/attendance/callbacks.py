@@ -16,6 +16,12 @@ class RecordRsvp(Callback, tag="rsvp"):
     """The version of the answer that staff saw when they entered this one."""
 
 
+class ShowRsvpFor(Callback, tag="rsvpfor"):
+    meeting_id: int
+    invitee: int
+    """The id of one of the user's own organisations."""
+
+
 class RecordGuestRsvp(Callback, tag="grsvp"):
     meeting_id: int
     answer: Rsvp

@@ -11,6 +11,7 @@ from bot.features.assembly.attendance.callbacks import (
     RecordGuestRsvp,
     RecordRsvp,
     ShowProjectorLink,
+    ShowRsvpFor,
     ShowSeat,
 )
 from bot.features.assembly.attendance.labels import RSVP_LABELS, RSVP_RECEIPTS, RSVP_STATUS_LABELS
@@ -85,22 +86,27 @@ def _name_colleague(request: Request, seat: Seat) -> Text | None:
 def for_one_of_several(
     request: Request, meeting: Meeting, card: Screen, organisation_id: int
 ) -> Screen:
-    """Turn a chat's card to the organisation just answered for, if the user has others too."""
+    """Turn a chat's card to one of the user's organisations, if they have others too."""
     if not request.is_in_chat or meeting.stage(request.now) is not Stage.BEFORE:
         return card
-    others = {
-        seat.organisation_id: seat for seat in list_own_seats(request, meeting, request.actor.id)
-    }
-    answered = others.pop(organisation_id)
-    if not others:
+    seats = list_own_seats(request, meeting, request.actor.id)
+    own_ids = [seat.organisation_id for seat in seats]
+    if organisation_id not in own_ids or len(seats) == 1:
         return card
+    position = own_ids.index(organisation_id)
+    current = seats[position]
+    others = [*seats[position + 1 :], *seats[:position]]  # so that switching reaches each in turn
     answers = []
-    for seat in (answered, *others.values()):
+    for seat in (current, *others):
         answer = _name_colleague(request, seat) or RSVP_STATUS_LABELS[seat.rsvp]
         answers.append(joined(seat.name, answer))
-    buttons = views.rsvp_options(meeting, answered.rsvp, organisation_id).buttons
-    switch = Button(Text("poll-other-organisation"), callbacks.ShowMeeting(meeting.id), row=3)
-    return card.amend_options(buttons=buttons, receipt=lines(*answers)).append_buttons(switch)
+    show_next = ShowRsvpFor(meeting.id, others[0].organisation_id)
+    card = card.append_buttons(Button(Text("poll-other-organisation"), show_next, row=3))
+    buttons = views.rsvp_options(meeting, current.rsvp, organisation_id).buttons
+    if current.rsvp:
+        return card.amend_options(buttons=buttons, receipt=lines(*answers))
+    prompt = joined(current.name, Text("rsvp-question"))
+    return card.amend_options(buttons=buttons, prompt=prompt, receipt=None)
 
 
 def _rsvp_note(request: Request, meeting: Meeting, own_seats: Sequence[Seat]) -> Text | None:

@@ -17,6 +17,7 @@ from bot.features.assembly.attendance.callbacks import (
     RecordRsvp,
     SetPresence,
     ShowProjectorLink,
+    ShowRsvpFor,
     ShowSeat,
     TickAttendance,
 )
@@ -120,6 +121,11 @@ def record_rsvp(
         return _with_advice(card, Text("rsvp-colleague-ask"))
     add = Button(Text("listing-add"), NewListing(acting_for.organisation_id))
     return _with_advice(card, Text("rsvp-colleague-add")).prepend_buttons(add.in_row(2))
+
+
+@routes.button(ShowRsvpFor, permission=Permission.READ, refresh=show_card, is_answer=True)
+def show_rsvp_for(request: Request, meeting: Meeting, invitee: int) -> Screen:
+    return for_one_of_several(request, meeting, show_card(request, meeting), invitee)
 
 
 def _with_advice(card: Screen, advice: Text) -> Screen:
@@ -227,11 +233,10 @@ def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
         promised = rules.filter_promised(request.store.meetings.list_guests(meeting.id))
         guest_ids = [guest.person_id for guest in promised]
         services.set_guests_present(request, meeting, guest_ids, is_present=True)
-    services.enter_all(request, meeting, arrived)
+    marked = services.enter_all(request, meeting, arrived)
     if not request.is_in_chat:
         return _show_after_entry(request, meeting, seats)
-    present = [seat for seat in list_seats(request, meeting) if seat.is_present]
-    toast = Text.of("attendance-marked", count=len(present), unnamed=len(_list_unnamed(present)))
+    toast = Text.of("attendance-marked", count=len(marked), unnamed=len(_list_unnamed(marked)))
     return show_attendance(request, meeting).with_toast(toast)
 
 

@@ -88,8 +88,8 @@ def enter_arrivals(request: Request, meeting: Meeting, seats: Sequence[Seat]) ->
     _enter(request, meeting, arrived)
 
 
-def enter_all(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> None:
-    """Check in many seats whose names staff may not have seen.
+def enter_all(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> list[Seat]:
+    """Check in many seats whose names staff may not have seen, and return those newly present.
 
     Only a person who promised to come themselves is named as the attendee.
     """
@@ -101,6 +101,7 @@ def enter_all(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> None
             answered = [listing for listing in listed if listing.person_id == seat.rsvp_by]
             arrived.append(rules.as_entered(meeting, seat, answered))
     _enter(request, meeting, arrived)
+    return arrived
 
 
 def _enter(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> None:

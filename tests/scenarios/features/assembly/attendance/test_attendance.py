@@ -209,6 +209,7 @@ async def test_one_press_counts_only_those_whom_it_checks_in(
     await open_list(world, running)
     assert ru("attendance-all-everybody", count=3) in await world.all_labels(ORGANISER)
     await world.presses(ORGANISER, ru("attendance-all-promised", count=1))
+    assert world.alert(ORGANISER).startswith(ru("attendance-marked", count=1, unnamed=0))
     assert await list_present(world, running) == [1, 2]
 
 

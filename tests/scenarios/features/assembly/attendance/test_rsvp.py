@@ -109,7 +109,9 @@ async def test_representative_of_two_answers_for_each(world: World, meeting: Mee
     assert await list_answers(world, meeting) == [None, None, Rsvp.NOT_COMING]
     assert ticked(ru("rsvp-not_coming")) in world.labels(IMPLANT)
     assert "Обь-Имплант» · Нет ответа" in world.unfolded(IMPLANT)
-    await world.presses(IMPLANT, ru("poll-other-organisation"), ru("rsvp-coming"), "Обь-Имплант")
+    switched = await world.presses(IMPLANT, ru("poll-other-organisation"))
+    assert f"Обь-Имплант» · {ru('rsvp-question')}" in switched
+    await world.presses(IMPLANT, ru("rsvp-coming"))
     assert await list_answers(world, meeting) == [None, Rsvp.COMING, Rsvp.NOT_COMING]
 
 
