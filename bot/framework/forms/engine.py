@@ -95,6 +95,14 @@ class ParseContext:
     def today(self) -> date:
         return self.now.date()
 
+    def day_of(self, key: str) -> date:
+        """Return the local day of the time that answers a question; today if no time does."""
+        try:
+            answer = datetime.fromisoformat(self.answers[key])
+        except (KeyError, ValueError):
+            return self.today
+        return answer.astimezone(self.now.tzinfo).date()
+
 
 @dataclass(frozen=True)
 class Suggestions:

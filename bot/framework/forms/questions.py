@@ -323,13 +323,20 @@ def _parse_past_date_answer(text: str, context: ParseContext) -> str:
     return parse_past_date(text, context.now, _zone(context)).isoformat()
 
 
-def parse_deadline(text: str, context: ParseContext) -> str:
+def parse_deadline(key: str, text: str, context: ParseContext) -> str:
     """Parse a future time to UTC in ISO format. A day alone means the end of its working hours."""
     zone = _zone(context)
     with suppress(Refusal):
         day = parse_future_date(text, context.now, zone)
         text = f"{day:%d.%m.%Y} {END_OF_WORKING_DAY:%H:%M}"
-    return parse_future_datetime(text, context.now, zone).astimezone(UTC).isoformat()
+    return _parse_future_time(key, text, context)
+
+
+def _parse_future_time(key: str, text: str, context: ParseContext) -> str:
+    """Parse the answer to `key`. A time alone keeps the old answer's day, unless that is past."""
+    day = max(context.day_of(key), context.today)
+    local_time = parse_future_datetime(text, context.now, _zone(context), default_day=day)
+    return local_time.astimezone(UTC).isoformat()
 
 
 def _zone(context: ParseContext) -> ZoneInfo:
@@ -345,8 +352,7 @@ def now_or_later(key: str) -> Question:
     def parse(text: str, context: ParseContext) -> str:
         if text == NOW:
             return text
-        local_time = parse_future_datetime(text, context.now, _zone(context))
-        return local_time.astimezone(UTC).isoformat()
+        return _parse_future_time(key, text, context)
 
     def display(value: str) -> Text | datetime:
         if value == NOW:

@@ -80,13 +80,18 @@ class DatePhrase:
 
 
 def parse_future_datetime(
-    text: str, now: datetime, zone: ZoneInfo, *, is_start: bool = False
+    text: str,
+    now: datetime,
+    zone: ZoneInfo,
+    *,
+    is_start: bool = False,
+    default_day: date | None = None,
 ) -> datetime:
     """Parse «5 июля 14:00» or "tomorrow 10am" to an aware datetime in `zone`, after `now`.
 
-    A time alone means today; a weekday or a date without a year means the nearest one ahead. `now`
-    must be aware. A range such as «с 11 до 12» gives its beginning if `is_start`, and is
-    ambiguous otherwise.
+    A time alone is on `default_day`, or else today; a weekday or a date without a year means the
+    nearest one ahead. `now` must be aware. A range such as «с 11 до 12» gives its beginning if
+    `is_start`, and is ambiguous otherwise.
 
     Raises:
         Refusal: If the text is unrecognised, ambiguous, in the past or has no time. Any suggestion
@@ -97,7 +102,7 @@ def parse_future_datetime(
     phrase = DatePhrase(tokens, now.astimezone(zone), zone, parse_time_of_day(tokens))
     if _is_minutes_from_now(tokens):
         return _resolve_minutes_from_now(phrase, cleaned=cleaned)
-    day, at = _resolve_day_and_time(phrase, cleaned=cleaned)
+    day, at = _resolve_day_and_time(phrase, cleaned=cleaned, default_day=default_day)
     if "end" in tokens and not is_start:
         raise refusal_with_suggestion("date-range", format_suggestion(phrase, day))
     return _require_future(phrase, day, resolve_datetime(phrase, day, at))
@@ -145,7 +150,7 @@ def parse_period(
 def _resolve_day_and_time(
     phrase: DatePhrase, *, cleaned: str, default_day: date | None = None
 ) -> tuple[date, time]:
-    day = resolve_date(phrase) or default_day or _today_if_time_only(phrase)
+    day = resolve_date(phrase) or _day_if_time_only(phrase, default_day)
     if day is None:
         key = "date-past-shape" if phrase.is_past else "date-shape"
         raise Refusal(key, typed=cleaned)
@@ -215,9 +220,9 @@ def _resolve_day_alone(phrase: DatePhrase, *, if_unread: Refusal) -> date:
     return day
 
 
-def _today_if_time_only(phrase: DatePhrase) -> date | None:
+def _day_if_time_only(phrase: DatePhrase, default_day: date | None) -> date | None:
     if "time" in phrase.tokens and "week" not in phrase.tokens:
-        return phrase.today
+        return default_day or phrase.today
     return None
 
 

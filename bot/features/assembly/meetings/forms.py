@@ -80,15 +80,16 @@ def _read_stored(text: str, context: ParseContext) -> datetime | None:
     return None
 
 
-def _read_period(text: str, context: ParseContext) -> tuple[datetime, datetime | None]:
+def _read_period(key: str, text: str, context: ParseContext) -> tuple[datetime, datetime | None]:
     """Return the start and, if the text has one, the end, from a stored or a typed time."""
     if stored := _read_stored(text, context):
         return stored, None
-    return parse_period(text, context.now, cast("ZoneInfo", context.now.tzinfo))
+    zone = cast("ZoneInfo", context.now.tzinfo)
+    return parse_period(text, context.now, zone, default_day=context.day_of(key))
 
 
 def _parse_start(text: str, context: ParseContext) -> str:
-    start, _end = _read_period(text, context)
+    start, _end = _read_period(START, text, context)
     return _to_stored(start)
 
 
@@ -98,7 +99,7 @@ def apply_start(text: str, context: ParseContext) -> dict[str, str]:
     A period such as "5 July, 11:00–13:00" also sets the end. Otherwise an end that was given before
     moves with the start.
     """
-    start, end = _read_period(text, context)
+    start, end = _read_period(START, text, context)
     old_start = _read_stored(context.answers.get(START, ""), context)
     old_end = _read_stored(context.answers.get(END, ""), context)
     if end is None and old_start and old_end:
@@ -110,9 +111,9 @@ def apply_start(text: str, context: ParseContext) -> dict[str, str]:
 
 
 def _parse_end(text: str, context: ParseContext) -> str:
-    """Read the end of the meeting. A time without a date is on the day of the start."""
+    """Read the end of the meeting. A time alone is on the day of the old end, or of the start."""
     start = _read_stored(context.answers.get(START, ""), context)
-    first, second = _read_period(text, replace(context, now=start or context.now))
+    first, second = _read_period(END, text, replace(context, now=start or context.now))
     end = second or first
     if start and end <= start:
         raise Refusal("date-end-early")

@@ -166,7 +166,7 @@ def _explain_editing(answers: Answers) -> Suggestions:
 def _parse_deadline(text: str, context: ParseContext) -> str:
     if text == USUAL:
         return text
-    return questions.parse_deadline(text, context)
+    return questions.parse_deadline(DEADLINE, text, context)
 
 
 def _display_deadline(answer: str) -> Text | datetime:

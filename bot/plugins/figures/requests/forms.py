@@ -112,7 +112,7 @@ REQUEST_FORM = Form(
         ),
         Question(
             DEADLINE,
-            questions.parse_deadline,
+            partial(questions.parse_deadline, DEADLINE),
             widget=Widget.DATETIME,
             display=datetime.fromisoformat,
             default="",

@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bot.features.assembly.callbacks import ShowBodies
-from bot.features.assembly.models import Meeting
+from bot.features.assembly.models import MEETING_START_KEY, Meeting
 from bot.framework.records.callbacks import EditRecord
 from tests.support.labels import has_text, ru
 from tests.support.snapshots import cached_step
@@ -522,3 +522,22 @@ async def test_the_form_says_where_an_end_that_nobody_typed_comes_from(cluster: 
     if ru("label-meeting_until") not in answers:
         answers = await cluster.presses(ORGANISER, ru("page-later-arrow"))
     assert ru("meeting-default-end") in answers
+
+
+async def test_time_alone_keeps_the_day_of_the_meeting(cluster: World) -> None:
+    await call_meeting(cluster, when="25.03.2026 10:00")
+    before = await load(cluster)
+    await edit_meeting(cluster, ru(f"label-{MEETING_START_KEY}"), "16:00")
+    assert (await load(cluster)).starts_at == before.starts_at + timedelta(hours=6)
+
+
+async def test_move_shows_the_answer_for_one_of_two_organisations(cluster: World) -> None:
+    await add_representative(cluster, 3, FIRST)
+    await call_meeting(cluster)
+    await wait(cluster, hours=1)
+    await cluster.presses(FIRST, ru("rsvp-coming"), "Обь-Имплант")
+    await edit_meeting(cluster, ru(f"label-{MEETING_START_KEY}"), "17.03.2026 10:00")
+    await wait(cluster, hours=1)
+    notice = cluster.screen(FIRST)
+    assert f"Обь-Имплант» · {ru('rsvp-receipt-coming')}" in notice
+    assert ru("rsvp-question") in notice
