@@ -43,8 +43,6 @@ class Callback:
     """The evaluated annotation of each field, in the order of encoding."""
     IS_CONFIDENTIAL: ClassVar[bool] = False
     """Whether the fields may hold a secret vote, so that they must not be logged or hashed."""
-    IS_SUBMISSION: ClassVar[bool] = False
-    """Whether it may use up a draft, so that the second press of a double tap finds nothing."""
     _GET_KEY = attrgetter("__class__")
     """Returns what equal callbacks share: their type and the values of the compared fields."""
 

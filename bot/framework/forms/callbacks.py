@@ -19,8 +19,6 @@ class StepCallback(Callback):
 class ChooseAnswer(StepCallback, tag="fa"):
     """Answer the current question with a choice or a suggestion."""
 
-    IS_SUBMISSION = True
-
     value: Annotated[str, MAX_ANSWER_BYTES]
     """A choice, a suggested correction, or "#<index>" of one of the question's suggestions."""
 
@@ -46,8 +44,6 @@ class StepBack(StepCallback, tag="fb"):
 class SkipQuestion(StepCallback, tag="fs"):
     """Skip an optional question or clear its answer."""
 
-    IS_SUBMISSION = True
-
 
 class KeepAnswer(StepCallback, tag="fk"):
     """Continue without changing the existing answer."""
@@ -69,8 +65,6 @@ class EditAnswer(StepCallback, tag="fc"):
 
 class SubmitForm(StepCallback, tag="fd"):
     """Submit the form. It names the form, so that a repeated press can show the subject."""
-
-    IS_SUBMISSION = True
 
     form_subject: int
     form_name: Annotated[str, 28]

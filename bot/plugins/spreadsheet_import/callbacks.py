@@ -59,8 +59,6 @@ class DismissImportTask(Callback, tag="impdone"):
 
 
 class ConfirmImport(Callback, tag="impyes"):
-    IS_SUBMISSION = True
-
     import_id: int
     fingerprint: int
 

@@ -78,7 +78,7 @@ class Dispatcher:
         self._throttle = throttle
         self._pastes = PasteTracker()
         self._first_parts = FirstPartTracker()
-        self._double_tap_guard = DoubleTapGuard(app_context.renderer.codec)
+        self._double_tap_guard = DoubleTapGuard(self.is_confidential)
         self._viewports = ViewportTracker()
         self._last_pressed_at: RecentDict[Address, datetime] = RecentDict()
         self._bot_id = bot_id

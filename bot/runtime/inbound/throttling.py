@@ -7,10 +7,9 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import Enum
 
-from bot.framework.callbacks import CallbackCodec
 from bot.framework.rendered import RenderedScreen
 from bot.lib.address import Address
-from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
+from bot.runtime.inbound.events import ButtonPress, InboundEvent, IncomingUpdate
 from bot.runtime.inbound.recent_dict import RecentDict
 from bot.runtime.inbound.reply import Reply
 
@@ -116,9 +115,9 @@ class DoubleTapGuard:
     State in memory is enough: only a press that was already in transit is affected.
     """
 
-    def __init__(self, codec: CallbackCodec) -> None:
-        self._codec = codec
-        self._last_submissions: RecentDict[int, tuple[object, datetime]] = RecentDict()
+    def __init__(self, is_confidential: Callable[[InboundEvent], bool]) -> None:
+        self._is_confidential = is_confidential
+        self._last_successes: RecentDict[int, tuple[object, datetime]] = RecentDict()
         self._permanent_digests: RecentDict[tuple[int, int], int] = RecentDict()
         self._last_replies: RecentDict[int, tuple[object, datetime]] = RecentDict()
 
@@ -127,20 +126,15 @@ class DoubleTapGuard:
 
         A reply that would overwrite a message that has just become permanent is sent as a new
         message. One that repeats the previous reply below the pressed message within
-        DOUBLE_TAP_WINDOW is reduced to its alert. A form's "Send" is not refused as expired just
-        after it has worked: the answer to the first press stands for both.
+        DOUBLE_TAP_WINDOW is reduced to its alert. A button is not refused just after it has
+        worked: the answer to the first press stands for both.
         """
+        if self._refuses_second_tap(incoming, reply, now):
+            return replace(reply, rendered=RenderedScreen(""))
         event = incoming.event
         if not (isinstance(event, ButtonPress) and event.message_id and reply.rendered.html):
             self._last_replies.pop(incoming.chat_id, None)
             return reply
-        if reply.refused and self._has_just_submitted(incoming.chat_id, event, now):
-            return replace(reply, rendered=RenderedScreen(""))
-        callback = self._codec.find(event.data)
-        if not reply.refused and callback and callback.IS_SUBMISSION:
-            self._last_submissions[incoming.chat_id] = ((event.message_id, event.data), now)
-        else:
-            self._last_submissions.pop(incoming.chat_id, None)
         if self._repeats_last_reply(incoming.chat_id, event, reply, now):
             return replace(reply, rendered=RenderedScreen("", alert=reply.rendered.alert))
         is_below_permanent = event.is_on_permanent and not reply.can_replace_message(event)
@@ -164,10 +158,21 @@ class DoubleTapGuard:
             self._permanent_digests[message_key] = digest
         return reply
 
-    def _has_just_submitted(self, chat_id: int, press: ButtonPress, now: datetime) -> bool:
-        previous, previous_at = self._last_submissions.get(chat_id, (None, now))
-        is_same_button = previous == (press.message_id, press.data)
-        return is_same_button and abs(now - previous_at) < DOUBLE_TAP_WINDOW
+    def _refuses_second_tap(self, incoming: IncomingUpdate, reply: Reply, now: datetime) -> bool:
+        """Remember a tap that worked, and return whether the reply refuses its repetition."""
+        event = incoming.event
+        previous, previous_at = self._last_successes.pop(incoming.chat_id, (None, now))
+        # A press on a page has no query. A browser shows only the last answer, so it needs one.
+        if not (isinstance(event, ButtonPress) and event.query_id):
+            return False
+        if self._is_confidential(event):  # a secret vote must not be remembered
+            return False
+        button = (event.message_id, event.data)
+        if not reply.refused:
+            self._last_successes[incoming.chat_id] = (button, now)
+            return False
+        self._last_successes[incoming.chat_id] = (previous, previous_at)
+        return previous == button and abs(now - previous_at) < DOUBLE_TAP_WINDOW
 
     def _repeats_last_reply(
         self, chat_id: int, press: ButtonPress, reply: Reply, now: datetime

@@ -110,6 +110,35 @@ async def test_change_of_a_meeting_is_saved_and_told_once(cluster: World) -> Non
     assert count_messages(cluster, ANNA, "Стало: Академгородок") == 1
 
 
+async def test_second_tap_on_a_field_is_not_refused(cluster: World) -> None:
+    await meetings.call_meeting(cluster)
+    await cluster.presses(ORGANISER, ru("record-edit"))
+    await double_tap(cluster, ru("label-meeting_place"), ORGANISER)
+    assert not cluster.alert(ORGANISER)
+    assert "Академгородок" in await cluster.says(ORGANISER, "Академгородок")
+
+
+async def test_second_tap_on_a_confirmation_is_not_refused(cluster: World) -> None:
+    vote = await absentee.send_vote(cluster)
+    await cluster.all_press_keys([ANNA, VERA], "ballot-choice-for")
+    await absentee.open_vote_card(cluster, vote, ORGANISER)
+    await cluster.presses(ORGANISER, ru("absentee-close"))
+    await double_tap(cluster, ru("absentee-close-yes"), ORGANISER)
+    assert await count_journal_entries(cluster, "ballot counted") == 1
+    assert not cluster.alert(ORGANISER)
+
+
+async def test_second_tap_on_a_reminder_is_not_refused(cluster: World) -> None:
+    vote = await absentee.send_vote(cluster)
+    await wait(cluster, days=1)
+    await absentee.open_vote_card(cluster, vote, ORGANISER)
+    await cluster.presses(ORGANISER, "Кто не ответил")
+    before = len(cluster.messages(ANNA))
+    await double_tap(cluster, ru("reminder-button"), ORGANISER)
+    assert len(cluster.messages(ANNA)) == before + 1
+    assert not cluster.alert(ORGANISER)
+
+
 async def test_meeting_moves_on_by_one_item(cluster: World) -> None:
     meeting = await start_meeting(cluster)
     for organiser in (ORGANISER, SECOND_ORGANISER):
