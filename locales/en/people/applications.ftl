@@ -13,7 +13,7 @@ question-applicant_short_name = <b>What is the organisation called?</b>
     For example: Daisy Medical Ltd.
 field-applicant_short_name = <b>Organisation’s name</b>
 question-applicant_full_name = <b>Full name of the organisation</b>
-question-applicant_inn = <b>What is your organisation’s INN (taxpayer number)?</b>
+question-applicant_inn = <b>Enter the INN (taxpayer number): 10 or 12 digits</b>
 
     If you have none, write to the organisers: they can add you.
 question-applicant_ogrn = <b>Registration number (OGRN)</b>

@@ -13,7 +13,7 @@ question-applicant_short_name = <b>Как называется организа�
     Например: ООО «Ромашка».
 field-applicant_short_name = <b>Название организации</b>
 question-applicant_full_name = <b>Полное название</b>
-question-applicant_inn = <b>Какой ИНН у организации?</b>
+question-applicant_inn = <b>Укажите ИНН: 10 или 12 цифр</b>
 
     Если его нет, напишите организаторам: они добавят вас сами.
 question-applicant_ogrn = <b>ОГРН</b>

@@ -168,7 +168,15 @@ async def test_details_can_be_pasted_later_and_replace_those_of_another_company(
 async def test_inn_is_asked_if_the_details_have_two(world: World) -> None:
     await fill_application_until(world, "organisation")
     two = "ООО «Обь-Имплант»\nИНН 5499000018 КПП 540701001\nИНН 5499000025 КПП 549901001"
-    assert "Какой ИНН" in await world.says(APPLICANT, two)
+    assert "Укажите ИНН" in await world.says(APPLICANT, two)
+
+
+async def test_a_name_in_place_of_the_inn_brings_a_different_question(world: World) -> None:
+    await fill_application_until(world, "organisation")
+    assert "Какой ИНН" in world.screen(APPLICANT)
+    question = await world.says(APPLICANT, "ООО «Лад»")
+    assert "Какой ИНН" not in question
+    assert "10 или 12 цифр" in question
 
 
 async def test_details_are_not_saved_before_consent(world: World) -> None:
