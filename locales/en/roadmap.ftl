@@ -166,7 +166,7 @@ label-action_phase = Phase
 question-action_phase = <b>Which phase is the milestone in?</b>
 
     All participants hear of milestones; of an action item, only those responsible.
-phase-none = No phase: an action item
+phase-none = None (an action item)
 phase-project = Project “{ $title }”
 phase-development = Developing the cluster
 phase-initiation = Initiation

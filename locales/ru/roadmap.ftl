@@ -167,7 +167,7 @@ label-action_phase = Этап
 question-action_phase = <b>К какому этапу относится мероприятие?</b>
 
     О мероприятиях узнают все участники, о поручении — только ответственный.
-phase-none = Без этапа: это поручение
+phase-none = Без этапа (поручение)
 phase-project = Проект «{ $title }»
 phase-development = Развитие кластера
 phase-initiation = Инициирование

@@ -12,7 +12,7 @@ ballots-unsigned = Awaiting signed minutes
 ballots-kind-hall = In the hall
 ballots-kind-remote = Remote ballot
 ballots-kind-poll = Poll
-ballots-poll-open = Open
+ballots-poll-open = In progress
 ballots-poll-closed = Poll closed
 ballots-poll-cancelled = Poll withdrawn
 ballots-awaits-vote = Awaits your vote
@@ -44,7 +44,7 @@ question-absentee_open_until = <b>When does voting close?</b>
     For example: 12 March 18:00. The usual period is five working days, unless the body needs more. Later it can only be extended.
 field-absentee_open_until = <b>When does voting close?</b> The usual period is five working days, unless the body needs more. Later it can only be extended.
 label-absentee_open_until = Deadline
-absentee-deadline-usual = Usual
+absentee-deadline-usual = The usual period
 absentee-too-short = That is too soon. Voters get at least { $days ->
         [one] { $days } working day
        *[other] { $days } working days

@@ -83,7 +83,7 @@ question-ballot_majority = <b>What majority is needed?</b>
 
     Usually the rules of the voting body apply.
 label-ballot_majority = Majority
-ballot-majority-body = The body’s rule
+ballot-majority-body = As the rules require
 ballot-majority-most_votes = Most votes
 ballot-majority-two_thirds = Two thirds
 ballot-majority-three_quarters = Three quarters
@@ -93,7 +93,7 @@ ballot-majority-two_thirds_of_all = Two thirds of all
 ballot-majority-three_quarters_of_all = Three quarters of all
 ballot-majority-all = Every member
 ballot-impossible-most_votes = “Most votes” only suits a choice among options. Choose another majority.
-ballot-most-votes-too-weak = This body needs more than a simple majority, so “Most votes” only suits an election to a body. Choose the body’s rule or a stricter majority.
+ballot-most-votes-too-weak = This body needs more than a simple majority, so “Most votes” only suits an election to a body. Choose “As the rules require” or a stricter majority.
 ballot-ranking-too-weak = This body needs more than a simple majority, and a ranking cannot show that it was reached. Use a “Choice” instead.
 question-ballot_is_procedural = <b>This is not a decision, but an amendment or a point of procedure</b>
 

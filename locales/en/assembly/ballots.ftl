@@ -57,7 +57,7 @@ ballot-hint-abstain = Counts towards the quorum
 ballot-hint-against_all = None of the options will do
 
 ballot-state-prepared = Prepared
-ballot-state-open = Open
+ballot-state-open = In progress
 ballot-state-cancelled = Cancelled
 ballot-state-unsigned = { $verdict }, awaits a signature
 ballot-verdict-adopted = Adopted

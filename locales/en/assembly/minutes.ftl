@@ -243,7 +243,7 @@ minutes-are-signed = The minutes are already signed.
 minutes-have-scan = This edition already has a scan. To add another, reissue the minutes.
 minutes-scan-failed = One of the scan’s files could not be received. Attach it again, as a PDF or a photo.
 minutes-not-signer = The chair of a meeting may sign, or a representative of an organisation that took part who was listed before the issue. Whoever issued the minutes may not.
-minutes-have-new-dissent = There is more than was shown with that button. Read the resolutions and dissents, and press “Sign” again.
+minutes-have-new-dissent = These minutes contain something that you have not been shown yet. Read the resolutions and dissents, and press “Sign” again.
 minutes-lack-item = The minutes do not have this item: it was added after their issue.
 
 minutes-coming = The minutes await a signature

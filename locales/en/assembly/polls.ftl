@@ -127,7 +127,8 @@ poll-best-attendance = { $count ->
     } can come { $when }.
 poll-best-quorum = { $missing ->
         [0] That is enough for a quorum.
-       *[other] A quorum needs { $missing } more with a vote.
+        [one] The best date is { $missing } voting organisation short of a quorum.
+       *[other] The best date is { $missing } voting organisations short of a quorum.
     }
 poll-best-tied = Just as good: { $dates }.
 poll-quorate = · enough for a quorum

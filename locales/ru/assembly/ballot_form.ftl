@@ -106,7 +106,7 @@ label-ballot_milestone = Мероприятие
 question-ballot_leaves_out = <b>Не все голосуют по этому вопросу</b>
 
     Например, сторона сделки. Такие организации не считаются и в кворуме.
-label-ballot_leaves_out = Не все голосуют
+label-ballot_leaves_out = Ограничить состав
 question-ballot_left_out = <b>Кто не голосует по этому вопросу?</b>
 label-ballot_left_out = Не голосуют
 question-ballot_left_out_reason = <b>Почему они не голосуют?</b>

@@ -317,9 +317,10 @@ result-news = { $verdict ->
     }
 result-others-unvoted = Остальные варианты — без голосов.
 result-is-final = Итог окончательный.
-result-silent = Из присутствовавших { $count ->
-        [one] { $count } не голосовала
-       *[other] { $count } не голосовали
+result-silent = { $count ->
+        [one] { $count } организация присутствовала, но не голосовала
+        [few] { $count } организации присутствовали, но не голосовали
+       *[many] { $count } организаций присутствовали, но не голосовали
     }.
 result-too-few-voted = Присутствующих — { $present }, но для тайного голосования важны поданные голоса.
 result-invalid = { $count ->
