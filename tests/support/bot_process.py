@@ -14,8 +14,8 @@ from pathlib import Path
 from starlette.applications import Starlette
 
 from bot.sandbox.telegram.bot_api import BotApi
-from bot.sandbox.telegram.fake import FakeTelegram
 from tests.support import fork_server
+from tests.support.extended_telegram import ExtendedTelegram
 from tests.support.http_server import serve_asgi
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import TOKEN, Clock, World, make_settings
@@ -31,7 +31,7 @@ class WorldTemplate:
     def copy_to(self, folder: Path) -> World:
         """Copy the database into a new folder; return a closed world with copied chats."""
         clock = Clock(self._world.clock.current_time)
-        telegram = FakeTelegram(now=clock.now, token=TOKEN)
+        telegram = ExtendedTelegram(now=clock.now, token=TOKEN)
         telegram.data = deepcopy(self._world.telegram.data)
         world = World(self._world.app, telegram)
         world.clock, world.settings = clock, make_settings(folder)
@@ -45,7 +45,7 @@ class ProcessHarness:
 
     def __init__(self, world: World, api_url: str) -> None:
         self.world = world
-        self.telegram: FakeTelegram = world.telegram
+        self.telegram: ExtendedTelegram = world.telegram
         self.folder = world.settings.data_dir
         self.output = self.folder.parent / "output.txt"
         self.output.touch()

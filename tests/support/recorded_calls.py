@@ -6,8 +6,8 @@ import json
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import ApiResponse, Json, Now, Upload
+from tests.support.extended_telegram import ExtendedTelegram
 
 
 class RecordedCall(NamedTuple):
@@ -18,7 +18,7 @@ class RecordedCall(NamedTuple):
     answer: Json
 
 
-class RecordingTelegram(FakeTelegram):
+class RecordingTelegram(ExtendedTelegram):
     def __init__(self, *, now: Now, token: str) -> None:
         super().__init__(now=now, token=token)
         self.calls: list[str] = []

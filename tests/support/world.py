@@ -26,13 +26,13 @@ from bot.lib.plugins import list_installed
 from bot.runtime.delivery.rate_limit import RateLimiter
 from bot.runtime.file_store import FILES_FOLDER
 from bot.sandbox.demo.driver import ChatDriver, InstantClock, button_label, name_buttons
-from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.sandbox.telegram.models import Json
 from bot.sandbox.telegram.text import plain_spaces
 from storage.database import Database
 from storage.store import Store
 from tests.support import engines
+from tests.support.extended_telegram import ExtendedTelegram
 from tests.support.labels import has_text
 
 TOKEN = "4200000000:AAtest-token-of-the-stand-in-opens-nothing"
@@ -91,7 +91,7 @@ class World(ChatDriver):
         settings: Settings,
         *,
         clock: Clock | None = None,
-        telegram: FakeTelegram | None = None,
+        telegram: ExtendedTelegram | None = None,
         flood_clock: Callable[[], float] | None = None,
         rate_limiter: RateLimiter | None = None,
         mail: Mailer | None = None,
@@ -113,7 +113,7 @@ class World(ChatDriver):
             database: An open database to use instead of the one that the engine under test has.
         """
         clock = clock or Clock()
-        telegram = telegram or FakeTelegram(now=clock.now, token=TOKEN)
+        telegram = telegram or ExtendedTelegram(now=clock.now, token=TOKEN)
         client = create_client(
             TOKEN, api_url="http://fake-telegram", request=InProcessRequest(telegram)
         )

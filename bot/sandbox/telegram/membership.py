@@ -5,14 +5,13 @@ from __future__ import annotations
 from typing import Literal
 
 from bot.sandbox.telegram.api_objects import member_json
-from bot.sandbox.telegram.models import ANONYMOUS_ADMIN_ID, Chat, Json, Message, Person
+from bot.sandbox.telegram.models import Chat, Json, Message, Person
 from bot.sandbox.telegram.state import TelegramState
 from bot.sandbox.telegram.text import sanitise_and_trim
 
 FIRST_PERSON_ID = 500_000_001
 FIRST_GROUP_ID = 4_000_001
 SUPERGROUP_ID_OFFSET = 10**12
-TOPIC_ICON_COLOUR = 0x6FB9F0
 
 
 class Membership(TelegramState):
@@ -57,10 +56,6 @@ class Membership(TelegramState):
             self.set_bot_status(members[0], chat.id, "member")
         return chat
 
-    def add_channel(self, title: str, owner_id: int, *subscribers: int) -> Chat:
-        """Create a channel without the bot in it."""
-        return self._add_chat("channel", title, [owner_id, *subscribers])
-
     def _add_chat(self, kind: str, title: str, members: list[int]) -> Chat:
         if not members:
             raise ValueError("a group needs at least one member")
@@ -71,23 +66,6 @@ class Membership(TelegramState):
         self.data.chats[chat_id] = chat
         self.notify_change("people", chat_id=chat_id)
         return chat
-
-    def upgrade_to_supergroup(self, chat_id: int, *, by: int | None = None) -> Chat:
-        """Migrate a group to a supergroup with a new id and no messages; return the latter.
-
-        With `by`, the administrator who does it, the bot gets its status in the new chat and
-        then a service message in each chat. Without, it has missed these updates.
-        """
-        old = self.data.chats[chat_id]
-        new = self._add_chat("supergroup", old.title, old.member_ids)
-        new.admin_ids = list(old.admin_ids)
-        new.bot_status = old.bot_status
-        old.migrated_to = new.id
-        if by is not None and old.has_bot:
-            self._queue_status_update(new, by, "left", new.bot_status)
-            self._send_service_message(old, by, {"migrate_to_chat_id": new.id})
-            self._send_service_message(new, ANONYMOUS_ADMIN_ID, {"migrate_from_chat_id": old.id})
-        return new
 
     def set_bot_status(self, person_id: int, chat_id: int, status: str) -> None:
         """Set the bot's status in a chat as `person_id` and queue a my_chat_member update.
@@ -103,35 +81,6 @@ class Membership(TelegramState):
         if not was_member:
             content = {"new_chat_members": [self.user_object(self.bot_id)]}
             self._send_service_message(chat, person_id, content)
-
-    def add_topic(self, chat_id: int, name: str) -> int:
-        """Have a forum's owner create a topic; return its `message_thread_id`."""
-        chat = self.data.chats[chat_id]
-        if not chat.is_forum:
-            raise ValueError(f"{chat_id} is not a forum")
-        message = self.new_message(chat, chat.admin_ids[0])
-        message.content = {"forum_topic_created": {"name": name, "icon_color": TOPIC_ICON_COLOUR}}
-        message.thread_id = message.message_id
-        chat.topic_ids.append(message.message_id)
-        self._queue_service_message(chat, message)
-        return message.message_id
-
-    def close_topic(self, chat_id: int, thread_id: int | None) -> None:
-        """Let only administrators write in a topic; None is the General topic."""
-        self.data.chats[chat_id].closed_topic_ids.append(thread_id)
-
-    def reopen_topic(self, chat_id: int, thread_id: int | None) -> None:
-        self.data.chats[chat_id].closed_topic_ids.remove(thread_id)
-
-    def delete_topic(self, chat_id: int, thread_id: int) -> None:
-        """Delete a topic with its messages. Telegram does not tell the bot."""
-        chat = self.data.chats[chat_id]
-        chat.topic_ids.remove(thread_id)
-        for message_id in chat.message_ids:
-            message = self.data.messages[message_id]
-            if message.thread_id == thread_id:
-                message.deleted = True
-        self.notify_change("delete", chat_id=chat_id)
 
     def _send_service_message(self, chat: Chat, sender_id: int, content: Json) -> None:
         message = self.new_message(chat, sender_id)

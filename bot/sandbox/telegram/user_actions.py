@@ -9,7 +9,6 @@ from bot.sandbox.telegram.links import parse_start_link
 from bot.sandbox.telegram.membership import Membership
 from bot.sandbox.telegram.models import (
     ANONYMOUS_ADMIN_ID,
-    CHANNEL_BOT_ID,
     CallbackQuery,
     Chat,
     Json,
@@ -95,55 +94,12 @@ class UserActions(Membership):
             )
         return message
 
-    def forward(self, person_id: int, text: str, *, author: int | str) -> Message:
-        """Forward a text to the bot.
-
-        `author` is the id of a user, group or channel, or the name of a hidden user.
-        """
-        content = {"forward_origin": self.forward_origin(author)}
-        return self._send_message(person_id, text, content=content)
-
-    def forward_origin(self, author: int | str) -> Json:
-        """Return the Bot API's MessageOrigin for an `author` of `forward`."""
-        origin: Json
-        if isinstance(author, str):
-            origin = {"type": "hidden_user", "sender_user_name": author}
-        elif author > 0:
-            origin = {"type": "user", "sender_user": self.user_object(author)}
-        elif self.data.chats[author].kind == "channel":
-            chat = self.chat_object(self.data.chats[author])
-            origin = {"type": "channel", "chat": chat, "message_id": 1}
-        else:
-            origin = {"type": "chat", "sender_chat": self.chat_object(self.data.chats[author])}
-        return origin | {"date": self.timestamp()}
-
     def send_rich(
         self, person_id: int, blocks: list[Json], *, reply_to: int | None = None
     ) -> Message:
         """Send the bot a rich message, as a client does with text pasted from a web page."""
         content = {"rich_message": {"blocks": blocks}}
         return self._send_message(person_id, kind="rich", content=content, reply_to=reply_to)
-
-    def send_content(self, person_id: int, content: Json) -> Message:
-        """Send the bot a message with these fields of the Bot API's Message, even unknown ones."""
-        return self._send_message(person_id, kind="other", content=content)
-
-    def say_anonymously(
-        self, person_id: int, text: str, *, chat_id: int, thread_id: int | None = None
-    ) -> Message:
-        """Write to a group as its anonymous administrator, hiding the sender from the bot."""
-        return self._send_message(
-            person_id, text, chat_id=chat_id, sender_id=ANONYMOUS_ADMIN_ID, thread_id=thread_id
-        )
-
-    def say_as_channel(
-        self, person_id: int, text: str, *, chat_id: int, channel_id: int
-    ) -> Message:
-        """Write to a group in the name of one's own channel, hiding the sender from the bot."""
-        content = {"sender_chat": self.chat_object(self.get_chat(person_id, channel_id))}
-        return self._send_message(
-            person_id, text, chat_id=chat_id, sender_id=CHANNEL_BOT_ID, content=content
-        )
 
     def delete(self, person_id: int, message_id: int, *, chat_id: int | None = None) -> None:
         """Delete a message for everybody. Telegram does not tell the bot."""
@@ -225,15 +181,6 @@ class UserActions(Membership):
         return self._send_message(
             person_id, caption, kind=kind, content=attachment_fields(stored), reply_to=reply_to
         )
-
-    def send_album(self, person_id: int, uploads: list[Upload], *, caption: str = "") -> None:
-        """Send the bot an album: one message per upload, with the caption on the first."""
-        group = self.new_album()
-        for upload in uploads:
-            kind = "photo" if upload.mime.startswith("image/") else "document"
-            content = attachment_fields(self.save_file(upload, kind)) | group
-            text = caption if upload is uploads[0] else ""
-            self._send_message(person_id, text, kind=kind, content=content)
 
     def send_sticker(self, person_id: int) -> Message:
         stored = self.save_file(Upload("sticker.webp", b"RIFF", "image/webp"), "sticker")

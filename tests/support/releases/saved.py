@@ -22,10 +22,10 @@ from bot.runtime.delivery.rate_limit import EMAILS_PER_SECOND, RateLimiter
 from bot.sandbox.demo import cluster as demo
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.driver import InstantClock
-from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.persistence import TelegramPersistence
 from storage.plugin_tables import read_owners
 from tests.support import engines
+from tests.support.extended_telegram import ExtendedTelegram
 from tests.support.paths import FIXTURES
 from tests.support.plugins import INSTALLED, needs_plugins
 from tests.support.web_client import PUBLIC_URL, FakeMailer
@@ -94,7 +94,7 @@ def send_emails_without_waiting(world: World) -> None:
 async def start_cluster(settings: Settings, now: datetime) -> AsyncIterator[World]:
     """Check, migrate and open the database as the bot does, with the chats in `telegram.db`."""
     clock = Clock(now)
-    telegram = FakeTelegram(now=clock.now, token=TOKEN)
+    telegram = ExtendedTelegram(now=clock.now, token=TOKEN)
     assert TelegramPersistence(settings.data_dir / "telegram.db", telegram).load()
     select_engine(settings)
     world = await World.open(

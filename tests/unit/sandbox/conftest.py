@@ -8,8 +8,8 @@ from collections.abc import AsyncIterator, Callable
 import httpx
 import pytest
 
-from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import ApiResponse, Json, Person
+from tests.support.extended_telegram import ExtendedTelegram
 from tests.support.fake_telegram import TOKEN, Clock
 from tests.support.scripted_bot import SANDBOX_URL, SandboxHarness, ScriptedBot
 
@@ -22,12 +22,12 @@ def clock() -> Clock:
 
 
 @pytest.fixture
-def telegram(clock: Clock) -> FakeTelegram:
-    return FakeTelegram(now=clock, token=TOKEN)
+def telegram(clock: Clock) -> ExtendedTelegram:
+    return ExtendedTelegram(now=clock, token=TOKEN)
 
 
 @pytest.fixture
-def anna(telegram: FakeTelegram) -> Person:
+def anna(telegram: ExtendedTelegram) -> Person:
     """A user who has started the bot. Her updates are already acknowledged."""
     person = telegram.add_person("Анна", last_name="Белова", username="anna_belova")
     telegram.start(person.id)
@@ -37,13 +37,13 @@ def anna(telegram: FakeTelegram) -> Person:
 
 
 @pytest.fixture
-def ivan(telegram: FakeTelegram) -> Person:
+def ivan(telegram: ExtendedTelegram) -> Person:
     """An English-speaking user who has not started the bot."""
     return telegram.add_person("Иван", language_code="en")
 
 
 @pytest.fixture
-def call_api(telegram: FakeTelegram) -> Callable[..., Json]:
+def call_api(telegram: ExtendedTelegram) -> Callable[..., Json]:
     """A function that calls a Bot API method, expects success and returns the result."""
 
     def call(method: str, **params: object) -> Json:
@@ -55,7 +55,7 @@ def call_api(telegram: FakeTelegram) -> Callable[..., Json]:
 
 
 @pytest.fixture
-def api_error(telegram: FakeTelegram) -> Callable[..., str]:
+def api_error(telegram: ExtendedTelegram) -> Callable[..., str]:
     """A function that calls a Bot API method, expects an error and returns its text."""
 
     def call(method: str, **params: object) -> str:

@@ -22,8 +22,9 @@ from bot.config.errors import FatalError
 from bot.lib.reports import chart_cache, render_process
 from bot.runtime.delivery.rate_limit import RateLimiter
 from bot.sandbox.telegram.bot_api import create_bot_api_app
-from bot.sandbox.telegram.fake import ALL_METHOD_NAMES, FakeTelegram
+from bot.sandbox.telegram.fake import ALL_METHOD_NAMES
 from bot.sandbox.telegram.faults import Fault
+from tests.support.extended_telegram import ExtendedTelegram
 from tests.support.fake_telegram import TOKEN, Clock
 from tests.support.http_server import serve_asgi
 from tests.support.imap_server import serve_imap
@@ -46,7 +47,7 @@ run_smoke_test = partial(smoke_test.run_smoke_test, prompt=pytest.fail, is_anony
 
 
 @pytest.fixture
-def telegram(monkeypatch) -> FakeTelegram:
+def telegram(monkeypatch) -> ExtendedTelegram:
     """A fake with one user, whose clock moves when the sender waits."""
     clock = Clock()
 
@@ -58,7 +59,7 @@ def telegram(monkeypatch) -> FakeTelegram:
     monkeypatch.setattr(telegram_steps, "FILE_MEGABYTES", 1)
     monkeypatch.setattr(operator_updates, "REREAD_DELAY_SECONDS", 0)
     monkeypatch.setattr(chart_cache, "charts", REAL_CHARTS)
-    fake = FakeTelegram(now=clock, token=TOKEN)
+    fake = ExtendedTelegram(now=clock, token=TOKEN)
     fake.add_person("Olga", person_id=CHAT_ID)
     fake.start(CHAT_ID)
     return fake
@@ -197,7 +198,7 @@ async def test_refusal_in_unknown_words_is_quoted_and_fails(telegram, find_probl
 # With the bot stopped
 
 
-def follow_prompt(telegram: FakeTelegram, prompt: str) -> None:
+def follow_prompt(telegram: ExtendedTelegram, prompt: str) -> None:
     if link := re.search(r"https://\S+", prompt):
         telegram.open_link(CHAT_ID, link[0])
     elif prompt.startswith("Press the button"):

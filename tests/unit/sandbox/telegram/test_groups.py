@@ -8,8 +8,8 @@ import pytest
 import telegram as ptb
 from aiogram import types
 
-from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Person
+from tests.support.extended_telegram import ExtendedTelegram
 from tests.support.fake_telegram import Clock
 from tests.support.presses import press_label
 
@@ -19,7 +19,7 @@ BOT_LINK = "https://t.me/veche_sandbox_bot"
 BUTTONS = {"inline_keyboard": [[{"text": "Буду", "callback_data": "yes"}]]}
 
 
-def take_updates(telegram: FakeTelegram) -> list[ptb.Update]:
+def take_updates(telegram: ExtendedTelegram) -> list[ptb.Update]:
     """Acknowledge the pending updates and return them; both libraries must know every field."""
     bodies = telegram.call("getUpdates", {}).body["result"]
     telegram.data.updates.clear()
@@ -29,7 +29,7 @@ def take_updates(telegram: FakeTelegram) -> list[ptb.Update]:
 
 
 def test_group_link_adds_the_bot_once_and_sends_the_code_each_time(
-    telegram: FakeTelegram, anna: Person
+    telegram: ExtendedTelegram, anna: Person
 ) -> None:
     group = telegram.add_group("Кластер", [anna.id], with_bot=False)
     telegram.say(anna.id, "/menu", chat_id=group.id)
@@ -58,7 +58,7 @@ def test_group_link_adds_the_bot_once_and_sends_the_code_each_time(
     ],
 )
 def test_link_that_cannot_start_the_private_chat_is_refused(
-    telegram: FakeTelegram, anna: Person, api_error: ApiError, url: str
+    telegram: ExtendedTelegram, anna: Person, api_error: ApiError, url: str
 ) -> None:
     with pytest.raises(ValueError, match=r"t\.me"):
         telegram.open_link(anna.id, url)
@@ -68,7 +68,7 @@ def test_link_that_cannot_start_the_private_chat_is_refused(
 
 
 def test_channel_link_carries_no_code_and_posts_have_no_author(
-    telegram: FakeTelegram, anna: Person, ivan: Person
+    telegram: ExtendedTelegram, anna: Person, ivan: Person
 ) -> None:
     channel = telegram.add_channel("Новости", anna.id, ivan.id)
     telegram.open_link(anna.id, f"{BOT_LINK}?startchannel&admin=post_messages", chat_id=channel.id)
@@ -81,7 +81,7 @@ def test_channel_link_carries_no_code_and_posts_have_no_author(
         telegram.say(ivan.id, "А я?", chat_id=channel.id)
 
 
-def test_administrator_bot_receives_all_talk(telegram: FakeTelegram, anna: Person) -> None:
+def test_administrator_bot_receives_all_talk(telegram: ExtendedTelegram, anna: Person) -> None:
     group = telegram.add_group("Кластер", [anna.id])
     telegram.set_bot_status(anna.id, group.id, "administrator")
     telegram.say(anna.id, "/ban@another_bot", chat_id=group.id)
@@ -89,7 +89,7 @@ def test_administrator_bot_receives_all_talk(telegram: FakeTelegram, anna: Perso
 
 
 def test_answer_to_a_subscriber_who_never_started_the_bot_opens_the_private_chat(
-    telegram: FakeTelegram, anna: Person, ivan: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, ivan: Person, call_api: CallApi
 ) -> None:
     channel = telegram.add_channel("Новости", anna.id, ivan.id)
     telegram.set_bot_status(anna.id, channel.id, "administrator")
@@ -104,7 +104,7 @@ def test_answer_to_a_subscriber_who_never_started_the_bot_opens_the_private_chat
 
 
 def test_message_in_a_topic_names_it_and_replies_to_its_creation(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi
 ) -> None:
     forum = telegram.add_group("Кластер", [anna.id], kind="forum")
     topic = telegram.add_topic(forum.id, "Собрания")
@@ -120,7 +120,7 @@ def test_message_in_a_topic_names_it_and_replies_to_its_creation(
 
 
 def test_reply_in_a_supergroup_has_a_thread_that_is_not_a_topic(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi, api_error: ApiError
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi, api_error: ApiError
 ) -> None:
     group = telegram.add_group("Кластер", [anna.id], kind="supergroup")
     first = call_api("sendMessage", chat_id=group.id, text="Кто за?")["message_id"]
@@ -132,7 +132,7 @@ def test_reply_in_a_supergroup_has_a_thread_that_is_not_a_topic(
 
 
 def test_closed_and_deleted_topics_refuse_messages(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi, api_error: ApiError
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi, api_error: ApiError
 ) -> None:
     forum = telegram.add_group("Кластер", [anna.id], kind="forum")
     topic = telegram.add_topic(forum.id, "Собрания")
@@ -148,7 +148,7 @@ def test_closed_and_deleted_topics_refuse_messages(
 
 
 def test_upgrade_is_told_in_both_chats_and_to_a_send_but_not_to_an_edit(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi
 ) -> None:
     old = telegram.add_group("Кластер", [anna.id]).id
     sent = call_api("sendMessage", chat_id=old, text="x")["message_id"]
@@ -173,7 +173,7 @@ def test_upgrade_is_told_in_both_chats_and_to_a_send_but_not_to_an_edit(
     ],
 )
 def test_bot_without_the_right_cannot_write(
-    telegram: FakeTelegram, anna: Person, api_error: ApiError, status: str, error: str
+    telegram: ExtendedTelegram, anna: Person, api_error: ApiError, status: str, error: str
 ) -> None:
     group = telegram.add_group("Кластер", [anna.id], kind="supergroup")
     telegram.set_bot_status(anna.id, group.id, status)
@@ -182,7 +182,7 @@ def test_bot_without_the_right_cannot_write(
 
 
 def test_administrators_are_listed_with_their_status(
-    telegram: FakeTelegram, anna: Person, ivan: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, ivan: Person, call_api: CallApi
 ) -> None:
     group = telegram.add_group("Кластер", [anna.id, ivan.id])
 
@@ -196,7 +196,7 @@ def test_administrators_are_listed_with_their_status(
 
 
 def test_sends_and_edits_share_twenty_a_minute(
-    telegram: FakeTelegram, anna: Person, clock: Clock, call_api: CallApi, api_error: ApiError
+    telegram: ExtendedTelegram, anna: Person, clock: Clock, call_api: CallApi, api_error: ApiError
 ) -> None:
     group = telegram.add_group("Кластер", [anna.id])
     telegram.rate_limits.enabled = True

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Change, Json, Person
+from tests.support.extended_telegram import ExtendedTelegram
 from tests.support.fake_telegram import Clock
 from tests.support.presses import press_label
 
@@ -19,12 +19,12 @@ def inline_keyboard(*labels: str) -> Json:
     return {"inline_keyboard": [[{"text": label, "callback_data": label}] for label in labels]}
 
 
-def get_updates(telegram: FakeTelegram) -> list[Json]:
+def get_updates(telegram: ExtendedTelegram) -> list[Json]:
     return telegram.call("getUpdates", {}).body["result"]
 
 
 def test_start_opens_the_chat_and_passes_the_deep_link_payload(
-    telegram: FakeTelegram, ivan: Person, call_api: CallApi
+    telegram: ExtendedTelegram, ivan: Person, call_api: CallApi
 ) -> None:
     telegram.start(ivan.id, "invite42")
     message = get_updates(telegram)[-1]["message"]
@@ -36,7 +36,7 @@ def test_start_opens_the_chat_and_passes_the_deep_link_payload(
 
 
 def test_private_chat_is_hidden_from_other_people(
-    telegram: FakeTelegram, anna: Person, ivan: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, ivan: Person, call_api: CallApi
 ) -> None:
     call_api("sendMessage", chat_id=anna.id, text="Только вам")
     assert "Только вам" not in [m["text"] for m in telegram.history(ivan.id)]
@@ -44,23 +44,23 @@ def test_private_chat_is_hidden_from_other_people(
         telegram.history(ivan.id, anna.id)
 
 
-def test_long_text_is_split_into_messages(telegram: FakeTelegram, anna: Person) -> None:
+def test_long_text_is_split_into_messages(telegram: ExtendedTelegram, anna: Person) -> None:
     telegram.say(anna.id, "я" * 4097)
     assert [len(u["message"]["text"]) for u in get_updates(telegram)] == [4096, 1]
 
 
-def test_control_characters_are_stripped(telegram: FakeTelegram, anna: Person) -> None:
+def test_control_characters_are_stripped(telegram: ExtendedTelegram, anna: Person) -> None:
     telegram.say(anna.id, "  ООО\0 \u202e«Рога»\r\n ")
     assert get_updates(telegram)[-1]["message"]["text"] == "ООО  «Рога»"
 
 
-def test_empty_text_cannot_be_sent(telegram: FakeTelegram, anna: Person) -> None:
+def test_empty_text_cannot_be_sent(telegram: ExtendedTelegram, anna: Person) -> None:
     with pytest.raises(ValueError, match="empty"):
         telegram.say(anna.id, " ")
 
 
 def test_callback_answer_is_shown_as_an_alert(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi
 ) -> None:
     sent = call_api(
         "sendMessage", chat_id=anna.id, text="Да?", reply_markup=inline_keyboard("Да", "Нет")
@@ -74,7 +74,7 @@ def test_callback_answer_is_shown_as_an_alert(
 
 
 def test_exact_button_label_is_preferred_to_a_partial_match(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi
 ) -> None:
     markup = inline_keyboard("Отклонить всё", "Отклонить")
     sent = call_api("sendMessage", chat_id=anna.id, text="?", reply_markup=markup)["message_id"]
@@ -87,7 +87,7 @@ def test_exact_button_label_is_preferred_to_a_partial_match(
 
 
 def test_url_button_sends_no_update(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi
 ) -> None:
     markup = {"inline_keyboard": [[{"text": "Сайт", "url": "https://ya.ru"}]]}
     sent = call_api("sendMessage", chat_id=anna.id, text="?", reply_markup=markup)["message_id"]
@@ -96,7 +96,7 @@ def test_url_button_sends_no_update(
 
 
 def test_forged_callback_data_is_passed_unchanged(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi
 ) -> None:
     sent = call_api("sendMessage", chat_id=anna.id, text="?", reply_markup=inline_keyboard("Да"))[
         "message_id"
@@ -106,7 +106,7 @@ def test_forged_callback_data_is_passed_unchanged(
 
 
 def test_callback_from_a_deleted_message_has_a_zero_date(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi
 ) -> None:
     sent = call_api("sendMessage", chat_id=anna.id, text="?", reply_markup=inline_keyboard("Да"))[
         "message_id"
@@ -118,7 +118,7 @@ def test_callback_from_a_deleted_message_has_a_zero_date(
 
 
 def test_shared_contact_has_the_user_id_of_its_owner(
-    telegram: FakeTelegram, anna: Person, ivan: Person
+    telegram: ExtendedTelegram, anna: Person, ivan: Person
 ) -> None:
     telegram.share_contact(anna.id, "+79130000001")
     telegram.share_contact(anna.id, "+79130000002", of=ivan.id)
@@ -128,7 +128,7 @@ def test_shared_contact_has_the_user_id_of_its_owner(
 
 
 def test_edit_changes_the_message_in_place(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi, clock: Clock
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi, clock: Clock
 ) -> None:
     sent = call_api(
         "sendMessage", chat_id=anna.id, text="Шаг 1", reply_markup=inline_keyboard("Дальше")
@@ -144,7 +144,7 @@ def test_edit_changes_the_message_in_place(
 
 
 def test_buttons_can_be_removed_without_changing_the_text(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi
 ) -> None:
     sent = call_api("sendMessage", chat_id=anna.id, text="?", reply_markup=inline_keyboard("Да"))[
         "message_id"
@@ -154,7 +154,7 @@ def test_buttons_can_be_removed_without_changing_the_text(
     assert telegram.history(anna.id)[-1]["text"] == "?"
 
 
-def test_blocking_and_unblocking_send_updates(telegram: FakeTelegram, anna: Person) -> None:
+def test_blocking_and_unblocking_send_updates(telegram: ExtendedTelegram, anna: Person) -> None:
     telegram.block(anna.id)
     telegram.block(anna.id)
     telegram.unblock(anna.id)
@@ -163,7 +163,7 @@ def test_blocking_and_unblocking_send_updates(telegram: FakeTelegram, anna: Pers
 
 
 def test_writing_to_a_blocked_bot_unblocks_it_first(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi
 ) -> None:
     telegram.block(anna.id)
     telegram.say(anna.id, "Я вернулась")
@@ -175,14 +175,14 @@ def test_writing_to_a_blocked_bot_unblocks_it_first(
     call_api("sendMessage", chat_id=anna.id, text="С возвращением")
 
 
-def test_deleted_account_cannot_send_messages(telegram: FakeTelegram, anna: Person) -> None:
+def test_deleted_account_cannot_send_messages(telegram: ExtendedTelegram, anna: Person) -> None:
     telegram.deactivate(anna.id)
     with pytest.raises(ValueError, match="deleted"):
         telegram.say(anna.id, "Это я")
 
 
 def test_person_cannot_edit_the_bots_message(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi
 ) -> None:
     sent = call_api("sendMessage", chat_id=anna.id, text="Слово бота")["message_id"]
     with pytest.raises(ValueError, match="no message"):
@@ -201,7 +201,7 @@ def test_person_cannot_edit_the_bots_message(
     ],
 )
 def test_bot_receives_only_group_messages_addressed_to_it(
-    telegram: FakeTelegram, anna: Person, text: str, is_delivered: bool
+    telegram: ExtendedTelegram, anna: Person, text: str, is_delivered: bool
 ) -> None:
     group = telegram.add_group("Кластер", [anna.id])
     telegram.data.updates.clear()
@@ -211,7 +211,7 @@ def test_bot_receives_only_group_messages_addressed_to_it(
 
 
 def test_bot_receives_group_replies_to_its_messages(
-    telegram: FakeTelegram, anna: Person, ivan: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, ivan: Person, call_api: CallApi
 ) -> None:
     group = telegram.add_group("Кластер", [anna.id, ivan.id])
     sent = call_api("sendMessage", chat_id=group.id, text="Кто за?")["message_id"]
@@ -220,7 +220,9 @@ def test_bot_receives_group_replies_to_its_messages(
     assert [m["text"] for m in telegram.history(anna.id, group.id)] == ["Кто за?", "Я"]
 
 
-def test_anonymous_administrator_appears_as_the_group(telegram: FakeTelegram, anna: Person) -> None:
+def test_anonymous_administrator_appears_as_the_group(
+    telegram: ExtendedTelegram, anna: Person
+) -> None:
     group = telegram.add_group("Кластер", [anna.id])
     telegram.say_anonymously(anna.id, "/menu", chat_id=group.id)
     message = get_updates(telegram)[-1]["message"]
@@ -229,7 +231,7 @@ def test_anonymous_administrator_appears_as_the_group(telegram: FakeTelegram, an
 
 
 def test_unread_messages_are_counted_until_the_chat_is_opened(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi
 ) -> None:
     telegram.mark_read(anna.id)
     for text in ("раз", "два"):
@@ -241,7 +243,7 @@ def test_unread_messages_are_counted_until_the_chat_is_opened(
 
 
 def test_listeners_are_notified_of_every_change(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, call_api: CallApi
 ) -> None:
     changes: list[Change] = []
     telegram.change_listeners.append(changes.append)
@@ -256,7 +258,7 @@ def test_listeners_are_notified_of_every_change(
 
 
 def test_command_menu_is_chosen_by_scope_and_language(
-    telegram: FakeTelegram, anna: Person, ivan: Person, call_api: CallApi
+    telegram: ExtendedTelegram, anna: Person, ivan: Person, call_api: CallApi
 ) -> None:
     def menu(name: str) -> list[Json]:
         return [{"command": name, "description": name}]
@@ -277,7 +279,7 @@ def test_command_menu_is_chosen_by_scope_and_language(
     assert visible_commands(anna) == ["start"]
 
 
-def test_descriptions_are_saved(telegram: FakeTelegram, call_api: CallApi) -> None:
+def test_descriptions_are_saved(telegram: ExtendedTelegram, call_api: CallApi) -> None:
     call_api("setMyDescription", description="Совет кластера", language_code="ru")
     call_api("setMyShortDescription", short_description="Вече")
     assert telegram.data.descriptions["description|ru"] == "Совет кластера"
