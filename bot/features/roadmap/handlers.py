@@ -58,6 +58,7 @@ from bot.framework.screen import (
     Callout,
     ChatOnly,
     Figures,
+    Folded,
     Heading,
     Icon,
     Marker,
@@ -337,12 +338,13 @@ def submit_template(request: Request, answers: Answers) -> Screen:
         template.create_milestones(request, answers)
     milestones = request.store.action_items.list_milestones()
     items = rules.filter_from_template(milestones)
-    receipt = [Text("roadmap-template-applied")]
+    notes = []
     if len(items) < len(rules.TEMPLATE):
-        receipt.append(Text("roadmap-template-omitted"))
+        notes.append(Text("roadmap-template-omitted"))
     if done_count := sum(not item.is_open for item in items):
-        receipt.append(Text.of("roadmap-template-done", count=done_count))
-    return show_roadmap(request).prepend(*receipt)
+        notes.append(Text.of("roadmap-template-done", count=done_count))
+    roadmap = show_roadmap(request).append(ChatOnly(Folded(*notes)))
+    return roadmap.prepend(Text("roadmap-template-applied"), NotInChat(*notes))
 
 
 @routes.form(

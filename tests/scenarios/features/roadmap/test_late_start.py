@@ -48,6 +48,7 @@ async def test_what_has_happened_is_done_on_its_day_and_is_no_news(cluster: Worl
     assert done["legal_form"] == decided_on
     assert "прош" not in receipt
     assert ru("roadmap-template-omitted") in receipt
+    assert "\n2. " in cluster.unfolded(ORGANISER)  # the receipt leaves room for the list
     assert "Выполнено 10 февраля" in await open_milestone(cluster, OTHER, 4)
     assert "автономной некоммерческой" in await open_milestone(cluster, OTHER, 5)
     assert await list_messages_of_days(cluster, 3, OTHER) == [[]]
