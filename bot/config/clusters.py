@@ -11,7 +11,12 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
-from bot.config.env_file import check_env_file, read_env_file, resolve_secret_files, select_values
+from bot.config.env_file import (
+    check_env_file,
+    read_filled_values,
+    resolve_secret_files,
+    select_values,
+)
 from bot.config.errors import SettingsError
 from bot.config.postgres_driver import check_postgres_driver
 from bot.config.settings import Settings, allowed_env_names, secret_field_names
@@ -208,7 +213,7 @@ def _read_cluster(path: Path, process: Settings) -> ClusterConfig:
     """Read one cluster's file. Whatever is wrong with it becomes the cluster's `problem`."""
     values: dict[str, str] = {}
     with suppress(OSError, SettingsError):  # `check_env_file` reports these
-        values = {name: value for name, value in read_env_file(path).items() if value}
+        values = read_filled_values(path)
     cluster = ClusterConfig(
         name=os.fsencode(path.stem).decode(errors="backslashreplace"),
         settings=None,

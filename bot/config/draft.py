@@ -15,7 +15,12 @@ from bot.config.clusters import (
     cluster_file,
     is_process_setting,
 )
-from bot.config.env_file import check_env_file, read_env_file, resolve_secret_files, select_values
+from bot.config.env_file import (
+    check_env_file,
+    read_filled_values,
+    resolve_secret_files,
+    select_values,
+)
 from bot.config.errors import FatalError, SettingsError
 from bot.config.settings import (
     DEFAULT_CLUSTER_ID,
@@ -113,7 +118,7 @@ def _read(path: Path) -> dict[str, str]:
     with suppress(OSError):  # `check_env_file` says what to do
         path.chmod(0o600)
     check_env_file(path, allowed_names=allowed_env_names(), secrets=secret_field_names())
-    return {name: value for name, value in read_env_file(path).items() if value}
+    return read_filled_values(path)
 
 
 def _write(path: Path, name: str, value: str) -> None:

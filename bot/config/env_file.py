@@ -49,6 +49,11 @@ def read_env_file(path: Path) -> dict[str, str]:
     return values
 
 
+def read_filled_values(path: Path) -> dict[str, str]:
+    """Return what `read_env_file` does, without the empty values."""
+    return {name: value for name, value in read_env_file(path).items() if value}
+
+
 def _raw_value(binding: Binding) -> str:
     """Return what stands after the equals sign, with its quotes and its comment."""
     return binding.original.string.partition("=")[2].strip()

@@ -44,6 +44,10 @@ class BodyRepository(Repository):
         """Return the general assembly and then the others, dissolved ones too."""
         return _bodies_from_rows(self._sql.all("list_bodies"))
 
+    def load_by_id(self) -> dict[int, Body]:
+        """Return all bodies by id, in the order of `list_all`."""
+        return {body.id: body for body in self.list_all()}
+
     def is_relied_on(self, body_id: int) -> bool:
         """Return whether a meeting, a poll, an election or an announcement refers to it."""
         return bool(self._sql.value("is_body_relied_on", id=body_id))

@@ -225,6 +225,10 @@ class Meeting:
             return Stage.BEFORE
         return Stage.RUNNING
 
+    @property
+    def is_remote_or_cancelled(self) -> bool:
+        return self.is_remote or bool(self.cancel_reason)
+
 
 @dataclass(frozen=True, kw_only=True)
 class AbsenteeVote(Meeting):
@@ -604,6 +608,10 @@ class Ballot:
             return self.built_in_choices
         return (*self.option_keys, *self.built_in_choices)
 
+    @property
+    def option_titles(self) -> list[str]:
+        return [option.title for option in self.options]
+
 
 @dataclass(frozen=True)
 class RollEntry:
@@ -673,6 +681,10 @@ class BallotBox:
     def voters(self) -> tuple[RollEntry, ...]:
         """The roll without the organisations that were left out."""
         return tuple(entry for entry in self.roll if not entry.is_left_out)
+
+    @property
+    def voter_ids(self) -> set[int]:
+        return {entry.organisation_id for entry in self.voters}
 
     @property
     def present(self) -> list[RollEntry]:

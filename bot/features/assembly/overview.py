@@ -14,10 +14,9 @@ from bot.features.assembly.attendance.seats import Quorum, count_quorum
 from bot.features.assembly.ballot_words import show_question, show_wording
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.decisions.wording import decision_source, decision_title
-from bot.features.assembly.meetings.services import list_upcoming
+from bot.features.assembly.meetings.services import list_visible_upcoming
 from bot.features.assembly.models import ASSEMBLY_ID, Ballot, Decision, Meeting, Stage
 from bot.features.assembly.operations.absentee import shorten
-from bot.features.assembly.policies import may_see
 from bot.features.assembly.polls.models import Poll
 from bot.features.assembly.polls.rules import count_answered, option_dates
 from bot.framework.callbacks import Callback
@@ -52,7 +51,7 @@ def build_overview(request: Request) -> Overview:
     """Describe the user's next meetings and, for members and staff, all that is open."""
     if not request.has_permission(Permission.SEE_MEETINGS):
         return Overview()
-    meetings = [meeting for meeting in list_upcoming(request) if may_see(request, meeting)]
+    meetings = list_visible_upcoming(request)
     votes: list[Meeting] = []
     polls: list[Poll] = []
     running: list[Figure] = []

@@ -65,7 +65,7 @@ def _connect_link(request: Request, code: str) -> str:
     callbacks.ShowGroupChats, path="/groups", setting=("group-chats", 21), required_channel=TELEGRAM
 )
 def show_chats(request: Request) -> Screen:
-    bodies = {body.id: body for body in request.store.bodies.list_all()}
+    bodies = request.store.bodies.load_by_id()
     link = _connect_link(request, services.make_code(request, ASSEMBLY_ID))
     buttons = [Button(Text("group-connect"), url=link).as_primary()]
     buttons.append(menu_button())

@@ -224,6 +224,10 @@ class Listing:
     def details(self) -> ListingDetails:
         return ListingDetails(self.name, self.email, self.position, self.phone, self.power)
 
+    @property
+    def name_or_email(self) -> str | None:
+        return self.name or self.email
+
 
 @dataclass(frozen=True)
 class Invitation:

@@ -25,7 +25,7 @@ def meeting_day(context: Context, meeting: Meeting) -> date:
 
 
 def is_general_meeting(context: Context, meeting: Meeting) -> bool:
-    if meeting.is_remote or meeting.cancel_reason:
+    if meeting.is_remote_or_cancelled:
         return False
     return context.store.bodies.get(meeting.body_id).is_assembly
 

@@ -169,7 +169,7 @@ def _write_ruled_rows(book: Any, sheet: Any, table: Table, layout: PaperLayout) 
             elif cell == UNKNOWN:
                 sheet.write_string(number, column, UNKNOWN, dash_format)
             else:
-                sheet.write_string(number, column, _not_markup(str(cell or "")), text_format)
+                sheet.write_string(number, column, _literal_text(cell), text_format)
 
     last_row = _PAPER_HEADER_ROW + len(table.rows)
     sheet.freeze_panes(_PAPER_HEADER_ROW + 1, 0)
@@ -198,7 +198,7 @@ def _write_grid(book: Any, sheet: Any, table: Table, layout: PaperLayout) -> Non
                 style = filled_format
             else:
                 style = empty_format
-            sheet.write_string(number, column, _not_markup(str(cell or "")), style)
+            sheet.write_string(number, column, _literal_text(cell), style)
     sheet.set_row(_PAPER_HEADER_ROW, GRID_HEADER_POINTS)
 
 
@@ -227,6 +227,10 @@ def _set_paper_print_layout(sheet: Any, width_chars: int) -> None:  # noqa: ANN4
         sheet.repeat_columns(0, 1)
     sheet.repeat_rows(_PAPER_HEADER_ROW)
     sheet.set_footer("&C&P / &N")
+
+
+def _literal_text(cell: Cell) -> str:
+    return _not_markup(str(cell or ""))
 
 
 def _not_markup(text: str) -> str:

@@ -23,7 +23,7 @@ def owes_vote(request: Request, ballot: Ballot) -> bool:
     The ballot's page tells them as much, even in a secret ballot.
     """
     box = votes.load_own_box(request, ballot)
-    awaited_ids = {entry.organisation_id for entry in box.voters} - box.votes.keys()
+    awaited_ids = box.voter_ids - box.votes.keys()
     return not awaited_ids.isdisjoint(request.list_acting_ids())
 
 

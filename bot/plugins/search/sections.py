@@ -7,8 +7,7 @@ from dataclasses import dataclass, replace
 
 from bot.features.assembly import callbacks as assembly
 from bot.features.assembly.meetings.callbacks import ShowNextMeeting
-from bot.features.assembly.meetings.services import list_upcoming
-from bot.features.assembly.policies import may_see
+from bot.features.assembly.meetings.services import list_visible_upcoming
 from bot.framework.callbacks import Callback
 from bot.framework.feature import MenuSection
 from bot.framework.i18n import Language
@@ -103,8 +102,7 @@ def _list_coming_meetings(request: Request) -> Iterator[Section]:
         return
     names = list_names(request, _NEXT_MEETING_KEY)
     agenda_names = list_names(request, _AGENDA_KEY)
-    visible = (meeting for meeting in list_upcoming(request) if may_see(request, meeting))
-    for position, meeting in enumerate(visible):
+    for position, meeting in enumerate(list_visible_upcoming(request)):
         card = ShowNextMeeting() if position == 0 else assembly.ShowMeeting(meeting.id)
         yield Section("", card, names, meeting.title)
         yield Section("", assembly.ShowAgenda(meeting.id), agenda_names, f"{names} {meeting.title}")

@@ -28,7 +28,7 @@ def is_changeable(meeting: Meeting) -> bool:
 
     They cannot if it is cancelled, or is an absentee vote, whose items only follow its questions.
     """
-    return not (meeting.is_remote or meeting.cancel_reason)
+    return not meeting.is_remote_or_cancelled
 
 
 def get_meeting(context: Context, part: AgendaItem | Ballot) -> Meeting:

@@ -214,7 +214,7 @@ def _show_after_check_in(request: Request, meeting: Meeting, seats: Sequence[Sea
     for ballot in request.store.ballots.list_for_meeting(meeting.id):
         if ballot.is_open_electronically:
             box = request.store.votes.load_part(ballot.id, own_ids, request.actor.id)
-            waiting_ids = {entry.organisation_id for entry in box.voters} - box.votes.keys()
+            waiting_ids = box.voter_ids - box.votes.keys()
             if own_ids & waiting_ids:
                 return _show_page(request, callbacks.ShowBallot(ballot.id)).prepend(receipt)
     return show_card(request, meeting).prepend(ChatOnly(receipt))  # a page opens with that fact

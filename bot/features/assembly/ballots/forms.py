@@ -458,7 +458,7 @@ def _content_to_answers(ballot: Ballot) -> dict[str, str]:
         }
     return {
         KIND: str(ballot.kind),
-        OPTIONS: "\n".join(option.title for option in ballot.options),
+        OPTIONS: "\n".join(ballot.option_titles),
         SEATS: seats,
         **election_form.to_answers(ballot),
         ELECTED_SEATS: "",
@@ -542,7 +542,7 @@ def _with_resolutions(ballot: Ballot, text: str) -> Ballot:
     """
     if not _may_have_resolution(ballot):
         text = ""
-    typed = resolutions.read_resolutions(text, [option.title for option in ballot.options])
+    typed = resolutions.read_resolutions(text, ballot.option_titles)
     if typed.by_title and ballot.seats > 1:
         raise Refusal("ballot-resolution-several-seats")
 

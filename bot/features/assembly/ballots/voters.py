@@ -67,8 +67,7 @@ def list_enterable_ids(request: Request, ballot: Ballot, box: BallotBox) -> set[
     """Return the organisations for which the user, as staff, can enter or correct a vote."""
     if ballot.is_secret:
         return set()
-    voter_ids = {entry.organisation_id for entry in box.voters}
-    return voter_ids - box.pressed_votes.keys() - set(request.list_acting_ids())
+    return box.voter_ids - box.pressed_votes.keys() - set(request.list_acting_ids())
 
 
 def may_enter_any(request: Request, ballot: Ballot, own_box: BallotBox) -> bool:

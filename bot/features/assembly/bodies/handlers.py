@@ -154,7 +154,7 @@ def _meeting_buttons(body: Body, meetings: Sequence[Meeting]) -> list[Button]:
     """Return the buttons that call a meeting: a new one, and one like the latest of `meetings`."""
     buttons = [Button(Text("body-call-meeting"), callbacks.CallMeeting(body.id)).as_primary()]
     for meeting in meetings:
-        if not (meeting.is_remote or meeting.cancel_reason):
+        if not meeting.is_remote_or_cancelled:
             buttons.append(Button(Text("body-repeat-meeting"), callbacks.CopyMeeting(meeting.id)))
             break
     return buttons

@@ -64,7 +64,7 @@ _Item = RegisterEntry | _AwaitedResult
 
 def register_screen(request: Request, body: Body | None = None) -> Screen:
     """Return the decisions of all bodies or of one, the latest first."""
-    bodies = {each.id: each for each in request.store.bodies.list_all()}
+    bodies = request.store.bodies.load_by_id()
     items: list[_Item] = [*_list_awaited_ballots(request), *_list_awaited_typed(request)]
     items += request.store.decisions.list_entries()
     items.sort(key=lambda item: item.decided_on, reverse=True)

@@ -127,7 +127,7 @@ def _outcome(meeting: Meeting, edition: Edition | None) -> Status:
 def _table(
     request: Request, meetings: Sequence[Meeting], statuses: Mapping[int, Status | None]
 ) -> Table[Meeting]:
-    bodies = {body.id: body for body in request.store.bodies.list_all()}
+    bodies = request.store.bodies.load_by_id()
     is_long = len(meetings) > MAX_SHORT_LIST
     years = {local_day(request, meeting.starts_at).year for meeting in meetings}
     is_grouped = is_long or years != {request.today.year}  # only the subheading has the year

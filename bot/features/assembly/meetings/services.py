@@ -21,6 +21,7 @@ from bot.features.assembly.models import OVERRUN, Guest, Meeting, Rsvp, Stage
 from bot.features.assembly.operations import meetings
 from bot.features.assembly.operations.roll import list_invited_ids, list_seats
 from bot.features.assembly.operations.times import follow_edit
+from bot.features.assembly.policies import may_see
 from bot.features.people.listings.services import find_or_add_person, find_other_holder
 from bot.features.roadmap.template import follow_moved_meeting
 from bot.framework.forms.engine import Answers
@@ -80,6 +81,11 @@ def list_upcoming(request: Request) -> list[Meeting]:
     return [
         meeting for meeting in upcoming if meeting.body_id in body_ids or meeting.id in guest_of_ids
     ]
+
+
+def list_visible_upcoming(request: Request) -> list[Meeting]:
+    """Return those of `list_upcoming` that the user may see."""
+    return [meeting for meeting in list_upcoming(request) if may_see(request, meeting)]
 
 
 def list_future_ids(context: Context) -> list[int]:

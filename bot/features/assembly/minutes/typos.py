@@ -80,7 +80,7 @@ def list_matches(context: Context, meeting: Meeting, wrong: str, right: str = ""
         texts += _list_fields(record).values()
     for ballot in _list_counted(context, meeting):
         texts.append(ballot.words_to_reuse)
-        texts += [option.title for option in ballot.options]
+        texts += ballot.option_titles
         texts += _list_resolutions(ballot, _list_winners(context, ballot))
 
     places = []

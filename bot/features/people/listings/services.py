@@ -281,7 +281,7 @@ def change_role(request: Request, listing: Listing, role: ListingRole) -> None:
     text = Text.of(
         "listing-role-notice",
         organisation=request.store.organisations.get(listing.organisation_id).name,
-        name=listing.name or listing.email,
+        name=listing.name_or_email,
         role=str(role),
     )
     tell_organisation(

@@ -190,4 +190,4 @@ def main_choice(organisation: Organisation, people: Sequence[Listing]) -> Choice
     main = find_main(people)
     if main is None:
         return Choice(lines(Text("directory-no-main"), colleagues), options)
-    return Choice(lines(main.name or main.email, joined(describe_phone(main), colleagues)), options)
+    return Choice(lines(main.name_or_email, joined(describe_phone(main), colleagues)), options)

@@ -59,10 +59,14 @@ class ColumnState:
         return len(printings) - printings.count(self.column.printing)
 
 
+def _voter_ids(participants: Sequence[Organisation]) -> set[int]:
+    return {participant.id for participant in participants if participant.votes}
+
+
 def load_states(request: Request, participants: Sequence[Organisation]) -> list[ColumnState]:
     """Return all columns, in the order of the register."""
     columns = request.store.use(RegisterColumnRepository).list_all()
-    voter_ids = {participant.id for participant in participants if participant.votes}
+    voter_ids = _voter_ids(participants)
     cells_by_column = load_printed_cells(request, columns, voter_ids)
     states = []
     for column in columns:
@@ -76,7 +80,7 @@ def find_gaps(
     request: Request, participants: Sequence[Organisation], states: Sequence[ColumnState]
 ) -> dict[GapKind, list[GapItem]]:
     """Return the columns that get no total, and those that lack some voter's value."""
-    voter_ids = {participant.id for participant in participants if participant.votes}
+    voter_ids = _voter_ids(participants)
     are_enough_for_total = len(voter_ids) >= MIN_VALUES_IN_PRINTED_TOTAL
     running = request.store.use(FigureRequestRepository).list_running(request.now)
     without_total = _list_unprinted_totals(request, states)

@@ -46,13 +46,13 @@ class RegisterColumnRepository(Repository):
         """Return the cells that were ever filled, also those of former participants."""
         ids = json.dumps(list(column_ids))
         cells = self._sql.list_of("list_cells_of_columns", _cell_from_row, ids=ids)
-        return {cell.key: cell for cell in cells}
+        return _by_key(cells)
 
     def load_cells_of_organisations(self, organisation_ids: Collection[int]) -> dict[CellKey, Cell]:
         """Return the cells that were ever filled, of all columns and years."""
         ids = json.dumps(list(organisation_ids))
         cells = self._sql.list_of("list_cells_of_organisations", _cell_from_row, ids=ids)
-        return {cell.key: cell for cell in cells}
+        return _by_key(cells)
 
     def load_values_of_columns(self, column_ids: Collection[int]) -> dict[CellKey, CellValue]:
         """Return the known values, also those of former participants."""
@@ -68,7 +68,7 @@ class RegisterColumnRepository(Repository):
         """Return the cells of one year of each column, given as {column id: year}."""
         wanted = [{"column_id": column_id, "year": year} for column_id, year in years.items()]
         cells = self._sql.list_of("list_cells_of_years", _cell_from_row, years=json.dumps(wanted))
-        return {cell.key: cell for cell in cells}
+        return _by_key(cells)
 
     def load_latest_years(self) -> dict[int, int]:
         """Map the id of each column that has values to the latest year that has one."""
@@ -107,3 +107,7 @@ def _cell_from_row(row: Any) -> Cell:  # noqa: ANN401 - a database row
     if row["printing_limit"] is None:
         return Cell(key, value)
     return Cell(key, value, Printing(row["printing_limit"]))
+
+
+def _by_key(cells: Collection[Cell]) -> dict[CellKey, Cell]:
+    return {cell.key: cell for cell in cells}

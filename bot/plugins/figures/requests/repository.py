@@ -34,7 +34,7 @@ class FigureRequestRepository(Repository):
     def list_running(self, now: datetime) -> list[FigureRequest]:
         """Return those that take answers and whose deadline is ahead, the most urgent first."""
         found = self._to_requests(self._sql.all("list_running_figure_requests", now=now))
-        return [figure_request for figure_request in found if figure_request.takes_answers]
+        return _keep_taking_answers(found)
 
     def load_asked_ids(self) -> dict[tuple[int, int], set[int]]:
         """Map (column id, year) to the organisations that were asked for it, and so can see it."""
@@ -51,7 +51,7 @@ class FigureRequestRepository(Repository):
         found = self._to_requests(
             self._sql.all("list_figure_requests_asked_of", ids=json.dumps(list(organisation_ids)))
         )
-        return [figure_request for figure_request in found if figure_request.takes_answers]
+        return _keep_taking_answers(found)
 
     def is_answered(self, request_id: int) -> bool:
         """Return whether any organisation has ever answered, even one that has left since."""
@@ -95,3 +95,7 @@ def _request_from_row(row: Any, all_columns: Sequence[RegisterColumn]) -> Figure
     for column_id, printing in json.loads(row["promises"]).items():
         promises[int(column_id)] = Printing(printing)
     return from_row(FigureRequest, row, columns=columns, promises=promises)
+
+
+def _keep_taking_answers(found: list[FigureRequest]) -> list[FigureRequest]:
+    return [figure_request for figure_request in found if figure_request.takes_answers]
