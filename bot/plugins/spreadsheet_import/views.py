@@ -24,13 +24,17 @@ from bot.framework.screen import (
     Figure,
     Figures,
     Folded,
+    FoldedLast,
     Heading,
+    NotInChat,
     Row,
     Screen,
     Table,
     Text,
     TextInput,
     Unfolded,
+    by_channel,
+    joined,
     lines,
     screen,
 )
@@ -63,6 +67,7 @@ T = TypeVar("T")
 
 _MAX_LISTED = 5
 """How many names at one address are shown."""
+_COLUMNS_PER_PARAGRAPH = 10
 
 _FAULT_TEXT_KEYS: dict[str, tuple[str, str]] = {
     UnreadableReason.BROKEN: ("import-unreadable-broken", "import-unreadable-broken-body"),
@@ -188,7 +193,7 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     if pending.file or split_table(join_messages(pending.messages)):  # plain lines have no columns
         meanings, samples = _describe_layout(parsed, column_views.describe_sources(plan.columns))
         blocks.append(meanings)
-    blocks.append(Unfolded(_drop_zeros(figures)))
+    blocks.append(FoldedLast(_drop_zeros(figures)))
     if warnings := _list_warnings(plan):
         blocks.append(Callout("warning", Text("import-warnings"), text=lines(*warnings)))
     if callout := column_views.new_columns_callout(plan.columns, import_without):
@@ -288,7 +293,9 @@ def _list_warnings(plan: Plan) -> list[Text]:
     if plan.sameness_questions:
         warnings.append(Text.of("import-likely-count", count=len(plan.sameness_questions)))
     if plan.questions:
-        warnings.append(Text.of("import-shared-count", count=len(plan.questions)))
+        brief = Text.of("import-shared-brief", count=len(plan.questions))
+        full = Text.of("import-shared-count", count=len(plan.questions))
+        warnings.append(by_channel(chat=brief, elsewhere=full))
     if doubtful_count := sum(not row.is_participant for row in plan.doubtful_rows):
         warnings.append(Text.of("import-doubtful-count", count=doubtful_count))
     return warnings
@@ -312,16 +319,27 @@ def _describe_layout(parsed: ParsedList, own_labels: Mapping[int, Text]) -> tupl
     if len(parsed.sheet_names) > 1:
         blocks.append(Facts({"import-sheet": parsed.sheet_names[parsed.sheet - 1]}))
     table = Table(rows, lambda row: row, heads, caption=Text("import-layout"))
-    meanings = Table(rows, lambda row: Row(row.title), caption=table.caption)
     samples = replace(table, caption=Text("import-first-values"))
-    return Unfolded(*blocks, replace(table, in_chat=meanings)), ChatOnly(Folded(samples))
+    meanings = _run_titles_together(rows)
+    return Unfolded(*blocks, NotInChat(table), ChatOnly(meanings)), ChatOnly(Folded(samples))
+
+
+def _run_titles_together(rows: Sequence[Row]) -> Table[int]:
+    """Write the columns' meanings as paragraphs: a line for each would fill a phone's screen."""
+    titles = [row.title for row in rows]
+
+    def to_row(start: int) -> Row:
+        return Row(lines(joined(*titles[start : start + _COLUMNS_PER_PARAGRAPH])))
+
+    starts = range(0, len(titles), _COLUMNS_PER_PARAGRAPH)
+    return Table(starts, to_row, caption=Text("import-layout"))
 
 
 def _join_first(texts: Sequence[str]) -> str:
-    joined = "; ".join(texts[:_MAX_LISTED])
+    first = "; ".join(texts[:_MAX_LISTED])
     if len(texts) > _MAX_LISTED:
-        return f"{joined}; …"
-    return joined
+        return f"{first}; …"
+    return first
 
 
 def _questions_table(questions: Sequence[T], to_row: Callable[[T], Row], caption: Text) -> Table[T]:
@@ -410,7 +428,7 @@ def _describe_changes(plan: OrganisationPlan) -> Iterator[Text]:
         if person.listing is None:
             yield _describe_new_person(person)
             continue
-        name = person.listing.name or person.listing.email
+        name = person.listing.name_or_email
         for column in person.filled:
             value = _value_text(column, getattr(person.details, column))
             yield Text.of("import-filled-person", column=heading(column), name=name, value=value)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from bot.framework.chat_layout.sizes import LINES_PER_KEYBOARD_ROW, MAX_LINES, count_lines
 from tests.plugins.spreadsheet_import.steps import (
     import_list,
     make_xlsx,
@@ -13,7 +14,7 @@ from tests.plugins.spreadsheet_import.steps import (
 from tests.scenarios.features.people.test_nothing_lost_or_invented import BAD_INN, STATUSES
 from tests.support.labels import ru
 from tests.support.steps.people import register_organisers
-from tests.support.users import ORGANISER
+from tests.support.users import ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
@@ -212,3 +213,31 @@ async def test_the_first_page_warns_of_each_doubt_once(cluster: World) -> None:
     assert ru("import-is-subheading") in first_page
     assert "Не удалось прочитать 1 значение" in first_page
     assert "Адресов с несколькими именами: 1" in first_page
+
+
+async def test_only_warnings_and_questions_make_a_preview_scroll(cluster: World) -> None:
+    headings = ("№", "Организация", "ИНН", "ФИО", "Должность", "Телефон", "Почта", "Адрес")
+    rows = [("", "Промышленность", "", "", "", "", "", "")]
+    names = ["Орлова Анна", "Петров Иван", "Лосев Глеб", "Ким Олег", "Сомов Пётр"]
+    for number, name in enumerate(names, 1):
+        member = participant(number + 1)
+        person = (name, "Директор", member.phone, f"office{number % 4}@example.org")
+        rows.append((str(number), member.short_name, member.inn, *person, member.address))
+    await upload_spreadsheet(cluster, make_xlsx(headings, *rows))
+
+    shown = cluster.unfolded(ORGANISER)
+    assert shown.count(" → ") == len(headings)
+    doubts = shown[shown.index(ru("import-warnings")) : shown.index("Страница")].strip()
+    assert ru("import-is-subheading") in doubts
+    assert ru("import-is-shared") in doubts
+    doubts_with_buttons = count_lines(doubts) + 2 * LINES_PER_KEYBOARD_ROW
+    assert cluster.height(ORGANISER) - doubts_with_buttons <= MAX_LINES
+    await cluster.presses(ORGANISER, "→")
+    assert cluster.height(ORGANISER) <= MAX_LINES
+
+
+async def test_a_wide_sheet_shows_the_meaning_of_every_column(cluster: World) -> None:
+    headings = ("Организация", *(f"Показатель {number}" for number in range(22)))
+    await upload_spreadsheet(cluster, make_xlsx(headings, ("ООО Лад", *range(1, 23))))
+    for heading in headings:
+        assert f"{heading} → " in cluster.unfolded(ORGANISER)

@@ -75,6 +75,7 @@ import-is-undecided = Without an answer it is added as an observer, with a task 
 import-make-same-organisation = The same one
 import-make-other-organisation = Another one
 import-shared-count = Addresses with several names: { $count }. Check them below.
+import-shared-brief = Addresses with several names: { $count }
 import-shared = The same person, or a shared mailbox?
 import-shared-row = { $email }: { $names }
 import-is-shared = Taken as a shared mailbox. It gets the emails, and the people join by invitation.

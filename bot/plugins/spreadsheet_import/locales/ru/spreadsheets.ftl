@@ -78,6 +78,7 @@ import-is-undecided = Без ответа она добавится наблюд
 import-make-same-organisation = Та же самая
 import-make-other-organisation = Это другая
 import-shared-count = Адресов с несколькими именами: { $count }. Проверьте их ниже.
+import-shared-brief = Адресов с несколькими именами: { $count }
 import-shared = Один человек или общий ящик?
 import-shared-row = { $email }: { $names }
 import-is-shared = Считаем, что это общий ящик. Письма идут на него, а люди входят по приглашениям.
