@@ -23,7 +23,7 @@ LATE_ANSWER_PERIOD = timedelta(days=30)
 def find_for_subject(context: Context, item: InboxItem) -> Confidentiality[Any] | None:
     """Return the confidentiality of the type of record to which an item replies, if it has any."""
     record_types = context.app.features.record_types
-    if item.subject_type not in record_types:
+    if item.subject_type is None or item.subject_type not in record_types:
         return None
     return record_types[item.subject_type].responding.confidentiality
 
