@@ -30,7 +30,7 @@ from bot.features.assembly.models import FOR, Ballot
 from bot.features.assembly.operations import integrity
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
-from bot.framework.forms.callbacks import ResumeForm, SubmitForm
+from bot.framework.forms.callbacks import KeepAnswer, PickOption, ResumeForm, SubmitForm
 from bot.framework.i18n import Language
 from bot.framework.records import copies
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile, ShowHistory
@@ -122,6 +122,8 @@ async def test_open_work_is_finished_and_everything_verifies(upgraded: World):
 async def test_notices_that_waited_for_the_morning_go_once_and_keep_their_time(
     release: Path, tmp_path: Path
 ):
+    if release.name not in {"1.0.0", "1.1.0"}:
+        pytest.skip("later versions never make a notice wait")
     settings, facts = install_release(release, tmp_path)
     calendar = WorkCalendar("RU", settings.time_zone)
     morning = calendar.next_working_day_at(QUIET_HOURS_END, after=facts.saved_at)
@@ -405,6 +407,10 @@ async def submit_drafts(world: World) -> None:
     assert drafts
     for draft in drafts:
         await chat.send(ResumeForm(draft.subject, draft.form))
+        if draft.form == "legal_forms":  # since 1.2.0, that proposal begins with this choice
+            await chat.press(PickOption, option=1)
+            await chat.press(PickOption, option=2)
+            await chat.press(KeepAnswer)
         await chat.press(SubmitForm)
     assert await chat.read(lambda r: r.store.drafts.list_for_person(r.actor.id)) == []
 
