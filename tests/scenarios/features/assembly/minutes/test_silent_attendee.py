@@ -17,4 +17,4 @@ async def test_it_is_called_present_and_told_that_it_has_no_vote(world: World) -
     assert "Утвердить план — не голосовала" in world.unfolded(CHAIR)
     result = await open_card(world, CHAIR, ballot)
     assert "Присутствовали 7 из" in result
-    assert "1 организация присутствовала, но не голосовала" in result
+    assert "Не голосовала 1 из присутствовавших" in result
