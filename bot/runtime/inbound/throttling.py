@@ -140,7 +140,7 @@ class DoubleTapGuard:
         is_below_permanent = event.is_on_permanent and not reply.can_replace_message(event)
         is_below_card = reply.send_as_new and not (reply.permanent or reply.refused)
         if is_below_permanent or is_below_card:
-            self._last_replies[incoming.chat_id] = (_identify(event, reply), now)
+            self._last_replies[incoming.chat_id] = (self._identify(event, reply), now)
             return reply
         self._last_replies.pop(incoming.chat_id, None)
         return self._protect_permanent((incoming.chat_id, event.message_id), event, reply)
@@ -180,8 +180,9 @@ class DoubleTapGuard:
         if chat_id not in self._last_replies:
             return False
         previous, previous_at = self._last_replies[chat_id]
-        return abs(now - previous_at) < DOUBLE_TAP_WINDOW and previous == _identify(press, reply)
+        is_same = previous == self._identify(press, reply)
+        return is_same and abs(now - previous_at) < DOUBLE_TAP_WINDOW
 
-
-def _identify(press: ButtonPress, reply: Reply) -> tuple[int | None, str, str]:
-    return press.message_id, press.data, reply.rendered.content_hash()
+    def _identify(self, press: ButtonPress, reply: Reply) -> tuple[int | None, str, str]:
+        data = "" if self._is_confidential(press) else press.data
+        return press.message_id, data, reply.rendered.content_hash()
