@@ -153,13 +153,17 @@ def _find_notice_time(context: Context, meeting: Meeting) -> datetime | None:
 def _find_move_notice_time(context: Context, meeting: Meeting) -> datetime | None:
     """Return when people were last told of a new start.
 
-    An edit that was undone before anybody was told is no move, nor is one made after the event.
+    An edit that was undone before anybody was told is no move, nor is one made before the first
+    notice went out or after the event.
     """
+    first_notice_at = _find_notice_time(context, meeting)
+    if first_notice_at is None:
+        return None
     subject = Subject.of(meeting)
     untold = [
         change
         for change in reversed(context.store.changes.list_for(subject))
-        if change.field == MEETING_START_KEY and change.at < meeting.held_at
+        if change.field == MEETING_START_KEY and first_notice_at <= change.at < meeting.held_at
     ]
     notified_at = None
     for queued_at, sent_at in context.store.copies.list_correction_times(subject):

@@ -12,11 +12,13 @@ from bot.features.assembly.agenda.callbacks import FinishMeeting
 from bot.features.assembly.meetings import forms as meeting_forms
 from bot.features.assembly.meetings import services as meeting_services
 from bot.features.assembly.meetings.agenda_question import AGENDA
+from bot.features.assembly.minutes.content import collect
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations.attendance import check_in
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.assembly.operations.roll import list_seats
 from bot.framework.request import Request
+from storage.sql import to_micros
 from tests.support.labels import ru
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
@@ -224,3 +226,18 @@ async def test_minutes_say_when_a_move_was_announced(
 
     facts = await read_facts(world, meeting)
     assert facts["Извещение"] == f"направлено 02.03.2026, 10:00 (НСК){move_notice}"
+
+
+async def test_start_corrected_before_the_notice_went_out_is_no_move(world: World) -> None:
+    await call_meeting(world, when="04.03.2026 09:30")
+    await edit_meeting(world, ru("label-meeting_start"), "04.03.2026 10:00")
+    await wait(world)
+    sent_at = to_micros(at(2, "12:00"))
+    await world.execute(f"UPDATE outbox SET finished_at = {sent_at} WHERE kind = 'notice'")
+    world.clock.current_time = at(4, "10:05")
+
+    content = await as_organiser(
+        world, lambda request: collect(request, request.store.meetings.get(1))
+    )
+    assert content.notified_at == at(2, "12:00")
+    assert content.move_notified_at is None
