@@ -182,6 +182,7 @@ async def answer_the_poll(story: Story) -> None:
     await story.secretary.page.reload()
     await story.secretary.sees(*story.organisations)
     await story.camera.site("poll-site", story.secretary)
+    await story.secretary.presses("poll-close")
 
 
 async def call_the_meeting(story: Story) -> None:
