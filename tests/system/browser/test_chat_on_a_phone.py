@@ -41,11 +41,14 @@ async def test_each_screen_is_in_view_as_a_whole_with_every_label(
             "sendMessage",
             chat_id=IVAN,
             text=message.text,
-            entities=message.entities,
             reply_markup=keyboard,
         )
+        # The bot sends only HTML, so the fake takes no entities. The page has not read it yet.
+        demo.telegram.data.messages[sent["message_id"]].entities = message.entities
         shown = page.locator(f'#messages > li[data-id="{sent["message_id"]}"]')
         await expect(shown).to_be_visible()
+        quotes = [entity for entity in message.entities if entity["type"].endswith("blockquote")]
+        await expect(shown.locator("blockquote")).to_have_count(len(quotes))
         size = await shown.evaluate(MEASURE_JS)
         if size["cut"] or (size["excess"] > 0 and name not in MAY_SCROLL):
             misfits[name] = size
