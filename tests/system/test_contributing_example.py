@@ -30,6 +30,7 @@ def test_the_example_is_a_working_plugin(tmp_path: Path):
     assert_passes(tmp_path, "pytest -q tests/unit/storage/test_migrations.py -k numbered")
     assert_passes(
         tmp_path,
-        "pytest -q -k note tests/plugins/notes tests/lint/test_plugins.py"
+        "pytest -q -k note --ignore=tests/plugins/test_deletion.py"
+        " tests/plugins tests/lint/test_plugins.py"
         " tests/scenarios/framework/records tests/unit/storage/test_queries.py",
     )
