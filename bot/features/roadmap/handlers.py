@@ -454,7 +454,8 @@ def submit_result(request: Request, action_item: ActionItem, answers: Answers) -
 def tell_now(request: Request, action_item: ActionItem) -> Screen:
     """Send a milestone's waiting news. An old button must not hurry that of another one."""
     if not news.find_telling_time(request, action_item):
-        return show_action_item(request, action_item).prepend(Text("action-no-news-waits"))
+        card = show_action_item(request, action_item).prepend(Text("action-no-news-waits"))
+        return replace(card, is_refusal=True)
     news.tell_changes(request, news.choose_job_key(action_item))
     return show_action_item(request, action_item).prepend(Text("action-told"))
 

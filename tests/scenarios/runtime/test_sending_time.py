@@ -8,6 +8,7 @@ import pytest
 
 from bot.features.roadmap.models import Phase
 from tests.support.labels import has_reminder, has_text, ru
+from tests.support.presses import press_label
 from tests.support.steps import groups
 from tests.support.steps.absentee import answer, compose_vote, send_vote
 from tests.support.steps.announcements import (
@@ -197,6 +198,15 @@ async def test_reached_milestones_are_told_together_at_the_time_on_their_cards(c
     [news] = await wait_until(cluster, "2026-03-13 22:10", OTHER)
     assert "Устав" in news["text"]
     assert "Смета" in news["text"]
+
+
+async def test_double_tap_on_tell_them_now_leaves_its_receipt(cluster: World):
+    await reach_milestone(cluster, "Устав")
+    card = cluster.find_message_with_button(ORGANISER, ru("action-tell-now"))
+    for _ in range(2):
+        press_label(cluster.telegram, ORGANISER, card, ru("action-tell-now"))
+    await cluster.settle()
+    assert ru("action-told") in cluster.screen(ORGANISER)
 
 
 async def test_tell_them_now_sends_the_news_once(cluster: World):

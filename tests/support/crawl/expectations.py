@@ -90,8 +90,15 @@ _SECRETS = {
 }
 READERS = {secret: roles for secrets, roles in _SECRETS.items() for secret in secrets.split()}
 """A word planted in the cluster, or the end of a phone number -> who may see it."""
-POSTED = {"SharedMeeting", "SharedPlace", "SharedAgenda", "PollQuestion", SAMPLE_WORD}
-"""What the cards in the assembly's group show. Otherwise a group is read by strangers."""
+POSTED = {
+    "SharedMeeting",
+    "SharedPlace",
+    "SharedAgenda",
+    "PollQuestion",
+    "MilestoneTitle",
+    SAMPLE_WORD,
+}
+"""What the posts in the assembly's group show. Otherwise a group is read by strangers."""
 _SECRET_PATTERNS = collect_entries("crawl", "SECRET_PATTERNS")
 """A secret that is not shown as a word, such as a number -> how it is written for people."""
 

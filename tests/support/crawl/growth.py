@@ -30,7 +30,7 @@ _PERSON_COLUMNS = {
 """Tables whose rows are copied for representatives, with the column that names the person."""
 _ORGANISATION_COLUMNS = collect_items("crawl", "ORGANISATION_COLUMNS")
 """Each (table, column) that names an organisation without a foreign key."""
-_JOURNAL_ENTRY = "insert_journal_entry"
+_ONCE_PER_ACTION = {"insert_journal_entry", "update_action_item"}
 
 
 class GrowthCheck:
@@ -65,8 +65,9 @@ class GrowthCheck:
         # A list may load the rows of one page one by one, so compare clusters whose pages are full.
         smaller = self._count_enlarged(send, copies=MEASURED_ITEMS)
         extra = self._count_enlarged(send, copies=MEASURED_ITEMS + 1) - smaller
-        # A request that is journalled for each organisation is that many actions.
-        if extra and _JOURNAL_ENTRY not in extra:
+        # A request that is journalled for each organisation is that many actions. So is one that
+        # tells the news of each copy's own milestone.
+        if extra and _ONCE_PER_ACTION.isdisjoint(extra):
             self.findings[route] = ", ".join(f"{name} +{count}" for name, count in extra.items())
 
     def _count_enlarged(self, send: Send, *, copies: int) -> Counter[str]:
