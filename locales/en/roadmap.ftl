@@ -230,7 +230,7 @@ news-details = { $event ->
        *[other] Due on { $due } ({ $who })
     }
 news-moved = Now due on { $due } instead of { $old }
-news-result = The result: { $result }
+news-result = Result: { $result }
 news-decided = { $words } Source: { $citation }.
 news-assembly-held = The assembly was held. { $count ->
         [one] One organisation

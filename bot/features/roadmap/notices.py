@@ -281,12 +281,12 @@ def _to_row(context: Context, event: Event, item: ActionItem) -> Row:
     details: list[Value] = []
     if item.project_id:
         details.append(phase_text(item))
+    if not _is_reopened_in_public(event, item):
+        details.append(_details(event, item))
     if event is Event.DONE:
         result = describe_result(context, item) or quote_report(context, item)
         if result:
             details.append(Text.of("news-result", result=result))
-    if not _is_reopened_in_public(event, item):
-        details.append(_details(event, item))
     return Row(Capitalised(item.text), details)
 
 
