@@ -127,9 +127,10 @@ class DoubleTapGuard:
         A reply that would overwrite a message that has just become permanent is sent as a new
         message. One that repeats the previous reply below the pressed message within
         DOUBLE_TAP_WINDOW is reduced to its alert. A button is not refused just after it has
-        worked: the answer to the first press stands for both.
+        worked, nor does it give a second text to forward, such as an invitation with another link:
+        the answer to the first press stands for both.
         """
-        if self._refuses_second_tap(incoming, reply, now):
+        if self._is_needless_second_answer(incoming, reply, now):
             return replace(reply, rendered=RenderedScreen(""))
         event = incoming.event
         if not (isinstance(event, ButtonPress) and event.message_id and reply.rendered.html):
@@ -158,8 +159,10 @@ class DoubleTapGuard:
             self._permanent_digests[message_key] = digest
         return reply
 
-    def _refuses_second_tap(self, incoming: IncomingUpdate, reply: Reply, now: datetime) -> bool:
-        """Remember a tap that worked, and return whether the reply refuses its repetition."""
+    def _is_needless_second_answer(
+        self, incoming: IncomingUpdate, reply: Reply, now: datetime
+    ) -> bool:
+        """Remember a tap that worked, and return whether its answer also stands for this one."""
         event = incoming.event
         previous, previous_at = self._last_successes.pop(incoming.chat_id, (None, now))
         # A press on a page has no query. A browser shows only the last answer, so it needs one.
@@ -168,11 +171,13 @@ class DoubleTapGuard:
         if self._is_confidential(event):  # a secret vote must not be remembered
             return False
         button = (event.message_id, event.data)
-        if not reply.refused:
-            self._last_successes[incoming.chat_id] = (button, now)
-            return False
-        self._last_successes[incoming.chat_id] = (previous, previous_at)
-        return previous == button and abs(now - previous_at) < DOUBLE_TAP_WINDOW
+        is_repeated = previous == button and abs(now - previous_at) < DOUBLE_TAP_WINDOW
+        if reply.refused:
+            self._last_successes[incoming.chat_id] = (previous, previous_at)
+            return is_repeated
+        self._last_successes[incoming.chat_id] = (button, now)
+        is_only_text = not (reply.rendered.buttons or reply.rendered.alert)
+        return is_repeated and reply.permanent and is_only_text
 
     def _repeats_last_reply(
         self, chat_id: int, press: ButtonPress, reply: Reply, now: datetime

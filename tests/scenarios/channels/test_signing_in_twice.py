@@ -19,6 +19,7 @@ from bot.lib.refusal import Refusal
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.labels import ru
+from tests.support.presses import press_label
 from tests.support.steps.accounts import (
     emailed_code,
     mailbox,
@@ -34,6 +35,7 @@ from tests.support.steps.people import (
     open_person,
     register_organisers,
 )
+from tests.support.steps.records import texts
 from tests.support.web_client import HtmlForm, WebClient, WebSite
 from tests.support.world import World
 
@@ -158,6 +160,19 @@ async def test_invitation_survives_double_presses_in_the_chat(world: World) -> N
     for _ in range(2):
         await world.all_trigger({users.STRANGER: GiveConsent(Language.RU, code)})
         assert ru("invitation-take") in world.labels(users.STRANGER)
+
+
+async def test_double_tap_gives_one_invitation_that_works(world: World) -> None:
+    await open_person(world, LAD, NAME)
+    card = world.find_message_with_button(users.ORGANISER, ru("invitation-button"))
+    for _ in range(2):
+        press_label(world.telegram, users.ORGANISER, card, ru("invitation-button"))
+    await world.settle()
+
+    [invitation] = texts(world, users.ORGANISER, "start=")
+    await world.starts(users.STRANGER, extract_invitation_code(invitation))
+    await world.presses(users.STRANGER, ru("consent-agree"))
+    assert ru("invitation-take") in world.labels(users.STRANGER)
 
 
 async def test_own_invitation_is_not_called_broken(world: World, site: WebSite) -> None:
