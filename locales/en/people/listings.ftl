@@ -13,9 +13,9 @@ listing-make-main = Make main
 listing-erase = Erase personal data
 listing-own-addresses = My addresses
 listing-add-email = Enter my email
-listing-added = { $name } is now listed. { $has_email ->
+listing-added = { $name } is now listed. { $gets_email ->
         [True] The cluster’s next messages go to that email.
-       *[False] There is no email, so pass on an invitation for them to join.
+       *[False] They will get no emails, so pass on an invitation for them to join.
     }
 listing-is-main = { $name } is now the main representative.
 listing-is-over = This person is no longer listed for the organisation.
@@ -82,7 +82,7 @@ listing-successor = Somebody new?
 listing-successor-body = The new person gets the role, and this one loses access.
 listing-joined-telegram = Gets messages in Telegram
 listing-joined-email = Uses the website and email
-listing-not-joined = Gets emails, has not joined yet
+listing-not-joined = Has not joined yet
 listing-no-address = No address: pass on an invitation
 listing-unreachable = Messages do not arrive
 listing-role-notice = { $name } is now { $role ->

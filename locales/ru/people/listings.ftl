@@ -13,9 +13,9 @@ listing-make-main = Сделать основным
 listing-erase = Стереть данные
 listing-own-addresses = Мои адреса
 listing-add-email = Указать свою почту
-listing-added = { $name } теперь в списке. { $has_email ->
+listing-added = { $name } теперь в списке. { $gets_email ->
         [True] Следующие сообщения кластера придут на указанную почту.
-       *[False] Почты нет: чтобы человек подключился, передайте ему приглашение.
+       *[False] Писем не будет: чтобы человек подключился, передайте ему приглашение.
     }
 listing-is-main = { $name } теперь основной представитель.
 listing-is-over = Этого человека больше нет в списке организации.
@@ -82,7 +82,7 @@ listing-successor = Сменился человек?
 listing-successor-body = Роль перейдёт к новому человеку, а прежний потеряет доступ.
 listing-joined-telegram = Получает сообщения в Telegram
 listing-joined-email = Пользуется сайтом и почтой
-listing-not-joined = Получает письма, входа ещё не было
+listing-not-joined = Входа ещё не было
 listing-no-address = Нет адреса: передайте приглашение
 listing-unreachable = Сообщения не доходят
 listing-role-notice = { $organisation }: { $name } теперь { $role ->

@@ -675,3 +675,16 @@ async def test_another_spelling_on_a_card_ends_no_listing(cluster: EmailWorld) -
     shown = await edit(cluster, (LUCH, "Ким Олег"), ru("label-listing_email"), "kim@ya.ru")
     assert ru("listing-same-mailbox", email="kim@ya.ru", listed="kim@yandex.ru") in shown
     assert await cluster.rows("SELECT 1 FROM listings WHERE ended_at IS NOT NULL") == []
+
+
+async def test_a_cluster_with_mail_says_that_messages_go_to_the_email(cluster: EmailWorld) -> None:
+    card = await add_person(cluster, LAD, "Ким Олег, kim@example.org")
+    assert "придут на указанную почту" in card
+
+
+async def test_a_cluster_without_mail_asks_for_an_invitation_despite_an_email(world: World) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, IMPLANT, person=ANNA)
+    card = await add_person(world, IMPLANT.short_name, "Ким Олег, kim@example.org")
+    assert "Писем не будет" in card
+    assert "передайте ему приглашение" in card
