@@ -164,10 +164,11 @@ attendance-entered = <b>{ $count ->
         [one] One organisation is
        *[other] { $count } organisations are
     } checked in.</b>
-attendance-marked = { $count } { $count ->
-        [one] organisation
-       *[other] organisations
-    } marked{ $unnamed ->
+attendance-marked = { $count ->
+        [0] They are all marked
+        [one] { $count } organisation marked
+       *[other] { $count } organisations marked
+    }{ $unnamed ->
         [0] {""}
        *[other] , { $unnamed } without a name: see “Correct”
     }

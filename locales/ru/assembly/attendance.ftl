@@ -182,6 +182,7 @@ attendance-entered = <b>{ $count ->
        *[other] Отмечено { $count } организаций
     }.</b>
 attendance-marked = { $count ->
+        [0] Все они отмечены
         [one] Отмечена { $count } организация
         [few] Отмечены { $count } организации
        *[other] Отмечены { $count } организаций

@@ -24,6 +24,7 @@ from bot.framework.records.callbacks import GetGeneratedFile
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.labels import ru
+from tests.support.presses import press_label
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.attendance import (
@@ -211,6 +212,18 @@ async def test_one_press_counts_only_those_whom_it_checks_in(
     await world.presses(ORGANISER, ru("attendance-all-promised", count=1))
     assert world.alert(ORGANISER).startswith(ru("attendance-marked", count=1, unnamed=0))
     assert await list_present(world, running) == [1, 2]
+
+
+async def test_a_double_tap_does_not_say_that_nobody_was_checked_in(
+    world: World, running: Meeting
+) -> None:
+    await open_list(world, running)
+    label = ru("attendance-all-promised", count=2)
+    card = world.find_message_with_button(ORGANISER, label)
+    for _ in range(2):
+        press_label(world.telegram, ORGANISER, card, label)
+    await world.settle()
+    assert world.alert(ORGANISER) == "Все они отмечены"
 
 
 async def test_ticking_off_is_offered_once_and_above_the_list(
