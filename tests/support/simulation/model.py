@@ -850,8 +850,11 @@ class Model:
 
     def close_ballot(self, user: int, ballot: Ballot) -> bool:
         """A question of an absentee vote cannot be closed by itself."""
-        is_closable = ballot.state == "open" and ballot.procedure != "paper"
-        if ballot.meeting.is_remote or not (is_closable and self.runs(user, ballot.meeting)):
+        if ballot.meeting.is_remote or not self.runs(user, ballot.meeting):
+            return False
+        if ballot.state == "counted":  # a second press shows the result, and changes nothing
+            return True
+        if ballot.state != "open" or ballot.procedure == "paper":
             return False
         self._count(ballot)
         return True
