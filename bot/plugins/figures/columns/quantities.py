@@ -97,9 +97,9 @@ def _check_unit(number: Decimal, typed: _Unit, wanted: _Unit, unit: str | None) 
     converted = number * typed.multiplier / wanted.multiplier
     suggestion = to_typed(converted, ",")
     if unit is None:
-        raise Refusal("quantity-without-unit", suggestion=suggestion, number=suggestion)
+        raise Refusal("quantity-without-unit", suggestion=suggestion, number=converted)
     if counts_the_same:
-        raise Refusal("quantity-other-scale", suggestion=suggestion, number=suggestion, unit=unit)
+        raise Refusal("quantity-other-scale", suggestion=suggestion, number=converted, unit=unit)
     raise Refusal("quantity-other-unit", unit=unit)
 
 

@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 from bot.lib.parsing.decimals import to_typed
 from bot.lib.refusal import Refusal
 from bot.plugins.figures.columns.quantities import changes_meaning, is_same_unit, parse_quantity
+from tests.support.labels import en, ru
 
 
 def refusal_of(text: str, unit: str | None) -> Refusal:
@@ -72,6 +73,12 @@ def test_an_ambiguous_figure_is_refused_with_two_spellings_that_are_read(text: s
 )
 def test_another_multiplier_is_asked_about(text: str, unit: str | None, suggestion: str) -> None:
     assert refusal_of(text, unit).suggestion == suggestion
+
+
+def test_a_suggested_figure_is_written_in_the_readers_language() -> None:
+    refusal = refusal_of("50 тыс.", "млн руб.")
+    assert "0.05" in en(refusal.key, **refusal.details)
+    assert "0,05" in ru(refusal.key, **refusal.details)
 
 
 @pytest.mark.parametrize(
