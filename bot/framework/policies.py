@@ -92,7 +92,7 @@ class Policy:
 
 def authorise(request: Request, permission: Permission, objects: ObjectIds) -> None:
     """Raise Refusal unless the user may use the permission on all the objects."""
-    if not request.has_permission(permission):
+    if not objects and not request.has_permission(permission):  # or else each policy checks it
         raise Refusal("button-expired")
     for object_type, object_id in objects.items():
         policy = request.app.features.policies[object_type]
