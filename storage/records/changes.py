@@ -52,12 +52,16 @@ class ChangeRepository(Repository):
         """Return the entry of a record's creation, cancellation or deletion."""
         return self._sql.find("find_change", Change, **subject._asdict(), action=action)
 
+    def list_to_tell(self, subject: Subject) -> list[Change]:
+        """Return the edits that recipients have yet to hear of, oldest first."""
+        return self._sql.list_of("list_changes_to_tell", Change, **subject._asdict())
+
     def take_to_tell(self, subject: Subject) -> list[Change]:
         """Return the edits that recipients have yet to hear of, oldest first, and mark them.
 
         The next call does not return them again, so the caller must queue the message about them.
         """
-        changes = self._sql.list_of("list_changes_to_tell", Change, **subject._asdict())
+        changes = self.list_to_tell(subject)
         self._sql.change("mark_changes_told", **subject._asdict())
         return changes
 

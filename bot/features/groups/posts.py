@@ -23,7 +23,7 @@ from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.attendance.views import rsvp_options
 from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.ballots.status_and_terms import round_note
-from bot.features.assembly.meetings.views import period
+from bot.features.assembly.meetings.views import describe_untold_move, period
 from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meeting, Stage
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.polls import views as poll_views
@@ -151,7 +151,8 @@ def _meeting_card(context: Context, meeting: Meeting) -> Screen:
     title = _public(meeting.title)
     if meeting.cancel_reason:
         was_planned = Text.of("meeting-was-planned", at=meeting.starts_at)
-        return screen(Heading(Text.of("meeting-cancelled-title", title=title)), was_planned)
+        move = describe_untold_move(context, meeting)
+        return screen(Heading(Text.of("meeting-cancelled-title", title=title)), was_planned, move)
     place = _public(meeting.place) if meeting.place else Text("group-online")
     meta = [Meta(Icon.CLOCK, Capitalised(period(context, meeting))), Meta(Icon.PLACE, place)]
     post = screen(

@@ -167,6 +167,7 @@ meeting-was-at = It was: <s>{ $when }</s>
 meeting-cancelled-title = Meeting cancelled: { $title }
 meeting-cancelled-news = The meeting of { $day } is cancelled
 meeting-was-planned = The meeting will not take place. It was planned for { $at }.
+meeting-was-announced = It had been announced for { $at }.
 item-on-agenda = Item { $number } of the agenda. { $title }, { $at }
 meeting-cancelled-advice = There is no need to come. If the meeting is still in your calendar, remove it.
 meeting-recalled = You were invited to a meeting on { $at }. If it is still in your calendar, remove it.

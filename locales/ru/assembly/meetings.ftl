@@ -176,6 +176,7 @@ meeting-was-at = Было: <s>{ $when }</s>
 meeting-cancelled-title = Собрание отменено: { $title }
 meeting-cancelled-news = Собрание { $day } отменено
 meeting-was-planned = Собрание не состоится. Оно было назначено на { $at }.
+meeting-was-announced = Ранее оно было объявлено на { $at }.
 item-on-agenda = Вопрос { $number } повестки. { $title }, { $at }
 meeting-cancelled-advice = Приходить не нужно. Если собрание осталось в вашем календаре, удалите его.
 meeting-recalled = Вас приглашали на собрание { $at }. Если оно осталось в вашем календаре, удалите его.

@@ -13,7 +13,7 @@ from bot.features.assembly.agenda.parser import format_agenda
 from bot.features.assembly.attendance.guests import guest_options
 from bot.features.assembly.attendance.views import rsvp_options
 from bot.features.assembly.meetings import rules
-from bot.features.assembly.models import AgendaItem, Meeting, Stage
+from bot.features.assembly.models import MEETING_START_KEY, AgendaItem, Meeting, Stage
 from bot.features.assembly.views import card_status, covering_text
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
@@ -326,14 +326,24 @@ def list_cancelled_blocks(context: Context, meeting: Meeting) -> list[Block]:
     ]
 
 
+def describe_untold_move(context: Context, meeting: Meeting) -> Text | None:
+    """Name the start by which people know a meeting, if the news of its move has not gone yet."""
+    for change in context.store.changes.list_to_tell(Subject.of(meeting)):
+        if change.field == MEETING_START_KEY and change.old_value:
+            return Text.of("meeting-was-announced", at=datetime.fromisoformat(change.old_value))
+    return None
+
+
 def cancellation_notice(context: Context, meeting: Meeting) -> Screen:
+    move = describe_untold_move(context, meeting)
     write = write_button(Topic.MEETING, meeting.id).chat_only()
     buttons = [write, calendar_button(meeting).not_in_chat()]
-    message = screen(*list_cancelled_blocks(context, meeting), buttons=buttons)
+    message = screen(*list_cancelled_blocks(context, meeting), Unfolded(move), buttons=buttons)
     return message.marked(Marker.MEETING).reworded_for_email(
         Heading(Text.of("meeting-cancelled-title", title=meeting.title)),
         Text("email-meeting-cancelled"),
         Facts({"email-was-planned": meeting.starts_at, "email-reason": meeting.cancel_reason}),
+        move,
         Text("meeting-cancelled-advice"),
     )
 

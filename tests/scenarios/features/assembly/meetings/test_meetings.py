@@ -398,6 +398,22 @@ async def test_after_an_rsvp_it_is_cancelled_with_its_ballots_and_its_event(clus
     assert "Зал занят" in await open_meeting(cluster, SECOND)
 
 
+@pytest.mark.parametrize(("minutes", "is_move_told"), [(2, False), (11, True)])
+async def test_cancellation_after_a_move_names_the_day_that_people_were_told(
+    cluster: World, minutes: int, *, is_move_told: bool
+) -> None:
+    await call_meeting(cluster)
+    await cluster.presses(SECOND, ru("rsvp-coming"))
+    await edit_meeting(cluster, ru("label-meeting_start"), "27.03.2026 11:00")
+    await wait(cluster, minutes=minutes)
+    await open_meeting(cluster, ORGANISER, ru("meeting-cancel"))
+    await cluster.says(ORGANISER, "Зал занят")
+    await cluster.presses(ORGANISER, ru("meeting-cancel-yes"))
+    await wait(cluster, minutes=11)
+    assert cluster.screen(SECOND).startswith("Собрание 27 марта отменено")
+    assert ("объявлено на 16 марта" in cluster.screen(SECOND)) is not is_move_told
+
+
 async def test_cancelling_deletes_the_files_of_its_items(cluster: World) -> None:
     await call_meeting(cluster)
     await cluster.presses(SECOND, ru("rsvp-coming"))
