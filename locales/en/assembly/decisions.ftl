@@ -74,7 +74,7 @@ table-decision-text = Decision
 table-decision-repealed-by = Repealed by decision
 
 dissent-button = Add a dissent
-dissent-to-which = What do you disagree with?
+dissent-to-which = Choose what you disagree with
 dissent-to-nothing = Nothing was resolved or put to a vote here
 dissent-write-instead = Send any remark on the minutes to the organisers.
 form-name-dissent = dissent

@@ -74,7 +74,7 @@ table-decision-text = Решение
 table-decision-repealed-by = Отменено решением
 
 dissent-button = Особое мнение
-dissent-to-which = С чем вы не согласны?
+dissent-to-which = Выберите, с чем вы не согласны
 dissent-to-nothing = Здесь ничего не решали и не ставили на голосование
 dissent-write-instead = Замечание к протоколу напишите организаторам.
 form-name-dissent = особое мнение
