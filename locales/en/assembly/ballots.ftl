@@ -176,6 +176,7 @@ ballot-how-to-mark = Mark up to { $most } and confirm. A second press removes a 
 ballot-how-to-rank = Press the options in order, the best first, and confirm. A second press removes an option. Those that you leave out share the last place.
 ballot-chosen = You chose: { $choice }
 ballot-confirm-open = <b>Your vote is not cast</b> until you confirm it.
+ballot-confirm-change = <b>The earlier vote stands</b> until you confirm this one.
 ballot-confirm-secret = <b>Your vote is not cast yet.</b> Once confirmed, it cannot be changed.
 ballot-panel-receipt = <b>{ $source ->
         [entered] Vote entered by an organiser

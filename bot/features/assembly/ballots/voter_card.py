@@ -131,7 +131,11 @@ def _ask_to_confirm(meeting: Meeting, ballot: Ballot, voter: Voter, marks: str) 
     marked = Text.of("ballot-strong", text=chosen)
     if takes_several(ballot) and marks.isupper():
         marked = Text.of("ballot-marked", count=len(marks), most=ballot.max_marks, choice=choice)
-    warning = Text("ballot-confirm-secret" if ballot.is_secret else "ballot-confirm-open")
+    warning = Text("ballot-confirm-open")
+    if ballot.is_secret:
+        warning = Text("ballot-confirm-secret")
+    elif voter.has_voted:
+        warning = Text("ballot-confirm-change")
     panel = own_panel(meeting, ballot, voter, marks)
     confirm = confirm_button(ballot, voter.organisation_id, marks)
     return [

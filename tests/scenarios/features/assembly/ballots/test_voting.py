@@ -148,6 +148,14 @@ async def test_marks_are_toggled_limited_and_confirmed(cluster):
     assert await list_votes(cluster) == [(1, "CD", "own")]
 
 
+async def test_a_stray_mark_after_voting_says_that_the_vote_stands(cluster):
+    fields = {"kind": BallotKind.CHOICE, "options": PEOPLE, "seats": 2, "max_marks": 2}
+    await open_card(cluster, FIRST, await open_remote_ballot(cluster, **fields))
+    assert ru("ballot-confirm-open") in await cluster.presses(FIRST, "Вера")
+    assert ru("ballot-confirm-change") in await cluster.presses(FIRST, CONFIRM, "Глеб")
+    assert await list_votes(cluster) == [(1, "C", "own")]
+
+
 @pytest.mark.essential
 async def test_a_ranking_is_built_on_the_page_without_an_address(cluster):
     fields = {"kind": BallotKind.RANKING, "options": PEOPLE, "max_marks": 4}
