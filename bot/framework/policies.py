@@ -92,7 +92,8 @@ class Policy:
 
 def authorise(request: Request, permission: Permission, objects: ObjectIds) -> None:
     """Raise Refusal unless the user may use the permission on all the objects."""
-    if not objects and not request.has_permission(permission):  # or else each policy checks it
+    # If there are objects, `Policy.check` tests the permission for each of them.
+    if not objects and not request.has_permission(permission):
         raise Refusal("button-expired")
     for object_type, object_id in objects.items():
         policy = request.app.features.policies[object_type]

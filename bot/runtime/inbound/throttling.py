@@ -162,7 +162,11 @@ class DoubleTapGuard:
     def _is_needless_second_answer(
         self, incoming: IncomingUpdate, reply: Reply, now: datetime
     ) -> bool:
-        """Remember a tap that worked, and return whether its answer also stands for this one."""
+        """Return whether this reply answers the second tap of a double tap and should not be shown.
+
+        That is so if the first tap worked, and this reply is either a refusal or a permanent text
+        without buttons, such as a second invitation. Each tap that works is remembered for this.
+        """
         event = incoming.event
         previous, previous_at = self._last_successes.pop(incoming.chat_id, (None, now))
         # A press on a page has no query. A browser shows only the last answer, so it needs one.
