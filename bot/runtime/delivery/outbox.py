@@ -9,7 +9,7 @@ import re
 from collections.abc import Callable, Collection
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
-from functools import partial
+from functools import lru_cache, partial
 
 import structlog
 
@@ -244,7 +244,7 @@ class OutboxWorker(SleepingWorker):
         if is_group:
             _update_group_state(Context(now, store, self._app), delivery, result)
         if result.message_id is not None:
-            live_callback = RenderedScreen.from_json(delivery.body).live
+            live_callback = _load_body(delivery.body).live
             if live_callback:
                 store.live_cards.add_dormant(
                     delivery.person_id, result.message_id, live_callback, now
@@ -328,7 +328,7 @@ class OutboxWorker(SleepingWorker):
     async def _send(self, delivery: Delivery) -> tuple[int, ...]:
         """Send, edit or delete a message, and return the ids that the channel reports."""
         rendered = replace(
-            RenderedScreen.from_json(delivery.body),
+            _load_body(delivery.body),
             topic_id=delivery.topic_id,
             is_silent=timing.is_silent(self._app.calendar, delivery.kind, self._now()),
         )
@@ -379,6 +379,12 @@ class OutboxWorker(SleepingWorker):
             await self._database.transaction(unit)
         except DatabaseUnavailableError as error:
             _LOG.warning("results not saved at shutdown, messages will be resent: %s", error)
+
+
+@lru_cache(maxsize=8)
+def _load_body(body: str) -> RenderedScreen:
+    """Deserialise a body once for a whole broadcast, whose messages share a few."""
+    return RenderedScreen.from_json(body)
 
 
 def _finish(store: Store, delivery: Delivery, result: AttemptResult, now: datetime) -> bool:
