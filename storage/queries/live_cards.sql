@@ -34,10 +34,10 @@ UPDATE live_cards SET has_lost_buttons = 1 WHERE person_id = :person_id AND has_
 
 -- name: list_live_cards_to_refresh
 -- List the active cards and stale dormant ones, oldest first.
+-- Without CROSS JOIN, SQLite would look up the cards of every account.
 SELECT l.id, CAST(i.address AS BIGINT) AS telegram_id, l.message_id, l.callback_data, l.digest, l.has_lost_buttons, l.is_dormant, l.opened_at
-FROM live_cards l
-JOIN identities i ON i.person_id = l.person_id AND i.channel = 'telegram'
-WHERE l.is_dormant = 0 OR l.digest = ''
+FROM live_cards l CROSS JOIN identities i
+WHERE (l.is_dormant = 0 OR l.digest = '') AND i.person_id = l.person_id AND i.channel = 'telegram'
 ORDER BY l.id LIMIT :limit;
 
 -- name: is_live_card_unchanged$
