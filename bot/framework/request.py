@@ -21,7 +21,7 @@ from bot.lib.address import EMAIL, TELEGRAM, Address
 from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:
-    from bot.features.people.models import Organisation
+    from bot.features.people.models import Listing, Organisation
     from bot.framework.acting import ActingFor
     from bot.framework.app_context import AppContext  # avoids an import cycle
     from bot.framework.records.declaration import RecordType
@@ -333,6 +333,11 @@ class Request(Context):
 
     def has_permission(self, permission: Permission) -> bool:
         return is_allowed(self.actor, permission)
+
+    def list_own_listings(self) -> list[Listing]:
+        """Return the user's present listings, oldest first."""
+        load = partial(self.store.listings.list_for_person, self.actor.id)
+        return list(self._load_once("own listings", load))
 
     def list_own_organisations(self) -> list[Organisation]:
         """Return the participants for which the user is listed, even if only as a contact."""

@@ -246,7 +246,7 @@ def _find_changeable_on_item(
     if dissent is None or not dissent.is_written_by_another(request.actor.id):
         return dissent
     is_staff = request.store.votes.has_been_organiser(request.actor.id, since=dissent.at)
-    for listing in request.store.listings.list_for_person(request.actor.id):
+    for listing in request.list_own_listings():
         is_colleague = (
             listing.organisation_id == organisation_id and listing.listed_at <= dissent.at
         )

@@ -63,7 +63,7 @@ def upcoming_screen(request: Request) -> Screen:
         empty = Callout("neutral", Text("meetings-none"), text=hint)
         return _tab_screen(request, callbacks.ShowMeetings(), empty)
 
-    listings = request.store.listings.list_for_person(request.actor.id)
+    listings = request.list_own_listings()
     own_ids = [listing.organisation_id for listing in listings]
     answers = request.store.attendance.list_rsvps([meeting.id for meeting in meetings], own_ids)
     awaited = {response.subject for response in responses.list_owed_by(request, request.actor.id)}

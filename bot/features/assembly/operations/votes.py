@@ -79,7 +79,7 @@ def find_source(
     request: Request, ballot: Ballot, box: BallotBox, entry: RollEntry
 ) -> VoteSource | None:
     """Return how the user's vote for an organisation would count; None if they cannot cast it."""
-    for listing in request.store.listings.list_for_person(request.actor.id):
+    for listing in request.list_own_listings():
         is_theirs = listing.organisation_id == entry.organisation_id
         if is_theirs and request.may_act_for(entry.organisation_id):
             return _classify_press(request, ballot, box, entry, listing)

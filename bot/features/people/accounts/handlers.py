@@ -58,7 +58,7 @@ def save_own_name(request: Request, answers: Answers) -> Screen:
     request.use_daily_quota("own name", str(request.actor.id), MAX_DAILY_NAME_CHANGES)
     request.store.people.rename(request.actor.id, answers["text"])
     request.audit("own name changed", person=request.actor.ref)
-    for listing in request.store.listings.list_for_person(request.actor.id):
+    for listing in request.list_own_listings():
         activity.record(request, Act.PERSON_RENAMED, listing=listing)
     return show_account(request).prepend(Text("account-name-saved"))
 
