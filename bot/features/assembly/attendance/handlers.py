@@ -196,8 +196,15 @@ def check_in_by_link(request: Request, payload: str) -> Screen | None:
         raise Refusal("attendance-not-representative")
     services.check_is_open(request, meeting)
     seats = list_seats(request, meeting, request.list_acting_ids())
+    must_ask = False
     for seat in seats:
-        services.check_in_self(request, meeting, seat, rules.expected_mode(meeting, seat))
+        mode = rules.scanned_mode(meeting, seat)
+        if mode is None:
+            must_ask = True
+        else:
+            services.check_in_self(request, meeting, seat, mode)
+    if must_ask:
+        return show_card(request, meeting)  # it offers "I am here" and "I am online"
     if seats:
         return _show_after_check_in(request, meeting, seats)
 

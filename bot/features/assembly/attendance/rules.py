@@ -127,6 +127,18 @@ def expected_mode(meeting: Meeting, seat: Seat) -> Presence:
     return modes[0]
 
 
+def scanned_mode(meeting: Meeting, seat: Seat) -> Presence | None:
+    """Return the way of attending that a scan of the QR code records, or None if it must be asked.
+
+    A mark that is already there stays. Somebody who promised to join online may have come after
+    all, or may see the hall's screen in the video call, and the minutes must not guess which.
+    """
+    if seat.is_in_hall:
+        return presence_of(seat)
+    usual = list_modes(meeting)[0]
+    return usual if expected_mode(meeting, seat) is usual else None
+
+
 def expected_attendee(seat: Seat, listings: Sequence[Listing]) -> Listing | None:
     """Return the representative who said that they would come, else the main or the only one.
 

@@ -13,11 +13,12 @@ from bot.features.assembly.attendance.callbacks import (
     Arrivals,
     CheckIn,
     CheckInAll,
+    RecordRsvp,
     ShowSeat,
     TickAttendance,
 )
 from bot.features.assembly.hall.callbacks import PutToVote
-from bot.features.assembly.models import Meeting, Presence, Verdict
+from bot.features.assembly.models import Meeting, Presence, Rsvp, Verdict
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.people.models import ListingRole
 from bot.framework.records.callbacks import GetGeneratedFile
@@ -110,6 +111,34 @@ async def test_qr_code_checks_in_all_own_organisations_once(world: World, runnin
     seats = await load_seats(world, running)
     assert await list_present(world, running) == [1, 3]
     assert seats[3].attendee_id == await person_id(world, PARK)
+
+
+@pytest.mark.parametrize("mode", [Presence.IN_PERSON, Presence.ONLINE])
+async def test_qr_code_asks_whoever_promised_to_join_online(
+    world: World, meeting: Meeting, mode: Presence
+) -> None:
+    await press(world, IMPLANT, RecordRsvp(meeting.id, Rsvp.ONLINE))
+    world.clock.tick(hours=1)
+    await scan_qr_code(world, meeting, IMPLANT)
+    assert await list_present(world, meeting) == []
+
+    await world.presses(IMPLANT, ru(f"attendance-here-{mode}"))
+    seat = (await load_seats(world, meeting))[2]
+    assert seat.is_present
+    assert seat.is_online == (mode is Presence.ONLINE)
+
+
+@pytest.mark.parametrize(
+    ("promise", "mode"), [(Rsvp.ONLINE, Presence.IN_PERSON), (Rsvp.COMING, Presence.ONLINE)]
+)
+async def test_qr_code_keeps_the_way_of_attending_that_is_on_record(
+    world: World, meeting: Meeting, promise: Rsvp, mode: Presence
+) -> None:
+    await press(world, IMPLANT, RecordRsvp(meeting.id, promise))
+    world.clock.tick(hours=2)
+    await press(world, IMPLANT, CheckIn(meeting.id, mode))
+    assert "Вы отмечены" in await scan_qr_code(world, meeting, IMPLANT)
+    assert (await load_seats(world, meeting))[2].is_online == (mode is Presence.ONLINE)
 
 
 async def test_contact_and_outsider_cannot_check_in(world: World, running: Meeting) -> None:
