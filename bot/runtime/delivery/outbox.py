@@ -383,7 +383,7 @@ class OutboxWorker(SleepingWorker):
 
 @lru_cache(maxsize=8)
 def _load_body(body: str) -> RenderedScreen:
-    """Deserialise a body once for a whole broadcast, whose messages share a few."""
+    """Deserialise a body. It is cached because many messages of a broadcast have the same one."""
     return RenderedScreen.from_json(body)
 
 
