@@ -204,7 +204,7 @@ def check_in_by_link(request: Request, payload: str) -> Screen | None:
         else:
             services.check_in_self(request, meeting, seat, mode)
     if must_ask:
-        return show_card(request, meeting)  # it offers "I am here" and "I am online"
+        return screen(Heading(meeting.title), views.check_in_options(meeting))
     if seats:
         return _show_after_check_in(request, meeting, seats)
 

@@ -119,7 +119,8 @@ async def test_qr_code_asks_whoever_promised_to_join_online(
 ) -> None:
     await press(world, IMPLANT, RecordRsvp(meeting.id, Rsvp.ONLINE))
     world.clock.tick(hours=1)
-    await scan_qr_code(world, meeting, IMPLANT)
+    assert "Вы на собрании?" in await scan_qr_code(world, meeting, IMPLANT)
+    assert world.labels(IMPLANT) == ["Я на месте", "Я на связи"]
     assert await list_present(world, meeting) == []
 
     await world.presses(IMPLANT, ru(f"attendance-here-{mode}"))
