@@ -11,7 +11,7 @@ A handler calls `request.store.meetings.get(7)`, and three things take part:
 1. The `Store` (`store.py`) has one attribute for each repository. All of them use the connection
    of the current transaction.
 2. A *repository* is a class of plain methods for one kind of record. This one, in
-   `assembly/meetings.py`, runs the query "find_meeting" and converts its row.
+   `meetings.py`, runs the query "find_meeting" and converts its row.
 3. A *named query* is a statement in `queries/*.sql`, which `Sql` (`sql.py`) runs by its name:
 
        -- name: find_meeting^

@@ -6,16 +6,13 @@ from collections.abc import Callable
 from functools import cached_property
 from typing import TypeVar
 
+from storage.absentee import AbsenteeRepository
 from storage.announcements import AnnouncementRepository
-from storage.assembly.absentee import AbsenteeRepository
-from storage.assembly.attendance import AttendanceRepository
-from storage.assembly.ballots import BallotRepository, VoteRepository
-from storage.assembly.bodies import BodyRepository
-from storage.assembly.decisions import DecisionRepository, DissentRepository
-from storage.assembly.meetings import AgendaRepository, MeetingRepository, SeatRepository
-from storage.assembly.minutes import MinutesRepository
-from storage.assembly.polls import PollRepository
+from storage.attendance import AttendanceRepository
+from storage.ballots import BallotRepository, VoteRepository
+from storage.bodies import BodyRepository
 from storage.cluster_settings import ClusterSettingsRepository
+from storage.decisions import DecisionRepository, DissentRepository
 from storage.drafts import DraftRepository
 from storage.email_stops import EmailStopRepository
 from storage.emails import EmailRepository
@@ -28,6 +25,8 @@ from storage.inbox import InboxRepository
 from storage.jobs import JobRepository
 from storage.journal import JournalRepository
 from storage.live_cards import LiveCardRepository
+from storage.meetings import AgendaRepository, MeetingRepository, SeatRepository
+from storage.minutes import MinutesRepository
 from storage.outbox import AttemptRepository, OutboxRepository
 from storage.people.account_messages import AccountMessageRepository
 from storage.people.accounts import AccountRepository
@@ -37,6 +36,7 @@ from storage.people.organisations import OrganisationRepository
 from storage.people.people import PersonRepository
 from storage.people.privacy import PrivacyRepository
 from storage.people.staff import OrganiserRepository
+from storage.polls import PollRepository
 from storage.rate_limits import RateLimitRepository
 from storage.records.changes import ChangeRepository
 from storage.records.copies import CopyRepository

@@ -9,8 +9,8 @@ from datetime import timedelta
 from itertools import count
 from pathlib import Path
 
-from bot.features.assembly.attendance.callbacks import CheckIn
 from bot.features.assembly.models import Presence, Rsvp, Seat
+from bot.features.meetings.attendance.callbacks import CheckIn
 from bot.framework.request import Sender
 from bot.lib.address import telegram_address
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate

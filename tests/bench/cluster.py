@@ -7,7 +7,7 @@ from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from bot.features.assembly.absentee.services import find, open_vote
+from bot.features.absentee.services import find, open_vote
 from bot.features.assembly.models import AbsenteeVote, AgendaItem, Ballot
 from bot.framework.request import Context
 from storage.migrate import migrate

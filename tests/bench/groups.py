@@ -8,9 +8,9 @@ import time
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from bot.features.assembly.attendance.callbacks import RecordRsvp
 from bot.features.assembly.models import ASSEMBLY_ID, Meeting, Rsvp
 from bot.features.groups import services as groups
+from bot.features.meetings.attendance.callbacks import RecordRsvp
 from bot.framework.callbacks import CallbackCodec
 from bot.framework.records import responses
 from bot.framework.request import Context

@@ -7,8 +7,8 @@ from datetime import timedelta
 from unittest.mock import patch
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.meetings.callbacks import ShowNextMeeting
 from bot.features.assembly.models import ASSEMBLY_ID, BallotKind, Procedure
+from bot.features.meetings.callbacks import ShowNextMeeting
 from bot.framework.callbacks import Callback, LongJob, StartLongJob
 from bot.framework.records.callbacks import EditRecord
 from bot.runtime.inbound.router import Router

@@ -16,22 +16,21 @@ from bot.channels.email.composer import EmailComposer
 from bot.channels.email.frame import Frame
 from bot.channels.email.links import message_subject
 from bot.channels.email.rendering import OutgoingEmail, render_email
-from bot.features.assembly.absentee import services as absentee
-from bot.features.assembly.absentee import views as absentee_views
-from bot.features.assembly.ballots import restore, voting
-from bot.features.assembly.bodies import services as bodies
-from bot.features.assembly.meetings import services as meetings
-from bot.features.assembly.meetings.handlers import MEETING
-from bot.features.assembly.minutes import messages as minutes_messages
-from bot.features.assembly.minutes import notices as minutes_notices
-from bot.features.assembly.minutes import services as minutes
+from bot.features.absentee import services as absentee
+from bot.features.absentee import views as absentee_views
 from bot.features.assembly.models import AbsenteeVote, Meeting
-from bot.features.assembly.polls import services as polls
+from bot.features.ballots import restore, voting
+from bot.features.bodies import services as bodies
 from bot.features.groups import services as groups
 from bot.features.groups.models import ChatProblem
 from bot.features.home import after_restore, status, weekly_note, weekly_note_view
 from bot.features.inbox import services as inbox
 from bot.features.inbox import views as inbox_views
+from bot.features.meetings import services as meetings
+from bot.features.meetings.handlers import MEETING
+from bot.features.minutes import messages as minutes_messages
+from bot.features.minutes import notices as minutes_notices
+from bot.features.minutes import services as minutes
 from bot.features.people.accounts import views as account_views
 from bot.features.people.applications import services as applications
 from bot.features.people.applications import views as application_views
@@ -40,6 +39,7 @@ from bot.features.people.listings import losses, welcome
 from bot.features.people.models import OrganisationStatus, PowerOfAttorney
 from bot.features.people.organisations import services as organisations
 from bot.features.people.staff import services as staff
+from bot.features.polls import services as polls
 from bot.features.roadmap import news
 from bot.features.roadmap.models import ActionItem, Stage
 from bot.features.roadmap.rules import Event

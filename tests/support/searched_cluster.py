@@ -16,7 +16,6 @@ from typing import Any
 from bot.features.announcements.models import Announcement
 from bot.features.assembly.models import ASSEMBLY_ID, FOR, Meeting
 from bot.features.assembly.operations import ballots, meetings
-from bot.features.assembly.polls.models import Poll, PollOption
 from bot.features.people.accounts.rules import Consent
 from bot.features.people.listings import services as listings
 from bot.features.people.models import (
@@ -26,6 +25,7 @@ from bot.features.people.models import (
     OrganisationStatus,
 )
 from bot.features.people.organisations import services as organisations
+from bot.features.polls.models import Poll, PollOption
 from bot.features.roadmap.models import ActionItem, Phase, State
 from bot.framework.request import Request
 from bot.lib.address import telegram_address

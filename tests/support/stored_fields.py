@@ -10,10 +10,10 @@ from typing import NamedTuple, get_args, get_origin, get_type_hints
 from bot.app.admin.archives import Totals
 from bot.app.server.alerts import Incident
 from bot.channels.web.sessions import CodeRequest
-from bot.features.assembly.minutes.models import Content
 from bot.features.assembly.models import Bilingual, Option, PaperCount
-from bot.features.assembly.polls.models import DroppedAnswer, PollOption
 from bot.features.inbox.filing import _Undo
+from bot.features.minutes.models import Content
+from bot.features.polls.models import DroppedAnswer, PollOption
 from bot.framework.rendered import RenderedScreen
 from bot.lib.charts.gantt import Gantt
 from bot.lib.parsing.rich_text import RichText

@@ -12,12 +12,12 @@ from datetime import datetime, timedelta
 from functools import cache
 from random import Random
 
-from bot.features.assembly.minutes import services as minutes
-from bot.features.assembly.minutes import signing
-from bot.features.assembly.minutes.content import fingerprint
 from bot.features.assembly.models import ASSEMBLY_ID, FOR, AgendaItem, Ballot, Meeting
 from bot.features.assembly.operations import attendance, ballots, votes
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.minutes import services as minutes
+from bot.features.minutes import signing
+from bot.features.minutes.content import fingerprint
 from bot.framework.permissions import load_actor
 from bot.framework.records.models import Subject
 from bot.framework.request import Request, Sender

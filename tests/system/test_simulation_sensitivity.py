@@ -8,18 +8,18 @@ from datetime import timedelta
 
 import pytest
 
-from bot.features.assembly.ballots import election_form
-from bot.features.assembly.ballots.links import card_button
 from bot.features.assembly.counting import rules
-from bot.features.assembly.hall import views as hall_views
-from bot.features.assembly.minutes import summary
 from bot.features.assembly.models import AbsenteeVote, BallotSubjectKind
 from bot.features.assembly.operations import ballots, votes
+from bot.features.ballots import election_form
+from bot.features.ballots.links import card_button
+from bot.features.meetings.hall import views as hall_views
+from bot.features.minutes import summary
 from bot.features.people.listings import losses
 from bot.framework.records import responses
 from bot.framework.request import Notification
 from bot.runtime.delivery import timing
-from storage.assembly.minutes import MinutesRepository
+from storage.minutes import MinutesRepository
 from storage.outbox import OutboxRepository
 from tests.support import button_checks
 from tests.support.simulation.invariants import Invariant, InvariantError

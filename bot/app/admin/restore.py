@@ -28,7 +28,7 @@ from bot.app.registry import build_app_context
 from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from bot.features.assembly.ballots.restore import cancel_open_ballots
+from bot.features.ballots.restore import cancel_open_ballots
 from bot.features.home.after_restore import RESTORE_NOTICE_DELAY, RESTORE_NOTICE_JOB
 from bot.features.people.accounts.rules import RemovedAddress
 from bot.features.people.privacy.services import erase_person

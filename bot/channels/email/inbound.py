@@ -14,13 +14,13 @@ from bot.channels.email.channel import EmailChannel, ThreadContext
 from bot.channels.email.links import message_subject
 from bot.channels.email.parser import IncomingEmail
 from bot.channels.email.reply_text import remove_quotation
-from bot.features.assembly.attendance.replies import (
+from bot.features.assembly.models import Meeting
+from bot.features.inbox.models import MAX_TEXT_CHARS
+from bot.features.meetings.attendance.replies import (
     find_calendar_meeting,
     has_moved_since,
     list_calendar_rsvps,
 )
-from bot.features.assembly.models import Meeting
-from bot.features.inbox.models import MAX_TEXT_CHARS
 from bot.features.people.models import Person
 from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback

@@ -14,7 +14,7 @@ from starlette.routing import Route
 
 from bot.channels.web.projector_size import choose_size_class
 from bot.channels.web.rendering import PageRenderer
-from bot.features.assembly.attendance import projector
+from bot.features.meetings.attendance import projector
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context
 from bot.framework.screen import Heading, Text, screen

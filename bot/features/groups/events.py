@@ -7,13 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from bot.features.announcements.callbacks import Acknowledge
-from bot.features.assembly.attendance.callbacks import RecordRsvp
-from bot.features.assembly.attendance.labels import RSVP_LABELS
 from bot.features.assembly.models import ASSEMBLY_ID
-from bot.features.assembly.polls import services as poll_services
-from bot.features.assembly.polls.callbacks import AnswerPoll
-from bot.features.assembly.polls.rules import takes_several
-from bot.features.assembly.polls.wording import marks_text
 from bot.features.groups import posts, services
 from bot.features.groups.models import (
     ChatMembership,
@@ -24,6 +18,12 @@ from bot.features.groups.models import (
     GroupEvent,
     GroupPress,
 )
+from bot.features.meetings.attendance.callbacks import RecordRsvp
+from bot.features.meetings.attendance.labels import RSVP_LABELS
+from bot.features.polls import services as poll_services
+from bot.features.polls.callbacks import AnswerPoll
+from bot.features.polls.rules import takes_several
+from bot.features.polls.wording import marks_text
 from bot.framework.acting import FIELD, ActingFor, resolve
 from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback

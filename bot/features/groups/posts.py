@@ -13,24 +13,24 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any, Generic, TypeVar
 
+from bot.features.absentee import views as absentee_views
 from bot.features.announcements import views as announcement_views
 from bot.features.announcements.callbacks import Place
 from bot.features.announcements.models import Announcement
-from bot.features.assembly.absentee import views as absentee_views
-from bot.features.assembly.attendance.quorum import quorum_sentence
-from bot.features.assembly.attendance.rules import takes_rsvps
-from bot.features.assembly.attendance.seats import count_quorum
-from bot.features.assembly.attendance.views import rsvp_options
 from bot.features.assembly.ballot_words import show_wording
-from bot.features.assembly.ballots.status_and_terms import round_note
-from bot.features.assembly.meetings.views import describe_untold_move, period
 from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meeting, Stage
 from bot.features.assembly.operations import ballots
-from bot.features.assembly.polls import views as poll_views
-from bot.features.assembly.polls.models import Poll
-from bot.features.assembly.polls.rules import count_answered, result_useful_until
 from bot.features.assembly.views import lines
+from bot.features.ballots.status_and_terms import round_note
 from bot.features.groups.models import GroupChat
+from bot.features.meetings.attendance.quorum import quorum_sentence
+from bot.features.meetings.attendance.rules import takes_rsvps
+from bot.features.meetings.attendance.seats import count_quorum
+from bot.features.meetings.attendance.views import rsvp_options
+from bot.features.meetings.views import describe_untold_move, period
+from bot.features.polls import views as poll_views
+from bot.features.polls.models import Poll
+from bot.features.polls.rules import count_answered, result_useful_until
 from bot.features.roadmap import notices as milestone_notices
 from bot.features.roadmap.models import ActionItem, State
 from bot.features.roadmap.news import ROADMAP

@@ -21,5 +21,5 @@ and a change that was undone makes none. Everybody and the group hear that a mil
 reached; reminders, new dates and missed ones go to its owner, or to staff.
 
 The assembly imports this package, and not the other way round. Giving action items under an agenda
-item is therefore in `bot.features.assembly.action_items`.
+item is therefore in `bot.features.meetings.action_items`.
 """

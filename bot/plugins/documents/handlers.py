@@ -7,10 +7,10 @@ from collections.abc import Collection, Iterator
 from dataclasses import replace
 from functools import partial
 
-from bot.features.assembly.absentee.proposals import propose
-from bot.features.assembly.ballots.callbacks import ShowBallotSubject
+from bot.features.absentee.proposals import propose
 from bot.features.assembly.callbacks import ShowBallot
 from bot.features.assembly.models import Ballot
+from bot.features.ballots.callbacks import ShowBallotSubject
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import count_reached
 from bot.framework.confirmation import Confirmation

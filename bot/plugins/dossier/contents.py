@@ -8,9 +8,9 @@ from datetime import date
 from enum import Enum, auto
 from functools import partial
 
-from bot.features.assembly.decisions.wording import decision_source
-from bot.features.assembly.minutes.files import IssuedMinutes, list_valid_minutes
 from bot.features.assembly.models import ASSEMBLY_ID, Body, Decision, Verdict
+from bot.features.decisions.wording import decision_source
+from bot.features.minutes.files import IssuedMinutes, list_valid_minutes
 from bot.features.people.models import Organisation
 from bot.features.roadmap.lateness import stage_on_paper
 from bot.features.roadmap.models import ActionItem

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.features.assembly.decisions.wording import decision_source, decision_title
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, BallotKind, Dissent, Verdict
+from bot.features.decisions.wording import decision_source, decision_title
 from bot.framework.screen import TableDate
 from bot.lib.reports.docx_model import (
     Alignment,

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from enum import IntEnum, auto
 
 from bot.features.assembly.ballot_words import show_stored_title
-from bot.features.assembly.decisions.wording import decision_source
 from bot.features.assembly.models import ASSEMBLY_ID, Decision, Verdict
 from bot.features.assembly.views import body_name
+from bot.features.decisions.wording import decision_source
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.rules import LEGAL_FORM_CODE, REGISTRATION_CODE
 from bot.lib.parsing.text import shorten_line

@@ -14,9 +14,9 @@ from functools import cached_property
 
 from bot.features.assembly.counting.models import VoteTotals
 from bot.features.assembly.counting.rules import count_totals
-from bot.features.assembly.minutes.files import IssuedMinutes
-from bot.features.assembly.minutes.models import FORMAT
 from bot.features.assembly.models import Decision, Outcome
+from bot.features.minutes.files import IssuedMinutes
+from bot.features.minutes.models import FORMAT
 from bot.framework.request import Context
 from bot.plugins.dossier.models import Period
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from bot.framework.records.models import SearchEntry, Void
 from bot.plugins.search.models import Contact
-from storage.assembly.ballots import options_from_json
+from storage.ballots import options_from_json
 from storage.sql import Repository, from_micros
 
 

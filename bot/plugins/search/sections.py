@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from bot.features.assembly import callbacks as assembly
-from bot.features.assembly.meetings.callbacks import ShowNextMeeting
-from bot.features.assembly.meetings.services import list_visible_upcoming
+from bot.features.meetings.callbacks import ShowNextMeeting
+from bot.features.meetings.services import list_visible_upcoming
 from bot.framework.callbacks import Callback
 from bot.framework.feature import MenuSection
 from bot.framework.i18n import Language

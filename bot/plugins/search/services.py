@@ -8,8 +8,8 @@ from datetime import datetime
 from functools import partial
 from zoneinfo import ZoneInfo
 
-from bot.features.assembly.decisions.wording import decision_text
 from bot.features.assembly.policies import limiting_guest_id
+from bot.features.decisions.wording import decision_text
 from bot.framework.forms.questions import in_user_language
 from bot.framework.permissions import Permission
 from bot.framework.records.models import SearchEntry, Void

@@ -8,7 +8,7 @@ from datetime import date
 from functools import partial
 from textwrap import shorten
 
-from bot.features.assembly.decisions.wording import decision_source
+from bot.features.decisions.wording import decision_source
 from bot.features.people.callbacks import (
     ShowEverybody,
     ShowListing,

@@ -7,8 +7,8 @@ from datetime import datetime, timedelta
 
 import structlog
 
-from bot.features.assembly.minutes import files
-from bot.features.assembly.minutes.models import Edition
+from bot.features.minutes import files
+from bot.features.minutes.models import Edition
 from bot.framework.app_context import AppContext
 from bot.framework.i18n import Language
 from bot.framework.problems import Problem

@@ -12,15 +12,15 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from itertools import cycle, islice
 
+from bot.features.absentee.callbacks import NewLegalFormBallot
+from bot.features.absentee.rules import CLOSING_TIME
 from bot.features.assembly import callbacks
-from bot.features.assembly.absentee.callbacks import NewLegalFormBallot
-from bot.features.assembly.absentee.rules import CLOSING_TIME
-from bot.features.assembly.attendance.callbacks import TickAttendance
-from bot.features.assembly.bodies.callbacks import NewBody
 from bot.features.assembly.counting.choices import choice_from_keys
-from bot.features.assembly.hall.callbacks import CloseInHall, EnterHand, EnterOtherHands
-from bot.features.assembly.hall.rules import attendance_checksum
 from bot.features.assembly.models import ABSTAIN, AGAINST, ASSEMBLY_ID, FOR, AgendaItem, Ballot
+from bot.features.bodies.callbacks import NewBody
+from bot.features.meetings.attendance.callbacks import TickAttendance
+from bot.features.meetings.hall.callbacks import CloseInHall, EnterHand, EnterOtherHands
+from bot.features.meetings.hall.rules import attendance_checksum
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import EditRecord
 from bot.lib.reports.spreadsheet_writer import Table, render_xlsx

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
-from bot.features.assembly.absentee.rules import CLOSING_TIME, earliest_deadline
+from bot.features.absentee.rules import CLOSING_TIME, earliest_deadline
 from bot.features.assembly.models import Body
 from bot.features.roadmap.rules import LEGAL_FORM_CODE, TEMPLATE, template_due_date
 from bot.lib.work_calendar import WorkCalendar

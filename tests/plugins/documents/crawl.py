@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
-from bot.features.assembly.ballots.callbacks import ShowBallotSubject
+from bot.features.ballots.callbacks import ShowBallotSubject
 from bot.framework.forms.callbacks import SubmitForm
 from bot.plugins.documents import callbacks as documents
 from bot.plugins.documents.models import Conclusion

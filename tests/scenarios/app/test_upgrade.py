@@ -23,11 +23,11 @@ from bot.app.admin.restore import restore_backup
 from bot.config.settings import Settings
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.ballot_file import file_sha256, recount_ballot_file
-from bot.features.assembly.hall.callbacks import CloseInHall, EnterPaperCount
-from bot.features.assembly.minutes.callbacks import SignMinutes
-from bot.features.assembly.minutes.content import collect
 from bot.features.assembly.models import FOR, Ballot
 from bot.features.assembly.operations import integrity
+from bot.features.meetings.hall.callbacks import CloseInHall, EnterPaperCount
+from bot.features.minutes.callbacks import SignMinutes
+from bot.features.minutes.content import collect
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import KeepAnswer, PickOption, ResumeForm, SubmitForm

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.minutes.callbacks import SignMinutes
+from bot.features.minutes.callbacks import SignMinutes
 from tests.support.records.clients import open_chat
 from tests.support.releases.activity import CHAIR
 from tests.support.releases.saved import (

@@ -9,9 +9,9 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.features.assembly.absentee.callbacks import ShowGuide
-from bot.features.assembly.meetings.papers import INVITATION
-from bot.features.assembly.minutes.callbacks import GetMinutesScan
+from bot.features.absentee.callbacks import ShowGuide
+from bot.features.meetings.papers import INVITATION
+from bot.features.minutes.callbacks import GetMinutesScan
 from bot.features.people.callbacks import ShowActivity
 from bot.framework.feature import MenuSection
 from bot.framework.menu import SECTION_LABELS

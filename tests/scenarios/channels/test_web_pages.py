@@ -12,10 +12,10 @@ from unittest.mock import patch
 import pytest
 
 from bot.channels.web import urls
-from bot.features.assembly.absentee.callbacks import SendNow
-from bot.features.assembly.attendance.callbacks import SetPresence, ShowSeat
+from bot.features.absentee.callbacks import SendNow
 from bot.features.assembly.callbacks import ShowAgenda
 from bot.features.assembly.models import Presence
+from bot.features.meetings.attendance.callbacks import SetPresence, ShowSeat
 from bot.features.people.callbacks import AskToEraseMyData, ShowDirectory
 from bot.framework.callbacks import Callback, CallbackCodec
 from bot.framework.request import Request

@@ -9,8 +9,8 @@ import pytest
 
 from bot.features.announcements import forms as announcement
 from bot.features.announcements.callbacks import NewAnnouncement
-from bot.features.assembly.polls.callbacks import ClosePoll
 from bot.features.people import callbacks as people
+from bot.features.polls.callbacks import ClosePoll
 from bot.features.roadmap import forms as action_item
 from bot.features.roadmap.callbacks import NewRoadmapItem
 from bot.framework.email_preview import PreviewEmail

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.agenda.callbacks import FinishMeeting
-from bot.features.assembly.minutes.callbacks import SignMinutes
+from bot.features.meetings.agenda.callbacks import FinishMeeting
+from bot.features.minutes.callbacks import SignMinutes
 from bot.features.people.listings.services import end_listing
 from bot.features.people.models import OrganisationStatus
 from tests.support.labels import ru

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots.callbacks import Choose, EnterVote, ShowBallotDetails
-from bot.features.assembly.bodies.callbacks import ShowBodyMeetings
+from bot.features.ballots.callbacks import Choose, EnterVote, ShowBallotDetails
+from bot.features.bodies.callbacks import ShowBodyMeetings
 from bot.framework.callbacks import Callback
 from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.forms.subjects import pack_ids

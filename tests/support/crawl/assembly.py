@@ -11,20 +11,11 @@ from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
+from bot.features.absentee import forms as absentee_form
+from bot.features.absentee import services as absentee
+from bot.features.absentee.callbacks import AddQuestion, CloseEarly, SendNow
+from bot.features.absentee.handlers import ABSENTEE_VOTE
 from bot.features.assembly import callbacks
-from bot.features.assembly.absentee import forms as absentee_form
-from bot.features.assembly.absentee import services as absentee
-from bot.features.assembly.absentee.callbacks import AddQuestion, CloseEarly, SendNow
-from bot.features.assembly.absentee.handlers import ABSENTEE_VOTE
-from bot.features.assembly.agenda.callbacks import FinishMeeting
-from bot.features.assembly.attendance.callbacks import CheckIn, RecordRsvp
-from bot.features.assembly.ballots import forms as ballot_form
-from bot.features.assembly.hall.callbacks import CloseInHall, EnterPaperCount, PutToVote
-from bot.features.assembly.meetings import forms as meeting_form
-from bot.features.assembly.meetings import services as meetings
-from bot.features.assembly.meetings.agenda_question import AGENDA
-from bot.features.assembly.meetings.handlers import MEETING
-from bot.features.assembly.minutes.callbacks import AddMinutesScan
 from bot.features.assembly.models import (
     AGAINST,
     ASSEMBLY_ID,
@@ -36,7 +27,16 @@ from bot.features.assembly.models import (
     Procedure,
     Rsvp,
 )
-from bot.features.assembly.polls.callbacks import AnswerPoll, ClosePoll
+from bot.features.ballots import forms as ballot_form
+from bot.features.meetings import forms as meeting_form
+from bot.features.meetings import services as meetings
+from bot.features.meetings.agenda.callbacks import FinishMeeting
+from bot.features.meetings.agenda_question import AGENDA
+from bot.features.meetings.attendance.callbacks import CheckIn, RecordRsvp
+from bot.features.meetings.hall.callbacks import CloseInHall, EnterPaperCount, PutToVote
+from bot.features.meetings.handlers import MEETING
+from bot.features.minutes.callbacks import AddMinutesScan
+from bot.features.polls.callbacks import AnswerPoll, ClosePoll
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.records.callbacks import RemoveRecord

@@ -16,8 +16,8 @@ from itertools import chain, islice, product
 import pytest
 
 from bot.features.announcements.callbacks import SendInTheMorning
-from bot.features.assembly.ballots.legal_form import OFFERED
 from bot.features.assembly.callbacks import ShowHands, ShowMeeting
+from bot.features.ballots.legal_form import OFFERED
 from bot.features.home import my_tasks
 from bot.features.home.my_tasks import list_tasks
 from bot.features.inbox.callbacks import SetItemClosed, ShowInboxItem

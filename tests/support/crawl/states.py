@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
+from bot.features.absentee.callbacks import CloseEarly
 from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly import callbacks as assembly
-from bot.features.assembly.absentee.callbacks import CloseEarly
-from bot.features.assembly.agenda.callbacks import UndoNote
-from bot.features.assembly.attendance.callbacks import TickAttendance
-from bot.features.assembly.ballots.callbacks import ShowBallotSubject
-from bot.features.assembly.hall.callbacks import AskForHands, EnterOtherHands
-from bot.features.assembly.minutes.callbacks import CloseWithoutMinutes, SignMinutes
+from bot.features.ballots.callbacks import ShowBallotSubject
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
+from bot.features.meetings.agenda.callbacks import UndoNote
+from bot.features.meetings.attendance.callbacks import TickAttendance
+from bot.features.meetings.hall.callbacks import AskForHands, EnterOtherHands
+from bot.features.minutes.callbacks import CloseWithoutMinutes, SignMinutes
 from bot.features.people import callbacks as people
 from bot.framework.confirmation import Confirm
 from bot.framework.email_preview import PreviewEmail

@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 
-from bot.features.assembly.ballots import election_form
+from bot.features.ballots import election_form
 from bot.framework.feature import Route
 from bot.framework.forms.engine import Answers, Form, InputKind, ParseContext, Question, Widget
 from bot.framework.forms.fields import as_typed, find_condition

@@ -17,18 +17,18 @@ from datetime import datetime, timedelta
 from itertools import cycle
 from typing import TypeVar
 
+from bot.features.absentee.callbacks import NewLegalFormBallot
 from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly import callbacks
-from bot.features.assembly.absentee.callbacks import NewLegalFormBallot
-from bot.features.assembly.attendance.callbacks import RecordGuestRsvp
-from bot.features.assembly.hall.callbacks import EnterHand, PutToVote
-from bot.features.assembly.minutes.callbacks import FixMinutesTypo, SignMinutes
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, Ballot, Meeting, PaperCount, Rsvp
 from bot.features.assembly.operations import attendance, ballots, votes
 from bot.features.assembly.operations.roll import list_seats
-from bot.features.assembly.polls.callbacks import AnswerPoll
 from bot.features.inbox import choices as filing_choices
 from bot.features.inbox.callbacks import FileItem, WriteToOrganisers
+from bot.features.meetings.attendance.callbacks import RecordGuestRsvp
+from bot.features.meetings.hall.callbacks import EnterHand, PutToVote
+from bot.features.minutes.callbacks import FixMinutesTypo, SignMinutes
+from bot.features.polls.callbacks import AnswerPoll
 from bot.features.roadmap.callbacks import MarkReached, NewRoadmapItem
 from bot.framework.callbacks import Callback
 from bot.framework.forms import engine

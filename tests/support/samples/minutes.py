@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
-from bot.features.assembly.minutes import files
-from bot.features.assembly.minutes.services import issue_automatically
 from bot.features.assembly.models import Ballot, BallotKind, Meeting, Procedure
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.ballots import cancel_ballot
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.minutes import files
+from bot.features.minutes.services import issue_automatically
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.services import create
 from bot.framework.i18n import Language

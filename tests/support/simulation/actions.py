@@ -15,21 +15,21 @@ from datetime import UTC, datetime, timedelta
 from hashlib import shake_128
 from zlib import crc32
 
+from bot.features.absentee.callbacks import CloseEarly
 from bot.features.assembly import callbacks
-from bot.features.assembly.absentee.callbacks import CloseEarly
-from bot.features.assembly.agenda.callbacks import FinishMeeting
-from bot.features.assembly.attendance.callbacks import Arrivals, CheckIn, CheckInAll, SetPresence
-from bot.features.assembly.ballots.callbacks import Choose, TakeBackVote
-from bot.features.assembly.bodies.callbacks import NewBody
-from bot.features.assembly.hall.callbacks import (
+from bot.features.assembly.models import Presence
+from bot.features.ballots.callbacks import Choose, TakeBackVote
+from bot.features.bodies.callbacks import NewBody
+from bot.features.meetings.agenda.callbacks import FinishMeeting
+from bot.features.meetings.attendance.callbacks import Arrivals, CheckIn, CheckInAll, SetPresence
+from bot.features.meetings.hall.callbacks import (
     CloseInHall,
     EnterHand,
     EnterOtherHands,
     EnterPaperCount,
     PutToVote,
 )
-from bot.features.assembly.minutes.callbacks import AddMinutesScan, SignMinutes
-from bot.features.assembly.models import Presence
+from bot.features.minutes.callbacks import AddMinutesScan, SignMinutes
 from bot.features.people import callbacks as people
 from bot.features.people.staff.handlers import KNOWN
 from bot.framework.feature import Command

@@ -11,10 +11,10 @@ from enum import StrEnum
 from functools import partial
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.agenda.callbacks import FinishMeeting
-from bot.features.assembly.ballots.callbacks import ShowBallotDetails
-from bot.features.assembly.hall.callbacks import CloseInHall, EnterPaperCount
-from bot.features.assembly.minutes.callbacks import AddMinutesScan
+from bot.features.ballots.callbacks import ShowBallotDetails
+from bot.features.meetings.agenda.callbacks import FinishMeeting
+from bot.features.meetings.hall.callbacks import CloseInHall, EnterPaperCount
+from bot.features.minutes.callbacks import AddMinutesScan
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.rendered import RenderedScreen

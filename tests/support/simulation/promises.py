@@ -9,7 +9,7 @@ import json
 from collections.abc import Iterator
 from copy import deepcopy
 
-from bot.features.assembly.ballots.callbacks import ShowBallotDetails
+from bot.features.ballots.callbacks import ShowBallotDetails
 from tests.support.labels import ru
 from tests.support.simulation.actions import Actions
 from tests.support.simulation.cluster import Row

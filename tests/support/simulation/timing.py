@@ -17,8 +17,8 @@ from random import Random
 
 from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly import callbacks as assembly
-from bot.features.assembly.attendance.callbacks import RecordRsvp
 from bot.features.assembly.models import Rsvp
+from bot.features.meetings.attendance.callbacks import RecordRsvp
 from bot.features.roadmap import callbacks as roadmap
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import EditRecord, RemoveRecord

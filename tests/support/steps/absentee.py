@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from bot.features.assembly.absentee import services
-from bot.features.assembly.absentee.callbacks import NewLegalFormBallot
+from bot.features.absentee import services
+from bot.features.absentee.callbacks import NewLegalFormBallot
 from bot.features.assembly.callbacks import ShowAbsenteeVote
 from bot.features.assembly.models import CLOSING_GRACE, LEGAL_FORM_KEYS, AbsenteeVote
 from tests.support.labels import ru

@@ -7,9 +7,9 @@ from datetime import timedelta
 from typing import Any
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.attendance.callbacks import ShowProjectorLink
 from bot.features.assembly.models import Meeting, Seat
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.meetings.attendance.callbacks import ShowProjectorLink
 from bot.framework.records import copies, responses
 from bot.framework.request import Request
 from tests.support.steps.assembly import add_meeting

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.minutes.models import Content
 from bot.features.assembly.models import Meeting
+from bot.features.minutes.models import Content
 from bot.lib.address import telegram_address
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press

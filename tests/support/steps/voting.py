@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from bot.features.assembly.ballots.callbacks import ShowBallotDetails
 from bot.features.assembly.callbacks import ShowBallot
 from bot.features.assembly.models import Ballot
+from bot.features.ballots.callbacks import ShowBallotDetails
 from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press

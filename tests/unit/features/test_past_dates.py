@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.features.assembly.minutes import forms as minutes
+from bot.features.minutes import forms as minutes
 from bot.features.people.listings import forms as listings
 from bot.features.roadmap import forms as roadmap
 from bot.framework.forms.engine import ParseContext

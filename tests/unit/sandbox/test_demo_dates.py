@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.features.assembly.absentee.rules import CLOSING_TIME, earliest_deadline
+from bot.features.absentee.rules import CLOSING_TIME, earliest_deadline
 from bot.features.assembly.models import Body
 from bot.features.roadmap.rules import TEMPLATE, template_due_date
 from bot.lib.work_calendar import WorkCalendar

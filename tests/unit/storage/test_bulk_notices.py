@@ -9,10 +9,7 @@ from itertools import product
 from pathlib import Path
 
 from bot.app.registry import build_app_context
-from bot.features.assembly.absentee import services as absentee
-from bot.features.assembly.ballots.sending_to_phones import send_ballot
-from bot.features.assembly.meetings import services as meetings
-from bot.features.assembly.minutes import services as minutes
+from bot.features.absentee import services as absentee
 from bot.features.assembly.models import (
     CLOSING_GRACE,
     AbsenteeVote,
@@ -23,6 +20,9 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import attendance, ballots, votes
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.ballots.sending_to_phones import send_ballot
+from bot.features.meetings import services as meetings
+from bot.features.minutes import services as minutes
 from bot.framework.i18n import Language
 from bot.framework.permissions import Actor, Role
 from bot.framework.records import copies, responses

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 
-from bot.features.assembly.decisions.wording import decision_title
 from bot.features.assembly.models import ASSEMBLY_ID
+from bot.features.decisions.wording import decision_title
 from bot.framework.screen import Capitalised, ShortDate, Text
 from bot.lib.parsing.text import shorten_line
 from bot.lib.reports.docx_model import Cell, Row, RuledColumn, RuledTable, Span, Strong

@@ -7,8 +7,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 
-from bot.features.assembly.minutes.files import IssuedMinutes, list_valid_minutes
 from bot.features.assembly.models import ASSEMBLY_ID
+from bot.features.minutes.files import IssuedMinutes, list_valid_minutes
 from bot.features.people.models import MembershipChange, OrganisationStatus
 from bot.features.roadmap.models import ActionItem
 from bot.framework.letterhead import cluster_letterhead

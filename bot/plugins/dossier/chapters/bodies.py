@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Sequence
 
-from bot.features.assembly.decisions.wording import decision_source
 from bot.features.assembly.models import Body, VotingTerms
 from bot.features.assembly.views import body_name
+from bot.features.decisions.wording import decision_source
 from bot.features.people.models import Organisation
 from bot.framework.screen import Capitalised, Text
 from bot.lib.reports.docx_model import Cell, Row, RuledColumn, RuledTable, Strong, cell

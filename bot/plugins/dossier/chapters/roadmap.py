@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from itertools import groupby
 
-from bot.features.assembly.decisions.wording import decision_source
+from bot.features.decisions.wording import decision_source
 from bot.features.roadmap import gantt, rules, views
 from bot.features.roadmap.models import ActionItem
 from bot.framework.screen import Capitalised, TableDate

@@ -13,8 +13,8 @@ import pytest
 
 from bot.channels.web.urls import to_path
 from bot.config.errors import FatalError
-from bot.features.assembly.decisions.callbacks import RepealDecision
 from bot.features.assembly.models import AGAINST, FOR, Meeting
+from bot.features.decisions.callbacks import RepealDecision
 from bot.plugins.dossier.callbacks import DownloadDossier
 from bot.plugins.dossier.console import export_dossier
 from tests.plugins.cooperation.steps import state_link

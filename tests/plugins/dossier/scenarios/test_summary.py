@@ -9,8 +9,8 @@ from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
-from bot.features.assembly.ballots import legal_form
 from bot.features.assembly.counting.choices import choice_from_keys
+from bot.features.ballots import legal_form
 from bot.features.people.models import OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations import services as organisations
 from bot.features.roadmap.models import ActionItem, Phase, State

@@ -11,15 +11,15 @@ from pathlib import Path
 import pytest
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.attendance.callbacks import Arrivals, CheckInAll, TickAttendance
-from bot.features.assembly.attendance.seats import count_quorum
-from bot.features.assembly.bodies import services as bodies
 from bot.features.assembly.models import Meeting, Verdict
 from bot.features.assembly.operations.roll import list_seats
-from bot.features.assembly.polls.callbacks import ShowPollAnswers
+from bot.features.bodies import services as bodies
+from bot.features.meetings.attendance.callbacks import Arrivals, CheckInAll, TickAttendance
+from bot.features.meetings.attendance.seats import count_quorum
 from bot.features.people import callbacks as people_callbacks
 from bot.features.people.models import OrganisationStatus
 from bot.features.people.organisations import services as organisations
+from bot.features.polls.callbacks import ShowPollAnswers
 from bot.framework.request import Request
 from tests.support import users
 from tests.support.labels import ru

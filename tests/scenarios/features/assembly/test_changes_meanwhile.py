@@ -7,8 +7,8 @@ from dataclasses import replace
 import pytest
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.hall.callbacks import PutToVote
 from bot.features.assembly.models import ASSEMBLY_ID, Threshold, Verdict, VotingTerms
+from bot.features.meetings.hall.callbacks import PutToVote
 from bot.features.people.callbacks import MergeOrganisations
 from bot.features.people.models import OrganisationStatus
 from bot.framework.records.callbacks import EditRecord, RemoveRecord

@@ -6,8 +6,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.features.assembly.meetings.services import schedule_invitations
 from bot.features.assembly.models import Meeting
+from bot.features.meetings.services import schedule_invitations
 from bot.features.people.models import ListingRole
 from tests.support.labels import ru
 from tests.support.steps import assembly

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from bot.features.absentee.callbacks import ShowGuide
 from bot.features.assembly import callbacks
-from bot.features.assembly.absentee.callbacks import ShowGuide
-from bot.features.assembly.attendance.callbacks import ShowSeat
-from bot.features.assembly.meetings.callbacks import ShowPastMeetings
+from bot.features.meetings.attendance.callbacks import ShowSeat
+from bot.features.meetings.callbacks import ShowPastMeetings
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout.sizes import MAX_LINES
 from bot.framework.records.callbacks import ShowCallList

@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.minutes.callbacks import FixMinutesTypo
 from bot.features.assembly.models import (
     AGAINST,
     FOR,
@@ -14,6 +13,7 @@ from bot.features.assembly.models import (
     Option,
     Procedure,
 )
+from bot.features.minutes.callbacks import FixMinutesTypo
 from bot.features.people.listings.services import add_listing
 from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.records.callbacks import EditRecord

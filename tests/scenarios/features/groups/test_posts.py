@@ -8,12 +8,12 @@ from itertools import pairwise
 
 import pytest
 
-from bot.features.assembly.attendance.callbacks import RecordRsvp
 from bot.features.assembly.models import Ballot, Meeting, Rsvp
 from bot.features.assembly.operations.ballots import cancel_ballot
 from bot.features.assembly.operations.meetings import close_meeting
-from bot.features.assembly.polls.callbacks import ClosePoll
 from bot.features.groups.posts import POSTS
+from bot.features.meetings.attendance.callbacks import RecordRsvp
+from bot.features.polls.callbacks import ClosePoll
 from bot.framework.screen import Marker
 from bot.runtime.delivery import outbox
 from tests.support.labels import ru

@@ -6,10 +6,10 @@ from datetime import timedelta
 
 import pytest
 
-from bot.features.assembly.absentee.services import OPEN_JOB, WATCH_JOB
-from bot.features.assembly.meetings.services import CLOSE_JOB, REMIND_JOB
-from bot.features.assembly.polls.services import CLOSING_JOB
+from bot.features.absentee.services import OPEN_JOB, WATCH_JOB
 from bot.features.home.callbacks import RunJobAgain, ShowStatus
+from bot.features.meetings.services import CLOSE_JOB, REMIND_JOB
+from bot.features.polls.services import CLOSING_JOB
 from bot.framework.feature import ANY_RECORD
 from bot.framework.request import JobContext
 from bot.lib.refusal import Refusal

@@ -6,7 +6,7 @@ from importlib.resources import files
 
 import pytest
 
-from bot.features.assembly.attendance.callbacks import Arrivals, CheckInAll
+from bot.features.meetings.attendance.callbacks import Arrivals, CheckInAll
 from bot.features.people.models import OrganisationStatus
 from tests.support import users
 from tests.support.labels import ru

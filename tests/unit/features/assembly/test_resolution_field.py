@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.assembly.ballots.resolutions import (
+from bot.features.ballots.resolutions import (
     follow_options,
     is_same_title,
     read_resolutions,

@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from bot.features.assembly.action_items import parser as action_items
+from bot.features.meetings.action_items import parser as action_items
 from bot.lib import redaction
 from bot.lib.parsing import person_names, phone_and_email, requisites
 

@@ -8,8 +8,8 @@ from decimal import Decimal
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
-from bot.features.assembly.decisions.callbacks import RepealDecision
 from bot.features.assembly.models import FOR
+from bot.features.decisions.callbacks import RepealDecision
 from bot.features.people.models import OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations import services as organisations
 from bot.framework.acting import ActingFor

@@ -7,9 +7,9 @@ from datetime import datetime
 
 import pytest
 
-from bot.features.assembly.bodies import services as bodies
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.features.assembly.operations.past_members import list_members_at
+from bot.features.bodies import services as bodies
 from bot.features.people.models import OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations import services as organisations
 from bot.framework.request import Request

@@ -13,8 +13,6 @@ from hypothesis import strategies as st
 from bot.features.assembly.counting.choices import check_choice, choice_from_keys, selected_keys
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.counting.rules import count_box, count_choices, next_round
-from bot.features.assembly.minutes.models import Result
-from bot.features.assembly.minutes.wording import numbers_line
 from bot.features.assembly.models import (
     Ballot,
     BallotKind,
@@ -26,6 +24,8 @@ from bot.features.assembly.models import (
     Verdict,
     VotingTerms,
 )
+from bot.features.minutes.models import Result
+from bot.features.minutes.wording import numbers_line
 from bot.lib.refusal import Refusal
 from tests.support.elections import count_rankings
 from tests.support.paths import FIXTURES

@@ -1,0 +1,256 @@
+"""The form of an absentee vote, and its conversion to and from the record."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from bot.features.absentee import rules
+from bot.features.assembly.models import (
+    ASSEMBLY_ID,
+    AbsenteeVote,
+    Ballot,
+    BallotKind,
+    Option,
+)
+from bot.features.ballots import forms as ballot_forms
+from bot.features.bodies.forms import pick_body
+from bot.framework.forms import questions
+from bot.framework.forms.engine import (
+    HIDDEN_KEY,
+    PRESET_KEY,
+    Answers,
+    Draft,
+    Form,
+    ParseContext,
+    Question,
+    Tell,
+    UnusableChoices,
+)
+from bot.framework.forms.questions import NOW
+from bot.framework.request import Context
+from bot.framework.screen import Text
+from bot.lib.parsing.text import paragraph_parser
+from bot.lib.refusal import Refusal
+
+MAX_QUESTIONS = 20
+MAX_TEXT_CHARS = 3500
+"""The limit for all questions together. It leaves room for the other lines of a chat message."""
+
+DEADLINE = "absentee_open_until"
+BODY = "absentee_body"
+OPENS_AT = "absentee_opens_at"
+FILES = "absentee_files"
+ITEM = "absentee_item"
+COVERING_TEXT = "absentee_covering_text"
+USUAL = "usual"
+"""The deadline that follows from the opening and the body."""
+
+
+def _parse_text(text: str, _context: ParseContext) -> str:
+    text = paragraph_parser(MAX_TEXT_CHARS)(text)
+    motions = rules.split_questions(text)
+    if len(motions) > MAX_QUESTIONS:
+        raise Refusal("absentee-too-many-questions", most=MAX_QUESTIONS)
+    for motion in motions:
+        ballot_forms.parse_question(motion)
+    return text
+
+
+def _deadline_question() -> Question:
+    time_question = questions.now_or_later(DEADLINE)
+
+    def parse(text: str, context: ParseContext) -> str:
+        if text == NOW:
+            raise Refusal("date-shape", typed=text)
+        if text == USUAL:
+            return text
+        return time_question.parse(text, context)
+
+    def display(answer: str) -> Text | datetime:
+        if answer == USUAL:
+            return Text("absentee-deadline-usual")
+        return datetime.fromisoformat(answer)
+
+    return replace(
+        time_question,
+        parse=parse,
+        choices=(USUAL,),
+        label_prefix="absentee-deadline",
+        display=display,
+        default=USUAL,
+        tell=Tell.ALWAYS,
+    )
+
+
+def _list_coming_items(context: Context) -> dict[int, str]:
+    labels = {}
+    for item_id, starts_at, title in context.store.absentee_votes.list_coming_items(context.now):
+        labels[item_id] = f"{starts_at.astimezone(context.app.zone):%d.%m}: {title}"
+    return labels
+
+
+def _unless_at_meeting(question: Question) -> Question:
+    return replace(question, when=lambda answers: not answers.get(ITEM))
+
+
+def _find_unusable_choices(context: Context, draft: Draft) -> UnusableChoices:
+    """Rule out what the body that will vote does not allow. The subject, if any, is the vote."""
+    store = context.store
+    body_id = ASSEMBLY_ID
+    base = _read_base(draft.answers)
+    if draft.subject:
+        body_id = store.meetings.get(draft.subject).body_id
+        base = store.ballots.list_for_meeting(draft.subject)[0]
+    body_id = read_body_id(draft.answers, body_id)
+    item = store.agenda.find(int(draft.answers.get(ITEM) or 0))
+    if item:
+        body_id = store.meetings.get(item.meeting_id).body_id
+    body = store.bodies.find(body_id)
+    if body is None:  # it was deleted, and its picker will ask again
+        return {}
+    return ballot_forms.list_too_weak_choices(body.terms, draft.answers, base)
+
+
+_BALLOT_QUESTIONS = (*ballot_forms.CONTENT_QUESTIONS, ballot_forms.REMOTE_PROCEDURE_QUESTION)
+_VOTE_QUESTIONS = (
+    _deadline_question(),
+    pick_body(BODY, tell=Tell.NEVER),
+    replace(questions.now_or_later(OPENS_AT), tell=Tell.NEVER),
+    questions.files(FILES),
+)
+_TEXT_QUESTION = replace(
+    ballot_forms.TEXT_QUESTION, parse=_parse_text, prompt_key=lambda _answers: "absentee_text"
+)
+
+ABSENTEE_FORM = Form(
+    "absentee_vote",
+    (
+        _TEXT_QUESTION,
+        ballot_forms.CORRECTION_QUESTION,
+        *_BALLOT_QUESTIONS,
+        *_VOTE_QUESTIONS,
+        *ballot_forms.RULE_QUESTIONS,
+        questions.covering_text(COVERING_TEXT),
+    ),
+    find_unusable_choices=_find_unusable_choices,
+    short_title=Text("record-name-ballot"),
+)
+PROPOSAL_FORM = Form(
+    "proposal",
+    (
+        _TEXT_QUESTION,
+        *_BALLOT_QUESTIONS,
+        questions.pick(ITEM, options=_list_coming_items, optional=True),
+        *map(_unless_at_meeting, _VOTE_QUESTIONS),
+        *ballot_forms.RULE_QUESTIONS,
+        _unless_at_meeting(questions.covering_text(COVERING_TEXT)),
+    ),
+    find_unusable_choices=_find_unusable_choices,
+)
+"""The form of a prefilled ballot, which may also go to an item of a coming meeting."""
+QUESTION_FORM = Form(
+    "absentee_question",
+    (ballot_forms.TEXT_QUESTION, *_BALLOT_QUESTIONS, *ballot_forms.RULE_QUESTIONS),
+    find_unusable_choices=_find_unusable_choices,
+)
+
+
+def prefill(ballot: Ballot, body_id: int) -> dict[str, str]:
+    """Return the answers to PROPOSAL_FORM for an unsaved ballot.
+
+    What its subject or previous round has fixed is not asked, and is carried in the preset.
+    """
+    hidden = list(ballot_forms.list_fixed_keys(ballot))
+    if ballot.previous_id:
+        hidden += [BODY, ITEM]
+    answers = {key: value for key, value in ballot_forms.to_answers(ballot).items() if value}
+    return {
+        ballot_forms.KIND: str(ballot.kind),
+        **answers,
+        BODY: str(body_id),
+        HIDDEN_KEY: " ".join(hidden),
+        PRESET_KEY: _write_preset(ballot, body_id),
+    }
+
+
+def _write_preset(ballot: Ballot, body_id: int) -> str:
+    """Return as JSON what the draft must remember of a ballot, although the form may not ask it."""
+    preset = {
+        "question": ballot.question,
+        "kind": ballot.kind,
+        "seats": ballot.seats,
+        "max_marks": ballot.max_marks,
+        "previous_id": ballot.previous_id,
+        "subject_kind": ballot.subject_kind,
+        "subject_id": ballot.subject_id,
+        "options": [(option.key, option.title) for option in ballot.options],
+        "body_id": body_id,
+    }
+    return json.dumps(preset)
+
+
+def _read_base(answers: Answers) -> Ballot:
+    """Return the ballot that a form was prefilled with, or else a blank one."""
+    if PRESET_KEY not in answers:
+        return Ballot(question="")
+    preset = json.loads(answers[PRESET_KEY])
+    return Ballot(
+        question=preset["question"],
+        kind=BallotKind(preset["kind"]),
+        seats=preset["seats"],
+        max_marks=preset["max_marks"],
+        previous_id=preset["previous_id"],
+        subject_kind=preset["subject_kind"],
+        subject_id=preset["subject_id"],
+        options=tuple(Option(key, title) for key, title in preset["options"]),
+    )
+
+
+def read_body_id(answers: Answers, default: int) -> int:
+    preset = json.loads(answers.get(PRESET_KEY, "{}"))
+    return int(answers.get(BODY) or preset.get("body_id", default))
+
+
+def read_ballots(context: Context, answers: Answers) -> list[Ballot]:
+    """Return the unsaved ballots of a submitted form: several, for a numbered list of motions."""
+    ballot = ballot_forms.from_answers(context, answers, _read_base(answers))
+    if not is_plain_motion(ballot):
+        return [ballot]
+    first, *others = rules.split_questions(ballot.question)
+    motions = [replace(ballot, question=first)]
+    for question in others:  # only the first one closes the milestone
+        motions.append(replace(ballot, question=question, milestone_id=None))
+    return motions
+
+
+def is_plain_motion(ballot: Ballot) -> bool:
+    """Return whether a ballot is only its words, and so can be an item of a numbered list."""
+    return not (ballot.options or ballot.subject_kind or ballot.previous_id)
+
+
+def join_questions(ballots: Sequence[Ballot]) -> str:
+    """Return motions as the numbered list that `read_ballots` takes apart."""
+    texts = (ballot.words_to_reuse for ballot in ballots)
+    return "\n".join(f"{number}. {text}" for number, text in enumerate(texts, 1))
+
+
+def to_answers(vote: AbsenteeVote) -> Answers:
+    """Return what can still be changed. Each of several questions is edited on its own card."""
+    answers = {FILES: vote.files, COVERING_TEXT: vote.covering_text}
+    if not vote.closed_at:
+        answers[DEADLINE] = vote.ends_at.isoformat()
+    if not vote.called_at:
+        answers |= {BODY: str(vote.body_id), OPENS_AT: vote.starts_at.isoformat()}
+    if len(vote.ballots) == 1:
+        answers |= ballot_forms.to_answers(vote.ballots[0])
+        answers.pop(ballot_forms.IS_PROCEDURAL, None)
+    return answers
+
+
+def current_candidates(context: Context, vote: AbsenteeVote) -> Answers:
+    if len(vote.ballots) != 1:
+        return {}
+    return ballot_forms.current_candidates(context, vote.ballots[0])

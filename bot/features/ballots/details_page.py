@@ -1,0 +1,324 @@
+"""The details page of a ballot: its rules, roll, votes by name and file."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+from itertools import combinations
+from typing import Any, NamedTuple
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
+from bot.features.assembly.counting.majorities import apply_body_terms, quorum_needed
+from bot.features.assembly.counting.rules import count_box
+from bot.features.assembly.models import (
+    Ballot,
+    BallotBox,
+    Body,
+    LegalForce,
+    Meeting,
+    Outcome,
+    Procedure,
+    RollEntry,
+    VoteSource,
+)
+from bot.features.assembly.operations import integrity
+from bot.features.assembly.operations.ballots import get_body_terms
+from bot.features.assembly.operations.roll import build_roll
+from bot.features.assembly.policies import runs_meeting
+from bot.features.assembly.views import body_name, lines
+from bot.features.ballots import (
+    downloads,
+    question_heading,
+    roll_changes,
+    status_and_terms,
+    verdict_and_bars,
+)
+from bot.features.ballots.callbacks import ShowBallotDetails
+from bot.features.ballots.links import resolutions_button
+from bot.features.ballots.options_panel import takes_several
+from bot.features.ballots.result_section import altered_callout
+from bot.features.ballots.voting_section import turnout_figure, turnout_in_chat
+from bot.features.decisions.views import dissent_blocks, dissent_buttons
+from bot.framework.i18n import Language
+from bot.framework.records import access
+from bot.framework.records.callbacks import GetGeneratedFile, ShowHistory
+from bot.framework.records.files import file_table
+from bot.framework.request import Context, Request
+from bot.framework.screen import (
+    Aside,
+    Block,
+    Button,
+    ChatOnly,
+    Column,
+    Facts,
+    Folded,
+    Heading,
+    NotInChat,
+    Row,
+    Screen,
+    Table,
+    Text,
+    TextInput,
+    Value,
+    screen,
+)
+from bot.lib.reports import spreadsheet_writer
+
+_VOTE_COLUMNS = (
+    Column(Text("ballot-column-organisation")),
+    Column(Text("ballot-column-vote")),
+    Column(Text("ballot-column-source")),
+)
+_LEGAL_FORCE_LABELS = {
+    LegalForce.ADVISORY: Text("ballot-force-advisory"),
+    LegalForce.FOUNDING_PREPARATORY: Text("ballot-force-founding_preparatory"),
+    LegalForce.STATUTORY: Text("ballot-force-statutory"),
+}
+_SOURCE_TEXT_KEYS = {
+    VoteSource.OWN: "ballot-source-own",
+    VoteSource.ENTERED: "ballot-source-entered",
+    VoteSource.HAND: "ballot-source-hand",
+    VoteSource.LISTED_LATE: "ballot-source-listed_late",
+    VoteSource.EXPIRED_POWER: "ballot-source-expired_power",
+    VoteSource.ORGANISER: "ballot-source-organiser",
+}
+
+
+class _VoteLine(NamedTuple):
+    organisation: str
+    vote: Text
+    source: Text | None
+    """How and by whom the vote was cast; None if there is no vote."""
+
+
+def _rules_aside(ballot: Ballot, box: BallotBox, body: Body) -> Aside:
+    facts: dict[str, Value] = {
+        "ballot-fact-body": body_name(body),
+        **_describe_rules(ballot, box),
+        "ballot-fact-opened": ballot.opened_at,
+        "ballot-fact-closed": ballot.closed_at,
+        "ballot-fact-final": ballot.final_at,
+    }
+    rules: list[Block] = [Heading(Text("ballot-rules")), Facts(facts)]
+    if not ballot.has_public_votes:
+        rules.append(status_and_terms.publicity_text(ballot))
+    if ballot.procedure is Procedure.SECRET:
+        rules.append(Text("ballot-secrecy-limits"))
+    return Aside(*rules)
+
+
+def show_details(request: Request, ballot: Ballot) -> Screen:
+    """Show a ballot's rules, roll and count.
+
+    Before the opening, these are the rules and the roll that the ballot would get now.
+    """
+    store = request.store
+    meeting = store.meetings.get(ballot.meeting_id)
+    box = store.votes.load_box(ballot)
+    body = store.bodies.get(meeting.body_id)
+    if not ballot.opened_at:
+        ballot = replace(ballot, terms=apply_body_terms(ballot, get_body_terms(request, ballot)))
+        box = replace(box, roll=tuple(build_roll(request, meeting, ballot)))
+    heading = Heading(
+        Text.of("ballot-details-heading", number=str(ballot.id)),
+        summary=lines(question_heading.title(ballot), question_heading.summary(ballot)),
+    )
+    back = Button(Text("form-back"), callbacks.ShowBallot(ballot.id)).as_back()
+    source = ShowBallotDetails(ballot.id)
+    if integrity.find_mismatches(store, ballot.id):
+        return screen(heading, altered_callout(), buttons=[back], source=source)
+
+    blocks: list[Block | None] = [
+        heading,
+        question_heading.full_words(ballot),
+        _rules_aside(ballot, box, body),
+    ]
+    if meeting.is_remote and meeting.files:  # on the card, their numbers would look like options
+        blocks.append(ChatOnly(file_table(request, meeting)))
+    if ballot.verdict:
+        blocks += _describe_count(ballot, box)
+    elif ballot.is_open_electronically:  # a voter's card in a chat leaves it out
+        blocks.append(turnout_in_chat(turnout_figure(request, meeting, ballot)))
+    blocks.append(Table(dissent_blocks(request, ballot), Row, caption=Text("ballot-dissents")))
+    blocks += _roll_tables(request, meeting, ballot, box)
+    blocks.append(_left_out_table(ballot, box))
+
+    code_input = None
+    if ballot.verdict and box.votes:
+        code_input = TextInput(source, Text("ballot-code-field"))
+    buttons = _list_buttons(ballot)
+    if ballot.is_open:  # in a chat, the card has no room for them
+        buttons += [button.chat_only() for button in dissent_buttons(request, ballot, box)]
+    if access.may_see_history(request, ballot):  # its page may have that of its absentee vote
+        buttons.append(Button(Text("record-history"), ShowHistory.of(ballot)).as_rare())
+    buttons.append(back)
+    return screen(*blocks, buttons=buttons, source=source, text_input=code_input)
+
+
+def _list_buttons(ballot: Ballot) -> list[Button]:
+    buttons = []
+    if ballot.verdict:
+        buttons.append(Button(Text("ballot-file"), GetGeneratedFile.of(ballot, downloads.FILE)))
+    if ballot.has_option_resolutions:
+        buttons.append(resolutions_button(ballot).chat_only())
+    if ballot.previous_id is not None:
+        show_previous = callbacks.ShowBallot(ballot.previous_id)
+        buttons.append(Button(Text("ballot-previous-round"), show_previous))
+    return buttons
+
+
+def _describe_rules(ballot: Ballot, box: BallotBox) -> dict[str, Value]:
+    terms = ballot.terms
+    eligible = len(box.voters)
+    quorum = Text.of(
+        "ballot-rule-quorum",
+        rule=terms.quorum.value,
+        needed=quorum_needed(terms.quorum, eligible),
+        eligible=eligible,
+    )
+    facts: dict[str, Value] = {
+        "ballot-fact-quorum": quorum,
+        "ballot-fact-majority": status_and_terms.describe_majority(ballot),
+    }
+    if ballot.seats > 1:
+        facts["ballot-fact-seats"] = ballot.seats
+    if takes_several(ballot):
+        facts["ballot-fact-marks"] = ballot.max_marks
+    if ballot.is_procedural:
+        facts["ballot-fact-force"] = Text("ballot-force-procedural")
+    else:
+        facts["ballot-fact-force"] = _LEGAL_FORCE_LABELS[terms.legal_force]
+    return facts
+
+
+def _describe_count(ballot: Ballot, box: BallotBox) -> list[Block | None]:
+    outcome = count_box(ballot, box)
+    keys = verdict_and_bars.list_ordered_keys(ballot, outcome)
+    file_lines = [Text.of("ballot-file-hash", sha256=file_sha256(write_ballot_file(ballot, box)))]
+    if box.votes and not outcome.is_withheld:
+        file_lines.append(Text("ballot-code-hint"))
+
+    blocks: list[Block | None] = [Folded(Heading(Text("ballot-verify")), lines(*file_lines))]
+    if keys:
+        blocks.append(
+            Folded(
+                Heading(Text("ballot-all-options")), verdict_and_bars.bars(ballot, outcome, keys)
+            )
+        )
+    if outcome.pairwise:
+        blocks.append(_pairwise_table(ballot, outcome, keys))
+    return blocks
+
+
+def _pairwise_table(ballot: Ballot, outcome: Outcome, keys: list[str]) -> Table[tuple[str, str]]:
+    """Return a row with the score of every two options. A matrix would not fit a phone."""
+
+    def to_row(pair: tuple[str, str]) -> Row:
+        first, second = pair
+        score = f"{outcome.pairwise[first, second]} : {outcome.pairwise[second, first]}"
+        option = status_and_terms.key_text(ballot, first)
+        rival = status_and_terms.key_text(ballot, second)
+        return Row(Text.of("ballot-pair", option=option, rival=rival, score=score))
+
+    return Table(list(combinations(keys, 2)), to_row, caption=Text("ballot-pairwise"))
+
+
+def _roll_tables(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox) -> list[Block]:
+    """Return the roll with the votes that the user may see, and what the notice says of it.
+
+    Until the count, only those who run the meeting see who has voted, and nobody sees how.
+    """
+    sees_turnout = ballot.verdict or (ballot.is_open and runs_meeting(request, meeting))
+    shows_votes = sees_turnout and not ballot.is_on_paper
+    roll: Table[Any]
+    if shows_votes:
+        roll = _votes_table(request, meeting, ballot, box)
+    else:
+        roll = Table(box.voters, lambda entry: Row(entry.name), caption=Text("ballot-roll"))
+    if not ballot.opened_at:
+        return [roll]
+
+    last = roll_changes.find_last_counted(request, ballot)
+    if last:
+        return [roll_changes.roll_changes_table(request, ballot, last), roll]
+    representatives = roll_changes.representatives_table(request, box.voters)
+    if shows_votes:
+        return [NotInChat(roll, representatives), ChatOnly(_merge(roll, representatives))]
+    return [representatives]
+
+
+def _merge(votes: Table[_VoteLine], representatives: Table[RollEntry]) -> Table[int]:
+    """Make one list of two with the same voters, since a chat pages through all its lists."""
+
+    def to_row(index: int) -> Row:
+        line = votes.items[index]
+        people = representatives.to_row(representatives.items[index]).details
+        return Row(line.organisation, (line.vote, line.source, *people))
+
+    return Table(range(len(votes.items)), to_row, caption=representatives.caption)
+
+
+def _votes_table(
+    request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox
+) -> Table[_VoteLine]:
+    def to_row(line: _VoteLine) -> Row:
+        return Row(line.organisation, (line.vote, line.source))
+
+    lines = _describe_votes(request, meeting, ballot, box)
+    return Table(lines, to_row, _VOTE_COLUMNS, caption=Text("ballot-roll"))
+
+
+def _left_out_table(ballot: Ballot, box: BallotBox) -> Block:
+    names = box.left_out_names
+    return Table(names, Row, caption=Text.of("ballot-left-out", reason=ballot.left_out_reason))
+
+
+def _describe_votes(
+    context: Context, meeting: Meeting, ballot: Ballot, box: BallotBox
+) -> list[_VoteLine]:
+    """Return a line for each voter on the roll. Only a counted open ballot shows the choices."""
+    person_names = context.store.votes.list_voter_names(ballot.id)
+    lines = []
+    for entry in box.voters:
+        vote = box.votes.get(entry.organisation_id)
+        if vote is None:
+            if meeting.is_remote or entry.is_present:
+                lines.append(_VoteLine(entry.name, Text("ballot-roll-none"), None))
+            else:
+                lines.append(_VoteLine(entry.name, Text("ballot-roll-absent"), None))
+            continue
+        if ballot.has_public_votes:
+            choice = status_and_terms.choice_text(ballot, vote.choice)
+        else:
+            choice = Text("ballot-roll-voted")
+        source = Text.of(_SOURCE_TEXT_KEYS[vote.source], person=person_names[entry.organisation_id])
+        lines.append(_VoteLine(entry.name, choice, source))
+    return lines
+
+
+def export_votes(context: Context, language: Language) -> spreadsheet_writer.Table:
+    """Build a row for each voter of each counted ballot, the latest first, except on paper."""
+    translate = partial(context.app.renderer.translator.to_plain_text, language=language)
+    store = context.store
+    rows = []
+    for ballot_id in reversed(store.ballots.list_opened_ids()):
+        ballot = store.ballots.get(ballot_id)
+        if ballot.verdict is None or ballot.is_on_paper:
+            continue
+        meeting = store.meetings.get(ballot.meeting_id)
+        box = store.votes.load_box(ballot)
+        result = translate(Text.of("as-is", text=status_and_terms.status(ballot)))
+        for line in _describe_votes(context, meeting, ballot, box):
+            vote = translate(line.vote)
+            source = translate(line.source) if line.source else ""
+            rows.append((str(ballot.id), ballot.question, result, line.organisation, vote, source))
+    labels: list[Value] = [
+        Text("table-vote-number"),
+        Text("table-vote-question"),
+        Text("table-vote-result"),
+    ]
+    labels += [column.label for column in _VOTE_COLUMNS]
+    header = tuple(translate(Text.of("as-is", text=label)) for label in labels)
+    title = translate(Text("table-votes"))
+    return spreadsheet_writer.Table(title, header, tuple(rows), context.local_now)

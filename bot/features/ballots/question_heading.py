@@ -1,0 +1,283 @@
+"""What stands above a ballot's options on its page and in its notice: the question and rules."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+from typing import NamedTuple
+
+from bot.features.assembly.ballot_words import show_question, show_title, show_titles
+from bot.features.assembly.counting.majorities import needs_more_than_simple_majority
+from bot.features.assembly.models import Ballot, Meeting, Option, Procedure
+from bot.features.assembly.operations.absentee import shorten
+from bot.features.assembly.views import covering_text, lines
+from bot.features.ballots import status_and_terms
+from bot.features.ballots.callbacks import ShowResolutions
+from bot.features.ballots.links import (
+    card_button,
+    compare_button,
+    reading_row,
+    resolutions_button,
+    subject_button,
+)
+from bot.features.ballots.options_panel import (
+    choice_panel,
+    confirm_button,
+    takes_one_press,
+)
+from bot.features.ballots.roll_changes import roll_change_line
+from bot.features.decisions.wording import voted_resolution
+from bot.framework import dates
+from bot.framework.request import Context
+from bot.framework.screen import (
+    Aside,
+    Block,
+    Callout,
+    ChatOnly,
+    Deadline,
+    Folded,
+    Heading,
+    Icon,
+    Meta,
+    NotInChat,
+    Row,
+    Screen,
+    Table,
+    Text,
+    Unfolded,
+    Value,
+    by_channel,
+    joined,
+    screen,
+)
+
+MAX_TITLE_CHARS = 250
+"""A longer question is cut in the title, and quoted in full below it."""
+
+_PUBLICITY = {
+    Procedure.OPEN: Meta(
+        Icon.EYE, Text("ballot-meta-open"), Text("email-procedure"), Text("email-vote-can-change")
+    ),
+    Procedure.SECRET: Meta(
+        Icon.LOCK, Text("ballot-meta-secret"), Text("email-procedure"), Text("email-vote-is-final")
+    ),
+    Procedure.PAPER: Meta(Icon.LOCK, Text("ballot-meta-paper"), Text("email-procedure")),
+}
+
+
+class RollNotes(NamedTuple):
+    """What voters are told of a ballot's roll. It takes the whole roll to find out."""
+
+    left_out: Text | None
+    changes: Text | None
+    terms: Text | None
+
+
+def describe_roll(context: Context, meeting: Meeting, ballot: Ballot) -> RollNotes:
+    return RollNotes(
+        status_and_terms.left_out_line(context, meeting, ballot),
+        roll_change_line(context, ballot),
+        status_and_terms.terms_note(context, ballot),
+    )
+
+
+def get_roll_notes(context: Context, meeting: Meeting, ballot: Ballot) -> RollNotes:
+    """Return `describe_roll`, cached while the ballot is open: every vote redraws its card."""
+    describe = partial(describe_roll, context, meeting, ballot)
+    if not ballot.is_open:
+        return describe()
+    return context.app.cache.get((RollNotes, meeting.ref, ballot.id), context.now, describe)
+
+
+def fits_title(ballot: Ballot) -> bool:
+    return len(ballot.question) <= MAX_TITLE_CHARS and "\n" not in ballot.question
+
+
+def title(ballot: Ballot) -> Text:
+    if fits_title(ballot):
+        return show_question(ballot.question)
+    return show_question(ballot.question, shorten)
+
+
+def list_remarks(ballot: Ballot) -> list[Text]:
+    """Return what must stand beside the words: their correction, or that they are only minuted."""
+    remarks = []
+    if ballot.correction:
+        remarks.append(Text.of("ballot-corrected", text=ballot.correction))
+    if ballot.is_procedural:
+        remarks.append(Text("ballot-procedural"))
+    return remarks
+
+
+def summary(ballot: Ballot) -> Text | None:
+    return lines(*list_remarks(ballot))
+
+
+def heading(context: Context, meeting: Meeting, ballot: Ballot) -> Heading:
+    """Return the question above the facts of a ballot that is still to be counted."""
+    kind = Text("ballot-kind-secret" if ballot.is_secret else "ballot-kind-open")
+    seats = None
+    if ballot.seats > 1:
+        seats = Text.of("ballot-seat-count", seats=ballot.seats)
+    body = context.store.bodies.get(meeting.body_id).name
+    if meeting.is_remote:
+        meta = [deadline_meta(context, meeting, kind), publicity_meta(ballot, joined(body, seats))]
+    else:
+        meta = [publicity_meta(ballot, joined(Text.of("ballot-kind-in-hall", kind=kind), seats))]
+    return Heading(title(ballot), summary=by_channel(elsewhere=summary(ballot)), meta=meta)
+
+
+def deadline_meta(context: Context, vote: Meeting, kind: Text | None = None) -> Meta:
+    """Return the deadline, which a chat writes after the `kind`: "Voting until …"."""
+    meta = dates.deadline_meta(context, vote.ends_at)
+    until = Deadline(vote.ends_at, Text.of("until-date", day=vote.ends_at))
+    in_chat = Text.of("ballot-sentences", first=kind or Text("ballot-kind-open"), second=until)
+    return replace(meta, text=by_channel(chat=in_chat, elsewhere=meta.text))
+
+
+def publicity_meta(ballot: Ballot, in_chat: Value = None) -> Meta:
+    """Say how votes are published. A chat says that by the buttons, and has `in_chat` here."""
+    meta = _PUBLICITY[ballot.procedure]
+    return replace(meta, text=by_channel(chat=in_chat, elsewhere=meta.text))
+
+
+def full_words(ballot: Ballot) -> Callout | None:
+    """Quote a question that the title has cut."""
+    if fits_title(ballot):
+        return None
+    return Callout("neutral", Text("ballot-put-to-vote"), quote=show_question(ballot.question))
+
+
+def list_blocks(
+    context: Context, meeting: Meeting, ballot: Ballot, roll: RollNotes
+) -> list[Block | None]:
+    """Return what a voter must read before an uncounted ballot's options, and a chat's fold."""
+    notes = []
+    if len(ballot.options) == 1:
+        notes.append(Text.of("ballot-single-option", option=show_title(ballot.options[0])))
+    for note in status_and_terms.list_rule_notes(context, ballot):
+        is_in_heading = note.key == "ballot-seats" and ballot.seats > 1
+        notes.append(by_channel(elsewhere=note) if is_in_heading else note)
+    return [
+        full_words(ballot),
+        ChatOnly(Unfolded(summary(ballot))),
+        Unfolded(lines(*notes, roll.left_out)),
+        _quote_resolution(ballot),
+        _quote_typed_options(ballot),
+        ChatOnly(Unfolded(roll.changes), _fold(meeting, ballot, roll)),
+    ]
+
+
+def _quote_resolution(ballot: Ballot) -> Block | None:
+    """Quote what a choice will resolve."""
+    caption = Text("ballot-draft")
+    draft = status_and_terms.find_draft_resolution(ballot)
+    if draft and ballot.is_for_or_against:
+        return Callout("neutral", caption, quote=draft)
+    if words := draft or ballot.resolution:  # the latter is for options that have none of their own
+        return Callout("neutral", caption, quote=words, text=Text("ballot-draft-place"))
+    return None
+
+
+def _quote_typed_options(ballot: Ballot) -> Block | None:
+    """Quote the resolutions typed for single options. A page has them inside the buttons."""
+    caption = Text("ballot-resolutions-heading")
+    typed = [
+        status_and_terms.option_line(option) for option in ballot.options if option.typed_resolution
+    ]
+    if not typed or ballot.is_for_or_against:
+        return None
+    return ChatOnly(Callout("neutral", caption, text=lines(*typed)))
+
+
+def _find_gist(ballot: Ballot) -> Text | None:
+    """Sum up the resolutions, if each option has its own."""
+    if not ballot.has_option_resolutions or status_and_terms.find_draft_resolution(ballot):
+        return None
+    if all(option.resolution and not option.typed_resolution for option in ballot.options):
+        return Text("guide-resolution-gist")
+    return Text("ballot-resolutions-intro")
+
+
+def resolutions_part(ballot: Ballot) -> Block | None:
+    """Lead from a page or an email to the options' own resolutions."""
+    gist = _find_gist(ballot)
+    if gist is None:
+        return None
+    return NotInChat(Heading(Text("ballot-draft"), link=resolutions_button(ballot)), gist)
+
+
+def _fold(meeting: Meeting, ballot: Ballot, roll: RollNotes) -> Folded:
+    """Return the ready-made words, the covering text and the rules; never the usual rules alone."""
+    paragraphs: list[Text | None] = []
+    if gist := _find_gist(ballot):
+        paragraphs.append(Text.of("ballot-captioned", caption=Text("ballot-draft"), text=gist))
+    if meeting.is_remote:
+        paragraphs.append(covering_text(meeting))
+    hints = []
+    for option in ballot.options:
+        if option.hint and not option.typed_resolution:
+            hint = status_and_terms.describe_option(option)
+            hints.append(Text.of("ballot-captioned", caption=show_title(option), text=hint))
+    paragraphs.append(lines(*hints))
+    if any(paragraphs) or needs_more_than_simple_majority(ballot.terms):
+        paragraphs.append(roll.terms)
+    return Folded(*paragraphs)
+
+
+def option_list(ballot: Ballot) -> Block | None:
+    """List the options for a reader who has no buttons for them."""
+    if ballot.is_for_or_against:
+        return None
+
+    def to_row(option: Option) -> Row:
+        return Row(show_title(option), [status_and_terms.describe_option(option)])
+
+    table = Table(ballot.options, to_row, caption=Text("ballot-options"))
+    if all(
+        map(status_and_terms.describe_option, ballot.options)
+    ):  # a chat has them in `list_blocks`
+        return NotInChat(table)
+    titles = Text.of("absentee-options", options=show_titles(ballot.options))
+    return Unfolded(NotInChat(table), ChatOnly(titles))
+
+
+def notice_part(context: Context, meeting: Meeting, ballot: Ballot) -> Screen:
+    """Return a notice's blocks and buttons for one ballot, the same for every recipient.
+
+    An email has the choices only if an open vote takes one press, because it turns buttons into
+    links. A link is logged, which would expose a secret choice, and cannot carry earlier marks.
+    """
+    roll = describe_roll(context, meeting, ballot)
+    blocks = [*list_blocks(context, meeting, ballot, roll), resolutions_part(ballot)]
+    buttons = reading_row(context, meeting, ballot)
+    panel = choice_panel(meeting, ballot)
+    if not ballot.is_open_electronically:
+        blocks.append(option_list(ballot))
+    elif takes_one_press(ballot):
+        blocks.append(panel)
+    else:
+        choices = [button.chat_only() for button in panel.buttons]
+        blocks += [NotInChat(option_list(ballot)), replace(panel, buttons=choices)]
+        buttons.append(confirm_button(ballot, 0, "").chat_only())
+
+    links = [subject_button(context, ballot)]
+    if ballot.is_on_legal_form and ballot.is_open:
+        links.append(compare_button(ballot))
+    buttons += [link.not_in_chat() for link in links if link]
+    return screen(*blocks, NotInChat(Aside(roll.terms), Aside(roll.changes)), buttons=buttons)
+
+
+def resolutions_screen(ballot: Ballot) -> Screen:
+    """Return each option with what is resolved if it wins."""
+
+    def to_row(option: Option) -> Row:
+        name = Text.of("ballot-option-title", option=show_title(option))
+        return Row(name, [voted_resolution(ballot, [option])])
+
+    return screen(
+        Heading(Text("ballot-resolutions-heading"), summary=Text("ballot-resolutions-intro")),
+        Table(ballot.options, to_row),
+        buttons=[card_button(ballot).as_back()],
+        source=ShowResolutions(ballot.id),
+    )

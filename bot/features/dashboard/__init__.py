@@ -1,0 +1,1 @@
+"""What the start page sums up of the features below."""

@@ -1,0 +1,295 @@
+"""Adding, changing and withdrawing a dissent, which is the only kind of objection."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import (
+    show_question,
+    show_wording,
+)
+from bot.features.assembly.models import AgendaItem, Ballot, Dissent, Meeting, VoteSource
+from bot.features.assembly.operations.votes import find_source, is_staff_in
+from bot.features.assembly.views import show_meeting
+from bot.features.decisions.callbacks import WithdrawDissent
+from bot.features.decisions.views import dissent_text, list_dissents, list_item_roll_ids
+from bot.framework.acting import Acting, ActingFor
+from bot.framework.callbacks import Callback
+from bot.framework.forms.engine import Answers
+from bot.framework.forms.questions import single_question_form
+from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
+from bot.framework.records import access
+from bot.framework.records.models import Audience, Subject
+from bot.framework.request import Context, Request
+from bot.framework.routing import Routes
+from bot.framework.screen import (
+    Block,
+    Button,
+    Callout,
+    Heading,
+    Marker,
+    Quoted,
+    Row,
+    Screen,
+    Table,
+    Text,
+    Unfolded,
+    by_channel,
+    screen,
+)
+from bot.lib.parsing.text import paragraph_parser
+from bot.lib.refusal import Refusal
+
+MAX_DISSENT_CHARS = 1000
+MAX_NOTICES_PER_DAY = 3
+DISSENT_FORM = single_question_form("dissent", paragraph_parser(MAX_DISSENT_CHARS))
+ITEM_DISSENT_FORM = replace(DISSENT_FORM, name="item_dissent")
+
+
+def _has_dissent(context: Context, _person_id: int, subject: Subject) -> bool:
+    return bool(list_dissents(context, access.load(context, subject)))
+
+
+DISSENT = MessageKind("dissent", before_send=_has_dissent)
+
+routes = Routes(Permission.REPRESENT, section=callbacks.ShowDecisions, marker=Marker.DOCUMENT)
+
+
+def _list_roll_ids(request: Request, ballot: Ballot) -> list[int]:
+    return [entry.organisation_id for entry in request.store.votes.list_roll(ballot.id)]
+
+
+def _list_item_roll_ids(request: Request, agenda_item: AgendaItem) -> list[int]:
+    return list_item_roll_ids(request, agenda_item)
+
+
+_ON_ROLL = Acting(among=_list_roll_ids)
+_ON_MEETING_ROLL = Acting(among=_list_item_roll_ids)
+
+
+@routes.page(callbacks.ChooseDissent)
+def choose_subject(request: Request, minutes: Meeting) -> Screen:
+    rows = []
+    for ballot in request.store.ballots.list_for_meeting(minutes.id):
+        if ballot.opened_at:
+            rows.append(Row(show_wording(ballot), link=callbacks.AddDissent(ballot.id, 0)))
+    for item in request.store.agenda.list_for(minutes.id):
+        if list_item_roll_ids(request, item):
+            title = Text.of("dissent-to-typed", title=item.title)
+            rows.append(Row(title, link=callbacks.AddItemDissent(item.id, 0)))
+    content: Block = Table(rows, lambda row: row)
+    if not rows:
+        content = Callout("neutral", Text("dissent-to-nothing"), text=Text("dissent-write-instead"))
+    return screen(
+        Heading(Text("dissent-to-which"), eyebrow=Text("dissent-button")),
+        content,
+        buttons=[Button(Text("form-back"), show_meeting(minutes)).as_back()],
+        source=callbacks.ChooseDissent(minutes.id),
+    )
+
+
+def _show(request: Request, callback: Callback) -> Screen:
+    """Show a card through its route, since this package may not import `ballots` or `minutes`."""
+    return request.app.routes[type(callback)].handler(request, callback)
+
+
+def _find_dissent(
+    context: Context, subject: Ballot | AgendaItem, organisation_id: int
+) -> Dissent | None:
+    for dissent in list_dissents(context, subject):
+        if dissent.organisation_id == organisation_id:
+            return dissent
+    return None
+
+
+def _new_dissent(request: Request, acting_for: ActingFor, answers: Answers) -> Dissent:
+    """Return the dissent of a submitted form, without what it is about."""
+    return Dissent(
+        ballot_id=None,
+        organisation_id=acting_for.organisation_id,
+        organisation=acting_for.name,
+        text=answers["text"],
+        author_id=request.actor.id,
+        is_entered=acting_for.is_entered,
+        at=request.now,
+    )
+
+
+def _announce(
+    request: Request, dissent: Dissent, subject: Ballot | AgendaItem, *, key: str
+) -> None:
+    """Tell the organisation's people, the meeting's chair and secretary, and staff.
+
+    An author who keeps rewording is never refused, but after a few notices no more are sent.
+    """
+    store = request.store
+    about = Subject.of(subject)
+    quota_key = f"{about.type} {about.id} {dissent.organisation_id} {request.actor.id}"
+    try:
+        request.use_daily_quota("dissent notice", quota_key, MAX_NOTICES_PER_DAY)
+    except Refusal:
+        return
+    if isinstance(subject, Ballot):
+        question = subject.question
+        label = Text("minutes-to-ballot")
+        show: Callback = callbacks.ShowBallot(subject.id)
+    else:
+        question = subject.title
+        label = Text("minutes-open")
+        show = callbacks.ShowMinutes(subject.meeting_id)
+    meeting = store.meetings.get(subject.meeting_id)
+    audience = Audience(
+        [dissent.organisation_id], [*meeting.officer_ids, *store.organisers.list_ids()]
+    )
+    notice = screen(
+        Text("dissent-notice"),
+        Heading(show_question(question)),
+        Unfolded(Quoted(dissent_text(dissent))),
+        buttons=[Button(by_channel(chat=label, elsewhere=Text("record-open")), show)],
+    ).marked(Marker.DOCUMENT)
+    notice = notice.reworded_for_email(
+        Heading(show_question(question), eyebrow=Text("email-kind-dissent")),
+        Text("email-dissent"),
+        Callout("neutral", None, text=dissent_text(dissent)),
+    )
+    request.notify_all(
+        store.copies.list_addressees(audience),
+        notice,
+        kind=DISSENT,
+        key=key,
+        about=subject,
+        exclude_id=request.actor.id,
+    )
+
+
+# To a ballot
+
+
+def show_ballot(request: Request, ballot: Ballot) -> Screen:
+    return _show(request, callbacks.ShowBallot(ballot.id))
+
+
+def _find_changeable(request: Request, ballot: Ballot, organisation_id: int) -> Dissent | None:
+    """Return an organisation's dissent, if it has one, after checking that the user may change it.
+
+    A dissent that the organisation wrote itself can be changed by its author, and by whoever could
+    cast the organisation's own vote and is not staff. So staff cannot remove it, even by listing
+    themselves or somebody new.
+
+    Raises:
+        Refusal: If the user may not change it.
+    """
+    dissent = _find_dissent(request, ballot, organisation_id)
+    if dissent is None or not dissent.is_written_by_another(request.actor.id):
+        return dissent
+    box = request.store.votes.load_box(ballot)
+    [entry] = [entry for entry in box.roll if entry.organisation_id == organisation_id]
+    is_colleague = find_source(request, ballot, box, entry) is VoteSource.OWN
+    if not is_colleague or is_staff_in(request, ballot, request.actor.id):
+        raise Refusal("dissent-is-own", name=dissent.organisation)
+    return dissent
+
+
+def prefill_dissent(request: Request, ballot: Ballot, acting_for: ActingFor) -> Answers:
+    dissent = _find_changeable(request, ballot, acting_for.organisation_id)
+    return {"text": dissent.text} if dissent else {}
+
+
+@routes.form(
+    callbacks.AddDissent,
+    DISSENT_FORM,
+    refresh=show_ballot,
+    initial=prefill_dissent,
+    acting=_ON_ROLL,
+)
+def save_dissent(
+    request: Request, ballot: Ballot, acting_for: ActingFor, answers: Answers
+) -> Screen:
+    """Save a dissent, replacing the organisation's earlier one."""
+    organisation_id = acting_for.organisation_id
+    _find_changeable(request, ballot, organisation_id)
+    dissent = replace(_new_dissent(request, acting_for, answers), ballot_id=ballot.id)
+    request.store.dissents.save(dissent)
+    key = request.audit("dissent saved", ballot=ballot.id, organisation=organisation_id)
+    _announce(request, dissent, ballot, key=key)
+    return show_ballot(request, ballot).prepend(Text("dissent-saved"))
+
+
+@routes.button(WithdrawDissent, refresh=show_ballot, acting=_ON_ROLL)
+def withdraw_dissent(request: Request, ballot: Ballot, acting_for: ActingFor) -> Screen:
+    if dissent := _find_changeable(request, ballot, acting_for.organisation_id):
+        request.store.dissents.delete(dissent)
+        request.audit(
+            "dissent withdrawn", ballot=ballot.id, organisation=acting_for.organisation_id
+        )
+    return show_ballot(request, ballot).prepend(Text("dissent-withdrawn"))
+
+
+# To what was resolved without a vote
+
+
+def show_minutes(request: Request, agenda_item: AgendaItem) -> Screen:
+    return _show(request, callbacks.ShowMinutes(agenda_item.meeting_id))
+
+
+def _find_changeable_on_item(
+    request: Request, item: AgendaItem, organisation_id: int
+) -> Dissent | None:
+    """Do what `_find_changeable` does, where there is no ballot to say whose vote would be own.
+
+    Apart from its author, a dissent can be changed by those who were listed when it was written,
+    unless they have been staff since.
+    """
+    dissent = _find_dissent(request, item, organisation_id)
+    if dissent is None or not dissent.is_written_by_another(request.actor.id):
+        return dissent
+    is_staff = request.store.votes.has_been_organiser(request.actor.id, since=dissent.at)
+    for listing in request.list_own_listings():
+        is_colleague = (
+            listing.organisation_id == organisation_id and listing.listed_at <= dissent.at
+        )
+        if is_colleague and not is_staff:
+            return dissent
+    raise Refusal("dissent-to-item-is-own", name=dissent.organisation)
+
+
+def prefill_item_dissent(
+    request: Request, agenda_item: AgendaItem, acting_for: ActingFor
+) -> Answers:
+    dissent = _find_changeable_on_item(request, agenda_item, acting_for.organisation_id)
+    return {"text": dissent.text} if dissent else {}
+
+
+@routes.form(
+    callbacks.AddItemDissent,
+    ITEM_DISSENT_FORM,
+    refresh=show_minutes,
+    initial=prefill_item_dissent,
+    acting=_ON_MEETING_ROLL,
+)
+def save_item_dissent(
+    request: Request, agenda_item: AgendaItem, acting_for: ActingFor, answers: Answers
+) -> Screen:
+    organisation_id = acting_for.organisation_id
+    _find_changeable_on_item(request, agenda_item, organisation_id)
+    dissent = replace(_new_dissent(request, acting_for, answers), agenda_item_id=agenda_item.id)
+    request.store.dissents.save(dissent)
+    key = request.audit("dissent saved", agenda_item=agenda_item.id, organisation=organisation_id)
+    _announce(request, dissent, agenda_item, key=key)
+    return show_minutes(request, agenda_item).prepend(Text("dissent-saved"))
+
+
+@routes.button(callbacks.WithdrawItemDissent, refresh=show_minutes, acting=_ON_MEETING_ROLL)
+def withdraw_item_dissent(
+    request: Request, agenda_item: AgendaItem, acting_for: ActingFor
+) -> Screen:
+    organisation_id = acting_for.organisation_id
+    if dissent := _find_changeable_on_item(request, agenda_item, organisation_id):
+        request.store.dissents.delete(dissent)
+        request.audit("dissent withdrawn", agenda_item=agenda_item.id, organisation=organisation_id)
+    return show_minutes(request, agenda_item).prepend(Text("dissent-withdrawn"))
+
+
+FEATURE = routes.feature()

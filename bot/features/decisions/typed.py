@@ -1,0 +1,105 @@
+"""Finds the resolutions in what was typed under "Decided", and follows them through edits."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+
+from bot.features.assembly.models import AgendaItem
+from bot.features.decisions.wording import capitalise, starts_with_verb
+from bot.framework.request import Context
+from bot.lib.parsing.edited_lines import match_lines
+from bot.lib.parsing.text import filled_lines
+from bot.lib.refusal import Refusal
+from bot.lib.vocabulary import meetings as vocabulary
+
+_BULLET = r"[-–—•*]\s+"
+_LIST_MARK = re.compile(rf"{_BULLET}|\w{{1,2}}[.)]\s+")
+"""A dash, a bullet, or a number or letter with a full stop or a bracket."""
+_DETAIL = re.compile(rf"(?:{vocabulary.RESOLUTION_DETAIL})(?: ?[:–—]| - )", re.IGNORECASE)
+"""The start of a line such as "Deadline: 1 March", which is no resolution of its own."""
+_DECIDED_WORD = re.compile(rf"\b(?:{vocabulary.DECIDED})\b", re.IGNORECASE)
+
+
+def has_stray_resolution(item: AgendaItem) -> bool:
+    """Return whether an item's report or discussion says that something was decided."""
+    return bool(_DECIDED_WORD.search(f"{item.heard}\n{item.spoke}"))
+
+
+def split_resolutions(item: AgendaItem) -> list[str]:
+    """Return the resolutions that were typed under an item: as a rule, one for each line.
+
+    The lines of a list stay with the line that introduces it with a colon, and so does a line
+    that only says who is responsible or by when. The secretary's own numbers and bullets are
+    dropped from the others, because the minutes number them.
+    """
+    own_mark = re.compile(rf"^(?:{_BULLET}|[0-9]{{1,2}}[.)]\s+|{item.number}\.[0-9]{{1,2}}\.\s+)")
+    resolutions: list[list[str]] = []
+    for line in filled_lines(item.decided):
+        if resolutions and _continues(resolutions[-1], line):
+            resolutions[-1].append(line)
+        else:
+            resolutions.append([own_mark.sub("", line)])
+    return [capitalise("\n".join(lines)) for lines in resolutions]
+
+
+def _continues(lines: Sequence[str], line: str) -> bool:
+    """Return whether a line belongs to the resolution that has these lines so far."""
+    if lines[-1].endswith((":", ",")) or _DETAIL.match(line):
+        return True
+    is_list = len(lines) > 1 and lines[0].endswith(":")
+    if not is_list:
+        return False
+    if _LIST_MARK.match(lines[1]):
+        return _describe_mark(line) == _describe_mark(lines[1])
+    begins_anew = lines[-1].endswith(".") or _LIST_MARK.match(line) or starts_with_verb(line)
+    return lines[-1].endswith(";") or not begins_anew
+
+
+def _describe_mark(line: str) -> str | None:
+    """Return the style of a line's list mark, such as "0)" for "12)"; None if it has none."""
+    mark = _LIST_MARK.match(line)
+    if mark is None:
+        return None
+    without_numbers = re.sub(r"[0-9]+", "0", mark[0].strip())
+    return re.sub(r"[^\W0-9]+", "a", without_numbers)
+
+
+def match_resolutions(earlier: Mapping[str, str], texts: Sequence[str]) -> dict[int, str]:
+    """Find which of the present texts are earlier resolutions, unchanged or rewritten in place.
+
+    Args:
+        earlier: The earlier words, by the number of their clause.
+
+    Returns:
+        {index in `texts`: clause}. A text that is missing from it is a new resolution.
+    """
+    clauses = list(earlier)
+    matches = match_lines(list(earlier.values()), texts)
+    return {index: clauses[old_index] for index, old_index in matches.items()}
+
+
+def check_keeps_final(context: Context, item: AgendaItem) -> None:
+    """Raise Refusal if an edited item's notes have lost a typed resolution that is final.
+
+    Its words may be mended, and the next edition then prints the correction beside them.
+    """
+    store = context.store
+    edition = store.minutes.find_latest(item.meeting_id)
+    if edition is None:
+        return
+    issued: dict[str, str] = {}
+    for section in store.minutes.load_content(edition).sections:
+        if section.item.id == item.id:
+            issued = section.typed_texts
+    final_clauses = {decision.clause for decision in store.decisions.list_typed(item.meeting_id)}
+
+    before = split_resolutions(store.agenda.get(item.id))
+    after = split_resolutions(item)
+    new_places = {old: new for new, old in match_lines(before, after).items()}
+    clause_places = {clause: index for index, clause in match_resolutions(issued, after).items()}
+    for index, clause in match_resolutions(issued, before).items():
+        # The next edition must find the clause on the very line that has had it so far.
+        is_followed = index in new_places and new_places[index] == clause_places.get(clause)
+        if clause in final_clauses and not is_followed and issued[clause] not in after:
+            raise Refusal("decision-typed-is-final", clause=clause, text=issued[clause])

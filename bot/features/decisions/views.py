@@ -1,0 +1,95 @@
+"""Dissents as they stand beside a result, and the buttons that add and withdraw them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import AgendaItem, Ballot, BallotBox, Dissent
+from bot.features.decisions.callbacks import WithdrawDissent
+from bot.framework.callbacks import Callback
+from bot.framework.request import Context, Request
+from bot.framework.screen import (
+    Button,
+    Text,
+    by_channel,
+)
+
+
+def list_dissents(context: Context, subject: Ballot | AgendaItem) -> list[Dissent]:
+    """Return the dissents to a ballot, or to what was resolved without one under an item."""
+    dissents = context.store.dissents.list_for_meeting(subject.meeting_id)
+    return [dissent for dissent in dissents if dissent.is_about(subject)]
+
+
+def dissent_text(dissent: Dissent) -> Text:
+    key = "dissent-entered-line" if dissent.is_entered else "dissent-line"
+    return Text.of(key, name=dissent.organisation, text=dissent.text)
+
+
+def dissent_blocks(context: Context, subject: Ballot | AgendaItem) -> list[Text]:
+    return [dissent_text(dissent) for dissent in list_dissents(context, subject)]
+
+
+def dissent_buttons(request: Request, ballot: Ballot, box: BallotBox) -> list[Button]:
+    """Return the buttons that add and withdraw a dissent.
+
+    They are for staff, and for whoever acts for an organisation on the ballot's roll. `box` is the
+    user's part of the ballot box, from `load_own_box`.
+    """
+    roll_ids = {entry.organisation_id for entry in box.roll}
+    add = callbacks.AddDissent(ballot.id, 0)
+    return _list_buttons(
+        request, ballot, roll_ids, add, WithdrawDissent, has_roll=bool(ballot.opened_at)
+    )
+
+
+def item_dissent_buttons(request: Request, item: AgendaItem) -> list[Button]:
+    """Return the same buttons for what was resolved without a vote under an agenda item."""
+    roll_ids = set(list_item_roll_ids(request, item))
+    add = callbacks.AddItemDissent(item.id, 0)
+    return _list_buttons(
+        request, item, roll_ids, add, callbacks.WithdrawItemDissent, has_roll=bool(roll_ids)
+    )
+
+
+def list_item_roll_ids(context: Context, agenda_item: AgendaItem) -> list[int]:
+    """Return who can dissent from an item's typed resolutions: the voters of its meeting.
+
+    Members learn of such resolutions from the minutes, so nobody can until those are issued.
+    """
+    is_typed = agenda_item.decided and context.store.minutes.find_latest(agenda_item.meeting_id)
+    if not (is_typed or list_dissents(context, agenda_item)):
+        return []
+    seats = context.store.seats.list_for(agenda_item.meeting_id)
+    return [seat.organisation_id for seat in seats if seat.votes]
+
+
+def _list_buttons(
+    request: Request,
+    subject: Ballot | AgendaItem,
+    roll_ids: set[int],
+    add: Callback,
+    withdraw: Callable[[int, int], Callback],
+    *,
+    has_roll: bool,
+) -> list[Button]:
+    own_ids = roll_ids & set(request.list_acting_ids())
+    is_staff = request.actor.is_organiser
+    if not (own_ids or (has_roll and is_staff)):
+        return []
+    buttons = [Button(Text("dissent-button"), add)]
+    dissents = list_dissents(request, subject)
+    for dissent in dissents:
+        if dissent.organisation_id in own_ids or (is_staff and dissent.is_entered):
+            label = withdraw_label(dissent, dissents)
+            buttons.append(Button(label, withdraw(subject.id, dissent.organisation_id)))
+    return buttons
+
+
+def withdraw_label(dissent: Dissent, shown: Sequence[Dissent]) -> Text:
+    """Name the organisation or, in a chat, the dissent's place among those on the screen."""
+    return by_channel(
+        chat=Text.of("dissent-withdraw-nth", number=shown.index(dissent) + 1, count=len(shown)),
+        elsewhere=Text.of("dissent-withdraw", name=dissent.organisation),
+    )

@@ -1,0 +1,32 @@
+"""The form that takes several action items as pasted lines."""
+
+from __future__ import annotations
+
+from bot.features.meetings.action_items.parser import ActionItemLine, parse_action_item_lines
+from bot.framework.forms.engine import Form, ParseContext, Question, Widget
+from bot.framework.forms.questions import parse_future_date_answer
+from bot.lib.parsing.text import paragraph_parser
+from bot.lib.refusal import Refusal
+
+MAX_INPUT_CHARS = 3000
+LINES = "action_lines"
+
+
+def _normalise_lines(text: str, context: ParseContext) -> str:
+    """Return dash-separated lines with ISO dates, to be parsed again on submission."""
+    text = paragraph_parser(MAX_INPUT_CHARS)(text)
+    normalised = []
+    for number, line in enumerate(parse_action_item_lines(text), 1):
+        due = _parse_due_date(number, line, context)
+        normalised.append(f"{line.assignee} — {line.text} — {due}")
+    return "\n".join(normalised)
+
+
+def _parse_due_date(number: int, line: ActionItemLine, context: ParseContext) -> str:
+    try:
+        return parse_future_date_answer(line.due, context)
+    except Refusal as refusal:
+        raise Refusal("action-day-shape", number=number, due=line.due) from refusal
+
+
+PASTE_FORM = Form("action_items", (Question(LINES, _normalise_lines, widget=Widget.TEXTAREA),))

@@ -1,0 +1,212 @@
+"""The routes of an agenda item: its screen, its notes, and moving through the agenda."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import AgendaItem, Meeting, Stage
+from bot.features.assembly.operations.agenda import find_current, make_current
+from bot.features.assembly.operations.meetings import close_meeting
+from bot.features.assembly.operations.times import record_business, record_finish
+from bot.features.assembly.policies import PART_POLICY, runs_meeting
+from bot.features.meetings.agenda import cards, forms, rules, services
+from bot.features.meetings.agenda.callbacks import (
+    FinishMeeting,
+    GoToItem,
+    NewAgendaItem,
+    NoteLengths,
+    UndoNote,
+)
+from bot.features.meetings.agenda.item_state import is_on_web
+from bot.features.meetings.agenda.parser import MAX_AGENDA_ITEMS
+from bot.framework.confirmation import Confirmation
+from bot.framework.feature import Feature, FreeMessage
+from bot.framework.forms.engine import Answers
+from bot.framework.menu import is_menu_label
+from bot.framework.permissions import Permission
+from bot.framework.records import access
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+)
+from bot.framework.records.editing import created
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Block, Button, Heading, Marker, Screen, Text
+from bot.lib.parsing.rich_text import html_to_text_with_urls
+from bot.lib.parsing.text import paragraph_parser
+from bot.lib.refusal import Refusal
+
+AGENDA_ITEM = RecordType[AgendaItem](
+    model=AgendaItem,
+    load=lambda context, item_id: context.store.agenda.find(item_id),
+    policy=PART_POLICY,
+    title=lambda item: item.title,
+    show=callbacks.ShowAgendaItem,
+    show_list=callbacks.ShowMeetings(),
+    show_parent=lambda item: callbacks.ShowMeeting(item.meeting_id),
+    editing=Editing(
+        permission=Permission.RUN_MEETING,
+        form=forms.ITEM_FORM,
+        to_answers=forms.to_answers,
+        editable=services.list_editable,
+        save=services.save_edit,
+    ),
+    removal=Removal(delete=services.delete_item, is_relied_on=services.is_relied_on),
+    messages=Messages(audience=services.audience, amend_correction=services.amend_correction),
+    files=lambda item: item.files.split(),
+)
+
+_parse_note = paragraph_parser(rules.MAX_NOTES_CHARS)
+
+routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings, marker=Marker.MEETING)
+
+
+@routes.page(callbacks.ShowAgendaItem, permission=Permission.SEE_MEETINGS, path="/agenda/{}")
+def show_item(request: Request, agenda_item: AgendaItem) -> Screen:
+    """Show an item. Those of an absentee vote have no screen, so the vote's card is shown.
+
+    While one of its ballots is open, the page of those who run the meeting has the hands.
+    """
+    meeting = request.store.meetings.get(agenda_item.meeting_id)
+    if meeting.is_remote:
+        return access.show_card(request, meeting)
+    if is_on_web(request) and runs_meeting(request, meeting):
+        for ballot in reversed(services.list_ballots(request, agenda_item)):
+            if ballot.is_open:
+                hands = callbacks.ShowHands(ballot.id)
+                return request.app.routes[type(hands)].handler(request, hands)
+    return cards.item_screen(request, agenda_item)
+
+
+def show_meeting(request: Request, meeting: Meeting) -> Screen:
+    return access.show_card(request, meeting)
+
+
+def check_may_add(request: Request, meeting: Meeting) -> Answers:
+    meeting.check_is_not_cancelled()
+    if len(request.store.agenda.list_for(meeting.id)) >= MAX_AGENDA_ITEMS:
+        raise Refusal("item-too-many", limit=MAX_AGENDA_ITEMS)
+    return {}
+
+
+@routes.form(NewAgendaItem, forms.ITEM_FORM, refresh=show_meeting, initial=check_may_add)
+def submit_item(request: Request, meeting: Meeting, answers: Answers) -> Screen:
+    check_may_add(request, meeting)
+    return created(request, AGENDA_ITEM, services.add_item(request, meeting, answers).id)
+
+
+# Moving through the agenda
+
+
+def show_current_item(request: Request, agenda_item: AgendaItem) -> Screen:
+    meeting = services.get_meeting(request, agenda_item)
+    current = find_current(request.store.agenda.list_for(meeting.id), meeting)
+    return cards.item_screen(request, current or agenda_item)
+
+
+@routes.button(GoToItem, refresh=show_current_item)
+def go_to_item(request: Request, agenda_item: AgendaItem, number: int) -> Screen:
+    """Make an item the current one.
+
+    Args:
+        number: The item that was current when the button was shown. If somebody else has moved the
+            meeting on since then, the press is refused.
+    """
+    meeting = _get_minuted_meeting(request, agenda_item)
+    current = find_current(request.store.agenda.list_for(meeting.id), meeting) or agenda_item
+    if current.number != number:
+        raise Refusal("item-moved-on")
+    if agenda_item.number == number + 1 and current.id != meeting.current_item_id:
+        # The first item is current from the start, so nothing has marked it as considered yet.
+        request.store.agenda.update(replace(current, is_reached=True))
+    make_current(request, meeting, agenda_item)
+    request.store.drafts.close_open(request.actor.id)  # the next text is a note, not an answer
+    return cards.item_screen(request, request.store.agenda.get(agenda_item.id))
+
+
+def _get_minuted_meeting(request: Request, item: AgendaItem) -> Meeting:
+    """Return an item's meeting; raise Refusal unless it has begun and has no minutes yet."""
+    meeting = services.get_meeting(request, item)
+    if services.is_being_minuted(request, meeting):
+        return meeting
+    if meeting.stage(request.now) is Stage.BEFORE:
+        raise Refusal("item-not-begun")
+    raise Refusal("item-minutes-issued")
+
+
+def warn_of_finishing(request: Request, meeting: Meeting) -> Confirmation:
+    """Ask before finishing, and point out open ballots and the items that were not considered."""
+    if meeting.stage(request.now) is not Stage.RUNNING:
+        raise Refusal("item-not-running")
+    ballots = request.store.ballots.list_for_meeting(meeting.id)
+    items = request.store.agenda.list_for(meeting.id)
+    skipped = [str(item.number) for item in items if not item.is_reached]
+
+    blocks: list[Block] = [Heading(Text("item-finish-sure")), Text("item-finish-effect")]
+    if any(ballot.is_open_electronically for ballot in ballots):
+        blocks.append(Text("item-finish-open"))
+    if skipped:
+        blocks.append(
+            Text.of("item-finish-skipped", numbers=", ".join(skipped), count=len(skipped))
+        )
+    return Confirmation(blocks, Text("item-finish-yes"), is_destructive=False)
+
+
+@routes.button(FinishMeeting, refresh=show_meeting, confirm=warn_of_finishing)
+def finish_meeting(request: Request, meeting: Meeting) -> Screen:
+    meeting = close_meeting(request, record_finish(request, meeting))
+    return show_meeting(request, meeting).prepend(Text("item-finished"))
+
+
+# Notes
+
+
+@routes.button(callbacks.AddNote, refresh=show_item)
+def save_empty_note(request: Request, agenda_item: AgendaItem) -> Screen:
+    """Answer a press of "Save" on a page whose field is empty; a text goes to `take_note`."""
+    return show_item(request, agenda_item).prepend(Text("item-note-empty"))
+
+
+def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessage) -> Screen | None:
+    """Add a text to the notes of the item on whose screen it was typed.
+
+    Returns None for a chat message that is no note, so that other handlers get it.
+    """
+    item = request.store.agenda.get(callback.agenda_item_id)
+    text = html_to_text_with_urls(message.content.html)
+    if message.is_from_field:
+        _get_minuted_meeting(request, item)
+    elif is_menu_label(request, text):
+        return None
+    else:
+        meeting = request.store.meetings.get(item.meeting_id)
+        if not services.takes_chat_notes(request, meeting):
+            return None
+    if message.forwarded_from:
+        text = f"{message.forwarded_from}: {text}"
+    noted = replace(rules.add_note(item, _parse_note(text)), is_reached=True)
+    request.store.agenda.update(noted)
+    record_business(request, item.meeting_id)
+    undo = UndoNote(item.id, rules.notes_digest(noted), rules.notes_lengths(item))
+    reply = replace(show_item(request, noted), live=None)  # a refresh would drop "Undo"
+    undo_button = Button(Text("item-note-undo"), undo)
+    if not is_on_web(request):  # it gets a row of its own, and pushes nothing under "More"
+        undo_button = undo_button.as_option()
+    return reply.prepend_buttons(undo_button).prepend(Text.of("item-noted", number=item.number))
+
+
+@routes.button(UndoNote, refresh=show_item)
+def undo_note(
+    request: Request, agenda_item: AgendaItem, digest: int, lengths: NoteLengths
+) -> Screen:
+    _get_minuted_meeting(request, agenda_item)
+    item = rules.undo_note(agenda_item, digest, lengths)
+    request.store.agenda.update(item)
+    return show_item(request, item).prepend(Text("item-note-undone"))
+
+
+FEATURE = routes.feature(AGENDA_ITEM, hooks=Feature(text_handlers={callbacks.AddNote: take_note}))

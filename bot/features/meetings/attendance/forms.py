@@ -1,0 +1,114 @@
+"""The forms "Who came?" and "Who came for this organisation?"."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from bot.features.assembly.models import Guest, Seat
+from bot.features.assembly.operations.meetings import list_later_seats
+from bot.features.assembly.operations.roll import list_seats
+from bot.features.meetings.attendance.seats import name_expected
+from bot.features.people.models import Listing
+from bot.framework.forms import questions
+from bot.framework.forms.engine import Answers, Form, Suggestions
+from bot.framework.request import Context
+from bot.framework.screen import Text
+from bot.lib.parsing.text import join_filled, name_parser
+from bot.lib.parsing.text_folding import fold_case
+from bot.lib.refusal import Refusal
+
+TICKS = "attendance_ticks"
+ATTENDEE = "attendance_person"
+WERE_PRESENT = "were_present"
+"""An initial answer that is not asked: the ticks that were saved when the form was opened."""
+LISTED = "listed"
+"""An initial answer that is not asked: the organisation's people, one on each line."""
+
+MAX_ATTENDEE_CHARS = 200
+MAX_SUGGESTED_PEOPLE = 4
+
+
+def option_id(row: Seat | Guest) -> int:
+    """Return the id under which an organisation or a guest appears in the picker.
+
+    They share one picker although their own ids may be equal, so organisations get the even numbers
+    and guests the odd ones.
+    """
+    if isinstance(row, Seat):
+        return 2 * row.organisation_id
+    return 2 * row.person_id + 1
+
+
+def to_ticks(rows: Iterable[Seat | Guest]) -> str:
+    return questions.to_picked(map(option_id, rows))
+
+
+def _list_invited(context: Context, meeting_id: int) -> dict[int, str]:
+    meeting = context.store.meetings.get(meeting_id)
+    seats = list_seats(context, meeting)
+    later_seats = list_later_seats(context, meeting)
+    names = name_expected(context, [*seats, *later_seats])
+
+    def describe(seat: Seat) -> str:
+        if seat.organisation_id in names:
+            return f"{seat.name}, {names[seat.organisation_id]}"
+        return seat.name
+
+    options = {option_id(seat): describe(seat) for seat in seats}
+    for guest in context.store.meetings.list_guests(meeting_id):
+        label = Text.of("attendance-guest", name=guest.name)
+        options[option_id(guest)] = context.app.in_default_language(label)
+    for seat in later_seats:
+        label = Text.of("attendance-entered-later", name=describe(seat))
+        options[option_id(seat)] = questions.in_user_language(context, label)
+    return options
+
+
+TICKS_FORM = Form(
+    "attendance", (questions.pick(TICKS, subject_options=_list_invited, many=True, optional=True),)
+)
+
+
+def describe_person(name: str | None, position: str | None) -> str:
+    return join_filled(", ", (name, position))
+
+
+def list_named(listings: Sequence[Listing]) -> dict[str, Listing]:
+    """Return the people who have a name, by "name, position"."""
+    return {
+        describe_person(listing.name, listing.position): listing
+        for listing in listings
+        if listing.name
+    }
+
+
+def to_attendee(answer: str, listings: Sequence[Listing]) -> Listing | tuple[str, str]:
+    """Return the listed person whom an answer names, else its name and position."""
+    for label, listing in list_named(listings).items():
+        if fold_case(answer) in {fold_case(label), fold_case(listing.name or "")}:
+            return listing
+    name, _, position = answer.strip(", ").partition(",")
+    return name.strip(), position.strip()
+
+
+def _parse_attendee(text: str) -> str:
+    if len(text.strip().splitlines()) > 1:
+        raise Refusal("attendance-one-person")
+    return name_parser(MAX_ATTENDEE_CHARS)(text)
+
+
+def _suggest_listed(answers: Answers) -> Suggestions:
+    labels = answers.get(LISTED, "").splitlines()[:MAX_SUGGESTED_PEOPLE]
+    return Suggestions(tuple((Text.of("as-is", text=label), label) for label in labels))
+
+
+ATTENDEE_FORM = Form(
+    "attendee",
+    (
+        replace(
+            questions.text_question(ATTENDEE, _parse_attendee, optional=True),
+            suggest=_suggest_listed,
+        ),
+    ),
+)

@@ -1,0 +1,406 @@
+"""The routes of RSVPs, check-in and "Who came?"."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
+from bot.features.assembly.operations import attendance
+from bot.features.assembly.operations.meetings import correct_roll, list_later_seats
+from bot.features.assembly.operations.roll import list_invited_ids, list_seats
+from bot.features.assembly.policies import may_see
+from bot.features.meetings.attendance import forms, guests, projector, rules, services, views
+from bot.features.meetings.attendance.callbacks import (
+    Arrivals,
+    CheckIn,
+    CheckInAll,
+    NameAttendee,
+    RecordGuestRsvp,
+    RecordRsvp,
+    SetPresence,
+    ShowProjectorLink,
+    ShowRsvpFor,
+    ShowSeat,
+    TickAttendance,
+)
+from bot.features.meetings.attendance.cards import for_one_of_several
+from bot.features.meetings.attendance.check_in import check_in_screen
+from bot.features.meetings.attendance.export import export_rsvps
+from bot.features.meetings.attendance.labels import (
+    GUEST_STATUS_LABELS,
+    PRESENCE_LABELS,
+    RSVP_STATUS_LABELS,
+)
+from bot.features.meetings.attendance.seats import (
+    get_seat,
+)
+from bot.features.people.callbacks import NewListing
+from bot.features.people.policies import may_manage_people
+from bot.framework.acting import Acting, ActingFor
+from bot.framework.callbacks import Callback
+from bot.framework.feature import Feature, FreeMessage
+from bot.framework.forms.engine import Answers
+from bot.framework.forms.questions import picked_ids
+from bot.framework.permissions import Permission
+from bot.framework.policies import authorise_callback
+from bot.framework.records import responses
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import (
+    Button,
+    Callout,
+    ChatOnly,
+    Closing,
+    Heading,
+    Linkified,
+    Marker,
+    NotInChat,
+    Screen,
+    Text,
+    screen,
+)
+from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.text import shorten_line
+from bot.lib.parsing.text_folding import contains_words
+from bot.lib.refusal import Refusal
+
+MAX_MATCHES = 5
+"""How many organisations are offered for a typed name."""
+MAX_TOAST_NAME_CHARS = 50
+MAX_UNNAMED_LISTED = 3
+"""How many of the organisations whose attendee is unknown a receipt names."""
+
+routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings, marker=Marker.MEETING)
+
+
+def _show_page(request: Request, callback: Callback) -> Screen:
+    """Show the page of a button, as if it had been pressed."""
+    authorise_callback(request, callback)
+    return request.app.routes[type(callback)].handler(request, callback)
+
+
+def show_card(request: Request, meeting: Meeting) -> Screen:
+    return _show_page(request, callbacks.ShowMeeting(meeting.id))
+
+
+@routes.page(
+    callbacks.ShowAttendance, permission=Permission.SEE_MEETINGS, path="/meetings/{}/attendance"
+)
+def show_attendance(request: Request, meeting: Meeting) -> Screen:
+    if views.may_check_others_in(request, meeting) and request.is_in_chat:
+        return check_in_screen(request, meeting)
+    return views.list_screen(request, meeting)
+
+
+# RSVPs
+
+
+@routes.button(
+    RecordRsvp,
+    permission=Permission.READ,
+    refresh=show_card,
+    acting=Acting(among=list_invited_ids, by_contacts=True),
+    is_answer=True,
+    allows_email_link=True,
+)
+def record_rsvp(
+    request: Request, meeting: Meeting, answer: Rsvp, acting_for: ActingFor, version: int
+) -> Screen:
+    services.save_rsvp(request, meeting, acting_for, answer, version)
+    if acting_for.is_entered:
+        entered = Text.of("rsvp-entered", name=acting_for.name, answer=RSVP_STATUS_LABELS[answer])
+        return responses.call_list_screen(request, meeting).prepend(entered)
+    card = show_card(request, meeting).with_toast(Text("rsvp-saved"))
+    card = for_one_of_several(request, meeting, card, acting_for.organisation_id)
+    if answer is not Rsvp.COLLEAGUE:
+        return card
+    if not may_manage_people(request, request.actor.id, acting_for.organisation_id):
+        return _with_advice(card, Text("rsvp-colleague-ask"))
+    add = Button(Text("listing-add"), NewListing(acting_for.organisation_id))
+    return _with_advice(card, Text("rsvp-colleague-add")).prepend_buttons(add.in_row(2))
+
+
+@routes.button(ShowRsvpFor, permission=Permission.READ, refresh=show_card, is_answer=True)
+def show_rsvp_for(request: Request, meeting: Meeting, invitee: int) -> Screen:
+    return for_one_of_several(request, meeting, show_card(request, meeting), invitee)
+
+
+def _with_advice(card: Screen, advice: Text) -> Screen:
+    """Put advice under a chat's receipt, and above a page, which shows it once."""
+    return card.prepend(NotInChat(advice)).append(ChatOnly(Closing(advice)))
+
+
+def redraw_for_guest(request: Request, meeting: Meeting, guest: int) -> Screen:
+    """Redraw a guest's invitation, but not the inbox message under which staff pressed."""
+    return replace(show_card(request, meeting), edit_in_place=not guest)
+
+
+@routes.button(
+    RecordGuestRsvp,
+    permission=Permission.SEE_MEETINGS,
+    refresh=redraw_for_guest,
+    allows_email_link=True,
+)
+def record_guest_rsvp(
+    request: Request, meeting: Meeting, answer: Rsvp, guest: int, version: int
+) -> Screen:
+    """Save the user's answer as a guest or, for staff, the answer of the guest with this id."""
+    if guest and not request.actor.is_organiser:
+        raise Refusal("button-expired")
+    invited = guests.find_guest(request, meeting, guest or request.actor.id)
+    if invited is None:
+        raise Refusal("rsvp-not-a-guest")
+    guests.save_rsvp(request, meeting, invited, answer, version)
+    if not guest:
+        return redraw_for_guest(request, meeting, guest).with_toast(Text("rsvp-saved"))
+    entered = Text.of("rsvp-entered", name=invited.name, answer=GUEST_STATUS_LABELS[answer])
+    return show_attendance(request, meeting).prepend(entered)
+
+
+# Checking oneself in
+
+
+def list_own_invited_ids(request: Request, meeting: Meeting) -> list[int]:
+    own_ids = request.list_own_ids()
+    return [seat.organisation_id for seat in list_seats(request, meeting, own_ids)]
+
+
+@routes.button(
+    CheckIn,
+    permission=Permission.REPRESENT,
+    refresh=show_card,
+    acting=Acting(among=list_own_invited_ids),
+    is_answer=True,
+)
+def check_in(request: Request, meeting: Meeting, mode: Presence, acting_for: ActingFor) -> Screen:
+    services.check_is_open(request, meeting)
+    if acting_for.is_entered:  # an organiser who is only a contact there
+        raise Refusal("attendance-not-representative")
+    if mode not in rules.list_modes(meeting):
+        raise Refusal("attendance-mode-impossible")
+    seat = get_seat(request, meeting, acting_for.organisation_id)
+    services.check_in_self(request, meeting, seat, mode)
+    return _show_after_check_in(request, meeting, [seat])
+
+
+def check_in_by_link(request: Request, payload: str) -> Screen | None:
+    """Check in a guest, or all the organisations that the user represents, from the QR code."""
+    match = re.fullmatch(rf"{projector.CHECK_IN_PREFIX}([0-9]{{1,15}})", payload)
+    if not match:
+        return None
+    meeting = request.store.meetings.find(int(match[1]))
+    if meeting is None or meeting.is_remote or not may_see(request, meeting):
+        raise Refusal("attendance-not-representative")
+    services.check_is_open(request, meeting)
+    seats = list_seats(request, meeting, request.list_acting_ids())
+    must_ask = False
+    for seat in seats:
+        mode = rules.scanned_mode(meeting, seat)
+        if mode is None:
+            must_ask = True
+        else:
+            services.check_in_self(request, meeting, seat, mode)
+    if must_ask:
+        return screen(Heading(meeting.title), views.check_in_options(meeting))
+    if seats:
+        return _show_after_check_in(request, meeting, seats)
+
+    if guests.find_guest(request, meeting, request.actor.id) is None:
+        raise Refusal("attendance-not-representative")
+    services.set_guests_present(request, meeting, [request.actor.id], is_present=True)
+    return show_card(request, meeting).prepend(Text("attendance-guest-checked-in"))
+
+
+def _show_after_check_in(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Screen:
+    """Show the meeting's card or, to a latecomer, the open ballot that awaits their vote."""
+    own_ids = {seat.organisation_id for seat in seats}
+    receipt = Text.of("attendance-checked-in", names=", ".join(seat.name for seat in seats))
+    for ballot in request.store.ballots.list_for_meeting(meeting.id):
+        if ballot.is_open_electronically:
+            box = request.store.votes.load_part(ballot.id, own_ids, request.actor.id)
+            waiting_ids = box.voter_ids - box.votes.keys()
+            if own_ids & waiting_ids:
+                return _show_page(request, callbacks.ShowBallot(ballot.id)).prepend(receipt)
+    return show_card(request, meeting).prepend(ChatOnly(receipt))  # a page opens with that fact
+
+
+# Who came?
+
+
+@routes.button(CheckInAll, refresh=show_attendance)
+def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
+    rules.check_takes_attendance(meeting, request.now)
+    seats = list_seats(request, meeting)
+    arrived = seats
+    if who is Arrivals.PROMISED:
+        arrived = rules.filter_promised(seats)
+        promised = rules.filter_promised(request.store.meetings.list_guests(meeting.id))
+        guest_ids = [guest.person_id for guest in promised]
+        services.set_guests_present(request, meeting, guest_ids, is_present=True)
+    marked = services.enter_all(request, meeting, arrived)
+    if not request.is_in_chat:
+        return _show_after_entry(request, meeting, seats)
+    toast = Text.of("attendance-marked", count=len(marked), unnamed=len(_list_unnamed(marked)))
+    return show_attendance(request, meeting).with_toast(toast)
+
+
+def _list_unnamed(present: Sequence[Seat]) -> list[str]:
+    return [seat.name for seat in present if not (seat.attendee_id or seat.attendee_name)]
+
+
+def default_ticks(request: Request, meeting: Meeting) -> Answers:
+    """Tick those who are present and, until staff have entered anybody, those who promised."""
+    rules.check_takes_attendance(meeting, request.now)
+    seats = list_seats(request, meeting)
+    rows: list[Seat | Guest] = [*seats, *request.store.meetings.list_guests(meeting.id)]
+    present = [row for row in rows if row.is_present]
+    promised = rules.filter_promised(rows) if rules.awaits_entry(meeting, seats) else []
+    return {
+        forms.TICKS: forms.to_ticks([*present, *promised]),
+        forms.WERE_PRESENT: forms.to_ticks(present),
+    }
+
+
+@routes.form(TickAttendance, forms.TICKS_FORM, refresh=show_attendance, initial=default_ticks)
+def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen:
+    """Save only what the user changed: people go on checking in while the form is open."""
+    rules.check_takes_attendance(meeting, request.now)
+    draft = request.store.drafts.find(request.actor.id, forms.TICKS_FORM.name, meeting.id)
+    initial_ticks = draft.initial_answers[forms.WERE_PRESENT] if draft else ""
+    were_present = set(picked_ids(initial_ticks))
+    ticked = set(picked_ids(answers[forms.TICKS]))
+    added = ticked - were_present
+    removed = were_present - ticked
+
+    seats = list_seats(request, meeting)
+    invited = request.store.meetings.list_guests(meeting.id)
+    absent = [seat for seat in seats if seat.is_present and forms.option_id(seat) in removed]
+    offered = [*seats, *list_later_seats(request, meeting)]
+    arrived = [seat for seat in offered if forms.option_id(seat) in added]
+    attendance.remove_attendance(request, meeting, absent)
+    services.enter_arrivals(request, meeting, arrived)
+    correct_roll(request, meeting)
+
+    arrived_guest_ids = [guest.person_id for guest in invited if forms.option_id(guest) in added]
+    absent_guest_ids = [guest.person_id for guest in invited if forms.option_id(guest) in removed]
+    services.set_guests_present(request, meeting, arrived_guest_ids, is_present=True)
+    services.set_guests_present(request, meeting, absent_guest_ids, is_present=False)
+    return _show_after_entry(request, meeting, seats)
+
+
+def _show_after_entry(request: Request, meeting: Meeting, seats_before: Sequence[Seat]) -> Screen:
+    """Go on to the agenda, and say for whom no attendee could be assumed."""
+    if rules.is_correction(meeting, seats_before):
+        return show_attendance(request, meeting).prepend(Text("attendance-saved"))
+    present = [seat for seat in list_seats(request, meeting) if seat.is_present]
+    unnamed = _list_unnamed(present)
+    lines = [Text.of("attendance-entered", count=len(present))]
+    if unnamed:
+        names = ", ".join(unnamed[:MAX_UNNAMED_LISTED])
+        others = max(len(unnamed) - MAX_UNNAMED_LISTED, 0)
+        lines.append(Text.of("attendance-unnamed", names=names, others=others))
+    next_screen = _show_page(request, views.show_current_item(request, meeting))
+    return next_screen.prepend(Text.of("lines", lines=tuple(lines)))
+
+
+# One row of the list
+
+
+@routes.page(ShowSeat, path="/meetings/{}/attendance/{}")
+def show_seat(request: Request, meeting: Meeting, invitee: int) -> Screen:
+    """Show one organisation's row or, if `invitee` is 0, ask which organisation is meant."""
+    if not views.may_edit_rows(request, meeting):
+        return show_attendance(request, meeting)
+    if invitee:
+        return views.seat_screen(request, meeting, get_seat(request, meeting, invitee))
+    invited = _list_enterable_guests(request, meeting)
+    return views.seat_picker_screen(
+        request, meeting, list_seats(request, meeting), invited, is_filtered=False
+    )
+
+
+def _list_enterable_guests(request: Request, meeting: Meeting) -> list[Guest]:
+    if not guests.may_enter_rsvps(request, meeting):
+        return []
+    return request.store.meetings.list_guests(meeting.id)
+
+
+def find_seat(request: Request, target: ShowSeat, message: FreeMessage) -> Screen | None:
+    """Find the organisations and guests that a typed text names; None if there are none."""
+    meeting = request.store.meetings.get(target.meeting_id)
+    words = strip_html(message.content.html)
+    matches = [seat for seat in list_seats(request, meeting) if contains_words(seat.name, words)]
+    invited = _list_enterable_guests(request, meeting)
+    invited = [guest for guest in invited if contains_words(guest.name, words)]
+    if not words.strip() or not (matches or invited):
+        return None
+    if len(matches) == 1 and not invited:
+        return show_seat(request, meeting, matches[0].organisation_id)
+    return views.seat_picker_screen(
+        request, meeting, matches[:MAX_MATCHES], invited[:MAX_MATCHES], is_filtered=True
+    )
+
+
+@routes.button(SetPresence, refresh=show_attendance)
+def set_presence(request: Request, meeting: Meeting, invitee: int, presence: Presence) -> Screen:
+    rules.check_takes_attendance(meeting, request.now)
+    seat = get_seat(request, meeting, invitee)
+    services.enter_presence(request, meeting, seat, presence)
+    receipt = Text.of("attendance-row", name=seat.name, status=PRESENCE_LABELS[presence])
+    toast = Text.of(
+        "attendance-row",
+        name=shorten_line(seat.name, MAX_TOAST_NAME_CHARS),
+        status=PRESENCE_LABELS[presence],
+    )
+    return show_attendance(request, meeting).prepend(NotInChat(receipt)).with_toast(toast)
+
+
+def list_people(request: Request, meeting: Meeting, invitee: int) -> Answers:
+    """Return the initial answers of the attendee's form: the people whom it suggests."""
+    rules.check_takes_attendance(meeting, request.now)
+    seat = get_seat(request, meeting, invitee)
+    named = forms.list_named(request.store.listings.list_for(seat.organisation_id))
+    return {forms.LISTED: "\n".join(named)}
+
+
+@routes.form(NameAttendee, forms.ATTENDEE_FORM, refresh=show_seat, initial=list_people)
+def submit_attendee(request: Request, meeting: Meeting, invitee: int, answers: Answers) -> Screen:
+    rules.check_takes_attendance(meeting, request.now)
+    seat = get_seat(request, meeting, invitee)
+    answer = answers[forms.ATTENDEE]
+    attendee = forms.to_attendee(answer, request.store.listings.list_for(invitee))
+    services.enter_attendee(request, meeting, seat, attendee)
+    receipt = Text.of("attendance-row", name=seat.name, status=answer or Text("attendance-no-name"))
+    return show_attendance(request, meeting).prepend(receipt)
+
+
+# The projector
+
+
+@routes.page(ShowProjectorLink, path="/meetings/{}/projector")
+def show_projector_link(request: Request, meeting: Meeting) -> Screen:
+    if not request.app.public_url or meeting.stage(request.now) is Stage.AFTER:
+        raise Refusal("projector-ended")
+    url = f"{request.app.public_url}{projector.PATH}{projector.make_token(request, meeting)}"
+    return screen(
+        Heading(Text("projector"), summary=Text("projector-summary")),
+        Callout("neutral", Text("projector-link"), text=Linkified(url)),
+        Text("projector-link-terms"),
+        buttons=[
+            Button(Text("projector-open"), url=url).as_primary(),
+            Button(Text("form-back"), callbacks.ShowMeeting(meeting.id)).as_back(),
+        ],
+        source=ShowProjectorLink(meeting.id),
+    )
+
+
+FEATURE = routes.feature(
+    hooks=Feature(
+        deep_links=(check_in_by_link,),
+        text_handlers={ShowSeat: find_seat},
+        exports={"replies": export_rsvps},
+    )
+)

@@ -1,0 +1,109 @@
+"""Reads a meeting's seats: the quorum, a user's own, and who came for each."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from bot.features.assembly.counting.majorities import quorum_needed
+from bot.features.assembly.models import Guest, Meeting, Rsvp, Seat, Stage
+from bot.features.assembly.operations.roll import has_reached_end, list_seats
+from bot.features.meetings.attendance import rules
+from bot.features.people.listings.rules import find_listing
+from bot.features.people.models import Listing
+from bot.framework.request import Context
+from bot.lib.parsing.person_names import surname_with_initials
+from bot.lib.refusal import Refusal
+
+
+@dataclass(frozen=True)
+class Quorum:
+    """Counts of the organisations that vote."""
+
+    count: int
+    """How many promised (before the meeting), are in the hall (during it) or came (after it)."""
+    eligible: int
+    needed: int
+    stage: Stage
+    promised_online: int = 0
+    """How many of those that promised will join online."""
+
+    @property
+    def missing(self) -> int:
+        return max(self.needed - self.count, 0)
+
+
+def count_quorum(context: Context, meeting: Meeting) -> Quorum:
+    promised_online = 0
+    if has_reached_end(context, meeting) and not meeting.closed_at:
+        # The query counts the present members, who may no longer be the meeting's.
+        seats = [seat for seat in list_seats(context, meeting) if seat.votes]
+        eligible = len(seats)
+        counts = {
+            Stage.RUNNING: sum(seat.is_in_hall for seat in seats),
+            Stage.AFTER: sum(seat.is_present for seat in seats),
+        }
+    else:
+        voters = context.store.attendance.count_voters(meeting, rules.PROMISES)
+        eligible = voters.eligible
+        promised_online = voters.promised_online
+        counts = {
+            Stage.BEFORE: voters.promised,
+            Stage.RUNNING: voters.in_hall,
+            Stage.AFTER: voters.present,
+        }
+    rule = meeting.quorum or context.store.bodies.get(meeting.body_id).terms.quorum
+    needed = max(quorum_needed(rule, eligible), 1)
+    stage = meeting.stage(context.now)
+    return Quorum(counts[stage], eligible, needed, stage, promised_online)
+
+
+def get_seat(context: Context, meeting: Meeting, organisation_id: int) -> Seat:
+    """Return an organisation's seat; raise Refusal if it is not invited."""
+    seats = list_seats(context, meeting, [organisation_id])
+    if not seats:
+        raise Refusal("attendance-not-invited")
+    return seats[0]
+
+
+def find_coming_colleague(context: Context, seat: Seat) -> Listing | None:
+    """Return who, other than the user, has promised to attend for the organisation themselves."""
+    if seat.rsvp not in {Rsvp.COMING, Rsvp.ONLINE} or seat.rsvp_by == context.actor_id:
+        return None
+    listings = context.store.listings.list_for(seat.organisation_id)
+    return find_listing(listings, seat.rsvp_by)
+
+
+def name_attendees(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> Mapping[int, str]:
+    """Return the names of those who came, where they are known, by organisation id."""
+    known_names = context.store.attendance.list_attendee_names(meeting.id)
+    names = {}
+    for seat in seats:
+        name = seat.attendee_name or known_names.get(seat.organisation_id)
+        if name:
+            names[seat.organisation_id] = name
+    return names
+
+
+def name_expected(context: Context, seats: Sequence[Seat]) -> Mapping[int, str]:
+    """Return whom a tick would name for each absent organisation, by its id."""
+    listings = context.store.listings.list_by_organisation()
+    names = {}
+    for seat in seats:
+        attendee = rules.expected_attendee(seat, listings.get(seat.organisation_id, ()))
+        if attendee and attendee.name and not seat.is_present:
+            names[seat.organisation_id] = surname_with_initials(attendee.name)
+    return names
+
+
+def rsvp_version(invitee: Seat | Guest) -> int:
+    """Return a number that changes with the answer; 0 if there is none."""
+    if invitee.rsvp is None:
+        return 0
+    return list(Rsvp).index(invitee.rsvp) + 1
+
+
+def list_own_seats(context: Context, meeting: Meeting, person_id: int) -> list[Seat]:
+    """Return the seats of the organisations for which a person is listed, even as a contact."""
+    listings = context.store.listings.list_for_person(person_id)
+    return list_seats(context, meeting, [listing.organisation_id for listing in listings])

@@ -1,0 +1,158 @@
+"""Saves RSVPs, check-ins and their corrections."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.features.assembly.models import Meeting, Presence, Rsvp, Seat, Stage
+from bot.features.assembly.operations import attendance
+from bot.features.ballots.sending_to_phones import send_to_latecomers
+from bot.features.meetings.attendance import rules
+from bot.features.meetings.attendance.labels import RSVP_LABELS
+from bot.features.meetings.attendance.seats import get_seat, rsvp_version
+from bot.features.people.models import Listing
+from bot.framework.acting import ActingFor
+from bot.framework.records import responses
+from bot.framework.records.models import Subject
+from bot.framework.request import Context, Request
+from bot.lib.refusal import Refusal
+
+
+def set_guests_present(
+    context: Context, meeting: Meeting, person_ids: Sequence[int], *, is_present: bool
+) -> None:
+    repository = context.store.attendance
+    if repository.set_guests_present(meeting.id, person_ids, is_present=is_present):
+        action = "guests checked in" if is_present else "guest check-in removed"
+        context.audit(action, meeting=meeting.id)
+
+
+def save_rsvp(
+    request: Request, meeting: Meeting, acting_for: ActingFor, answer: Rsvp, seen_version: int
+) -> None:
+    """Save an RSVP. The organisation is told of one that staff enter.
+
+    Raises:
+        Refusal: If the meeting does not take this answer, or staff would replace an answer of the
+            organisation's own which their screen did not show yet.
+    """
+    rules.check_rsvp(meeting, answer, request.now)
+    seat = get_seat(request, meeting, acting_for.organisation_id)
+    if acting_for.is_entered and seat.rsvp:
+        if seat.rsvp is answer:
+            return
+        is_own = seat.organisation_id not in responses.list_entered_ids(request, meeting)
+        if is_own and seen_version != rsvp_version(seat):
+            raise Refusal("rsvp-own-answer-stands", name=seat.name)
+        request.store.responses.clear(Subject.of(meeting), [seat.organisation_id])
+    answered = replace(seat, rsvp=answer, rsvp_by=request.actor.id)
+    if answered != seat:
+        request.store.seats.save(meeting.id, [answered])
+        request.audit(
+            "rsvp saved", meeting=meeting.id, organisation=seat.organisation_id, answer=answer
+        )
+    responses.mark_answered(request, meeting, acting_for, RSVP_LABELS[answer])
+
+
+def check_is_open(context: Context, meeting: Meeting) -> None:
+    """Raise Refusal unless people can check themselves in now."""
+    rules.check_takes_attendance(meeting, context.now)
+    if meeting.stage(context.now) is Stage.AFTER:
+        raise Refusal("attendance-closed")
+
+
+def check_in_self(request: Request, meeting: Meeting, seat: Seat, mode: Presence) -> None:
+    """Check the user in for their organisation, unless a colleague who is still there has."""
+    if seat.is_in_hall and not seat.is_entered and seat.attendee_id != request.actor.id:
+        return
+    arrived = replace(
+        seat,
+        is_online=mode is Presence.ONLINE,
+        is_entered=False,
+        attendee_id=request.actor.id,
+        attendee_name=None,
+        attendee_position=None,
+    )
+    attendance.check_in(request, meeting, [arrived])
+
+
+def enter_arrivals(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> None:
+    """Check in those of these seats that are not present yet, with the expected attendees."""
+    listings = request.store.listings.list_by_organisation()
+    arrived = [
+        rules.as_entered(meeting, seat, listings.get(seat.organisation_id, ()))
+        for seat in seats
+        if not seat.is_present
+    ]
+    _enter(request, meeting, arrived)
+
+
+def enter_all(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> list[Seat]:
+    """Check in many seats whose names staff may not have seen, and return those newly present.
+
+    Only a person who promised to come themselves is named as the attendee.
+    """
+    listings = request.store.listings.list_by_organisation()
+    arrived = []
+    for seat in seats:
+        if not seat.is_present:
+            listed = listings.get(seat.organisation_id, ())
+            answered = [listing for listing in listed if listing.person_id == seat.rsvp_by]
+            arrived.append(rules.as_entered(meeting, seat, answered))
+    _enter(request, meeting, arrived)
+    return arrived
+
+
+def _enter(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> None:
+    """Check in these seats, and send them any ballot that is open.
+
+    Those who check themselves in need no such message: the reply shows them the ballot.
+    """
+    attendance.check_in(request, meeting, seats)
+    send_to_latecomers(request, meeting, {seat.organisation_id for seat in seats})
+
+
+def enter_presence(request: Request, meeting: Meeting, seat: Seat, presence: Presence) -> None:
+    """Correct whether and how an organisation attends."""
+    if presence is rules.presence_of(seat):
+        return
+    if presence is Presence.ABSENT:
+        attendance.remove_attendance(request, meeting, [seat])
+    elif presence is Presence.LEFT and seat.is_present:
+        attendance.set_left(request, meeting, seat)
+    elif presence in rules.list_modes(meeting):
+        listings = request.store.listings.list_for(seat.organisation_id)
+        entered = rules.as_entered(meeting, seat, listings)
+        corrected = replace(entered, is_online=presence is Presence.ONLINE)
+        _save_row(request, meeting, corrected, is_arrival=not seat.is_in_hall)
+    else:
+        raise Refusal("attendance-mode-impossible")
+
+
+def enter_attendee(
+    request: Request, meeting: Meeting, seat: Seat, attendee: Listing | tuple[str, str]
+) -> None:
+    """Record who came: a listed person, or a name and a position, either of which may be ""."""
+    entered = replace(rules.as_entered(meeting, seat, ()), is_entered=True)
+    if isinstance(attendee, Listing):
+        corrected = replace(
+            entered, attendee_id=attendee.person_id, attendee_name=None, attendee_position=None
+        )
+    else:
+        name, position = attendee
+        corrected = replace(
+            entered,
+            attendee_id=None,
+            attendee_name=name or None,
+            attendee_position=position or None,
+        )
+    _save_row(request, meeting, corrected, is_arrival=not seat.is_present)
+
+
+def _save_row(request: Request, meeting: Meeting, seat: Seat, *, is_arrival: bool) -> None:
+    if is_arrival:
+        _enter(request, meeting, [seat])
+    else:
+        request.store.seats.save(meeting.id, [seat])
+        request.audit("attendance corrected", meeting=meeting.id, organisation=seat.organisation_id)

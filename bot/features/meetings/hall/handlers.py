@@ -1,0 +1,341 @@
+"""The routes of a ballot in the hall: the motion, the show of hands, the count, the next round."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import show_wording
+from bot.features.assembly.counting.rules import count_box
+from bot.features.assembly.models import ABSTAIN, FOR, AgendaItem, Ballot, Meeting, Procedure, Stage
+from bot.features.assembly.operations import ballots, votes
+from bot.features.assembly.operations.agenda import make_current
+from bot.features.ballots import legal_form
+from bot.features.ballots.forms import (
+    BALLOT_FORM,
+    from_answers,
+    initial_answers,
+    offer_former_members,
+    parse_question,
+)
+from bot.features.ballots.new_body import add_new_body
+from bot.features.ballots.record import BALLOT
+from bot.features.ballots.sending_to_phones import send_ballot
+from bot.features.decisions.wording import starts_with_verb
+from bot.features.meetings.agenda import cards, services
+from bot.features.meetings.agenda.handlers import show_item, take_note
+from bot.features.meetings.agenda.item_buttons import has_legal_form_ballot
+from bot.features.meetings.agenda.item_state import is_on_web
+from bot.features.meetings.hall import rules
+from bot.features.meetings.hall.callbacks import (
+    AskForHands,
+    CloseInHall,
+    EnterHand,
+    EnterOtherHands,
+    HandMark,
+    NewAmendment,
+    PutToVote,
+)
+from bot.features.meetings.hall.hands_in_chat import chat_screen
+from bot.features.meetings.hall.hands_page import hall_page
+from bot.features.meetings.hall.state import Hall, load_hall
+from bot.framework.confirmation import Confirmation
+from bot.framework.feature import Feature, FreeMessage
+from bot.framework.forms.engine import Answers, Form, Suggestions, Widget
+from bot.framework.forms.questions import text_question
+from bot.framework.menu import is_menu_label
+from bot.framework.permissions import Permission
+from bot.framework.records import access
+from bot.framework.records.editing import created
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Heading, Marker, Screen, Text, screen
+from bot.lib.parsing.rich_text import html_to_text_with_urls
+from bot.lib.parsing.text_folding import contains_words
+from bot.lib.refusal import Refusal
+
+MAX_MATCHES = 5
+"""How many organisations are offered for a typed name."""
+MAX_NAME_WORDS = 2
+"""The longest typed text that counts as a failed search for a name. A longer one is a note."""
+
+
+def _suggest_title(answers: Answers) -> Suggestions:
+    """Offer the item's subject only if it can stand after "Resolved:"."""
+    title = answers.get("title", "")
+    hint = Text.of("hall-title", title=title)
+    if not starts_with_verb(title):
+        return Suggestions(hint=hint)
+    use_title = (Text("hall-use-title"), title)
+    return Suggestions((use_title,), hint)
+
+
+_WORDING_QUESTION = text_question("text", parse_question, Widget.TEXTAREA)
+MOTION_FORM = Form("motion", (replace(_WORDING_QUESTION, suggest=_suggest_title),))
+AMENDMENT_FORM = Form("amendment", (_WORDING_QUESTION,))
+
+routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings, marker=Marker.BALLOT)
+
+
+@routes.page(callbacks.ShowHands, path="/ballots/{}/hands")
+def show_hands(request: Request, ballot: Ballot) -> Screen:
+    return ask_for_hands(request, ballot, "")
+
+
+@routes.page(AskForHands)
+def ask_for_hands(request: Request, ballot: Ballot, mark: HandMark) -> Screen:
+    """Show the hall's screen with buttons for this mark, or the card if nothing can be entered."""
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    if not _takes_entries(meeting, ballot):
+        return access.show_card(request, ballot)
+    hall = load_hall(request, meeting, ballot)
+    if is_on_web(request):
+        return hall_page(request, hall, mark)
+    return chat_screen(request, hall, mark)
+
+
+def _takes_entries(meeting: Meeting, ballot: Ballot) -> bool:
+    return services.is_changeable(meeting) and not ballot.is_final_or_cancelled
+
+
+def find_voter(request: Request, callback: AskForHands, message: FreeMessage) -> Screen | None:
+    """List the organisations that a typed text names, or else take the text as a note.
+
+    It never enters a vote. It returns None for a text that other handlers should have.
+    """
+    ballot = request.store.ballots.get(callback.ballot_id)
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    text = html_to_text_with_urls(message.content.html)
+    if not _takes_entries(meeting, ballot) or is_menu_label(request, text):
+        return None
+    hall = load_hall(request, meeting, ballot)
+    if hall.has_table:
+        matches = [entry for entry in hall.box.voters if contains_words(entry.name, text)]
+        if matches:
+            found_ids = [entry.organisation_id for entry in matches[:MAX_MATCHES]]
+            return chat_screen(request, hall, callback.mark, found_ids)
+        if len(text.split()) <= MAX_NAME_WORDS:
+            return chat_screen(request, hall, callback.mark).prepend(Text("hall-nobody-found"))
+    return take_note(request, callbacks.AddNote(ballot.agenda_item_id), message)
+
+
+# A prepared ballot
+
+
+def offer_title(request: Request, agenda_item: AgendaItem) -> Answers:
+    services.check_is_changeable(request, agenda_item)
+    return {"title": agenda_item.title}
+
+
+@routes.form(callbacks.NewMotion, MOTION_FORM, refresh=show_item, initial=offer_title)
+def submit_motion(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
+    meeting = services.get_meeting(request, agenda_item)
+    motion = Ballot(meeting_id=meeting.id, agenda_item_id=agenda_item.id, question=answers["text"])
+    return _show_new(request, request.store.ballots.add(motion))
+
+
+def hide_unused_fields(request: Request, agenda_item: AgendaItem) -> Answers:
+    meeting = services.get_meeting(request, agenda_item)
+    return initial_answers(request) | offer_former_members(request, meeting)
+
+
+@routes.form(callbacks.NewBallot, BALLOT_FORM, refresh=show_item, initial=hide_unused_fields)
+def submit_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
+    meeting = services.get_meeting(request, agenda_item)
+    blank = Ballot(meeting_id=meeting.id, agenda_item_id=agenda_item.id, question="")
+    answers = add_new_body(request, answers)
+    return _show_new(request, request.store.ballots.add(from_answers(request, answers, blank)))
+
+
+def check_may_add_legal_forms(request: Request, agenda_item: AgendaItem) -> Answers:
+    services.check_is_changeable(request, agenda_item)
+    if has_legal_form_ballot(services.list_ballots(request, agenda_item)):
+        raise Refusal("button-expired")
+    return {}
+
+
+@routes.form(
+    callbacks.AddLegalFormBallot,
+    legal_form.HALL_FORM,
+    refresh=show_item,
+    initial=check_may_add_legal_forms,
+)
+def add_legal_form_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
+    check_may_add_legal_forms(request, agenda_item)
+    ballot = replace(
+        legal_form.build_ballot(request, legal_form.read_keys(answers)),
+        meeting_id=agenda_item.meeting_id,
+        agenda_item_id=agenda_item.id,
+    )
+    return _show_new(request, request.store.ballots.add(ballot))
+
+
+@routes.button(callbacks.NextRoundInHall, refresh=show_hands)
+def prepare_next_round(request: Request, ballot: Ballot) -> Screen:
+    services.check_is_changeable(request, ballot)
+    return _show_new(request, ballots.add_next_round(request, ballot))
+
+
+def _show_new(request: Request, ballot: Ballot) -> Screen:
+    """Record the creation of a ballot, and show the hall's screen instead of its card."""
+    created(request, BALLOT, ballot.id)
+    return show_hands(request, ballot)
+
+
+def check_may_amend(request: Request, ballot: Ballot) -> Answers:
+    if not _load(request, ballot).may_be_amended:
+        raise Refusal("button-expired")
+    return {}
+
+
+@routes.form(NewAmendment, AMENDMENT_FORM, refresh=show_hands, initial=check_may_amend)
+def submit_amendment(request: Request, ballot: Ballot, answers: Answers) -> Screen:
+    """Prepare an amendment as a ballot of its own.
+
+    The motion stays as it is, and is offered again after the amendment is counted.
+    """
+    services.check_is_changeable(request, ballot)
+    amendment = Ballot(
+        meeting_id=ballot.meeting_id,
+        agenda_item_id=ballot.agenda_item_id,
+        question=answers["text"],
+        is_procedural=True,
+    )
+    return _show_new(request, request.store.ballots.add(amendment))
+
+
+@routes.button(PutToVote, refresh=show_hands)
+def put_to_vote(request: Request, ballot: Ballot) -> Screen:
+    hall = _open(request, _load(request, ballot))
+    send_ballot(request, hall.meeting, hall.ballot)
+    return show_hands(request, hall.ballot)
+
+
+def _load(request: Request, ballot: Ballot) -> Hall:
+    return load_hall(request, services.get_meeting(request, ballot), ballot)
+
+
+def _open(request: Request, hall: Hall) -> Hall:
+    """Open a prepared ballot, and move the meeting to its item. Nothing is sent."""
+    if hall.stage is Stage.BEFORE:
+        raise Refusal("item-not-begun")
+    if hall.stage is Stage.AFTER and hall.ballot.procedure is Procedure.SECRET:
+        raise Refusal("hall-secret-too-late")
+    ballot = ballots.open_ballot(request, hall.ballot)
+    make_current(request, hall.meeting, request.store.agenda.get(ballot.agenda_item_id))
+    return load_hall(request, hall.meeting, ballot)
+
+
+# Hands. The first that is entered opens a prepared ballot, without sending it to anybody.
+
+
+@routes.button(EnterHand, refresh=ask_for_hands)
+def enter_hand(
+    request: Request, ballot: Ballot, voter: int, is_ticked: int, mark: HandMark
+) -> Screen:
+    """Tick or untick one mark for the organisation whose id is `voter`."""
+    hall = _load(request, ballot)
+    _check_mark(ballot, mark)
+    if not ballot.opened_at:
+        hall = _open(request, hall)
+    if mark == rules.ABSENT:
+        ballot = votes.mark_absent(request, hall.ballot, voter)
+        return _show_after_hand(request, ballot, mark)
+
+    vote = hall.box.votes.get(voter)
+    if hall.box.has_pressed(voter):
+        raise Refusal("hall-has-pressed")
+    old_choice = vote.choice if vote else None
+    choice = rules.apply_mark(ballot, old_choice, mark, is_ticked=bool(is_ticked))
+    if vote and choice is None and mark != FOR and hall.is_counted_with_others_for:
+        # Without the mistaken tick, this organisation would have been entered as "for" too.
+        choice = FOR
+    ballot = votes.enter_hands(request, hall.ballot, {voter: choice})
+    return _show_after_hand(request, ballot, mark)
+
+
+def _show_after_hand(request: Request, ballot: Ballot, mark: str) -> Screen:
+    """Show the hands again. A browser gets an empty reply, and so keeps its filter and search."""
+    if is_on_web(request):
+        return screen()
+    return ask_for_hands(request, ballot, mark)
+
+
+@routes.button(EnterOtherHands, refresh=show_hands)
+def enter_other_hands(
+    request: Request, ballot: Ballot, attendance_checksum: int, mark: HandMark
+) -> Screen:
+    """Give a mark to all who are present and have room for it, and count the ballot.
+
+    Raises:
+        Refusal: If somebody has come or gone since the button was shown, or the mark is impossible.
+    """
+    hall = _load(request, ballot)
+    has_exceptions = mark == rules.FOR_EXCEPT
+    if has_exceptions:
+        mark = FOR
+    _check_mark(ballot, mark)
+    if attendance_checksum != rules.attendance_checksum(hall.box.voters):
+        raise Refusal("hall-attendance-changed")
+    if mark == rules.ABSENT:
+        raise Refusal("ballot-no-such-choice")
+    if not ballot.opened_at:
+        if not hall.has_table or (ballot.is_for_or_against and mark != FOR):
+            raise Refusal("button-expired")
+        hall = _open(request, hall)
+
+    choices = {}
+    for entry in hall.list_others(mark):
+        old_choice = hall.get_choice(entry)
+        choices[entry.organisation_id] = rules.apply_mark(ballot, old_choice, mark, is_ticked=True)
+    ballot = votes.enter_hands(request, hall.ballot, choices)
+    if has_exceptions or rules.adds_up(ballot, mark):  # the marking goes on
+        return ask_for_hands(request, ballot, mark)
+    if not ballot.verdict:
+        ballot = ballots.close_ballot(request, ballot)
+    return show_result(request, ballot)
+
+
+def _check_mark(ballot: Ballot, mark: str) -> None:
+    if ballot.is_secret:
+        raise Refusal("ballot-secret-no-entry")
+    if mark not in rules.list_marks(ballot):
+        raise Refusal("ballot-no-such-choice")
+
+
+def warn_of_closing(request: Request, ballot: Ballot) -> Confirmation | None:
+    """Ask before closing a secret ballot in which somebody who is present has not voted.
+
+    A hand can be entered after the count, but a secret vote cannot.
+    """
+    hall = _load(request, ballot)
+    waiting = hall.list_others(ABSTAIN)
+    if not (ballot.is_open and ballot.procedure is Procedure.SECRET and waiting):
+        return None
+    warning = Text("hall-close-sure")
+    if count_box(ballot, hall.box).is_withheld:
+        warning = Text.of("hall-close-fails-sure", quorum=hall.quorum)
+    return Confirmation(
+        [Heading(Text("hall-close-question"), summary=show_wording(ballot)), warning],
+        Text("hall-close"),
+    )
+
+
+@routes.button(CloseInHall, refresh=show_hands, confirm=warn_of_closing)
+def close_in_hall(request: Request, ballot: Ballot) -> Screen:
+    """Count the ballot. A second tap gets the result too, and not the marks that change it."""
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    if meeting.is_remote or not ballot.awaits_signature:
+        ballot = ballots.close_ballot(request, ballot)
+    return show_result(request, ballot)
+
+
+def show_result(request: Request, ballot: Ballot) -> Screen:
+    """Show a count above its item. The meeting stays there: an amendment may precede a motion."""
+    item = request.store.agenda.get(ballot.agenda_item_id)
+    if is_on_web(request):  # the item's page has its last result
+        return show_item(request, item)
+    return cards.result_screen(request, item, ballot)
+
+
+FEATURE = routes.feature(hooks=Feature(text_handlers={AskForHands: find_voter}))

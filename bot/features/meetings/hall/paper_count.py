@@ -1,0 +1,144 @@
+"""The form with the totals of a ballot held on paper. It closes the ballot, and corrects it."""
+
+from __future__ import annotations
+
+from bot.features.assembly.ballot_words import (
+    show_wording,
+)
+from bot.features.assembly.models import Ballot, PaperCount
+from bot.features.assembly.operations import ballots, votes
+from bot.features.ballots.status_and_terms import choice_text, key_text
+from bot.features.meetings.agenda import services
+from bot.features.meetings.hall import rules
+from bot.features.meetings.hall.callbacks import EnterPaperCount
+from bot.features.meetings.hall.handlers import show_hands, show_result
+from bot.framework.forms.engine import (
+    Answers,
+    Draft,
+    Form,
+    ParseContext,
+    Question,
+    Suggestions,
+    Widget,
+)
+from bot.framework.forms.questions import text_question
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Marker, Screen, Text
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, paragraph_parser
+from bot.lib.refusal import Refusal
+
+ISSUED = "paper_issued"
+INVALID = "paper_invalid"
+TOTALS = "paper_totals"
+
+LEGEND = "legend"
+"""An initial answer that is not asked: the ballot's choices with their numbers, as plain text."""
+PROMPT = "prompt"
+"""An initial answer that is not asked: the key of the wording in which TOTALS is asked."""
+
+_parse_lines = paragraph_parser(MAX_MESSAGE_UTF16_UNITS // 2)
+
+
+def _parse_issued(text: str) -> str:
+    return str(rules.parse_number(text))
+
+
+def _parse_invalid(text: str, context: ParseContext) -> str:
+    invalid = rules.parse_number(text)
+    issued = int(context.answers.get(ISSUED, invalid))
+    if invalid > issued:
+        raise Refusal("paper-too-many-invalid", issued=issued)
+    return str(invalid)
+
+
+def _show_legend(answers: Answers) -> Suggestions:
+    return Suggestions(hint=Text.of("as-is", text=answers.get(LEGEND, "")))
+
+
+PAPER_COUNT_FORM = Form(
+    "paper_count",
+    (
+        text_question(ISSUED, _parse_issued),
+        Question(INVALID, _parse_invalid),
+        Question(
+            TOTALS,
+            lambda text, _context: _parse_lines(text),
+            widget=Widget.TEXTAREA,
+            suggest=_show_legend,
+            prompt_key=lambda answers: answers.get(PROMPT, TOTALS),
+        ),
+    ),
+)
+
+routes = Routes(Permission.RUN_MEETING, marker=Marker.BALLOT)
+
+
+def start_count(request: Request, ballot: Ballot) -> Answers:
+    """Return the legend and, for a correction, the numbers that were entered."""
+    services.check_is_changeable(request, ballot)
+    ballots.check_takes_paper_count(ballot)
+    lines = tuple(
+        Text.of("paper-legend", number=choice_number, choice=key_text(ballot, key))
+        for choice_number, key in rules.number_keys(ballot).items()
+    )
+    translator = request.app.renderer.translator
+    legend = translator.to_plain_text(Text.of("lines", lines=lines), request.language)
+    prompt = "paper_rankings" if ballot.is_ranked else TOTALS
+    answers = {LEGEND: legend, PROMPT: prompt}
+    if count := ballot.paper_count:
+        totals = rules.format_totals(ballot, count)
+        answers |= {ISSUED: str(count.issued), INVALID: str(count.invalid), TOTALS: totals}
+    return answers
+
+
+def check_issued(request: Request, draft: Draft, answer: str) -> None:
+    """Raise Refusal if more papers were handed out than there were voters in the hall."""
+    ballot = request.store.ballots.get(draft.subject)
+    box = request.store.votes.load_box(ballot)
+    present = len(box.present)
+    if int(answer) > present:
+        raise Refusal("paper-too-many-issued", present=present)
+
+
+def check_totals(request: Request, draft: Draft, answer: str) -> None:
+    """Raise Refusal if the totals cannot be read, or the valid papers cannot give them."""
+    ballot = request.store.ballots.get(draft.subject)
+    rules.parse_totals(ballot, answer)
+    answers = {**draft.answers, TOTALS: answer}
+    if ISSUED in answers and INVALID in answers:
+        rules.check_totals(ballot, _read_count(ballot, answers))
+
+
+def _read_count(ballot: Ballot, answers: Answers) -> PaperCount:
+    totals = rules.parse_totals(ballot, answers[TOTALS])
+    return PaperCount(int(answers[ISSUED]), int(answers[INVALID]), totals)
+
+
+def describe_count(_request: Request, ballot: Ballot, answers: Answers) -> Text:
+    """Show the totals as they were understood, and how many papers they leave unaccounted for."""
+    count = _read_count(ballot, answers)
+    lines = [Text.of("paper-review", question=show_wording(ballot))]
+    for choice, papers in count.totals.items():
+        lines.append(Text.of("paper-tally", choice=choice_text(ballot, choice), papers=papers))
+    missing = count.issued - count.invalid - sum(count.totals.values())
+    if missing > 0:
+        lines.append(Text.of("paper-missing", count=missing))
+    return Text.of("lines", lines=tuple(lines))
+
+
+@routes.form(
+    EnterPaperCount,
+    PAPER_COUNT_FORM,
+    refresh=show_hands,
+    initial=start_count,
+    preview=describe_count,
+    checks={ISSUED: check_issued, TOTALS: check_totals},
+)
+def submit_count(request: Request, ballot: Ballot, answers: Answers) -> Screen:
+    counted = votes.enter_paper_count(request, ballot, _read_count(ballot, answers))
+    return show_result(request, counted)
+
+
+FEATURE = routes.feature()

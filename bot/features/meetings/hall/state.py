@@ -1,0 +1,98 @@
+"""A ballot in the hall with its voters: who is there, and what can still be entered for whom."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from bot.features.assembly.counting.majorities import quorum_needed
+from bot.features.assembly.models import FOR, Ballot, BallotBox, Meeting, RollEntry, Stage
+from bot.features.assembly.operations.ballots import get_body_terms
+from bot.features.assembly.operations.roll import build_roll
+from bot.features.meetings.hall import rules
+from bot.framework.request import Context
+
+
+@dataclass(frozen=True)
+class Hall:
+    """A ballot with those who vote in it."""
+
+    meeting: Meeting
+    stage: Stage
+    ballot: Ballot
+    box: BallotBox
+    """The roll and the votes; for a prepared ballot, the roll that it would open with."""
+    quorum: int
+    """How many organisations must take part."""
+
+    @property
+    def present(self) -> list[RollEntry]:
+        return self.box.present
+
+    @property
+    def has_quorum(self) -> bool:
+        return len(self.present) >= max(self.quorum, 1)
+
+    @property
+    def may_be_unanimous(self) -> bool:
+        """Whether one press can enter everybody who is present as for the motion."""
+        return self.ballot.is_for_or_against and self.has_table
+
+    @property
+    def may_be_amended(self) -> bool:
+        """Whether it is a prepared main motion whose words can be edited."""
+        ballot = self.ballot
+        is_main_motion = not (ballot.options or ballot.is_procedural or ballot.subject_kind)
+        return is_main_motion and ballot.is_prepared and self.stage is not Stage.BEFORE
+
+    @property
+    def has_table(self) -> bool:
+        """Whether hands can be entered. With a quorum, the first one opens a prepared ballot."""
+        may_open = self.has_quorum and self.stage is not Stage.BEFORE
+        return not self.ballot.is_secret and (bool(self.ballot.opened_at) or may_open)
+
+    def is_marking(self, mark: str) -> bool:
+        """Return whether to list the voters. A prepared ballot first asks how they vote."""
+        return self.has_table and bool(self.ballot.opened_at or mark)
+
+    @property
+    def hands(self) -> list[str]:
+        """The choices that were entered, rather than pressed."""
+        return [vote.choice for vote in self.box.votes.values() if not vote.source.is_pressed]
+
+    @property
+    def is_counted_with_others_for(self) -> bool:
+        """Whether whoever was not ticked at the count was entered as for the motion."""
+        return bool(self.ballot.verdict) and FOR in self.hands
+
+    @property
+    def awaits_hands_for(self) -> bool:
+        """Whether it is a motion put to a show of hands, in which some are still to be entered."""
+        has_only_hands = bool(self.box.votes) and not self.ballot.is_pressed
+        return self.ballot.is_for_or_against and has_only_hands and bool(self.list_others(FOR))
+
+    def list_others(self, mark: str) -> list[RollEntry]:
+        """Return those present who have no vote yet, or whose raised hands leave room for it."""
+        others = []
+        for entry in self.present:
+            has_room = rules.has_room(self.ballot, self.get_choice(entry), mark)
+            if has_room and not self.has_pressed(entry):
+                others.append(entry)
+        return others
+
+    def get_choice(self, entry: RollEntry) -> str | None:
+        vote = self.box.votes.get(entry.organisation_id)
+        return vote.choice if vote else None
+
+    def has_pressed(self, entry: RollEntry) -> bool:
+        return self.box.has_pressed(entry.organisation_id)
+
+
+def load_hall(context: Context, meeting: Meeting, ballot: Ballot) -> Hall:
+    if ballot.opened_at:
+        box = context.store.votes.load_box(ballot)
+        terms = ballot.terms
+    else:
+        box = BallotBox(tuple(build_roll(context, meeting, ballot)), {})
+        terms = get_body_terms(context, ballot)
+    quorum = quorum_needed(terms.quorum, len(box.voters))
+    return Hall(meeting, meeting.stage(context.now), ballot, box, quorum)

@@ -1,0 +1,239 @@
+"""The texts and buttons that `hands_in_chat` and `hands_page` share."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.counting.choices import selected_keys
+from bot.features.assembly.counting.rules import count_box, may_have_next_round
+from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, Ballot, Procedure, RollEntry, Stage
+from bot.features.assembly.operations.ballots import must_be_edited
+from bot.features.ballots import status_and_terms
+from bot.features.ballots.links import card_button, next_round_button
+from bot.features.ballots.question_heading import list_remarks
+from bot.features.meetings.attendance.cards import who_came_button
+from bot.features.meetings.hall import rules
+from bot.features.meetings.hall.callbacks import (
+    AskForHands,
+    CloseInHall,
+    EnterHand,
+    EnterOtherHands,
+    EnterPaperCount,
+    NewAmendment,
+    PutToVote,
+)
+from bot.features.meetings.hall.rules import ABSENT
+from bot.features.meetings.hall.state import Hall
+from bot.framework.records.callbacks import EditRecord
+from bot.framework.request import Request
+from bot.framework.screen import (
+    Button,
+    ButtonKind,
+    Options,
+    Text,
+)
+
+_MOTION_LABELS = {
+    AGAINST: Text("hall-segment-against"),
+    ABSTAIN: Text("hall-abstaining"),
+    FOR: Text("hall-segment-for"),
+    ABSENT: Text("hall-absent"),
+}
+_PROMPTS = {
+    AGAINST: Text("hall-who-against"),
+    ABSTAIN: Text("hall-who-abstain"),
+    FOR: Text("hall-who-for"),
+    ABSENT: Text("hall-who-absent"),
+}
+
+
+def list_question_notes(request: Request, ballot: Ballot, *, has_terms: bool) -> list[Text]:
+    """Return what goes with the wording: its correction and its terms."""
+    notes = list_remarks(ballot)
+    notes += status_and_terms.list_notes(request, ballot)
+    if has_terms and (terms := status_and_terms.terms_note(request, ballot)):
+        notes.append(terms)
+    return notes
+
+
+def list_hints(hall: Hall) -> list[Text]:
+    """Say what stands in the way of the ballot, and what to do next."""
+    ballot = hall.ballot
+    if hall.stage is Stage.BEFORE:
+        return [Text("hall-prepared")]
+    hints = []
+    if not ballot.verdict and not hall.has_quorum:
+        present = len(hall.present)
+        hints.append(Text.of("hall-no-quorum", present=present, needed=max(hall.quorum, 1)))
+    if ballot.is_open and ballot.is_on_paper:
+        hints.append(Text("hall-on-paper"))
+    if not ballot.verdict and ballot.procedure is Procedure.SECRET and hall.stage is Stage.AFTER:
+        hints.append(Text("hall-secret-too-late"))
+    return hints
+
+
+def name_marks(ballot: Ballot) -> dict[str, Text]:
+    """Return the label of each mark, in the order in which a chair asks."""
+    labels = {}
+    for mark in rules.list_marks(ballot):
+        if ballot.is_for_or_against or mark in {ABSTAIN, ABSENT}:
+            labels[mark] = _MOTION_LABELS[mark]
+        else:
+            labels[mark] = status_and_terms.key_text(ballot, selected_keys(ballot, mark)[0])
+    return labels
+
+
+def mark_options(ballot: Ballot, labels: Mapping[str, Text], chosen_mark: str) -> Options:
+    """Ask whose hands are raised, above the choice of the mark that the rows enter."""
+    buttons = []
+    for mark, label in labels.items():
+        ask = AskForHands(ballot.id, mark)
+        buttons.append(Button(label, ask, is_chosen=mark == chosen_mark))
+    for_option = Text.of("hall-who-option", option=name_marks(ballot)[chosen_mark])
+    return Options(_PROMPTS.get(chosen_mark, for_option), buttons)
+
+
+def closing_button(hall: Hall) -> Button:
+    """Return "Close and count" if there are votes to count, or else the way to its words.
+
+    Counting is the primary step, except where "The others: For" counts.
+    """
+    ballot = hall.ballot
+    if not ballot.opened_at:
+        return Button(Text("record-edit"), EditRecord.of(ballot))
+    if ballot.is_open_electronically:
+        if not hall.box.votes:
+            return card_button(ballot)
+        close = Button(Text("hall-close"), CloseInHall(ballot.id))
+        if hall.awaits_hands_for:
+            return close
+        return close.as_primary()
+    if ballot.is_open:  # on paper, and not counted yet
+        return card_button(ballot)
+    return Button(Text("hall-to-ballot"), callbacks.ShowBallot(ballot.id))
+
+
+def list_actions(request: Request, hall: Hall) -> list[Button]:
+    """Return the ways to go on with a ballot, apart from its hands and its count."""
+    ballot = hall.ballot
+    if not ballot.opened_at:
+        if must_be_edited(request, ballot):
+            return []
+        return _prepared_actions(hall)
+
+    actions = []
+    if ballot.is_on_paper:
+        label = Text("paper-correct") if ballot.verdict else Text("paper-enter")
+        actions.append(Button(label, EnterPaperCount(ballot.id)))
+    is_undecided = may_have_next_round(ballot, count_box(ballot, hall.box))
+    if is_undecided and not request.store.ballots.find_next_round(ballot.id):
+        actions.append(next_round_button(ballot))
+    return actions
+
+
+def _prepared_actions(hall: Hall) -> list[Button]:
+    """Return the ways to go on with a ballot that has not been opened."""
+    if hall.stage is Stage.BEFORE:
+        return []
+    ballot = hall.ballot
+    actions = []
+    if hall.may_be_unanimous:
+        actions.append(_others_button(hall, Text("hall-unanimously"), FOR))
+    if hall.has_table:
+        actions.append(mark_hands_button(ballot))
+    if not hall.has_quorum:
+        actions.append(who_came_button(hall.meeting))
+    if hall.stage is Stage.RUNNING and not ballot.is_on_paper:
+        actions.append(Button(Text("hall-vote"), PutToVote(ballot.id)))
+    elif not hall.has_table and ballot.procedure is not Procedure.SECRET:
+        actions.append(Button(Text("hall-open"), PutToVote(ballot.id)))
+    return actions
+
+
+def mark_hands_button(ballot: Ballot) -> Button:
+    first_mark = rules.list_marks(ballot)[0]
+    return Button(Text("hall-mark-hands"), AskForHands(ballot.id, first_mark))
+
+
+def list_amend_buttons(hall: Hall) -> list[Button]:
+    if not hall.may_be_amended:
+        return []
+    return [Button(Text("hall-amend"), NewAmendment(hall.ballot.id))]
+
+
+def list_marking_steps(request: Request, hall: Hall, mark: str, label: Text) -> list[Button]:
+    """Return the buttons beside the list of hands, of which the first is the primary one.
+
+    One of them gives `mark`, which it names by `label`, to all the others who are present. For a
+    motion that mark is always "for".
+    """
+    ballot = hall.ballot
+    count = len(hall.list_others(mark))
+    fillers = []
+    if ballot.is_for_or_against:
+        fillers = list_others_for_buttons(hall)
+    elif count and mark != ABSENT:
+        fillers = [_others_button(hall, Text.of("hall-others", count=count, choice=label), mark)]
+    steps = []
+    if ballot.opened_at:
+        steps = [*list_actions(request, hall), closing_button(hall)]
+    if mark == FOR:  # whoever is left unmarked here did not vote, so the count leads
+        return with_primary_first([*steps, *fillers])
+    return with_primary_first([*fillers, *steps])
+
+
+def list_others_for_buttons(hall: Hall) -> list[Button]:
+    """Return the buttons that enter the others as for a motion: with the count, and without it."""
+    count = len(hall.list_others(FOR))
+    if not count:
+        return []
+    return [
+        _others_button(hall, Text.of("hall-others-for", count=count), FOR),
+        _others_button(hall, Text("hall-others-except"), rules.FOR_EXCEPT).as_rare(),
+    ]
+
+
+def _others_button(hall: Hall, label: Text, mark: str) -> Button:
+    checksum = rules.attendance_checksum(hall.box.voters)
+    return Button(label, EnterOtherHands(hall.ballot.id, checksum, mark))
+
+
+def with_primary_first(buttons: Sequence[Button]) -> list[Button]:
+    """Move the primary button to the front. If there is none, the first becomes it."""
+    ordered = sorted(buttons, key=lambda button: button.kind is not ButtonKind.PRIMARY)
+    return [*map(Button.as_primary, ordered[:1]), *ordered[1:]]
+
+
+def describe_vote(hall: Hall, entry: RollEntry) -> Text:
+    """Return an organisation's vote in words. One that was pressed shows only once counted."""
+    ballot = hall.ballot
+    choice = hall.get_choice(entry)
+    if hall.has_pressed(entry):
+        if choice and ballot.verdict:
+            return Text.of(
+                "hall-pressed-choice", choice=status_and_terms.choice_text(ballot, choice)
+            )
+        return Text("hall-pressed")
+    if choice:
+        return status_and_terms.choice_text(ballot, choice)
+    if entry.is_present:
+        return Text("hall-no-vote")
+    return Text("hall-absent")
+
+
+def list_hand_buttons(hall: Hall, entry: RollEntry, labels: Mapping[str, Text]) -> list[Button]:
+    """Return a button for each mark: it ticks the mark, or unticks one that is ticked."""
+    if hall.has_pressed(entry):
+        return []
+    buttons = []
+    for mark, name in labels.items():
+        if mark == ABSENT and not entry.is_present:
+            continue
+        is_ticked = rules.has_mark(hall.get_choice(entry), mark)
+        label = name
+        if is_ticked:
+            label = Text.of("hall-untick", mark=label)
+        toggle = EnterHand(hall.ballot.id, entry.organisation_id, int(not is_ticked), mark)
+        buttons.append(Button(label, toggle))
+    return buttons

@@ -1,0 +1,463 @@
+"""Calling, editing and removing a meeting, and its jobs.
+
+Delivering the notice, and correcting and recalling its copies, are done by `bot.framework.records`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from datetime import date, datetime, time, timedelta
+
+from bot.features.assembly.models import OVERRUN, Guest, Meeting, Rsvp, Stage
+from bot.features.assembly.operations import meetings
+from bot.features.assembly.operations.roll import list_invited_ids, list_seats
+from bot.features.assembly.operations.times import follow_edit
+from bot.features.assembly.policies import may_see
+from bot.features.meetings import forms, rules, views
+from bot.features.meetings.agenda import services as item_services
+from bot.features.meetings.agenda.parser import decode_agenda
+from bot.features.meetings.agenda_question import AGENDA
+from bot.features.meetings.attendance.guests import guest_options
+from bot.features.meetings.attendance.rules import PROMISES, has_anybody_come, takes_rsvps
+from bot.features.meetings.attendance.views import rsvp_options
+from bot.features.meetings.rules import GuestLine
+from bot.features.people.listings.services import find_or_add_person, find_other_holder
+from bot.features.roadmap.template import follow_moved_meeting
+from bot.framework.forms.engine import Answers
+from bot.framework.messages import MessageKind
+from bot.framework.records import copies, editing, responses
+from bot.framework.records.models import Action, Addressee, Audience, Change, Subject
+from bot.framework.request import Context, JobContext, Notification, Request
+from bot.framework.screen import ChatOnly, Screen, Text
+from bot.lib.refusal import Refusal
+
+REMIND_JOB = "remind of meeting"
+CLOSE_JOB = "close meeting"
+INVITE_JOB = "invite to meeting"
+"""The job that follows a change of members, and at the start stops awaiting RSVPs."""
+RSVP_DEADLINE_TIME = time(12)
+"""When RSVPs are due on the last working day before, which leaves time to telephone."""
+REMINDER_TIME = time(15)
+"""When those who are coming are reminded, on the same day."""
+
+
+def _is_eve(context: Context, _person_id: int, subject: Subject) -> bool:
+    """Return False if the meeting has been put off since its reminder was queued."""
+    meeting = context.store.meetings.get(subject.id)
+    return _reminder_time(context, meeting) <= context.now
+
+
+REMINDER = MessageKind("meeting reminder", before_send=_is_eve, is_bulk=True, is_reminder=True)
+
+
+def find(context: Context, meeting_id: int) -> Meeting | None:
+    """Return the meeting with this id; None if there is none, or it is an absentee vote."""
+    meeting = context.store.meetings.find(meeting_id)
+    if meeting is None or meeting.is_remote:
+        return None
+    return meeting
+
+
+def audience(context: Context, meeting: Meeting) -> Audience:
+    """Return the body's members, the guests and the officers; nobody if it was never called."""
+    if meeting.called_at is None:
+        return Audience()
+    organisation_ids = list_invited_ids(context, meeting)
+    person_ids = context.store.meetings.list_invited_person_ids(meeting)
+    guest_ids = [guest.person_id for guest in context.store.meetings.list_guests(meeting.id)]
+    return Audience(organisation_ids, person_ids, invited_ids=guest_ids)
+
+
+def list_upcoming(request: Request) -> list[Meeting]:
+    """Return the user's meetings that are not over, the nearest first. Staff get all of them."""
+    repository = request.store.meetings
+    unclosed = repository.list_unclosed()
+    upcoming = [meeting for meeting in unclosed if meeting.stage(request.now) is not Stage.AFTER]
+    if request.actor.is_organiser or not upcoming:
+        return upcoming
+    body_ids = repository.list_body_ids_of(request.actor.id)
+    guest_of_ids = repository.list_ids_of_guest(request.actor.id)
+    return [
+        meeting for meeting in upcoming if meeting.body_id in body_ids or meeting.id in guest_of_ids
+    ]
+
+
+def list_visible_upcoming(request: Request) -> list[Meeting]:
+    """Return those of `list_upcoming` that the user may see."""
+    return [meeting for meeting in list_upcoming(request) if may_see(request, meeting)]
+
+
+def list_future_ids(context: Context) -> list[int]:
+    """Return the ids of the meetings that are not closed and have yet to start."""
+    unclosed = context.store.meetings.list_unclosed()
+    return [meeting.id for meeting in unclosed if meeting.starts_at > context.now]
+
+
+# Calling and editing
+
+
+def add(request: Request, answers: Answers) -> int:
+    meeting = replace(forms.from_answers(answers), ref=request.app.new_ref())
+    meeting = request.store.meetings.add(meeting)
+    _save(request, meeting, answers, old=None)
+    return meeting.id
+
+
+def list_editable_keys(request: Request, meeting: Meeting) -> Collection[str]:
+    """Return the keys of the questions. The body is fixed once the meeting has begun."""
+    keys = {question.key for question in forms.MEETING_FORM.questions}
+    has_choice = len(request.store.bodies.list_all()) > 1
+    if not has_choice or _has_begun(request, meeting):
+        keys.remove(forms.BODY)
+    return keys
+
+
+def _has_begun(context: Context, meeting: Meeting) -> bool:
+    """Return whether anybody has come or anything has been put to the vote or minuted."""
+    store = context.store
+    return (
+        has_anybody_come(store.seats.list_for(meeting.id))
+        or any(ballot.opened_at for ballot in store.ballots.list_for_meeting(meeting.id))
+        or store.minutes.find_latest(meeting.id) is not None
+    )
+
+
+def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
+    """Save an edited meeting.
+
+    One that was closed without having begun opens again if it gets a new date or body.
+
+    Raises:
+        Refusal: If it would end before it starts, has begun and would move to a future day, or has
+            signed minutes and would move to another day.
+    """
+    meeting = forms.from_answers(answers, old)
+    if meeting.ends_at <= meeting.starts_at:  # two editors have changed one of them each
+        raise Refusal("date-end-early")
+    has_begun = _has_begun(request, old)
+    day = _local_day(request, meeting)
+    is_new_day = day != _local_day(request, old)
+    if has_begun and is_new_day and day > request.today:
+        raise Refusal("meeting-has-begun")
+    if meeting.starts_at != old.starts_at:
+        meetings.check_may_be_dated(request, old, meeting.starts_at)
+    is_postponed = meeting.starts_at != old.starts_at and meeting.ends_at > request.now
+    if not has_begun and (is_postponed or meeting.body_id != old.body_id):
+        meeting = replace(meeting, closed_at=None, quorum=None)
+    follow_moved_meeting(request, old, meeting)
+    _save(request, meeting, answers, old=old)
+
+
+def _find_old_start(meeting: Meeting, changes: Sequence[Change]) -> datetime | None:
+    """Return the start that people were last told, if nothing but the time has changed."""
+    old_values = {change.field: change.old_value for change in reversed(changes)}
+    old_value = old_values.get(forms.START)
+    if not old_value or old_values.keys() - {forms.START, forms.END}:
+        return None
+    old_start = datetime.fromisoformat(old_value)
+    if old_start == meeting.starts_at:
+        return None
+    return old_start
+
+
+def word_correction(context: Context, meeting: Meeting, changes: Sequence[Change]) -> Text | None:
+    if _find_old_start(meeting, changes):
+        return views.moved_news(context, meeting)
+    return None
+
+
+def amend_correction(
+    context: Context, meeting: Meeting, changes: Sequence[Change], message: Screen
+) -> Screen:
+    """Show the old start, and offer to answer anew. An RSVP stands until it is changed."""
+    if told_start := _find_old_start(meeting, changes):
+        message = views.with_old_start(context, meeting, message, told_start)
+    if meeting.starts_at <= context.now:
+        return message
+    return views.amend_correction(meeting, message)
+
+
+def _local_day(context: Context, meeting: Meeting) -> date:
+    return meeting.starts_at.astimezone(context.app.zone).date()
+
+
+def _save(request: Request, meeting: Meeting, answers: Answers, *, old: Meeting | None) -> None:
+    """Store a meeting with its agenda and guests, and call it unless it is already over."""
+    files = request.store.files.list_by_reference(meeting.files.split())
+    newest_by_name = {file.name.casefold(): file.reference for file in files}
+    meeting = replace(meeting, files=" ".join(newest_by_name.values()))
+    if meeting.called_at is None and not meeting.closed_at and meeting.ends_at > request.now:
+        meeting = replace(meeting, called_at=request.now)
+    request.store.meetings.update(meeting)
+    follow_edit(request, meeting, old, has_end=bool(answers[forms.END]))
+    _save_agenda(request, meeting, answers[AGENDA])
+    _save_guests(request, meeting, forms.read_guests(answers[forms.GUESTS]), old=old)
+    if meeting.called_at is None:
+        meetings.close_meeting(request, meeting)
+        if old and old.starts_at != meeting.starts_at:
+            meetings.correct_roll(request, meeting)
+        return
+
+    jobs = request.store.jobs
+    key = str(meeting.id)
+    _ask_for_rsvps(request, meeting)
+    # After an edit it runs at once, since it may have been about to invite a newcomer.
+    jobs.schedule(INVITE_JOB, key, request.now if old else meeting.starts_at)
+    jobs.schedule(CLOSE_JOB, key, meeting.ends_at + OVERRUN, is_automatic=True)
+    remind_at = _reminder_time(request, meeting)
+    if remind_at > request.now:
+        jobs.schedule(REMIND_JOB, key, remind_at, is_automatic=True)
+    elif old and old.starts_at != meeting.starts_at:
+        jobs.cancel(REMIND_JOB, key, request.now)
+
+
+def _save_agenda(request: Request, meeting: Meeting, stored: str) -> None:
+    """Make the meeting's items match the agenda that the form has stored as text.
+
+    Raises:
+        Refusal: If an item with notes, files, ballots or action items would be deleted, or an item
+            of issued minutes would get another number: decisions are cited by it.
+    """
+    repository = request.store.agenda
+    old_items = repository.list_for(meeting.id)
+    is_late = item_services.has_notice_arrived(request, meeting)
+    items = rules.merge_agenda(old_items, decode_agenda(stored), is_late=is_late)
+    if request.store.minutes.find_latest(meeting.id):
+        old_numbers = {item.id: item.number for item in old_items}
+        if any(item.id and item.number != old_numbers[item.id] for item in items):
+            raise Refusal("meeting-agenda-is-numbered")
+    kept_ids = {item.id for item in items}
+    removed_items = [item for item in old_items if item.id not in kept_ids]
+    for item in removed_items:
+        has_ballots = bool(item_services.list_ballots(request, item))
+        if item.has_notes or has_ballots or item.files or item_services.is_relied_on(request, item):
+            raise Refusal("meeting-agenda-item-in-use", title=item.title)
+        editing.delete_record(request, item)
+    for item in items:
+        if item.id:
+            repository.update(item)
+        else:
+            repository.add(replace(item, meeting_id=meeting.id))
+
+
+def _save_guests(
+    request: Request, meeting: Meeting, lines: Sequence[GuestLine], *, old: Meeting | None
+) -> None:
+    """Replace the meeting's guests with those of these lines.
+
+    A guest of another meeting who is to chair or minute this one becomes its guest too.
+    """
+    repository = request.store.meetings
+    guests = repository.list_guests(meeting.id)
+    person_ids = [_find_or_add_guest(request, line, guests) for line in lines]
+    new_officer_ids = {meeting.chair_id, meeting.secretary_id}
+    if old:
+        new_officer_ids -= {old.chair_id, old.secretary_id}
+    for person in repository.list_possible_officers():
+        if person.id in new_officer_ids and not person.is_insider:
+            person_ids.append(person.id)
+    repository.replace_guests(meeting.id, person_ids, request.now)
+
+
+def _find_or_add_guest(request: Request, line: GuestLine, guests: Sequence[Guest]) -> int:
+    """Return a guest's id. Their name can be mended only while nothing else uses it.
+
+    Raises:
+        Refusal: If the address is known under another name, or as a shared mailbox.
+    """
+    store = request.store
+    for guest in guests:
+        if guest.name == line.name and guest.email == line.email:
+            return guest.person_id
+    if line.email is None:
+        namesake_id = store.meetings.find_guest_without_address(line.name)
+        return namesake_id or find_or_add_person(request, line.name, None).id
+    person = find_or_add_person(request, line.name, line.email)
+    is_only_here = store.listings.count_places(person.id) == 1 and not person.has_signed_in
+    if is_only_here and any(guest.person_id == person.id for guest in guests):
+        store.people.rename(person.id, line.name)
+    elif person.is_shared_mailbox or find_other_holder(request, line.name, line.email):
+        raise Refusal("meeting-guest-address-known", email=line.email, name=person.name)
+    elif person.name is None:
+        store.people.rename(person.id, line.name)
+    return person.id
+
+
+# Removing
+
+
+def is_relied_on(context: Context, meeting: Meeting) -> bool:
+    has_action_items = bool(context.store.action_items.list_for_meeting(meeting.id))
+    return has_action_items or meetings.is_relied_on(context, meeting)
+
+
+def delete(request: Request, meeting: Meeting) -> None:
+    """Delete a meeting with its items and ballots, and erase the old values in their history."""
+    items = request.store.agenda.list_for(meeting.id)
+    ballots = request.store.ballots.list_for_meeting(meeting.id)
+    meetings.delete_meeting(request, meeting)
+    for part in (*map(Subject.of, items), *map(Subject.of, ballots)):
+        request.store.changes.erase_values(part)
+        request.store.changes.add(part, Action.DELETED, request.actor.id, request.now)
+        copies.update_copies(request, part)
+    references = []
+    for item in items:
+        references += item.files.split()
+    request.store.files.delete_unused(references)
+
+
+def cancel(request: Request, meeting: Meeting, reason: str) -> None:
+    """Cancel a meeting and its ballots, and remove its files and those of its items.
+
+    A cancelled meeting cannot be edited, so nobody could delete the files later.
+    """
+    for ballot in reversed(request.store.ballots.list_for_meeting(meeting.id)):
+        if not ballot.cancel_reason:
+            editing.cancel_record(request, ballot, reason)
+    for item in request.store.agenda.list_for(meeting.id):
+        if item.files:
+            request.store.agenda.update(replace(item, files=""))
+            copies.update_copies(request, item)
+            request.store.files.delete_unused(item.files.split())
+    meetings.cancel_meeting(request, replace(meeting, files=""), reason)
+
+
+# Jobs
+
+
+def _on_day_before(context: Context, meeting: Meeting, at: time) -> datetime:
+    """Return this time on the last working day before the meeting."""
+    day = context.app.calendar.add_working_days(_local_day(context, meeting), -1)
+    return datetime.combine(day, at, context.app.zone)
+
+
+def _reminder_time(context: Context, meeting: Meeting) -> datetime:
+    """Return the working day before or, if it was not called before that, the very day before."""
+    at = _on_day_before(context, meeting, REMINDER_TIME)
+    if meeting.called_at and at.date() > meeting.called_at.astimezone(context.app.zone).date():
+        return at
+    eve = _local_day(context, meeting) - timedelta(days=1)
+    return datetime.combine(eve, REMINDER_TIME, context.app.zone)
+
+
+def _ask_for_rsvps(context: Context, meeting: Meeting) -> None:
+    """Await the present members' RSVPs until the start."""
+    if not takes_rsvps(meeting, context.now):
+        responses.stop_asking(context, meeting)
+        return
+    due_at = _on_day_before(context, meeting, RSVP_DEADLINE_TIME)
+    asked = responses.list_for(context, meeting)
+    old_deadlines = {response.organisation_id: response.due_at for response in asked}
+    if due_at.date() <= context.today and due_at not in old_deadlines.values():  # at short notice
+        due_at = meeting.starts_at
+    invited_ids = list_invited_ids(context, meeting)
+    known_deadlines = {old_deadlines[id_] for id_ in invited_ids if id_ in old_deadlines}
+    if known_deadlines == {due_at}:
+        responses.update_asked(context, meeting, invited_ids, due_at)
+    else:
+        responses.ask(context, meeting, invited_ids, due_at)
+
+
+def _takes_invitations(context: Context, meeting: Meeting) -> bool:
+    """Return whether a meeting was called, and has neither been closed nor reached its end."""
+    is_over = meeting.stage(context.now) is Stage.AFTER or meeting.ends_at <= context.now
+    return meeting.called_at is not None and not is_over
+
+
+def schedule_invitations(context: Context) -> None:
+    for meeting in context.store.meetings.list_unclosed():
+        if _takes_invitations(context, meeting):
+            context.store.jobs.schedule(INVITE_JOB, str(meeting.id), context.now)
+
+
+def update_invitations(job: JobContext) -> None:
+    """Invite those who have joined since the notice, and withdraw it from those who have left."""
+    meeting = find(job, int(job.key))
+    if meeting is None:
+        return
+    _ask_for_rsvps(job, meeting)
+    if not _takes_invitations(job, meeting):
+        return
+    _tell_former_participants(job, meeting)
+    look_again_at = copies.catch_up(job, meeting)
+    if job.now < meeting.starts_at:
+        run_at = min(look_again_at or meeting.starts_at, meeting.starts_at)
+        job.store.jobs.schedule(INVITE_JOB, job.key, run_at)
+
+
+def _tell_former_participants(context: Context, meeting: Meeting) -> None:
+    """Cancel the calendar entries of those whose organisation has left the cluster.
+
+    The recall of a notice tells only those who still have access, such as a council's ex-member.
+    """
+    dropped = copies.list_dropped_notices(context, meeting)
+    arrived = [copy for copy in dropped if copy.may_have_arrived and not copy.has_access]
+    if not arrived:
+        return
+    leaver_ids = context.store.listings.filter_people_of_leavers(
+        [copy.person_id for copy in arrived]
+    )
+    leavers_notices = [copy for copy in arrived if copy.person_id in leaver_ids]
+    copies.tell_of_recall(context, meeting, leavers_notices)
+
+
+def remind_those_coming(job: JobContext) -> None:
+    """Remind the organisations that promised to come, and the guests who have not declined.
+
+    Nothing else reminds a guest to answer, so one who has not is asked again here.
+    """
+    meeting = find(job, int(job.key))
+    if meeting is None or not takes_rsvps(meeting, job.now):
+        return
+    key = _local_day(job, meeting).isoformat()
+    notifications = []
+    for addressee, message in _build_reminders(job, meeting).items():
+        notifications.append(
+            Notification(
+                addressee,
+                message,
+                REMINDER,
+                key,
+                expires_at=meeting.starts_at,
+                about=meeting,
+            )
+        )
+    job.notify_each(notifications)
+
+
+def _build_reminders(context: Context, meeting: Meeting) -> dict[Addressee, Screen]:
+    """Return each person's reminder, with their answer. Whoever gave several sees none of them."""
+    reminder = views.reminder(context, meeting)
+    list_addressees = context.store.copies.list_addressees
+    seats = list_seats(context, meeting)
+    reminders: dict[Addressee, Screen] = {}
+    for answer in sorted(PROMISES):
+        answered = reminder.append(ChatOnly(rsvp_options(meeting, answer)))
+        ids = [seat.organisation_id for seat in seats if seat.rsvp is answer]
+        for addressee in list_addressees(Audience(ids)):
+            if addressee in reminders:
+                reminders[addressee] = reminder.append(ChatOnly(rsvp_options(meeting)))
+            else:
+                reminders[addressee] = answered
+
+    guests = context.store.meetings.list_guests(meeting.id)
+    answers = {guest.person_id: guest.rsvp for guest in guests if guest.rsvp is not Rsvp.NOT_COMING}
+    invited_ids = copies.list_invited_ids(context, meeting, copies.list_guest_ids(context, meeting))
+    for addressee in list_addressees(Audience(person_ids=list(answers))):
+        if addressee.person_id not in invited_ids:  # their organisation answers for them
+            reminders.setdefault(addressee, reminder)
+        elif given := answers[addressee.person_id]:
+            reminders[addressee] = reminder.append(ChatOnly(guest_options(meeting, given)))
+        else:  # an email asks too
+            reminders[addressee] = replace(
+                reminder, blocks=(*reminder.blocks, guest_options(meeting))
+            )
+    return reminders
+
+
+def close_overrun(job: JobContext) -> None:
+    """Close a meeting that nobody has finished within OVERRUN of its announced end."""
+    meeting = find(job, int(job.key))
+    if meeting and job.now >= meeting.ends_at + OVERRUN:
+        meetings.close_meeting(job, meeting)

@@ -1,0 +1,116 @@
+"""Numbers the resolutions of minutes, so that a clause keeps its number in later editions."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from bot.features.decisions.typed import match_resolutions, split_resolutions
+from bot.features.minutes.models import FORMAT, Content, Resolution, Section
+from bot.features.minutes.wording import is_resolution
+
+
+def add_resolutions(
+    content: Content, previous: Content | None, final_texts: Mapping[str, str]
+) -> Content:
+    """Return the content with the numbered resolutions of each section.
+
+    What was typed under "Decided" gives resolutions only at a meeting with a quorum.
+
+    Args:
+        previous: The last edition.
+        final_texts: The signed words of the typed resolutions that are final, by clause.
+    """
+    earlier_sections = {}
+    if previous and previous.format == FORMAT:
+        earlier_sections = {section.item.id: section for section in previous.sections}
+
+    sections = []
+    for section in content.sections:
+        earlier = earlier_sections.get(section.item.id, Section(section.item))
+        typed_texts = []
+        if content.has_quorum and not content.is_remote:
+            typed_texts = split_resolutions(section.item)
+        resolutions = _add_voted(section, earlier, _list_typed(typed_texts, earlier, final_texts))
+        sections.append(_number_new(section, resolutions, earlier))
+    return replace(content, sections=tuple(sections))
+
+
+def list_resolutions(content: Content) -> list[tuple[Section, Resolution]]:
+    """Return all that an edition resolves.
+
+    An edition of version 1.0.0 has no clauses, so its resolutions get the numbers of their items.
+    """
+    pairs = []
+    for section in content.sections:
+        resolutions = list(section.resolutions)
+        if content.format < FORMAT:
+            resolutions = _list_unnumbered(section)
+        pairs += [(section, resolution) for resolution in resolutions]
+    return pairs
+
+
+def _list_unnumbered(section: Section) -> list[Resolution]:
+    number = str(section.item.number)
+    resolutions = []
+    for result in section.results:
+        if is_resolution(result):
+            resolutions.append(Resolution(number, result.ballot.id))
+    if section.item.decided:
+        resolutions.append(Resolution(number, text=section.item.decided))
+    return resolutions
+
+
+def _add_voted(section: Section, earlier: Section, typed: list[Resolution]) -> list[Resolution]:
+    """Put what each ballot adopted after what was typed before it. A new one has no number yet."""
+    clauses = {resolution.ballot_id: resolution.clause for resolution in earlier.resolutions}
+    lines = section.item.decided.splitlines()
+    resolutions = []
+    placed_count = 0
+    for result in section.results:
+        ballot = result.ballot
+        at_opening = replace(section.item, decided="\n".join(lines[: ballot.decided_line_count]))
+        for resolution in typed[placed_count : len(split_resolutions(at_opening))]:
+            resolutions.append(replace(resolution, next_ballot_id=ballot.id))
+            placed_count += 1
+        if is_resolution(result):
+            resolutions.append(Resolution(clauses.get(ballot.id, ""), ballot.id))
+    return resolutions + typed[placed_count:]
+
+
+def _list_typed(
+    texts: Sequence[str], earlier: Section, final_texts: Mapping[str, str]
+) -> list[Resolution]:
+    """Return the typed resolutions. One that is new has no number yet."""
+    clauses = match_resolutions(earlier.typed_texts, texts)
+    resolutions = []
+    for index, text in enumerate(texts):
+        clause = clauses.get(index, "")
+        signed_text = final_texts.get(clause, text)
+        if text == signed_text:
+            resolutions.append(Resolution(clause, text=text))
+        else:
+            resolutions.append(Resolution(clause, text=signed_text, correction=text))
+
+    # No edit of the notes or of the attendance can take a final resolution out of the minutes.
+    for resolution in earlier.resolutions:
+        if resolution.clause in final_texts and resolution.clause not in clauses.values():
+            resolutions.append(replace(resolution, next_ballot_id=None))
+    return resolutions
+
+
+def _number_new(section: Section, resolutions: Sequence[Resolution], earlier: Section) -> Section:
+    """Return the section with these resolutions, giving the new ones the next unused numbers.
+
+    The item keeps its number too, although an absentee vote may have lost a question before it.
+    """
+    item = replace(section.item, number=earlier.item.number)
+    last_clause = earlier.last_clause
+    numbered = []
+    for resolution in resolutions:
+        if resolution.clause:
+            numbered.append(resolution)
+        else:
+            last_clause += 1
+            numbered.append(replace(resolution, clause=f"{item.number}.{last_clause}"))
+    return replace(section, item=item, resolutions=tuple(numbered), last_clause=last_clause)

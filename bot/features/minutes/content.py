@@ -1,0 +1,404 @@
+"""Collects what minutes would say if they were issued now."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date, datetime
+from zlib import crc32
+from zoneinfo import ZoneInfo
+
+from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
+from bot.features.assembly.counting.choices import winning_options
+from bot.features.assembly.counting.majorities import quorum_needed
+from bot.features.assembly.counting.rules import count_box
+from bot.features.assembly.models import (
+    MEETING_START_KEY,
+    Ballot,
+    BallotBox,
+    Dissent,
+    Meeting,
+    Seat,
+)
+from bot.features.assembly.operations.ballots import count, decision_date, list_earlier_rounds
+from bot.features.assembly.operations.roll import list_seats
+from bot.features.minutes.clauses import add_resolutions
+from bot.features.minutes.models import (
+    FORMAT,
+    Assignment,
+    Attendance,
+    Content,
+    EarlierRound,
+    NamedVote,
+    Participant,
+    Result,
+    Section,
+)
+from bot.features.roadmap.models import ActionItem
+from bot.framework.records.models import Subject
+from bot.framework.request import Context
+from bot.lib.parsing.person_names import is_full_name
+from bot.lib.parsing.text import join_filled
+
+_OLD_EXCERPT_CHARS = 200
+"""How much of a resolution version 1.0.0 showed above its Sign button."""
+
+
+def collect(context: Context, meeting: Meeting, previous: Content | None = None) -> Content:
+    """Return the content as the records stand. It writes nothing.
+
+    Args:
+        previous: The last edition. It supplies who counted and who signs, a secretary whom the
+            meeting does not name, the people who have been erased since, and the time zone.
+    """
+    body = context.store.bodies.get(meeting.body_id)
+    counted = _load_counted(context, meeting)
+    results = [_to_result(context, ballot, box) for ballot, box in counted]
+    seats = list_seats(context, meeting)
+    if meeting.is_remote:
+        seats = _mark_voters(seats, [box for ballot, box in counted if not ballot.cancel_reason])
+    guests = context.store.meetings.list_guests(meeting.id)
+    guest_ids = [guest.person_id for guest in guests if guest.is_present]
+    people = _People(context, meeting, seats, guest_ids, previous)
+
+    secretary = people.find_officer(meeting.secretary_id)
+    signer_name = None
+    counters = None
+    if previous:
+        secretary = secretary or _find_previous_secretary(context, previous)
+        signer_name = previous.signer_name
+        counters = previous.counters
+    zone = context.app.zone
+    if previous and previous.starts_at == meeting.starts_at:
+        zone = ZoneInfo(previous.time_zone)
+    notified_at = _find_notice_time(context, meeting)
+    move_notified_at = _find_move_notice_time(context, meeting)
+    country: str | None = context.app.cluster.get().country
+    legal_force = body.terms.legal_force
+    if previous and previous.format > 1:  # later changes of the settings do not reach back
+        notified_at = previous.notified_at
+        move_notified_at = previous.move_notified_at
+        country = previous.country
+        legal_force = previous.legal_force
+    voter_count = sum(seat.votes for seat in seats)
+
+    content = Content(
+        format=FORMAT,
+        cluster=context.app.cluster_name,
+        time_zone=zone.key,
+        body=body.name,
+        title=meeting.title,
+        is_remote=meeting.is_remote,
+        starts_at=meeting.starts_at,
+        ends_at=_end_time(meeting),
+        day=minutes_date(meeting, zone),
+        notified_at=notified_at,
+        move_notified_at=move_notified_at,
+        began_at=meeting.began_at,
+        ended_at=meeting.ended_at,
+        country=country,
+        legal_force=legal_force,
+        place=meeting.place,
+        chair=people.find_officer(meeting.chair_id),
+        secretary=secretary,
+        signer_name=signer_name,
+        counters=counters,
+        quorum=quorum_needed(meeting.quorum or body.terms.quorum, voter_count),
+        attendance=tuple(_to_attendance(seat, people) for seat in seats),
+        guests=people.list_guests(guest_ids),
+        sections=_list_sections(context, meeting, results),
+    )
+    content = add_resolutions(content, previous, list_final_texts(context, meeting.id))
+    return replace(content, dissents=tuple(list_dissents(context, meeting.id, content)))
+
+
+def list_final_texts(context: Context, meeting_id: int) -> dict[str, str]:
+    """Return the signed words of a meeting's typed resolutions that are final, by clause."""
+    decisions = context.store.decisions.list_typed(meeting_id)
+    return {str(decision.clause): str(decision.text) for decision in decisions}
+
+
+def _list_sections(
+    context: Context, meeting: Meeting, results: Sequence[Result]
+) -> tuple[Section, ...]:
+    """Return a section for each agenda item; in an absentee vote, only for those with a result."""
+    assignments = _list_assignments(context, meeting)
+    sections = []
+    for item in context.store.agenda.list_for(meeting.id):
+        item_results = [result for result in results if result.ballot.agenda_item_id == item.id]
+        if meeting.is_remote and not item_results:
+            continue
+        printed_item = replace(item, files="", duration_minutes=None)
+        item_assignments = assignments.get(item.id, [])
+        sections.append(Section(printed_item, tuple(item_results), tuple(item_assignments)))
+    return tuple(sections)
+
+
+def _find_previous_secretary(context: Context, previous: Content) -> Participant | None:
+    """Return the secretary of the last edition, with the full name if it has been given since."""
+    secretary = previous.secretary
+    if secretary and secretary.person_id and not is_full_name(secretary.name):
+        name = name_person(context, secretary.person_id).name
+        return replace(secretary, name=name or secretary.name)
+    return secretary
+
+
+def _find_notice_time(context: Context, meeting: Meeting) -> datetime | None:
+    """Return when the notice went out; None if the meeting was recorded after the event."""
+    if meeting.called_at is None:
+        return None
+    return context.store.copies.find_notice_time(Subject.of(meeting), meeting.called_at)
+
+
+def _find_move_notice_time(context: Context, meeting: Meeting) -> datetime | None:
+    """Return when people were last told of a new start.
+
+    An edit that was undone before anybody was told is no move, nor is one made before the first
+    notice went out or after the event.
+    """
+    first_notice_at = _find_notice_time(context, meeting)
+    if first_notice_at is None:
+        return None
+    subject = Subject.of(meeting)
+    untold = [
+        change
+        for change in reversed(context.store.changes.list_for(subject))
+        if change.field == MEETING_START_KEY and first_notice_at <= change.at < meeting.held_at
+    ]
+    notified_at = None
+    for queued_at, sent_at in context.store.copies.list_correction_times(subject):
+        told = [change for change in untold if change.at <= queued_at]
+        untold = untold[len(told) :]
+        if told and (told[0].is_erased or told[0].old_value != told[-1].new_value):
+            notified_at = sent_at
+    return notified_at
+
+
+def _end_time(meeting: Meeting) -> datetime:
+    """Return when an absentee vote was closed if that was early, and otherwise its deadline.
+
+    Votes are refused after the deadline, even if the job that closes the vote runs late.
+    """
+    if meeting.closed_at and meeting.starts_at <= meeting.closed_at < meeting.ends_at:
+        return meeting.closed_at
+    return meeting.ends_at
+
+
+def minutes_date(meeting: Meeting, zone: ZoneInfo) -> date:
+    """Return the day on which a meeting began, or the last day of an absentee vote."""
+    moment = _end_time(meeting) if meeting.is_remote else meeting.held_at
+    return moment.astimezone(zone).date()
+
+
+def name_person(context: Context, person_id: int) -> Participant:
+    """Return a person with only their name, as minutes print it: the full one if it is known."""
+    return context.store.minutes.list_participants([person_id])[person_id][None]
+
+
+def list_results(context: Context, meeting: Meeting) -> list[Result]:
+    """Return the counted ballots as they stand, by agenda item."""
+    return [_to_result(context, ballot, box) for ballot, box in _load_counted(context, meeting)]
+
+
+def list_dissents(context: Context, meeting_id: int, content: Content) -> list[Dissent]:
+    """Return the dissents to the content's results and items as they stand now.
+
+    One to typed resolutions stays even if they are gone, since they may only have been moved.
+    """
+    ballot_ids = {result.ballot.id for result in content.results}
+    item_ids = {section.item.id for section in content.sections}
+    dissents = []
+    for dissent in context.store.dissents.list_for_meeting(meeting_id):
+        if dissent.ballot_id in ballot_ids or dissent.agenda_item_id in item_ids:
+            dissents.append(dissent)
+    return dissents
+
+
+def with_current_dissents(context: Context, meeting_id: int, content: Content) -> Content:
+    """Return the content for a message after the issue, which must say what the card says."""
+    return replace(content, dissents=tuple(list_dissents(context, meeting_id, content)))
+
+
+def fingerprint(content: Content, dissents: Sequence[Dissent]) -> int:
+    """Return a number for what a signer is shown, which the Sign button carries.
+
+    It changes when a dissent is added, reworded or withdrawn. It also covers what the messages of
+    version 1.0.0 left out, typed resolutions and the ends of long questions, so that a button of
+    that version signs only if its message said everything.
+    """
+    shown: list[object] = []
+    for dissent in dissents:
+        shown.append((dissent.ballot_id, dissent.organisation_id, dissent.text))
+        if len(dissent.text) > _OLD_EXCERPT_CHARS:  # version 1.1.0 showed only its beginning
+            shown.append(dissent.text)
+    for section in content.sections:
+        if section.item.decided:
+            shown.append(section.item.decided)
+    for result in content.results:
+        if len(result.ballot.question) > _OLD_EXCERPT_CHARS:
+            shown.append(result.ballot.question)
+    return crc32(repr(shown).encode())
+
+
+def _load_counted(context: Context, meeting: Meeting) -> list[tuple[Ballot, BallotBox]]:
+    ballots = context.store.ballots.list_for_meeting(meeting.id)
+    return [(ballot, context.store.votes.load_box(ballot)) for ballot in ballots if ballot.verdict]
+
+
+def _to_result(context: Context, ballot: Ballot, box: BallotBox) -> Result:
+    outcome = count_box(ballot, box)
+    sha256 = file_sha256(write_ballot_file(ballot, box))
+    own_count = 0
+    if not outcome.is_withheld:
+        own_count = sum(vote.is_own for vote in box.votes.values())
+
+    earlier_rounds = list_earlier_rounds(context, ballot)
+    earlier_winners = []
+    for earlier in earlier_rounds:
+        if not earlier.cancel_reason:
+            winners = winning_options(earlier, count(context, earlier))
+            earlier_winners += [option.title for option in winners]
+
+    return Result(
+        replace(ballot, final_at=None, file_sha256=sha256),
+        replace(outcome, pairwise={}),
+        _list_named_votes(ballot, box),
+        left_out=box.left_out_names,
+        own_count=own_count,
+        present_ids=tuple(sorted(entry.organisation_id for entry in box.roll if entry.is_present)),
+        round_number=len(earlier_rounds) + 1,
+        earlier_winners=tuple(earlier_winners),
+        earlier_round=_find_earlier_round(context, ballot),
+        elected_body=_name_elected_body(context, ballot),
+    )
+
+
+def _name_elected_body(context: Context, ballot: Ballot) -> str | None:
+    if not ballot.is_election or ballot.is_procedural or ballot.subject_id is None:
+        return None
+    return context.store.bodies.get(ballot.subject_id).name
+
+
+def _find_earlier_round(context: Context, ballot: Ballot) -> EarlierRound | None:
+    if ballot.previous_id is None:
+        return None
+    previous = context.store.ballots.get(ballot.previous_id)
+    if previous.meeting_id == ballot.meeting_id:
+        return None
+    edition = context.store.minutes.find_latest(previous.meeting_id)
+    if edition is None:
+        return EarlierRound(decision_date(context, previous), minutes_number=None)
+    return EarlierRound(context.store.minutes.load_content(edition).day, edition.number)
+
+
+def _list_named_votes(ballot: Ballot, box: BallotBox) -> tuple[NamedVote, ...]:
+    """Return what each voter that voted or was in the hall did; nothing for a secret ballot."""
+    if ballot.is_secret:
+        return ()
+    votes = []
+    for entry in box.voters:
+        vote = box.votes.get(entry.organisation_id)
+        if vote:
+            votes.append(
+                NamedVote(entry.organisation_id, entry.name, vote.choice, vote.source, vote.at)
+            )
+        elif entry.is_present:
+            votes.append(NamedVote(entry.organisation_id, entry.name, choice=None, source=None))
+    return tuple(votes)
+
+
+def _mark_voters(seats: Sequence[Seat], boxes: Sequence[BallotBox]) -> list[Seat]:
+    """Return the seats of an absentee vote: its rolls, with those who voted as present."""
+    if not boxes:
+        return [seat for seat in seats if seat.votes]
+    voters = {}
+    for box in boxes:
+        for entry in box.roll:
+            voters[entry.organisation_id] = Seat(entry.organisation_id, entry.name, votes=True)
+    for box in boxes:
+        for vote in box.votes.values():
+            seat = replace(voters[vote.organisation_id], is_present=True)
+            if vote.source.is_pressed:
+                seat = replace(seat, attendee_id=vote.person_id)
+            voters[vote.organisation_id] = seat
+    return list(voters.values())
+
+
+def _to_attendance(seat: Seat, people: _People) -> Attendance:
+    attendee = None
+    if seat.is_present and seat.attendee_id:
+        attendee = people.find_attendee(seat.attendee_id, seat.organisation_id)
+    elif seat.is_present and seat.attendee_name:
+        attendee = Participant(None, seat.attendee_name, seat.attendee_position)
+    return Attendance(
+        seat.organisation_id,
+        seat.name,
+        seat.votes,
+        seat.is_present,
+        attendee,
+        is_online=seat.is_online,
+        has_left=seat.has_left,
+        is_entered=seat.is_entered,
+    )
+
+
+def _list_assignments(context: Context, meeting: Meeting) -> dict[int, list[Assignment]]:
+    """Return the action items by agenda item id."""
+    by_item: dict[int, list[Assignment]] = {}
+    for action_item in context.store.action_items.list_for_meeting(meeting.id):
+        if action_item.agenda_item_id is not None:
+            assignment = Assignment(action_item.text, _name_assignee(action_item), action_item.due)
+            by_item.setdefault(action_item.agenda_item_id, []).append(assignment)
+    return by_item
+
+
+def _name_assignee(action_item: ActionItem) -> str | None:
+    """Return "person, organisation", or a dash if it has neither; None if it is for everybody."""
+    if action_item.is_for_everybody:
+        return None
+    return join_filled(", ", (action_item.person, action_item.organisation)) or "—"
+
+
+class _People:
+    """Names the people of a meeting with one query. One who was erased stays as last printed."""
+
+    def __init__(
+        self,
+        context: Context,
+        meeting: Meeting,
+        seats: Sequence[Seat],
+        guest_ids: Sequence[int],
+        previous: Content | None,
+    ) -> None:
+        attendee_ids = [seat.attendee_id for seat in seats]
+        ids = [meeting.chair_id, meeting.secretary_id, *guest_ids, *attendee_ids]
+        person_ids = {person_id for person_id in ids if person_id}
+        # {person id: {id of one of their organisations, or None: how they are named for it}}
+        self._roles = context.store.minutes.list_participants(person_ids)
+        self._attended_for = {seat.attendee_id: seat.organisation_id for seat in seats}
+
+        printed: list[Participant | None] = []
+        if previous:
+            printed += [attendance.attendee for attendance in previous.attendance]
+            printed += [previous.chair, previous.secretary, *previous.guests]
+        self._printed = {person.person_id: person for person in printed if person}
+
+    def find_attendee(self, person_id: int, organisation_id: int | None) -> Participant | None:
+        roles = self._roles[person_id]
+        person = roles.get(organisation_id, roles[None])
+        if person.name:
+            return person
+        return self._printed.get(person_id)
+
+    def find_officer(self, person_id: int | None) -> Participant | None:
+        """Name a person with the organisation for which they came, or else with their first one."""
+        if person_id is None:
+            return None
+        first_organisation_id = next(iter(self._roles[person_id]))
+        organisation_id = self._attended_for.get(person_id, first_organisation_id)
+        return self.find_attendee(person_id, organisation_id)
+
+    def list_guests(self, person_ids: Sequence[int]) -> tuple[Participant, ...]:
+        """Name the guests in the same way as officers, leaving out any whose name is unknown."""
+        guests = [self.find_officer(person_id) for person_id in person_ids]
+        return tuple(guest for guest in guests if guest)

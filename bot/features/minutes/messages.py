@@ -1,0 +1,168 @@
+"""What the messages about minutes say. `notices` decides who gets them."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.assembly.ballot_words import show_question
+from bot.features.minutes import wording
+from bot.features.minutes.models import Content, Edition
+from bot.features.minutes.summary import show_reference, summarise
+from bot.features.minutes.views import (
+    chat_heading,
+    open_button,
+    reader_buttons,
+    scan_button,
+    sign_button,
+    sign_prompt,
+    signature_receipt,
+    title,
+    typo_line,
+)
+from bot.framework.i18n import Language
+from bot.framework.request import Context
+from bot.framework.screen import (
+    Attachments,
+    Button,
+    Callout,
+    ChatOnly,
+    Closing,
+    Facts,
+    Heading,
+    Marker,
+    NotInChat,
+    Screen,
+    Text,
+    Unfolded,
+    Value,
+    by_channel,
+    joined,
+    screen,
+)
+
+
+def notice(edition: Edition, content: Content) -> Screen:
+    """Return what every recipient's message about an issue begins with. It has no buttons."""
+    message = screen(
+        chat_heading(edition, content),
+        Unfolded(typo_line(edition)),
+        *summarise(content, content.dissents, may_fold=False),
+    ).marked(Marker.DOCUMENT)
+    minutes = title(edition, content.day)
+    opening = Text.of("email-minutes-opening", title=show_question(content.title))
+    message = replace(
+        message,
+        email_subject=_email_subject(minutes, content),
+        email_heading=Heading(minutes, eyebrow=content.body, summary=opening),
+    )
+    if edition.is_signed:
+        return message.append(signature_receipt(edition, content))
+    if edition.needs_signature and (content.results or content.resolutions):
+        return message.append(NotInChat(Text("minutes-final-when-signed")))
+    return message
+
+
+def ask_to_sign(context: Context, message: Screen, edition: Edition, content: Content) -> Screen:
+    """Add the request for a signature to a notice, and to the subject of its email."""
+    subject = Text.of(
+        "email-subject-minutes-to-sign",
+        minutes=title(edition, content.day),
+        title=show_question(content.title),
+    )
+    request = Callout("warning", Text("minutes-you-are-asked"))
+    prompt = Closing(sign_prompt(context, edition, content))
+    message = message.amend_heading(text=chat_heading(edition, content, is_asked=True).text)
+    return replace(message.append(NotInChat(request), ChatOnly(prompt)), email_subject=subject)
+
+
+def reminder(context: Context, edition: Edition, content: Content) -> Screen:
+    """Return the minutes again, for the person who has yet to sign them."""
+    message = notice(edition, content).prepend(Text("minutes-reminder"))
+    message = message.append(ChatOnly(Closing(sign_prompt(context, edition, content))))
+    subject = Text.of("email-subject-minutes-reminder", title=show_question(content.title))
+    heading = Heading(
+        _email_subject(title(edition, content.day), content),
+        eyebrow=joined(Text("email-kind-reminder"), content.body),
+    )
+    return replace(message, email_subject=subject, email_heading=heading)
+
+
+def _email_subject(minutes: Text, content: Content) -> Text:
+    """Name the meeting too: each body numbers its own minutes."""
+    return Text.of("email-subject-minutes", minutes=minutes, title=show_question(content.title))
+
+
+def notice_buttons(
+    edition: Edition, content: Content, *, language: Language, is_asked: bool, may_dissent: bool
+) -> list[Button]:
+    buttons = []
+    if is_asked:
+        buttons.append(sign_button(edition, content, content.dissents).as_primary())
+    buttons += reader_buttons(edition, content, language, may_dissent=may_dissent)
+    buttons.append(open_button(edition.meeting_id, "record-open").not_in_chat())
+    return buttons
+
+
+def list_entered(content: Content) -> dict[int, Text]:
+    """Return, by organisation id, the paragraph that says what others entered for it."""
+    lines: dict[int, list[Text]] = {}
+    for attendance in content.attendance:
+        if attendance.took_part and attendance.is_entered:
+            name = attendance.attendee.name if attendance.attendee else None
+            lines[attendance.organisation_id] = [Text.of("minutes-entered-presence", name=name)]
+    for result in content.results:
+        question = show_reference(result.ballot.question)
+        for vote in result.votes:
+            if vote.choice is None:
+                line = Text.of("minutes-entered-no-vote", question=question)
+                lines.setdefault(vote.organisation_id, []).append(line)
+            elif vote.is_entered:
+                choice = wording.choice_text(result.ballot, vote.choice)
+                line = Text.of("minutes-entered-vote", question=question, choice=choice)
+                lines.setdefault(vote.organisation_id, []).append(line)
+
+    paragraphs = {}
+    for attendance in content.attendance:
+        own_lines = lines.get(attendance.organisation_id)
+        if own_lines:
+            paragraph = Text.of("minutes-entered", name=attendance.name, lines=tuple(own_lines))
+            paragraphs[attendance.organisation_id] = paragraph
+    return paragraphs
+
+
+def _minutes_button(edition: Edition) -> Button:
+    button = open_button(edition.meeting_id)
+    return replace(button, label=by_channel(chat=button.label, elsewhere=Text("record-open")))
+
+
+def signed_notice(edition: Edition, content: Content) -> Screen:
+    message = screen(
+        chat_heading(edition, content),
+        signature_receipt(edition, content),
+        buttons=[_minutes_button(edition)],
+    )
+    return _reword_signed(message, edition, content, Text("email-minutes-signed"))
+
+
+def scan_notice(edition: Edition, content: Content) -> Screen:
+    """Return the message with a signed paper. A chat gets its files, and an email a button."""
+    message = screen(
+        chat_heading(edition, content),
+        Unfolded(Text.of("minutes-scan-by", name=edition.scanner_name)),
+        Attachments(edition.scan),
+        buttons=[scan_button(edition).not_in_chat(), _minutes_button(edition)],
+    )
+    return _reword_signed(message, edition, content, Text("email-minutes-scan"))
+
+
+def _reword_signed(message: Screen, edition: Edition, content: Content, opening: Text) -> Screen:
+    minutes = title(edition, content.day)
+    facts: dict[str, Value] = {}
+    if edition.signed_by:
+        facts = {"email-signer": edition.signer_name, "email-when": edition.signed_at}
+    return message.marked(Marker.DOCUMENT).reworded_for_email(
+        Heading(_email_subject(minutes, content), eyebrow=content.body),
+        opening,
+        Facts(facts),
+        subject=_email_subject(Text.of("minutes-signed", title=minutes), content),
+    )

@@ -1,0 +1,197 @@
+"""The messages about minutes: each person's one notice of an issue, and those of a signature."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+from functools import cache
+
+from bot.features.minutes import messages, signers
+from bot.features.minutes.content import with_current_dissents
+from bot.features.minutes.models import Content, Edition
+from bot.features.minutes.summary import describe_attendance, fold_assignments
+from bot.features.people.models import Listing
+from bot.features.roadmap.news import describe_for_minutes
+from bot.framework.i18n import Language
+from bot.framework.messages import MessageKind
+from bot.framework.records import copies
+from bot.framework.records.models import Addressee, Audience, Subject
+from bot.framework.request import Context, Notification
+from bot.framework.screen import (
+    Block,
+    Button,
+    ChatOnly,
+    Closing,
+    Screen,
+    Text,
+)
+
+
+def _is_not_cancelled(context: Context, _person_id: int, subject: Subject) -> bool:
+    return not context.store.meetings.get(subject.id).cancel_reason
+
+
+ISSUED = MessageKind("minutes issued", before_send=_is_not_cancelled, is_bulk=True)
+SIGNED = MessageKind("minutes signed")
+SCANNED = MessageKind("minutes scanned", is_bulk=True)
+
+
+def _list_roll_people(context: Context, content: Content) -> dict[int, dict[int, Listing]]:
+    """Return {person id: {organisation id: their listing}} for all who were invited or could vote.
+
+    A merged organisation appears under its old id, with the listings of its successor.
+    """
+    roll_ids = {attendance.organisation_id for attendance in content.attendance}
+    for result in content.results:  # the body's list may have changed since the vote
+        roll = context.store.votes.list_roll(result.ballot.id)
+        roll_ids |= {entry.organisation_id for entry in roll}
+
+    people: dict[int, dict[int, Listing]] = {}
+    for organisation_id, listings in signers.list_listings(context, roll_ids).items():
+        for listing in listings:
+            people.setdefault(listing.person_id, {})[organisation_id] = listing
+    return people
+
+
+def _list_addressees(
+    context: Context, edition: Edition, content: Content, person_ids: Collection[int | None]
+) -> list[Addressee]:
+    """Return these people, the guests and the officers, without the user."""
+    guests = context.store.meetings.list_guests(edition.meeting_id)
+    officer_ids = content.officer_ids
+    if content.is_remote:  # whoever sent it hears of it only while they are an organiser
+        officer_ids &= set(context.store.organisers.list_ids())
+    ids = {*person_ids, *officer_ids}
+    ids |= {guest.person_id for guest in guests}
+    ids.discard(context.actor_id)
+    audience = Audience(person_ids=sorted(person_id for person_id in ids if person_id))
+    return context.store.copies.list_addressees(audience)
+
+
+def _prepare_notices(
+    context: Context,
+    edition: Edition,
+    content: Content,
+    roll_people: Mapping[int, Mapping[int, Listing]],
+    assigned: Mapping[int, Text],
+) -> Callable[[int, str], Screen]:
+    """Return the function that builds a person's notice, given their id and language."""
+    voter_ids = {voter.organisation_id for voter in content.voters}
+    notice = messages.notice(edition, content)
+    entered = messages.list_entered(content)
+    signer_lines = signers.name_signers(context, edition, content)
+    awaited = Closing(ChatOnly(Text("minutes-final-when-signed")), *signer_lines)
+
+    @cache  # there are many recipients and few variants
+    def list_buttons(*, language: Language, is_asked: bool, may_dissent: bool) -> list[Button]:
+        return messages.notice_buttons(
+            edition, content, language=language, is_asked=is_asked, may_dissent=may_dissent
+        )
+
+    def build_notice(person_id: int, language: str) -> Screen:
+        paragraphs: list[Block] = []
+        may_dissent = False
+        for organisation_id, listing in roll_people.get(person_id, {}).items():
+            if organisation_id in entered:
+                paragraphs.append(Closing(entered[organisation_id]))
+            if organisation_id in voter_ids and not listing.is_contact:
+                may_dissent = True
+        is_asked = person_id == edition.asked_id and not edition.is_signed
+        if is_asked:
+            paragraphs += [fold_assignments(content), *describe_attendance(content)]
+        elif edition.awaits_signature:
+            paragraphs = [awaited, *paragraphs]
+        if person_id in assigned:
+            paragraphs.append(Closing(assigned[person_id]))
+        message = notice.append(*paragraphs)
+        if is_asked:
+            message = messages.ask_to_sign(context, message, edition, content)
+        buttons = list_buttons(
+            language=Language(language), is_asked=is_asked, may_dissent=may_dissent
+        )
+        return message.append_buttons(*buttons)
+
+    return build_notice
+
+
+def send_issue(
+    context: Context,
+    edition: Edition,
+    content: Content,
+    assigned: Mapping[int, Text],
+    *,
+    is_for_everybody: bool,
+) -> None:
+    """Queue each person's one message, in place of any that an earlier edition left unsent.
+
+    Args:
+        assigned: The paragraph with each person's action items, by person id.
+        is_for_everybody: If False, it goes only to the person asked and to those whose earlier
+            message it replaces.
+    """
+    subject = Subject("minutes", edition.meeting_id)
+    earlier = context.store.copies.list_current(subject)
+    unsent = [copy for copy in earlier if copy.kind == ISSUED.name and copy.state == "ready"]
+    context.store.outbox.cancel([copy.id for copy in unsent], context.now)
+    concerned_ids = {edition.asked_id, *(copy.person_id for copy in unsent)}
+
+    roll_people = _list_roll_people(context, content)
+    addressees = _list_addressees(
+        context, edition, content, {*roll_people, *concerned_ids, *assigned}
+    )
+    if not is_for_everybody:
+        addressees = [person for person in addressees if person.person_id in concerned_ids]
+
+    build_notice = _prepare_notices(context, edition, content, roll_people, assigned)
+    key = str(edition.edition)
+    notifications = []
+    for person in addressees:
+        notice = build_notice(person.person_id, person.language)
+        notifications.append(Notification(person, notice, ISSUED, key, about=subject))
+    context.notify_each(notifications)
+
+
+def show_signature(context: Context, edition: Edition, content: Content) -> None:
+    """Edit each person's latest notice to say that the minutes are signed. Nobody is disturbed.
+
+    An email that has gone cannot be edited; its link leads to the signed minutes.
+    """
+    subject = Subject("minutes", edition.meeting_id)
+    content = with_current_dissents(context, edition.meeting_id, content)
+    latest = {}
+    for copy in context.store.copies.list_current(subject):  # oldest first
+        if copy.kind == ISSUED.name and copy.has_access and (copy.message_id or copy.is_pending):
+            latest[copy.person_id] = copy
+    roll_people = _list_roll_people(context, content)
+    assigned = describe_for_minutes(context, edition.meeting_id)
+    build_notice = _prepare_notices(context, edition, content, roll_people, assigned)
+    copies.edit_messages(
+        context,
+        subject,
+        list(latest.values()),
+        lambda copy: build_notice(copy.person_id, copy.language),
+    )
+
+
+def tell_issuer(context: Context, edition: Edition, content: Content) -> None:
+    """Tell whoever issued the minutes that they are signed."""
+    if edition.issued_by is None:
+        return
+    context.notify_all(
+        context.store.copies.list_addressees(Audience(person_ids=[edition.issued_by])),
+        messages.signed_notice(edition, content),
+        kind=SIGNED,
+        key=str(edition.edition),
+        about=Subject("minutes", edition.meeting_id),
+    )
+
+
+def send_scan(context: Context, edition: Edition, content: Content) -> None:
+    """Send the signed paper to the whole roll, with the name of whoever uploaded it."""
+    person_ids = [*_list_roll_people(context, content), edition.issued_by, edition.scanned_by]
+    context.notify_all(
+        _list_addressees(context, edition, content, person_ids),
+        messages.scan_notice(edition, content),
+        kind=SCANNED,
+        key=context.app.new_ref(),
+        about=Subject("minutes", edition.meeting_id),
+    )

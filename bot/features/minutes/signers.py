@@ -1,0 +1,164 @@
+"""Who may issue minutes, and who may sign them."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from bot.features.assembly.models import Meeting
+from bot.features.assembly.policies import runs_meeting
+from bot.features.minutes.content import name_person
+from bot.features.minutes.models import Content, Edition
+from bot.features.minutes.state import MinutesState, needs_signature
+from bot.features.people.models import Listing
+from bot.framework.request import Context, Request
+from bot.framework.screen import Text
+from bot.lib.parsing.text import join_filled
+
+
+def may_issue(request: Request, meeting: Meeting) -> bool:
+    """Return whether the user is staff or, until minutes are signed, the meeting's secretary.
+
+    Being the chair is not enough: whoever issues minutes cannot sign them.
+    """
+    if request.actor.is_organiser:
+        return True
+    if request.actor.person_id != meeting.secretary_id or not runs_meeting(request, meeting):
+        return False
+    return request.store.minutes.find_last_signed(meeting.id) is None
+
+
+def list_listings(context: Context, organisation_ids: Collection[int]) -> dict[int, list[Listing]]:
+    """Return the people of these organisations; for a merged one, those of its successor."""
+    listings = context.store.listings.list_by_organisation()
+    organisations = context.store.organisations.get_many(organisation_ids)
+    result = {}
+    for organisation_id, organisation in organisations.items():
+        result[organisation_id] = listings.get(organisation.merged_into_id or organisation_id, [])
+    return result
+
+
+def list_representatives(context: Context, content: Content) -> list[tuple[Listing, str]]:
+    """Return (listing, organisation's name) of those who now act for a voter that took part."""
+    names = {voter.organisation_id: voter.name for voter in content.voters if voter.took_part}
+    listings = list_listings(context, names)
+    representatives = []
+    for organisation_id, name in names.items():
+        for listing in listings[organisation_id]:
+            if not listing.is_contact:
+                representatives.append((listing, name))
+    return representatives
+
+
+def list_signer_ids(context: Context, content: Content) -> set[int]:
+    """Return the present representatives of the voters that took part, and a meeting's chair.
+
+    The chair of an absentee vote is whoever the issuer names, and has witnessed nothing.
+    """
+    ids = {listing.person_id for listing, _name in list_representatives(context, content)}
+    if content.chair_id and not content.is_remote:
+        ids.add(content.chair_id)
+    return ids
+
+
+def may_sign(context: Context, person_id: int | None, edition: Edition, content: Content) -> bool:
+    """Return whether a person could sign at the issue, and has not been removed since."""
+    return person_id in edition.signer_ids and person_id in list_signer_ids(context, content)
+
+
+def identify(context: Context, person_id: int) -> str:
+    """Return the name under which a signature or a scan is shown, with the person's places.
+
+    The issuer may have typed the name, and may have invited the person as a guest. The place is
+    what lets members see who really signed, and find their listing in the activity log.
+    """
+    organisations = context.store.organisations.list_participants_for_person(person_id)
+    places = [organisation.name for organisation in organisations]
+    if person_id in context.store.organisers.list_ids():
+        places = [context.app.in_default_language(Text("minutes-signer-is-organiser"))]
+    elif not places:
+        places = [context.app.in_default_language(Text("minutes-signer-is-guest"))]
+    name = name_person(context, person_id).name
+    return join_filled(", ", (name, *places))
+
+
+def name_signers(context: Context, edition: Edition, content: Content) -> list[Text]:
+    """Say who is asked to sign, and name the chair if they could sign instead."""
+    lines = []
+    if edition.asked_id:
+        lines.append(Text.of("minutes-asked-to-sign", name=identify(context, edition.asked_id)))
+    chair_id = content.chair_id
+    if chair_id in edition.signer_ids and chair_id != edition.asked_id:
+        lines.append(Text.of("minutes-chair-may-sign", name=identify(context, chair_id)))
+    return lines
+
+
+def list_candidates(context: Context, meeting: Meeting, content: Content) -> dict[int, str]:
+    """Return {id: label} of those whom the user can ask to sign, the chair first.
+
+    A signature is pressed in the chat or on the website, so they need an address that works, and
+    a chair who has left the cluster cannot be asked.
+    """
+    labels = {}
+    chair = content.chair
+    if (
+        chair
+        and chair.person_id in context.store.meetings.list_invited_person_ids(meeting)
+        and context.store.people.is_reachable(chair.person_id, context.app.channels)
+    ):
+        labels[chair.person_id] = chair.name or ""
+    reachable = []
+    for listing, name in list_representatives(context, content):
+        if listing.channel in context.app.channels:
+            reachable.append((listing, name))
+    for person_id, text in label_representatives(context, reachable).items():
+        labels.setdefault(person_id, text)
+    labels.pop(context.actor_id, None)
+    return labels
+
+
+def label_representatives(
+    context: Context, representatives: Collection[tuple[Listing, str]]
+) -> dict[int, str]:
+    """Return {person id: label} for a picker, with the names that the minutes print."""
+    person_ids = {listing.person_id for listing, _name in representatives}
+    people = context.store.minutes.list_participants(person_ids)
+    labels: dict[int, str] = {}
+    for listing, organisation in representatives:
+        person = people[listing.person_id][listing.organisation_id]
+        labels.setdefault(listing.person_id, label(person.name, organisation))
+    return labels
+
+
+def label(name: str | None, organisation: str | None) -> str:
+    return join_filled(", ", (name, organisation))
+
+
+def propose(context: Context, state: MinutesState, content: Content) -> int | None:
+    """Return the id of the person whom the form proposes as the signer.
+
+    That is the first of these who can be asked: a new chair, whoever signed or was asked last time,
+    the chair, an attendee, any other candidate. If the minutes need no signature, it is only
+    whoever was asked last time. It returns None if nobody fits, or if the last issuer chose to ask
+    nobody.
+    """
+    candidates = list_candidates(context, state.meeting, content)
+    earlier_ids = []
+    if state.edition:
+        earlier_ids = [state.edition.signed_by, state.edition.asked_id]
+        if state.edition.issued_by and not any(earlier_ids):
+            return None
+
+    chair_id = content.chair_id
+    preferred_ids = earlier_ids
+    if needs_signature(context, state, content):
+        if state.content and chair_id == state.content.chair_id:
+            preferred_ids = [*earlier_ids, chair_id]
+        else:
+            preferred_ids = [chair_id, *earlier_ids]
+        preferred_ids += [voter.attendee.person_id for voter in content.voters if voter.attendee]
+        preferred_ids += candidates
+
+    for person_id in preferred_ids:
+        if person_id in candidates:
+            return person_id
+    return None

@@ -1,0 +1,358 @@
+"""The list of minutes, their files, and the lines and buttons that all their screens share."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import show_question
+from bot.features.assembly.models import Dissent, Meeting, Stage
+from bot.features.assembly.policies import runs_meeting
+from bot.features.assembly.views import body_name
+from bot.features.home.views import menu_button
+from bot.features.minutes import signers
+from bot.features.minutes.callbacks import (
+    GetMinutesScan,
+    ShowAllMinutes,
+    ShowMinutesFiles,
+    SignMinutes,
+)
+from bot.features.minutes.content import fingerprint, minutes_date, name_person
+from bot.features.minutes.models import Content, Edition
+from bot.features.minutes.state import MinutesState, load_state
+from bot.features.minutes.summary import MAX_REFERENCE_CHARS, excerpt
+from bot.framework.callbacks import Callback
+from bot.framework.dates import local_day, month_and_year, short_day, with_days_as_details
+from bot.framework.i18n import Language
+from bot.framework.menu import list_tabs
+from bot.framework.request import Context, Request
+from bot.framework.screen import (
+    Block,
+    Button,
+    Callout,
+    Closing,
+    Heading,
+    Icon,
+    Meta,
+    Row,
+    Screen,
+    Status,
+    Table,
+    Text,
+    by_channel,
+    joined,
+    lines,
+    screen,
+)
+
+_FILE_IN_LANGUAGE_LABELS = {Language.RU: Text("minutes-in-ru"), Language.EN: Text("minutes-in-en")}
+
+
+def title(edition: Edition, day: date) -> Text:
+    """Return "Minutes No. 3" with the date, and with the edition if it is not the first."""
+    return Text.of("minutes-title", number=str(edition.number), day=day, edition=edition.edition)
+
+
+def chat_heading(edition: Edition, content: Content, *, is_asked: bool = False) -> Heading:
+    """Return the news, the meeting and its turnout. `is_asked`: the reader is to sign."""
+    news = Text.of("minutes-number", number=str(edition.number), edition=1)
+    if edition.is_signed:
+        news = Text.of("minutes-signed", title=news)
+    elif is_asked:
+        news = Text.of("minutes-please-sign", number=str(edition.number))
+    if edition.edition > 1:
+        news = Text.of("minutes-with-edition", title=news, edition=edition.edition)
+    meeting = Text.of("minutes-comma", first=subject_line(content), second=content.day)
+    meta = [Meta(Icon.CALENDAR, meeting)]
+    if not content.is_turnout_withheld:
+        turnout = Text.of(
+            "minutes-turnout-and-quorum",
+            remote=int(content.is_remote),
+            count=content.voter_count,
+            of=len(content.voters),
+            quorum=max(content.quorum, 1),
+        )
+        meta.append(Meta(Icon.PEOPLE, turnout))
+    return Heading(news, meta=meta)
+
+
+def sign_prompt(context: Context, edition: Edition, content: Content) -> Text:
+    """Return a chat's line above Sign. It names the minutes, whose top may be out of sight."""
+    decisions = context.store.decisions
+    final_clauses = {decision.clause for decision in decisions.list_typed(edition.meeting_id)}
+    count = len(content.typed_texts.keys() - final_clauses)
+    adopting_ids = {resolution.ballot_id for resolution in content.resolutions}
+    for ballot in context.store.ballots.list_for_meeting(edition.meeting_id):
+        if ballot.awaits_signature and ballot.id in adopting_ids:
+            count += 1
+    return Text.of("minutes-is-all-correct", number=str(edition.number), count=count)
+
+
+def subject_line(content: Content) -> Text | None:
+    return joined(show_question(content.title), content.body)
+
+
+def status(edition: Edition) -> Status:
+    if edition.is_signed:
+        return Status(Text("minutes-status-signed"), "good")
+    if edition.needs_signature:
+        return Status(Text("minutes-status-unsigned"), "warning")
+    return Status(Text("minutes-status-automatic"), "good")
+
+
+def typo_line(edition: Edition) -> Text | None:
+    if not edition.typo:
+        return None
+    return Text.of("minutes-edition-typo", typo=edition.typo)
+
+
+def file_button(meeting_id: int, language: Language, label: str = "minutes-get-file") -> Button:
+    """Return the button of the latest edition's Word file. `label` is a locale key."""
+    return Button(Text(label), callbacks.GetMinutesFile(meeting_id, 0, language))
+
+
+def open_button(meeting_id: int, label: str = "minutes-open") -> Button:
+    return Button(Text(label), callbacks.ShowMinutes(meeting_id))
+
+
+def issue_button(state: MinutesState) -> Button:
+    label = Text("minutes-reissue") if state.edition else Text("minutes-issue")
+    return Button(label, callbacks.IssueMinutes(state.meeting.id))
+
+
+def sign_button(edition: Edition, content: Content, dissents: Sequence[Dissent]) -> Button:
+    seen = fingerprint(content, dissents)
+    callback = SignMinutes(edition.meeting_id, edition.edition, seen)
+    return Button(Text("minutes-sign"), callback, row=1)
+
+
+def scan_button(edition: Edition) -> Button:
+    callback = GetMinutesScan(edition.meeting_id, edition.edition)
+    return Button(Text("minutes-get-scan"), callback, row=3)
+
+
+def dissent_button(meeting_id: int, content: Content) -> Button | None:
+    """Return the button that leads to the only thing to dissent from, or else asks which."""
+    targets: list[Callback] = []
+    for section in content.sections:
+        targets += [callbacks.AddDissent(result.ballot.id, 0) for result in section.results]
+        if section.item.decided:
+            targets.append(callbacks.AddItemDissent(section.item.id, 0))
+    if not targets:
+        return None
+    if len(targets) == 1:
+        return Button(Text("dissent-button"), targets[0])
+    return Button(Text("dissent-button"), callbacks.ChooseDissent(meeting_id))
+
+
+def reader_buttons(
+    edition: Edition, content: Content, language: Language, *, may_dissent: bool
+) -> list[Button]:
+    """Return the row that the card and the notice of minutes share."""
+    download = file_button(edition.meeting_id, language)
+    label = by_channel(chat=Text("minutes-download"), elsewhere=download.label)
+    buttons = [replace(download, label=label, row=2)]
+    dissent = dissent_button(edition.meeting_id, content)
+    if may_dissent and dissent:
+        buttons.append(dissent.in_row(2))
+    return buttons
+
+
+def may_issue_now(request: Request, state: MinutesState) -> bool:
+    return signers.may_issue(request, state.meeting) and not state.find_obstacle(request.now)
+
+
+def signature_line(edition: Edition) -> Text:
+    """Say who signed an edition, or who uploaded the signed paper."""
+    if edition.signed_by:
+        return Text.of("minutes-line-signed", name=edition.signer_name, at=edition.signed_at)
+    return Text.of("minutes-line-scanned", name=edition.scanner_name, at=edition.signed_at)
+
+
+def signed_callout(edition: Edition) -> Callout:
+    if edition.signed_by:
+        return Callout("good", Text("minutes-state-signed"), text=signature_line(edition))
+    return Callout("good", Text("minutes-state-scanned"), text=signature_line(edition))
+
+
+def signature_receipt(edition: Edition, content: Content, buttons: Sequence[Button] = ()) -> Block:
+    """Return `signed_callout`, which a chat words as the receipt of the signature."""
+    callout = signed_callout(edition)
+    receipt = Text.of("minutes-receipt-scanned", name=edition.scanner_name, at=edition.signed_at)
+    if edition.signed_by:
+        receipt = Text.of("minutes-receipt-signed", name=edition.signer_name, at=edition.signed_at)
+    effect = Text("minutes-resolutions-are-final") if content.resolutions else None
+    caption = by_channel(chat=receipt, elsewhere=callout.title)
+    text = by_channel(chat=effect, elsewhere=callout.text)
+    return Closing(Callout("good", caption, text=text, buttons=buttons))
+
+
+def state_callout(request: Request, state: MinutesState, edition: Edition) -> Callout:
+    """Say who signed the minutes, or what they wait for. It has no buttons."""
+    if state.meeting.cancel_reason:
+        reason = Text.of("minutes-line-cancelled", reason=state.meeting.cancel_reason)
+        return Callout("neutral", Text("minutes-state-cancelled"), text=reason)
+    if state.is_outdated:
+        return Callout("warning", Text("minutes-state-outdated"), text=Text("minutes-are-outdated"))
+    if edition.is_signed:
+        return signed_callout(edition)
+    if state.awaited_scan:
+        awaited = Text("minutes-line-awaiting-scan")
+    elif edition.asked_id is not None:
+        awaited = Text.of("minutes-line-asked", name=name_person(request, edition.asked_id).name)
+    elif edition.needs_signature:
+        awaited = Text("minutes-line-paper")
+    else:
+        return Callout("good", Text("minutes-state-automatic"), text=Text("minutes-line-automatic"))
+    return Callout("warning", Text("minutes-state-unsigned"), text=awaited)
+
+
+def card_part(request: Request, meeting: Meeting) -> Screen:
+    """Return the state and the buttons of the minutes for a meeting's or absentee vote's card.
+
+    It is empty until the meeting has begun or the voting is over. At most one button is primary,
+    and only once the meeting is over.
+    """
+    stage = meeting.stage(request.now)
+    if stage is Stage.BEFORE or (meeting.is_remote and not meeting.closed_at):
+        return screen()
+    state = load_state(request, meeting)
+    if state.edition is None or state.content is None:
+        return _unissued_card_part(request, state)
+
+    callout = state_callout(request, state, state.edition)
+    text = lines(title(state.edition, state.content.day), callout.text)
+    callout = replace(callout, text=text)
+    show = open_button(meeting.id)
+    if state.is_outdated and may_issue_now(request, state):
+        return screen(callout, buttons=[issue_button(state).as_primary(), show])
+    return screen(callout, buttons=[show.as_primary()])
+
+
+def _unissued_card_part(request: Request, state: MinutesState) -> Screen:
+    meeting = state.meeting
+    if meeting.cancel_reason:
+        return screen()
+    is_over = meeting.stage(request.now) is Stage.AFTER
+
+    buttons = []
+    if may_issue_now(request, state):
+        issue = issue_button(state)
+        if is_over:
+            issue = issue.as_primary()
+        buttons.append(issue)
+    if runs_meeting(request, meeting):
+        buttons.append(open_button(meeting.id, "minutes-draft"))
+
+    if is_over:
+        callout = Callout("neutral", Text("minutes-not-issued"), text=Text("minutes-come-later"))
+        return screen(callout, buttons=buttons)
+    return screen(buttons=buttons)
+
+
+def list_screen(request: Request) -> Screen:
+    """Return the tab with the latest edition of all minutes, the most recent meeting first."""
+    store = request.store
+    editions = store.minutes.list_latest()
+    bodies = {body.id: body for body in store.bodies.list_all()}
+    in_halls = store.meetings.list_all(is_remote=False)
+    absentee_votes = store.meetings.list_all(is_remote=True)
+    meetings = {meeting.id: meeting for meeting in [*in_halls, *absentee_votes]}
+    days = {}
+    for edition in editions:
+        days[edition.meeting_id] = minutes_date(meetings[edition.meeting_id], request.app.zone)
+    editions.sort(key=lambda edition: days[edition.meeting_id], reverse=True)
+
+    def to_row(edition: Edition) -> Row:
+        meeting = meetings[edition.meeting_id]
+        number = Text.of("minutes-number", number=str(edition.number), edition=edition.edition)
+        body = bodies[edition.body_id]
+        badge = None
+        if meeting.cancel_reason:
+            badge = Status(Text("minutes-status-cancelled"))
+        elif edition.awaits_signature:
+            badge = status(edition)
+        return Row(
+            show_question(meeting.title),
+            [by_channel(chat=joined(number, body.name), elsewhere=joined(number, body_name(body)))],
+            link=callbacks.ShowMinutes(meeting.id),
+            lead=days[meeting.id],
+            status=badge,
+            group=month_and_year(days[meeting.id]),
+        )
+
+    content: Block = with_days_as_details(Table(editions, to_row, search=Text("minutes-search")))
+    if not editions:
+        content = Callout("neutral", Text("minutes-none"), text=Text("minutes-none-hint"))
+    source = ShowAllMinutes()
+    return screen(
+        Heading(Text("menu-decisions")),
+        content,
+        buttons=[*list_tabs(request, source), menu_button()],
+        source=source,
+    )
+
+
+def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
+    """List the extracts of the latest edition, and then the files of all editions.
+
+    Args:
+        editions: At least one, the latest first.
+    """
+    latest = editions[0]
+    meeting_id = latest.meeting_id
+    content = request.store.minutes.load_content(latest)
+
+    rows = []
+    existing_item_ids = {item.id for item in request.store.agenda.list_for(meeting_id)}
+    for section in content.sections:
+        item = section.item
+        if item.id in existing_item_ids:
+            words = excerpt(item.title, MAX_REFERENCE_CHARS)
+            label = by_channel(chat=words, elsewhere=f"{item.number}. {words}")
+            link = callbacks.GetExtract(item.id)
+            rows.append(Row(label, link=link, lead=Icon.FILE, group=Text("minutes-extracts")))
+
+    for edition in editions:
+        rows += _edition_rows(request, edition, is_latest=edition is latest)
+
+    buttons = []
+    for language in Language:
+        if language is not request.language:
+            file = callbacks.GetMinutesFile(meeting_id, 0, language)
+            buttons.append(Button(_FILE_IN_LANGUAGE_LABELS[language], file))
+    buttons.append(open_button(meeting_id, "form-back").as_back())
+
+    return screen(
+        Heading(Text("minutes-files"), summary=by_channel(chat=title(latest, content.day))),
+        Table(rows, lambda row: row),
+        buttons=buttons,
+        source=ShowMinutesFiles(meeting_id),
+    )
+
+
+def _edition_rows(request: Request, edition: Edition, *, is_latest: bool) -> list[Row]:
+    """Return the row of an edition's Word file, and that of its scan if it has one."""
+    if is_latest or edition.is_signed:
+        badge = status(edition)
+    else:
+        badge = Status(Text("minutes-status-replaced"))
+    issued_on = short_day(request, local_day(request, edition.issued_at))
+    file_row = Row(
+        Text.of("minutes-edition", edition=edition.edition),
+        [joined(issued_on, badge), typo_line(edition)],
+        link=callbacks.GetMinutesFile(edition.meeting_id, edition.edition, request.language),
+        lead=Icon.FILE,
+        group=Text("minutes-editions"),
+    )
+    if not edition.scan:
+        return [file_row]
+    scan_row = replace(
+        file_row,
+        title=Text.of("minutes-edition-scan", edition=edition.edition),
+        details=(),
+        link=GetMinutesScan(edition.meeting_id, edition.edition),
+    )
+    return [file_row, scan_row]

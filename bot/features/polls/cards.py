@@ -1,0 +1,219 @@
+"""The card of a poll in every state, and the options of one organisation."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.polls import results, rules, views
+from bot.features.polls.callbacks import ClosePoll, ShowPollAnswers, ShowPollFor
+from bot.features.polls.models import Poll, PollAnswer
+from bot.features.polls.tally import chat_bars, meeting_buttons, tally_dates
+from bot.features.polls.wording import marks_text, numbered_options, short_marks_text
+from bot.framework.records.cards import card
+from bot.framework.request import Request
+from bot.framework.screen import (
+    Aside,
+    Avatar,
+    Block,
+    Button,
+    ButtonKind,
+    Callout,
+    ChatOnly,
+    Heading,
+    NotInChat,
+    Row,
+    Screen,
+    Section,
+    Table,
+    Text,
+    Unfolded,
+    by_channel,
+    screen,
+)
+
+
+def poll_card(request: Request, poll: Poll) -> Screen:
+    heading = views.heading(request, poll)
+    if poll.cancel_reason:
+        reason = Callout("neutral", Text("poll-why-cancelled"), text=poll.cancel_reason)
+        return card(request, poll, reason, heading=heading)
+    is_open = poll.is_open(request.now)
+    is_run_by_user = is_open and request.actor.is_organiser
+    answers = request.store.polls.list_answers(poll.id)
+    question = None
+    if is_open:
+        question = _question_block(poll, list_own_answers(request, answers))
+
+    link_label = Text("poll-enter") if is_run_by_user else views.answers_title(poll)
+    blocks = [question, *_result_blocks(request, poll, answers, link_label)]
+    buttons = [views.answers_button(poll)]
+    if request.actor.is_organiser:
+        for call in meeting_buttons(request, poll, tally_dates(request, poll, answers)):
+            kind = ButtonKind.SECONDARY if is_open else call.kind
+            buttons.append(replace(call, kind=kind).chat_only())
+
+    if is_run_by_user:  # the card's progress has the turnout
+        close = Button(Text("poll-close"), ClosePoll(poll.id), row=3)
+        next_steps = Aside(Heading(Text("poll-what-next"), link=close), Text("poll-closes-itself"))
+        buttons.append(close)
+        staff_card = card(
+            request,
+            poll,
+            *blocks,
+            heading=heading,
+            buttons=buttons,
+            has_own_turnout=True,
+            edit_row=3,
+        )
+        return staff_card.append(NotInChat(next_steps))
+    if rules.count_answered(answers):
+        blocks.append(NotInChat(Aside(results.turnout_figure(answers))))
+    if question and rules.option_dates(poll):
+        next_steps = Aside(Heading(Text("poll-what-next")), Text("poll-staff-choose-date"))
+        blocks.append(NotInChat(next_steps))
+    return card(
+        request, poll, *blocks, heading=heading, buttons=buttons, has_progress=False, edit_row=3
+    )
+
+
+def _result_blocks(
+    request: Request, poll: Poll, answers: Sequence[PollAnswer], link_label: Text | None = None
+) -> list[Block]:
+    """Return the results. With `link_label`, a page also leads to the answers by name."""
+    is_open = poll.is_open(request.now)
+    is_asked = is_open and bool(list_own_answers(request, answers))
+    if request.is_in_chat:
+        return _chat_blocks(request, poll, answers, is_asked=is_asked)
+    show_answers = ShowPollAnswers(poll.id)
+    if not rules.option_dates(poll):
+        link = Button(link_label, show_answers) if link_label else None
+        return _option_blocks(request, poll, answers, link, is_asked=is_asked)
+    blocks = _date_blocks(request, poll, answers, is_asked=is_asked)
+    if link_label and (rules.count_answered(answers) or (is_open and request.actor.is_organiser)):
+        blocks.append(Section(link_label, show_answers))
+    return blocks
+
+
+def _chat_blocks(
+    request: Request, poll: Poll, answers: Sequence[PollAnswer], *, is_asked: bool
+) -> list[Block]:
+    """Return the bars and, for a reader who has no buttons for them, the unmarked options."""
+    if is_asked and (views.has_long_options(poll) or not rules.count_answered(answers)):
+        return []
+    blocks = [chat_bars(request, poll, answers)]
+    if not rules.count_answered(answers):
+        return [numbered_options(poll), Unfolded(*blocks)]
+    unmarked = {option.key for option in poll.options}.difference(rules.count_marks(answers))
+    if unmarked and not is_asked:
+        blocks.append(Text.of("poll-unmarked", options=marks_text(poll, unmarked)))
+    return blocks
+
+
+def list_own_answers(request: Request, answers: Sequence[PollAnswer]) -> list[PollAnswer]:
+    """Return them in the order of "For which organisation?", so that the numbers agree."""
+    by_id = {answer.organisation_id: answer for answer in answers}
+    return [by_id[own.id] for own in request.list_own_organisations() if own.id in by_id]
+
+
+def _question_block(poll: Poll, own_answers: Sequence[PollAnswer]) -> Block | None:
+    """Return the options or, if the user answers for several organisations, a row for each."""
+    if not own_answers:
+        return None
+    if len(own_answers) == 1:
+        return views.options(poll, own_answers[0])
+
+    def to_row(answer: PollAnswer) -> Row:
+        return Row(
+            answer.name,
+            [marks_text(poll, answer.keys)],
+            link=ShowPollFor(poll.id, answer.organisation_id),
+            lead=Avatar(answer.name, is_organisation=True),
+        )
+
+    return Table(own_answers, to_row, caption=Text("poll-answer-for-each"))
+
+
+def _no_answers_callout(request: Request, poll: Poll) -> Callout:
+    if poll.is_open(request.now):
+        return Callout("neutral", Text("poll-no-answers-yet"), text=Text("poll-results-follow"))
+    return Callout("neutral", Text("poll-no-answers"))
+
+
+def _option_blocks(
+    request: Request,
+    poll: Poll,
+    answers: Sequence[PollAnswer],
+    link: Button | None,
+    *,
+    is_asked: bool,
+) -> list[Block]:
+    """Return the results of a poll that is not on dates. `link` stands beside their caption."""
+    caption = Heading(Text("poll-results"), link=link)
+    if not rules.count_answered(answers):
+        blocks: list[Block] = [caption, _no_answers_callout(request, poll)]
+        if not is_asked:  # nothing else would show the options
+            blocks.append(results.option_bars(poll, answers))
+        return blocks
+    blocks = [caption, results.option_bars(poll, answers)]
+    if not poll.is_open(request.now):
+        outcome = views.outcome_text(poll, answers)
+        blocks.insert(0, Callout("good", Text("poll-outcome"), text=outcome))
+    return blocks
+
+
+def _date_blocks(
+    request: Request, poll: Poll, answers: Sequence[PollAnswer], *, is_asked: bool
+) -> list[Block]:
+    """Return the best date beside the question or, for whoever is not asked, in its place."""
+    tally = tally_dates(request, poll, answers)
+    if rules.count_answered(answers):
+        best_date = results.best_date_callout(request, poll, answers, tally)
+    else:
+        best_date = _no_answers_callout(request, poll)
+    if is_asked:
+        return [Aside(best_date)]
+    return [best_date, Aside(results.date_bars(poll, answers, tally))]
+
+
+def options_screen(
+    request: Request, poll: Poll, answers: Sequence[PollAnswer], organisation_id: int
+) -> Screen:
+    """Show one organisation's options, to staff or to somebody who answers for several."""
+    [answer] = [answer for answer in answers if answer.organisation_id == organisation_id]
+    options = views.options(poll, answer)
+    prompt = Text.of("poll-answer-of", name=answer.name)
+    if answer.keys:
+        receipt = Text.of(
+            "poll-answer-named", name=answer.name, answer=short_marks_text(poll, answer.keys)
+        )
+        options = replace(options, receipt=by_channel(chat=receipt, elsewhere=options.receipt))
+    options = replace(options, prompt=prompt, note=options.prompt)
+    source = ShowPollFor(poll.id, organisation_id)
+    heading = views.heading(request, poll)
+    if answer not in list_own_answers(request, answers):
+        back = Button(Text("form-back"), ShowPollAnswers(poll.id)).as_back()
+        return screen(
+            heading, options, Unfolded(Text("acting-entered")), buttons=[back], source=source
+        )
+
+    back = Button(Text("form-back"), callbacks.ShowPoll(poll.id)).as_back()
+    # A redrawn notice has no Back, and the user still has to answer for the others.
+    switch = Button(Text("poll-other-organisation"), back.callback, row=1)
+    buttons = [switch.chat_only(), back.not_in_chat()]
+    blocks = _result_blocks(request, poll, answers)
+    return screen(heading, options, *blocks, buttons=buttons, source=source)
+
+
+def answers_screen(request: Request, poll: Poll) -> Screen:
+    blocks: list[Block | None] = [Heading(views.answers_title(poll), summary=poll.question)]
+    if poll.cancel_reason:
+        blocks.append(Callout("neutral", Text("poll-state-cancelled")))
+    else:
+        answers = request.store.polls.list_answers(poll.id)
+        if views.has_long_options(poll) or not rules.count_answered(answers):
+            blocks.append(ChatOnly(chat_bars(request, poll, answers)))
+        blocks += results.answer_blocks(request, poll, answers)
+    back = Button(Text("form-back"), callbacks.ShowPoll(poll.id)).as_back()
+    return screen(*blocks, buttons=[back], source=ShowPollAnswers(poll.id))

@@ -1,0 +1,238 @@
+"""The routes of polls, and their record type."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.people.reachability import count_reached
+from bot.features.polls import cards, forms, rules, services, views
+from bot.features.polls.callbacks import (
+    AnswerPoll,
+    ClosePoll,
+    ShowPollAnswers,
+    ShowPollFor,
+    ShowPolls,
+)
+from bot.features.polls.models import Poll
+from bot.features.polls.wording import numbered_options
+from bot.framework import sending_time
+from bot.framework.acting import Acting, ActingFor
+from bot.framework.email_preview import EmailPreview
+from bot.framework.feature import CommandPlace, Feature
+from bot.framework.forms.engine import Answers
+from bot.framework.forms.reviews import Review
+from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
+from bot.framework.permissions import Permission
+from bot.framework.policies import Policy
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+    Rescheduling,
+    Responding,
+    Searching,
+)
+from bot.framework.records.editing import created
+from bot.framework.records.filing import Filing
+from bot.framework.request import Context, JobContext, Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Heading, Icon, Marker, Screen, Text, Unfolded, joined
+from bot.lib.refusal import Refusal, refuse_if_cancelled
+
+
+def _read_answers(request: Request, answers: Answers, old: Poll | None = None) -> Poll:
+    poll = forms.from_answers(request, answers, old)
+    if not services.list_member_ids(request, poll.body_id):
+        raise Refusal("poll-nobody-to-ask")
+    return poll
+
+
+def _save_edit(request: Request, poll: Poll, answers: Answers) -> None:
+    services.save(request, poll, _read_answers(request, answers, poll))
+
+
+def _list_scheduled_ids(context: Context) -> list[int]:
+    return context.store.polls.list_open_ids(context.now)
+
+
+POLL = RecordType[Poll](
+    model=Poll,
+    load=lambda context, poll_id: context.store.polls.find(poll_id),
+    policy=Policy(any_object={Permission.READ, Permission.MANAGE}),
+    title=lambda poll: poll.question,
+    show=callbacks.ShowPoll,
+    show_list=callbacks.ShowBallots(),
+    editing=Editing(
+        permission=Permission.MANAGE,
+        form=forms.POLL_FORM,
+        to_answers=forms.to_answers,
+        save=_save_edit,
+    ),
+    removal=Removal(
+        delete=services.delete,
+        is_relied_on=services.is_answered,
+        cancel=services.cancel,
+    ),
+    messages=Messages(
+        audience=services.audience,
+        notice=views.notice,
+        useful_until=lambda poll: poll.closes_at,
+    ),
+    responding=Responding(
+        entry_button=views.entry_button,
+        list_answers=views.list_given_answers,
+        filing=Filing(
+            services.list_filing_options,
+            services.file_answer,
+            services.list_marks,
+            services.restore_marks,
+        ),
+    ),
+    rescheduling=Rescheduling(list_scheduled_ids=_list_scheduled_ids),
+    searching=Searching(
+        list_entries=lambda request: request.store.polls.list_search_entries(),
+        label="search-kind-poll",
+        position=100,
+        icon=Icon.VOTE,
+    ),
+)
+
+routes = Routes(Permission.READ, section=callbacks.ShowBallots, marker=Marker.POLL)
+routes.shortcut(callbacks.NewPoll(), "shortcut-ask", 2)
+
+
+@routes.page(ShowPolls, path="/polls", found_as=("polls", 20))
+def show_polls(request: Request) -> Screen:
+    """Show the Ballots section, which lists polls too. Buttons of version 1.0.0 lead here."""
+    section = callbacks.ShowBallots()
+    return request.app.routes[type(section)].handler(request, section)
+
+
+@routes.page(callbacks.ShowPoll, path="/polls/{}", allows_email_link=True)
+def show_poll(request: Request, poll: Poll) -> Screen:
+    return cards.poll_card(request, poll)
+
+
+@routes.page(ShowPollFor, path="/polls/{}/answers/{}", allows_email_link=True)
+def show_poll_for(request: Request, poll: Poll, organisation_id: int) -> Screen:
+    """Show one organisation's options, or the card if that has them or the user may not answer."""
+    answers = request.store.polls.list_answers(poll.id)
+    own_ids = [answer.organisation_id for answer in cards.list_own_answers(request, answers)]
+    may_answer = organisation_id in services.list_answerable(request, poll, answers)
+    if not may_answer or own_ids == [organisation_id]:
+        return show_poll(request, poll)
+    return cards.options_screen(request, poll, answers, organisation_id)
+
+
+@routes.page(ShowPollAnswers, path="/polls/{}/answers", allows_email_link=True)
+def show_answers(request: Request, poll: Poll) -> Screen:
+    return cards.answers_screen(request, poll)
+
+
+def _list_asked_ids(request: Request, poll: Poll) -> list[int]:
+    refuse_if_cancelled(poll)
+    if not poll.is_open(request.now):
+        raise Refusal("poll-is-closed")
+    return [answer.organisation_id for answer in request.store.polls.list_answers(poll.id)]
+
+
+@routes.button(
+    AnswerPoll,
+    refresh=show_poll,
+    acting=Acting(among=_list_asked_ids, by_contacts=True),
+    is_answer=True,
+    allows_email_link=True,
+)
+def answer_poll(
+    request: Request, poll: Poll, acting_for: ActingFor, option: int, is_ticked: int
+) -> Screen:
+    services.answer(request, poll, acting_for, option, is_ticked=bool(is_ticked))
+    toast = Text("poll-answer-recorded" if is_ticked else "poll-mark-removed")
+    return show_poll_for(request, poll, acting_for.organisation_id).with_toast(toast)
+
+
+@routes.button(ClosePoll, permission=Permission.MANAGE, refresh=show_poll)
+def close_poll(request: Request, poll: Poll) -> Screen:
+    """Close the poll now. That needs no confirmation, since a later deadline opens it again."""
+    if poll.is_open(request.now):
+        services.close(request, poll)
+    return replace(show_poll(request, POLL.get(request, poll.id)), edit_in_place=True)
+
+
+def describe_sending(request: Request, answers: Answers) -> Review:
+    """Say how many will be asked and until when, and whether the options were read as dates."""
+    poll = forms.from_answers(request, answers)
+    member_ids = services.list_member_ids(request, poll.body_id)
+    titles = poll.titles
+    notes = [views.terms_text(poll)]
+    if rules.option_dates(poll):
+        notes.append(Text("poll-on-dates"))
+    else:
+        not_dates = [title for title in titles if not forms.read_date(title, request.local_now)]
+        if 0 < len(not_dates) < len(titles):
+            notes.append(Text.of("poll-not-a-date", option=not_dates[0]))
+    notes += sending_time.warn_of_silence(request)
+    count, unreached = count_reached(request, member_ids)
+    notes += unreached
+    body = request.store.bodies.get(poll.body_id)
+    return Review(
+        Text("poll-review"),
+        joined(body.name, Text.of("poll-preview", count=count)),
+        quotation=[Unfolded(Heading(poll.question), numbered_options(poll))],
+        quoted_keys=answers.keys(),
+        warnings=notes,
+    )
+
+
+@routes.form(
+    callbacks.NewPoll,
+    forms.POLL_FORM,
+    permission=Permission.MANAGE,
+    refresh=show_polls,
+    preview=describe_sending,
+    email_preview=EmailPreview(),
+)
+def submit_poll(request: Request, answers: Answers) -> Screen:
+    return created(request, POLL, services.add(request, _read_answers(request, answers)))
+
+
+@routes.command("poll", place=CommandPlace(61), permission=Permission.MANAGE, refresh=show_polls)
+def start_from_command(request: Request, payload: str) -> Screen:
+    """Open the form. A text that follows the command is its first answer."""
+    if not payload:
+        return open_form_with_defaults(request, forms.POLL_FORM)
+    open_form_with_defaults(request, forms.POLL_FORM, answers={forms.DEADLINE: forms.USUAL})
+    draft = find_open_draft(request)
+    if draft is None:
+        return show_polls(request)
+    return handle_answer(request, draft, payload)
+
+
+def close_at_deadline(job: JobContext) -> None:
+    poll = job.store.polls.find(int(job.key))
+    if poll and not poll.cancel_reason:
+        services.close(job, poll)
+
+
+def refresh_notices(job: JobContext) -> None:
+    """Run a job left by version 1.1.0, in which members' notices were live cards."""
+    job.refresh_live_cards(callbacks.ShowPoll(int(job.key)))
+
+
+routes.job(
+    services.CLOSING_JOB,
+    close_at_deadline,
+    Text("failed-job-close-poll"),
+    about="poll",
+    is_closing=True,
+)
+routes.job(services.REFRESH_JOB, refresh_notices, Text("failed-job-update-copies"), about="poll")
+routes.job(
+    services.MEMBERS_JOB, services.update_members, Text("failed-job-send-poll"), about="poll"
+)
+
+_HOOKS = Feature(on_members_changed=(services.schedule_member_updates,))
+
+FEATURE = routes.feature(POLL, hooks=_HOOKS)

@@ -1,0 +1,276 @@
+"""Saving, answering and closing a poll.
+
+Its notice, reminders and call list come from `bot.framework.records`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+
+from bot.features.polls import rules, views, wording
+from bot.features.polls.models import NONE_SUITS, DroppedAnswer, Poll, PollAnswer
+from bot.framework.acting import ActingFor
+from bot.framework.messages import MessageKind
+from bot.framework.records import copies, responses
+from bot.framework.records.filing import Reply
+from bot.framework.records.models import Audience, Response, Subject
+from bot.framework.request import Context, JobContext, Request
+from bot.framework.screen import Text
+from bot.lib.refusal import Refusal
+
+CLOSING_JOB = "close poll"
+REFRESH_JOB = "refresh poll"
+MEMBERS_JOB = "update poll members"
+
+
+def _is_still_closed(context: Context, _person_id: int, subject: Subject) -> bool:
+    poll = context.store.polls.find(subject.id)
+    return bool(poll and not poll.cancel_reason and not poll.is_open(context.now))
+
+
+CLOSED = MessageKind("poll closed", before_send=_is_still_closed, is_bulk=True)
+
+
+def audience(context: Context, poll: Poll) -> Audience:
+    return Audience(
+        [answer.organisation_id for answer in context.store.polls.list_answers(poll.id)]
+    )
+
+
+def is_answered(context: Context, poll: Poll) -> bool:
+    return rules.count_answered(context.store.polls.list_answers(poll.id)) > 0
+
+
+def list_member_ids(context: Context, body_id: int) -> list[int]:
+    """Return whom a poll of this body asks; in the general assembly, observers too."""
+    return context.store.bodies.list_member_ids(body_id)
+
+
+def add(context: Context, poll: Poll) -> int:
+    poll = replace(poll, id=context.store.polls.add(poll))
+    save(context, poll, poll)
+    return poll.id
+
+
+def save(context: Context, old: Poll, poll: Poll) -> None:
+    """Store a poll, which is open again if its deadline has moved into the future.
+
+    An open one asks its body's present members, and again those whose answer the edit removed.
+    Such an answer returns with its option, unless the organisation has answered since.
+    """
+    repository = context.store.polls
+    is_open = poll.is_open(context.now)
+    old_answers = {answer.organisation_id: answer for answer in repository.list_answers(poll.id)}
+    old_responses = {
+        response.organisation_id: response for response in responses.list_for(context, poll)
+    }
+    asked_ids = list_member_ids(context, poll.body_id) if is_open else list(old_answers)
+    answers = []
+    for organisation_id in asked_ids:
+        old_answer = old_answers.get(organisation_id)
+        if old_answer is None:
+            answers.append(PollAnswer(organisation_id, "", frozenset()))
+        else:
+            response = old_responses.get(organisation_id)
+            answers.append(_carry_over(context, old, poll, old_answer, response))
+    repository.update(poll)
+    repository.replace_answers(poll.id, answers)
+
+    answered_ids = {answer.organisation_id for answer in answers if answer.keys}
+    context.store.responses.clear(Subject.of(poll), {*old_answers, *asked_ids} - answered_ids)
+    if is_open:
+        responses.ask(context, poll, asked_ids, poll.closes_at)
+        context.store.jobs.schedule(CLOSING_JOB, str(poll.id), poll.closes_at, is_automatic=True)
+    else:
+        responses.stop_asking(context, poll)
+    if poll != old:
+        copies.schedule_posts(context, poll)
+
+
+def _carry_over(
+    context: Context, old: Poll, poll: Poll, answer: PollAnswer, response: Response | None
+) -> PollAnswer:
+    """Return an organisation's answer under the edited options.
+
+    Marks that the edit removes are remembered in `dropped`. Marks that an earlier edit removed come
+    back with their options, and the organisation then counts as having answered again.
+    """
+    keys = rules.surviving_marks(old, poll, answer.keys)
+    dropped = answer.dropped
+    if dropped:
+        keys |= rules.restored_marks(poll, dropped)
+        if keys and not answer.keys:
+            _restore_response(context, poll, answer.organisation_id, dropped)
+        if dropped.marked and len(keys) >= len(dropped.marked):  # all its marks are back
+            dropped = None
+        return replace(answer, keys=keys, dropped=dropped)
+
+    # "None suits" is about every date, so any edit affects it.
+    is_affected = keys != answer.keys or NONE_SUITS in keys
+    if is_affected and response and response.answered_at and response.answered_by:
+        titles = rules.folded_titles(old)
+        dropped = DroppedAnswer(
+            offered=[*titles.values()],
+            marked=[title for key, title in titles.items() if key in answer.keys],
+            answered_by=response.answered_by,
+            answered_at=response.answered_at,
+            is_entered=response.is_entered,
+        )
+    return replace(answer, keys=keys, dropped=dropped)
+
+
+def _restore_response(
+    context: Context, poll: Poll, organisation_id: int, dropped: DroppedAnswer
+) -> None:
+    repository = context.store.responses
+    subject = Subject.of(poll)
+    repository.add_all(subject, [organisation_id], poll.closes_at)  # a closed poll awaits nobody
+    repository.mark_answered(
+        subject,
+        organisation_id,
+        dropped.answered_by,
+        dropped.answered_at,
+        is_entered=dropped.is_entered,
+    )
+
+
+def schedule_member_updates(context: Context) -> None:
+    for poll_id in context.store.polls.list_open_ids(context.now):
+        context.store.jobs.schedule(MEMBERS_JOB, str(poll_id), context.now)
+
+
+def update_members(job: JobContext) -> None:
+    """Send an open poll to its body's new members, and stop asking and counting those who left."""
+    repository = job.store.polls
+    poll = repository.find(int(job.key))
+    if poll is None or not poll.is_open(job.now):
+        return
+    old_answers = {answer.organisation_id: answer for answer in repository.list_answers(poll.id)}
+    member_ids = list_member_ids(job, poll.body_id)
+    answers = []
+    for member_id in member_ids:
+        answers.append(old_answers.get(member_id) or PollAnswer(member_id, "", frozenset()))
+    changed_ids = old_answers.keys() ^ set(member_ids)
+    if changed_ids:
+        repository.replace_answers(poll.id, answers)
+        job.store.responses.clear(Subject.of(poll), changed_ids)
+    responses.update_asked(job, poll, member_ids, poll.closes_at)
+    copies.schedule_posts(job, poll)
+    look_again_at = copies.catch_up(job, poll)
+    if look_again_at:
+        job.store.jobs.schedule(MEMBERS_JOB, job.key, look_again_at)
+
+
+def delete(request: Request, poll: Poll) -> None:
+    request.store.polls.delete(poll.id)
+
+
+def cancel(request: Request, poll: Poll, reason: str) -> None:
+    request.store.polls.update(replace(poll, cancel_reason=reason))
+
+
+def list_answerable(request: Request, poll: Poll, answers: Sequence[PollAnswer]) -> set[int]:
+    """Return for whom the user may answer now. Staff never replace an organisation's own answer."""
+    if not poll.is_open(request.now):
+        return set()
+    asked_ids = {answer.organisation_id for answer in answers}
+    own_ids = set(request.list_own_ids())
+    if not request.actor.is_organiser:
+        return own_ids & asked_ids
+    self_answered_ids = set()
+    for response in responses.list_for(request, poll):
+        if response.answered_at and not response.is_entered:
+            self_answered_ids.add(response.organisation_id)
+    return (own_ids & asked_ids) | (asked_ids - self_answered_ids)
+
+
+def answer(
+    request: Request,
+    poll: Poll,
+    acting_for: ActingFor,
+    key: int,
+    *,
+    is_ticked: bool,
+    is_filed: bool = False,
+) -> None:
+    """Mark or unmark an option. An organisation with no mark left is awaited again.
+
+    The organisation is told what staff entered for it, unless the poll takes several options and
+    staff tick them one by one. An answer that `is_filed` from the inbox is always told.
+
+    Raises:
+        Refusal: If the option is gone, or staff would replace the organisation's own answer.
+    """
+    answers = request.store.polls.list_answers(poll.id)
+    organisation_id = acting_for.organisation_id
+    if organisation_id not in list_answerable(request, poll, answers):
+        raise Refusal("poll-own-answer-stands", name=acting_for.name)
+    marks_by_organisation = {answer.organisation_id: answer.keys for answer in answers}
+    old_marks = marks_by_organisation[organisation_id]
+    marks = rules.updated_marks(poll, old_marks, key, is_ticked=is_ticked)
+    request.store.polls.save_marks(poll.id, organisation_id, marks)
+    if marks:
+        is_complete = is_filed or not rules.takes_several(poll)
+        if is_complete and marks != old_marks:
+            request.store.responses.clear_entered(Subject.of(poll), organisation_id)
+        text = wording.marks_text(poll, marks) if is_complete else None
+        responses.mark_answered(request, poll, acting_for, text)
+    elif acting_for.is_entered:
+        responses.undo_entry(request, poll, organisation_id)
+    else:
+        request.store.responses.clear(Subject.of(poll), [organisation_id])
+    copies.schedule_posts(request, poll)
+
+
+def list_filing_options(context: Context, poll: Poll) -> Mapping[int, Text]:
+    return wording.answer_labels(poll) if poll.is_open(context.now) else {}
+
+
+def file_answer(
+    request: Request, poll: Poll, acting_for: ActingFor, reply: Reply, key: int
+) -> None:
+    """Enter a reply from the inbox as the organisation's answer.
+
+    Where several options can be marked, the earlier marks stay.
+    """
+    responses.make_way_for_reply(request, poll, acting_for, reply.sent_at)
+    answer(request, poll, acting_for, key, is_ticked=True, is_filed=True)
+
+
+def list_marks(context: Context, poll: Poll, organisation_id: int) -> list[int]:
+    for answer in context.store.polls.list_answers(poll.id):
+        if answer.organisation_id == organisation_id:
+            return list(answer.keys)
+    return []
+
+
+def restore_marks(request: Request, poll: Poll, earlier: Response, keys: Collection[int]) -> None:
+    marks = frozenset(keys).intersection(rules.list_keys(poll))
+    request.store.polls.save_marks(poll.id, earlier.organisation_id, marks)
+    copies.schedule_posts(request, poll)
+
+
+def close(context: Context, poll: Poll) -> None:
+    """Stop taking answers, and tell those who were asked and the staff. There is no verdict."""
+    store = context.store
+    poll = replace(poll, closes_at=min(poll.closes_at, context.now))
+    context.store.polls.update(poll)
+    responses.stop_asking(context, poll)
+    store.jobs.cancel(CLOSING_JOB, str(poll.id), context.now)
+    context.audit("poll closed", poll=poll.id)
+    copies.schedule_posts(context, poll)
+    staff_ids = store.organisers.list_ids()
+    recipients = store.copies.list_addressees(
+        replace(audience(context, poll), person_ids=staff_ids)
+    )
+    for is_staff in (False, True):
+        context.notify_all(
+            [person for person in recipients if (person.person_id in staff_ids) == is_staff],
+            views.closing_notice(context, poll, is_for_staff=is_staff),
+            kind=CLOSED,
+            key=context.app.new_ref(),
+            about=poll,
+            exclude_id=context.actor_id,
+            expires_at=rules.result_useful_until(poll, context.local_now),
+        )

@@ -1,0 +1,232 @@
+"""The head and the options of a poll, and its notices."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.polls import rules
+from bot.features.polls.callbacks import AnswerPoll, ShowPollAnswers, ShowPollFor
+from bot.features.polls.models import NONE_SUITS, Poll, PollAnswer
+from bot.features.polls.tally import chat_bars, meeting_buttons, tally_dates
+from bot.features.polls.wording import (
+    answer_labels,
+    day_and_time,
+    distinct_day,
+    hours_of,
+    marks_text,
+    short_marks_text,
+)
+from bot.framework.chat_layout.keyboard import become_numbers
+from bot.framework.dates import deadline_meta, local_day, short_day, until_time
+from bot.framework.records.declaration import GivenAnswer
+from bot.framework.records.models import Audience, Response
+from bot.framework.request import Context
+from bot.framework.screen import (
+    Button,
+    Capitalised,
+    Closing,
+    Deadline,
+    Heading,
+    Icon,
+    Marker,
+    Meta,
+    Options,
+    Screen,
+    ShortDate,
+    Status,
+    Text,
+    Value,
+    by_channel,
+    joined,
+    lines,
+    screen,
+)
+
+
+def heading(context: Context, poll: Poll) -> Heading:
+    kind = Text("poll-kind-dates") if rules.option_dates(poll) else Text("record-name-poll")
+    head = Heading(poll.question, eyebrow=kind)
+    body = context.store.bodies.get(poll.body_id)
+    if not body.is_assembly:
+        body_meta = Meta(Icon.BODY, by_channel(chat=body.name))
+        head = replace(head, eyebrow=joined(kind, body.name), meta=[body_meta])
+    if poll.cancel_reason:
+        return replace(head, status=Status(Text("poll-state-cancelled")))
+    if not poll.is_open(context.now):
+        return replace(head, status=Status(Text("poll-state-closed")))
+    deadline = deadline_meta(context, poll.closes_at)
+    open_until = Text.of("poll-open-until", until=until_time(context, poll.closes_at))
+    meta = [
+        replace(deadline, text=by_channel(chat=open_until, elsewhere=deadline.text)),
+        *head.meta,
+        Meta(
+            Icon.EYE,
+            by_channel(elsewhere=Text("poll-is-by-name")),
+            Text("email-procedure"),
+            Text("email-answer-can-change"),
+        ),
+    ]
+    status = Status(by_channel(elsewhere=Text("poll-state-open")), "active")
+    return replace(head, status=status, meta=meta)
+
+
+def terms_text(poll: Poll) -> Text:
+    return Text.of(
+        "poll-terms", several=int(rules.takes_several(poll)), at=Deadline(poll.closes_at)
+    )
+
+
+def options(poll: Poll, answer: PollAnswer | None = None) -> Options:
+    """Return the options, each of which a press ticks or unticks.
+
+    Without `answer` they suit every recipient: the organisation is found at the press.
+    """
+    organisation_id = answer.organisation_id if answer else 0
+    labels = answer_labels(poll)
+    dates = rules.option_dates(poll)
+    buttons = []
+    for key, label in labels.items():
+        is_chosen = answer is not None and key in answer.keys
+        toggle = AnswerPoll(poll.id, organisation_id, key, int(not is_chosen))
+        button = Button(label, toggle, is_chosen=is_chosen)
+        if key in dates:
+            button = _with_weekday_as_hint(button, poll, key)
+        elif key == NONE_SUITS:
+            button = button.in_row(1)
+        buttons.append(button)
+
+    if dates:
+        prompt = Text("poll-prompt-dates")
+    elif poll.allows_several:
+        prompt = Text("poll-prompt-several")
+    else:
+        prompt = Text("poll-prompt-one")
+    prompt = by_channel(chat=Text.of("poll-prompt-sentence", prompt=prompt), elsewhere=prompt)
+    block = Options(prompt, buttons, is_multiple=rules.takes_several(poll), is_ballot=True)
+    by_name = Text("poll-seen-by-name")
+    if answer is None:
+        return replace(block, note=by_channel(chat=by_name))
+    if answer.keys:
+        how_to_change = Text.of("poll-how-to-change", several=int(block.is_multiple))
+        receipt = lines(_name_answer(poll, answer.keys), how_to_change)
+        return replace(block, receipt=by_channel(chat=receipt, elsewhere=Text("poll-receipt")))
+    return replace(block, note=by_channel(chat=by_name, elsewhere=Text("poll-awaits-answer")))
+
+
+def has_long_options(poll: Poll) -> bool:
+    """Return whether a chat numbers its typed options, which leaves no room for their bars."""
+    titles = poll.titles
+    return not rules.option_dates(poll) and become_numbers(titles)
+
+
+def _name_answer(poll: Poll, marked: frozenset[int]) -> Text:
+    marks = short_marks_text(poll, marked)
+    if NONE_SUITS in marked:
+        return marks
+    if rules.option_dates(poll):
+        return Text.of("poll-suits-you", dates=marks)
+    if has_long_options(poll):
+        keys = enumerate(rules.list_keys(poll), 1)
+        numbers = [str(number) for number, key in keys if key in marked]
+        marks = Text.of("poll-option-numbers", numbers=", ".join(numbers), count=len(numbers))
+    return Text.of("poll-your-answer", answer=marks)
+
+
+def _with_weekday_as_hint(button: Button, poll: Poll, key: int) -> Button:
+    """Label a date with its day, and put the rest into the hint. A chat's label has it all."""
+    hint: Value = ShortDate(rules.option_dates(poll)[key], "EEEE")
+    if not rules.repeats_a_day(poll):
+        hint = Text.of("day-and-time", day=hint, time=hours_of(poll.title_of(key)))
+    label = by_channel(chat=Capitalised(button.label), elsewhere=distinct_day(poll, key))
+    return replace(button, label=label, hint=by_channel(elsewhere=hint))
+
+
+def answers_title(poll: Poll) -> Text:
+    if rules.option_dates(poll):
+        return Text("poll-grid")
+    return Text("poll-answers")
+
+
+def answers_button(poll: Poll) -> Button:
+    """Return the button that ends a poll's card and its notices in a chat."""
+    return Button(answers_title(poll), ShowPollAnswers(poll.id), row=2).chat_only()
+
+
+def notice(context: Context, poll: Poll) -> Screen:
+    """Return the message that announces a poll. An answer turns it into the card."""
+    head = heading(context, poll)
+    message = screen(head, buttons=[answers_button(poll)]).marked(Marker.POLL)
+    if not poll.is_open(context.now):
+        return message.append_buttons(_open_button(poll))
+    day = short_day(context, local_day(context, poll.closes_at))
+    return replace(
+        message.append(options(poll)),
+        email_subject=Text.of("email-subject-poll", day=day, question=poll.question),
+        email_heading=replace(head, summary=Text("email-poll-opening"), status=None),
+    )
+
+
+def list_given_answers(context: Context, poll: Poll) -> list[tuple[Audience, GivenAnswer]]:
+    """Return each answer with those who gave it, for a corrected notice to show."""
+    ids_by_marks: dict[frozenset[int], list[int]] = {}
+    for answer in context.store.polls.list_answers(poll.id):
+        if answer.keys:
+            ids_by_marks.setdefault(answer.keys, []).append(answer.organisation_id)
+    given = []
+    for keys, ids in ids_by_marks.items():
+        pressed = None
+        if len(keys) == 1:
+            pressed = AnswerPoll(poll.id, 0, min(keys), 1)
+        given.append((Audience(ids), GivenAnswer(_name_answer(poll, keys), pressed)))
+    return given
+
+
+def entry_button(poll: Poll, response: Response) -> Button:
+    label = Text("poll-correct-entry") if response.answered_at else Text("poll-enter")
+    return Button(label, ShowPollFor(poll.id, response.organisation_id))
+
+
+def closing_notice(context: Context, poll: Poll, *, is_for_staff: bool) -> Screen:
+    answers = context.store.polls.list_answers(poll.id)
+    tally = tally_dates(context, poll, answers)
+    outcome = outcome_text(poll, answers)
+    news = Text("poll-state-closed")
+    if len(tally.best_keys) == 1:
+        news = Text.of("poll-best-date", day=day_and_time(poll, tally.best_keys[0]))
+    message = screen(
+        news,
+        replace(heading(context, poll), status=None),
+        chat_bars(context, poll, answers),
+        buttons=[answers_button(poll), _open_button(poll)],
+    ).marked(Marker.POLL)
+    if not tally.best_keys:
+        message = message.append(Closing(outcome))
+    elif is_for_staff:
+        calls = meeting_buttons(context, poll, tally)
+        message = message.prepend_buttons(*map(Button.chat_only, calls))
+    else:
+        message = message.append(Closing(Text("poll-staff-set-date")))
+    email_heading = Heading(poll.question, eyebrow=Text("poll-state-closed"))
+    return message.reworded_for_email(email_heading, Text("email-poll-closed"), outcome)
+
+
+def closing_text(poll: Poll, answers: Sequence[PollAnswer], *, title: str) -> Text:
+    return Text.of("poll-closed", title=title, outcome=outcome_text(poll, answers))
+
+
+def outcome_text(poll: Poll, answers: Sequence[PollAnswer]) -> Text:
+    """Name the option that most organisations chose, or all those that share first place."""
+    counts = rules.count_marks(answers)
+    most = max(counts[option.key] for option in poll.options)
+    if most == 0:
+        return Text("poll-nothing-chosen")
+    keys = [option.key for option in poll.options if counts[option.key] == most]
+    if len(keys) == 1:
+        return Text.of("poll-leader", option=marks_text(poll, keys), count=most)
+    return Text.of("poll-leaders", options=marks_text(poll, keys), count=most)
+
+
+def _open_button(poll: Poll) -> Button:
+    return Button(Text("record-open"), callbacks.ShowPoll(poll.id)).not_in_chat()

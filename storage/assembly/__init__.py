@@ -1,1 +1,0 @@
-"""The repositories of bodies, meetings, ballots, minutes, decisions and polls."""

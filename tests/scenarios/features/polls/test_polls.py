@@ -1,0 +1,426 @@
+"""Polls: sending, answering, editing and closing them."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from bot.features.assembly.callbacks import ShowPoll
+from bot.features.polls.callbacks import ShowPollAnswers
+from bot.sandbox.demo.cluster import load_participants
+from tests.support import users
+from tests.support.labels import ru
+from tests.support.steps.assembly import add_body
+from tests.support.steps.callbacks import dispatch_callbacks, press
+from tests.support.steps.emails import ANNA_EMAIL, email_text, link_email, open_email_world
+from tests.support.steps.live_cards import advance_time
+from tests.support.steps.people import open_organisation
+from tests.support.steps.polls import DATES, PLACES, edit_poll, send_poll
+from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
+from tests.support.web_client import PUBLIC_URL, WebSite, telegram_user_browser
+from tests.support.world import World
+
+ORGANISER = users.ORGANISER
+OBSERVING = next(each.number for each in load_participants() if not each.voting)
+VOTING = [number for number in range(1, 8) if users.participant(number).voting][:3]
+FIRST, SECOND, THIRD = (VOTER_BASE + number for number in VOTING)
+FIRST_NAME, SECOND_NAME = (users.participant(number).short_name for number in VOTING[:2])
+OBSERVER = VOTER_BASE + OBSERVING
+CALL_MEETING = ru("poll-call-meeting-on", day=11, month="марта")
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await add_voters(world, *VOTING, OBSERVING)
+    return world
+
+
+async def let_cards_refresh(world: World) -> None:
+    for _ in range(2):
+        await advance_time(world, seconds=5)
+
+
+async def is_awaited(world: World, person: int) -> bool:
+    return "Ответить до" in await world.says(person, "/desk")
+
+
+async def read_grid(world: World, person: int) -> str:
+    return await press(world, person, ShowPollAnswers(1))
+
+
+@pytest.mark.essential
+async def test_three_actions_send_a_poll_and_one_press_answers_in_the_notice(cluster: World):
+    preview = await cluster.says(ORGANISER, "/poll", PLACES)
+    assert "1. В зале\n2. В парке" in preview
+    assert "Сразу спросим 4 организации" in preview
+    assert "поимённо" in preview
+    assert ru("label-body") not in await cluster.all_labels(ORGANISER)
+    await cluster.presses(ORGANISER, ru("form-send-poll"))
+    assert "Где встретимся?" in await cluster.says(SECOND, "/desk")
+    count = len(cluster.messages(FIRST))
+
+    assert "В зале — 1" in await cluster.presses(FIRST, "В зале")
+    assert "В зале" not in await cluster.presses(FIRST, "В парке")
+    assert "✓ В парке" in cluster.labels(FIRST)
+    assert len(cluster.messages(FIRST)) == count
+
+    await let_cards_refresh(cluster)
+    assert "■■□□□□□□ В парке — 1" in cluster.screen(ORGANISER)
+    assert f"{FIRST_NAME}\nВ парке" in await cluster.presses(OBSERVER, ru("poll-answers"))
+    assert not await is_awaited(cluster, FIRST)
+
+
+@pytest.mark.essential
+async def test_each_press_toggles_when_several_answers_are_allowed(cluster: World):
+    await send_poll(cluster, PLACES, ru("label-poll_several"))
+    await cluster.presses(FIRST, "В зале", "В парке")
+    assert cluster.labels(FIRST)[:2] == ["✓ В зале", "✓ В парке"]
+    assert ru("poll-prompt-several") in await cluster.presses(FIRST, "В зале", "В парке")
+    answers = await cluster.presses(FIRST, ru("poll-answers"))
+    assert f"{FIRST_NAME} (вы)\nнет ответа" in answers
+    assert SECOND_NAME in answers.partition("Не ответили 3 организации")[2]
+    assert await is_awaited(cluster, FIRST)
+
+
+@pytest.mark.essential
+async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster: World):
+    await send_poll(cluster, DATES)
+    await cluster.presses(FIRST, "10 марта", "11 марта")
+    card = await cluster.presses(OBSERVER, "10 марта")
+    assert "Ответили 2 из 4.\nДо кворума не хватает 1 организации" in card
+    card = await cluster.presses(SECOND, "11 марта")
+    page = await (await telegram_user_browser(cluster, SECOND)).opens("/polls/1")
+    assert "Пока удобнее всего 11 марта В среду смогут 2 организации" in page
+    assert "Кворум соберётся 11 марта." in card
+    card = await press(cluster, ORGANISER, ShowPoll(1))
+    assert "вт, 10 марта, 15:00 — 2\n" in card
+    assert "ср, 11 марта — 2" in card
+    await cluster.presses(ORGANISER, ru("poll-close"), CALL_MEETING)
+    assert "11 марта, 10:00" in await cluster.says(ORGANISER, "Совет", "Зал", "Разное")
+
+
+async def test_page_has_the_grid_with_the_readers_organisation_first(cluster: World):
+    await send_poll(cluster, DATES)
+    await cluster.all_press({FIRST: "11 марта", SECOND: "11 марта"})
+    for person, name in ((FIRST, FIRST_NAME), (SECOND, SECOND_NAME)):
+        page = await telegram_user_browser(cluster, person)
+        assert re.search(rf"Смогут прийти 0 2 \w+ {name} \(вы\)", await page.opens("/polls/1"))
+
+
+async def test_two_times_of_one_day_get_different_buttons(cluster: World):
+    await send_poll(cluster, "Когда?\n10 марта 11:00\n10 марта 15:00")
+    assert cluster.labels(FIRST)[:2] == ["Вт, 10 марта, 11:00", "Вт, 10 марта, 15:00"]
+
+
+async def test_the_meeting_gets_the_end_of_the_winning_option(cluster: World):
+    await send_poll(cluster, "Когда?\n10 марта\n11 марта 14:00–17:30")
+    await cluster.presses(FIRST, "11 марта")
+    await cluster.presses(ORGANISER, ru("poll-close"), CALL_MEETING)
+    review = await cluster.says(ORGANISER, "Совет", "Зал", "Разное")
+    assert "11 марта, 14:00" in review
+    assert "17:30" in review
+
+
+async def test_none_suits_is_an_answer_that_excludes_the_dates(cluster: World):
+    await send_poll(cluster, f"{DATES}\nНе смогу ни в один из дней")
+    card = await cluster.presses(FIRST, "10 марта", ru("poll-none-suits"))
+    assert "вт, 10 марта" not in card
+    assert cluster.labels(FIRST)[:3] == [
+        "Вт, 10 марта, 15:00",
+        "Ср, 11 марта",
+        "✓ Ни одна не подходит",
+    ]
+    await cluster.presses(FIRST, "11 марта")
+    assert cluster.labels(FIRST)[:3] == [
+        "Вт, 10 марта, 15:00",
+        "✓ Ср, 11 марта",
+        "Ни одна не подходит",
+    ]
+    await cluster.presses(SECOND, ru("poll-none-suits"))
+    assert not await is_awaited(cluster, SECOND)
+
+
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        ("14:00\n16:00", "14:00\n16:00"),
+        ("10\n15", "10\n15"),
+        ("+1\n-1", "+1\n-1"),
+        ("Да\nНикогда", "Да\nНикогда"),
+        ("10 марта\nпосле отпуска", "«после отпуска» не читается как будущая дата"),
+        ("10.03.2026\n01.03.2026", "«01.03.2026» не читается как будущая дата"),
+        ("1. завтра\n2. в пятницу в 11:00", "вт, 3 марта\nпт, 6 марта, 11:00"),
+        ("завтра\n3 марта", "Два варианта одинаковы"),
+        ("один", "хотя бы два варианта"),
+        ("10 марта с 10 до 12\n11 марта 14:00–17:30", "10:00–12:00\nср, 11 марта, 14:00–17:30"),
+        ("10 March 9 am to 1 pm\n11 March", "10 марта, 09:00–13:00"),
+        ("10 марта до 12:00\nк 12 марта", "10 марта до 12:00\nк 12 марта"),
+        ("10 марта 14:00, онлайн\n11 марта очно", "10 марта 14:00, онлайн\n11 марта очно"),
+        ("10 марта\n11 марта\nНе могу, давайте в апреле", "Не могу, давайте в апреле"),
+    ],
+)
+async def test_preview_shows_what_was_understood(cluster: World, options: str, expected: str):
+    numbered = expected.replace("\n", "\n2. ")
+    assert numbered in await cluster.says(ORGANISER, f"/poll Когда?\n{options}")
+
+
+@pytest.mark.essential
+async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: World):
+    await send_poll(cluster, "Когда?\n3 марта 15:00\n11 марта")
+    await cluster.presses(FIRST, "11 марта")
+    await cluster.presses(SECOND, ru("poll-none-suits"))
+    await advance_time(cluster, days=2)  # the first date has passed
+
+    await cluster.says(ORGANISER, "/ballots")
+    await cluster.presses(ORGANISER, "Когда?")
+    card = await edit_poll(cluster, ru("label-poll_options"), "12 марта в 16:00")
+    assert "ср, 11 марта — 1" in card
+    assert "чт, 12 марта, 16:00" in card.partition("Без голосов")[2]
+    await let_cards_refresh(cluster)
+    assert {"✓ Ср, 11 марта", "Чт, 12 марта, 16:00"} <= {*cluster.labels(FIRST)}
+    assert await is_awaited(cluster, SECOND)
+    await advance_time(cluster, minutes=11)
+    assert "Исправлено\nКогда?" in cluster.screen(FIRST)
+    assert "12 марта" in cluster.screen(FIRST)
+
+
+async def test_mistyped_date_does_not_turn_the_poll_into_another_kind(cluster: World):
+    await send_poll(cluster, DATES)
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-poll_options"))
+    assert "«32 марта» не читается" in await cluster.says(ORGANISER, "32 марта")
+
+
+async def test_unchanged_option_keeps_its_answers_and_a_replaced_one_asks_again(cluster: World):
+    await send_poll(cluster, "Где встретимся?\nВ зале\nВ парке")
+    await cluster.presses(FIRST, "В парке")
+    await cluster.presses(SECOND, "В зале")
+    card = await edit_poll(cluster, ru("label-poll_options"), "В парке\nНа заводе")
+    assert "В парке — 1" in card
+    assert f"{FIRST_NAME}\nВ парке" in await read_grid(cluster, THIRD)
+    assert "Без голосов: На заводе" in card
+    assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
+    [(alert, _)] = await dispatch_callbacks(cluster, THIRD, ["pollans:1:0:1:1"])
+    assert "Этого варианта больше нет" in alert
+
+
+async def test_option_that_is_removed_by_mistake_returns_with_its_answers(cluster: World):
+    await send_poll(cluster, "Где встретимся?\nВ зале\nНа заводе")
+    await cluster.all_press({FIRST: "На заводе", SECOND: "На заводе"})
+    responses = await cluster.rows("SELECT * FROM responses WHERE organisation_id = 1")
+    await edit_poll(cluster, ru("label-poll_options"), "В зале\nВ парке")
+    await cluster.presses(SECOND, "В зале")
+
+    card = await edit_poll(cluster, ru("label-poll_options"), "В зале\nНа заводе")
+
+    assert "На заводе — 1" in card
+    assert f"{FIRST_NAME}\nНа заводе" in await read_grid(cluster, THIRD)
+    assert "В зале — 1" in card
+    assert f"{SECOND_NAME}\nВ зале" in await read_grid(cluster, THIRD)
+    assert not await is_awaited(cluster, FIRST)
+    assert await cluster.rows("SELECT * FROM responses WHERE organisation_id = 1") == responses
+
+
+async def test_mistyped_date_that_is_mended_returns_the_answers_of_both_kinds(cluster: World):
+    await send_poll(cluster, "Когда?\n10 марта\n11 марта")
+    await cluster.presses(FIRST, "10 марта", "11 марта")
+    await cluster.presses(SECOND, ru("poll-none-suits"))
+    await edit_poll(cluster, ru("label-poll_options"), "10 марта\n11 апреля")
+    assert await is_awaited(cluster, SECOND)
+
+    card = await edit_poll(cluster, ru("label-poll_options"), "10 марта\n11 марта")
+
+    assert all(f"{day} марта — 1" in card for day in (10, 11))
+    grid = await read_grid(cluster, THIRD)
+    assert f"{FIRST_NAME}\nвт, 10 марта; ср, 11 марта" in grid
+    assert f"{SECOND_NAME}\nНи одна не подходит" in grid
+    assert not await is_awaited(cluster, SECOND)
+
+
+async def test_none_suits_outlasts_a_date_that_is_removed_and_restored(cluster: World):
+    await send_poll(cluster, "Когда?\n10 марта\n11 марта\n12 марта")
+    await cluster.presses(FIRST, ru("poll-none-suits"))
+    await edit_poll(cluster, ru("label-poll_options"), "10 марта\n11 марта")
+    assert "Ни одна не подходит — 1" in await edit_poll(
+        cluster, ru("label-poll_options"), "12 марта"
+    )
+
+
+async def test_answer_that_returns_to_a_closed_poll_is_not_asked_for_again(cluster: World):
+    await send_poll(cluster, "Где встретимся?\nВ зале\nНа заводе")
+    await cluster.presses(FIRST, "На заводе")
+    await cluster.presses(ORGANISER, ru("poll-close"))
+    await edit_poll(cluster, ru("label-poll_options"), "В зале\nВ парке")
+    await edit_poll(cluster, ru("label-poll_options"), "В зале\nНа заводе")
+    assert "На заводе — 1" in await edit_poll(cluster, ru("label-poll_until"), "20.03.2026 18:00")
+    assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
+
+
+@pytest.mark.parametrize("person", [FIRST, SECOND])
+async def test_answer_returns_with_its_option_after_a_merge(cluster: World, person: int):
+    await send_poll(cluster, "Где встретимся?\nВ зале\nНа заводе")
+    await cluster.presses(person, "На заводе")
+    await edit_poll(cluster, ru("label-poll_options"), "В зале\nВ парке")
+    await open_organisation(cluster, FIRST_NAME, ru("merge-button"), SECOND_NAME, ru("merge-yes"))
+    await cluster.says(ORGANISER, "/ballots")
+    await cluster.presses(ORGANISER, "Где встретимся")
+    assert "На заводе — 1" in await edit_poll(
+        cluster, ru("label-poll_options"), "В зале\nНа заводе"
+    )
+
+
+async def test_later_deadline_reopens_a_poll_that_was_closed_by_mistake(cluster: World):
+    await send_poll(cluster)
+    await cluster.presses(FIRST, "В зале")
+    await cluster.presses(ORGANISER, ru("poll-close"))
+    assert not await is_awaited(cluster, SECOND)
+    assert "до 20 марта, 18:00" in await edit_poll(cluster, ru("label-poll_until"), "20 марта")
+    assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
+    await advance_time(cluster, days=10)
+    assert "В зале — 2" in await cluster.presses(SECOND, "В зале")
+
+
+async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
+    await add_body(cluster, "Совет", [1, 2])
+    await send_poll(cluster, DATES, ru("label-body"), "Совет")
+    assert "Какой день" not in cluster.screen(THIRD)
+    card = await cluster.presses(FIRST, "11 марта")
+    assert "Кворум соберётся 11 марта." in card
+    assert "Ответили 1 из 2" in card
+    assert card.count("Ответили") == 1
+    await cluster.says(THIRD, "/ballots")
+    assert "\nСовет\n" in await cluster.presses(THIRD, "Какой день")
+    assert "11 марта" not in str(cluster.labels(THIRD))
+    [(alert, _)] = await dispatch_callbacks(cluster, THIRD, ["pollans:1:0:1:1"])
+    assert "не нужен" in alert
+
+
+async def test_staff_enter_an_answer_but_never_over_an_own_one(cluster: World):
+    await send_poll(cluster)
+    await cluster.presses(ORGANISER, ru("poll-answers"), FIRST_NAME, "В зале")
+    assert "Организаторы внесли ваш ответ" in cluster.screen(FIRST)
+    assert "В зале · внесено организаторами" in await cluster.presses(ORGANISER, ru("form-back"))
+
+    await cluster.presses(FIRST, "В парке")
+    assert f"{FIRST_NAME}\nВ парке" in await read_grid(cluster, THIRD)
+    [(alert, _)] = await dispatch_callbacks(cluster, ORGANISER, ["pollans:1:1:1:1"])
+    assert "уже ответила сама" in alert
+    await cluster.says(ORGANISER, "/ballots")
+    assert "внесено" not in await cluster.presses(ORGANISER, "Где встретимся", ru("poll-answers"))
+    assert FIRST_NAME not in cluster.labels(ORGANISER)
+
+
+async def test_representative_of_two_organisations_chooses_which_answers(cluster: World):
+    await add_representative(cluster, VOTING[1], FIRST)
+    await send_poll(cluster)
+    assert "За какую организацию?" in await cluster.presses(FIRST, "В парке")
+    await cluster.presses(FIRST, SECOND_NAME)
+    await let_cards_refresh(cluster)
+    assert "✓ В парке" in cluster.labels(FIRST)
+    card = await cluster.presses(FIRST, ru("poll-other-organisation"), FIRST_NAME, "В зале")
+    assert "В зале — 1" in card
+    assert f"{FIRST_NAME}\nВ зале" in await read_grid(cluster, THIRD)
+    assert "В парке — 1" in card
+    assert f"{SECOND_NAME}\nВ парке" in await read_grid(cluster, THIRD)
+
+
+async def test_answer_follows_a_merge(cluster: World):
+    await send_poll(cluster)
+    await cluster.presses(FIRST, "В зале")
+    await open_organisation(cluster, FIRST_NAME, ru("merge-button"), SECOND_NAME, ru("merge-yes"))
+    await cluster.says(SECOND, "/ballots")
+    card = await cluster.presses(SECOND, "Где встретимся")
+    assert "В зале — 1" in card
+    assert f"{SECOND_NAME}\nВ зале" in await read_grid(cluster, THIRD)
+    assert "Ответили 1 из 3" in card
+
+
+async def test_poll_closes_after_five_working_days_and_leaves_no_formal_trace(cluster: World):
+    await send_poll(cluster)
+    await cluster.presses(FIRST, "В зале")
+    world = await cluster.restart()
+    await advance_time(world, days=8, hours=8, minutes=1)  # one of them is a holiday
+    assert "Больше всего голосов (1) — за вариант: В зале." in world.screen(SECOND)
+    assert not await is_awaited(world, SECOND)
+    [(alert, _)] = await dispatch_callbacks(world, SECOND, ["pollans:1:2:1:1"])
+    assert alert == "Опрос закрыт."
+    for table in ("ballots", "votes", "decisions"):
+        assert await world.rows(f"SELECT * FROM {table}") == []
+
+
+async def test_answered_poll_is_withdrawn_with_a_reason(cluster: World):
+    await send_poll(cluster)
+    await cluster.presses(FIRST, "В зале")
+    await cluster.presses(ORGANISER, ru("call-list-button"), ru("form-back"), ru("record-cancel"))
+    await cluster.says(ORGANISER, "Место уже выбрано")
+    await cluster.presses(ORGANISER, ru("record-cancel-yes"))
+    await advance_time(cluster, days=9)
+    assert "Место уже выбрано" in cluster.screen(SECOND)
+    assert str(cluster.messages(SECOND)).count("Где встретимся?") == 1
+    news, title = cluster.screen(SECOND).splitlines()[:2]
+    assert news == "Отозвано"
+    assert title.endswith("Где встретимся?")
+
+
+async def test_poll_is_created_on_the_page_and_answered_from_an_email(tmp_path: Path):
+    async with open_email_world(tmp_path) as world:
+        await add_voters(world, *VOTING)
+        await link_email(world, FIRST)
+        staff = await telegram_user_browser(world, ORGANISER)
+        await staff.opens("/polls")
+        await staff.presses(ru("poll-new"))
+        await staff.fills(poll_question="Где встретимся?", poll_options="В зале\nВ парке")
+        await staff.presses(ru("form-send-poll"))
+        await world.settle()
+        link = re.search(
+            rf"В парке \({PUBLIC_URL}(\S+)\)", email_text(world.mail.emails_to(ANNA_EMAIL)[-1])
+        )
+        page = WebSite(world).new_client()
+        await page.opens(link[1])
+        assert await world.rows("SELECT * FROM poll_answers WHERE marks <> ''") == []
+        assert "Ответ сохранён" in await page.presses("В парке")
+        assert "Ответили 1 из 3 организаций" in page.text
+
+
+async def test_a_chat_counts_each_date_on_the_card_with_the_names_one_press_away(cluster: World):
+    await send_poll(cluster, DATES)
+    await cluster.presses(FIRST, "10 марта")
+
+    members_card = await press(cluster, SECOND, ShowPoll(1))
+    assert "10 марта, 15:00 — 1" in members_card
+    assert FIRST_NAME not in members_card
+    assert FIRST_NAME in await cluster.presses(SECOND, ru("poll-grid"))
+
+
+async def test_colleagues_see_the_present_answer_when_they_press(cluster: World):
+    await add_representative(cluster, VOTING[0], users.COLLEAGUE)
+    await send_poll(cluster, "Когда?\n10 марта 11:00\n11 марта 11:00")
+    await cluster.presses(FIRST, "10 марта")
+
+    shown = await cluster.presses(users.COLLEAGUE, "11 марта")
+
+    assert "✓ Вам удобно: вт, 10 марта; ср, 11 марта\n" in shown
+    assert cluster.alert(users.COLLEAGUE) == ru("poll-answer-recorded")
+    assert cluster.labels(users.COLLEAGUE)[2:] == [ru("poll-none-suits"), ru("poll-grid")]
+
+
+async def test_long_options_are_read_in_full_and_answered_by_number(cluster: World):
+    long_option = "Роботизированный комплекс нейрореабилитации"
+    await send_poll(cluster, f"Что покажем?\nПротез\n{long_option}")
+
+    assert "■" not in await cluster.presses(FIRST, long_option)
+
+    assert f"2. {long_option}\n\n✓ Ваш ответ: вариант 2" in cluster.unfolded(FIRST)
+    assert f"{long_option} — 1" in await cluster.presses(FIRST, ru("poll-answers"))
+
+
+async def test_result_names_the_best_date_and_lets_staff_call_the_meeting(cluster: World):
+    await send_poll(cluster, DATES)
+    await cluster.all_press({FIRST: "11 марта", SECOND: "11 марта"})
+
+    await advance_time(cluster, days=8, hours=8, minutes=1)
+
+    assert cluster.screen(FIRST).startswith("Удобнее всего 11 марта\nКакой день подходит?\n\n■")
+    assert cluster.labels(FIRST) == [ru("poll-grid")]
+    assert cluster.labels(ORGANISER) == [CALL_MEETING, ru("poll-grid")]

@@ -1,0 +1,171 @@
+"""Typed notes, marks of hands, and the totals of ballot papers."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from bot.features.assembly.models import (
+    AgendaItem,
+    Ballot,
+    BallotKind,
+    Option,
+    PaperCount,
+    RollEntry,
+)
+from bot.features.meetings.agenda import rules
+from bot.features.meetings.hall.rules import (
+    apply_mark,
+    attendance_checksum,
+    check_totals,
+    format_totals,
+    has_room,
+    list_marks,
+    parse_totals,
+)
+from bot.lib.refusal import Refusal
+
+ITEM = AgendaItem(number=1, title="Budget", spoke="First")
+OPTIONS = tuple(Option(str(number), f"Option {number}") for number in (1, 2, 3))
+MOTION = Ballot(question="Approve")
+CHOICE = replace(MOTION, kind=BallotKind.CHOICE, options=OPTIONS)
+ELECTION = replace(CHOICE, seats=2, max_marks=2)
+RANKED = replace(CHOICE, kind=BallotKind.RANKING, max_marks=3)
+
+
+def test_a_heading_chooses_the_section_of_the_lines_after_it() -> None:
+    item = rules.add_note(ITEM, "Second\nСЛУШАЛИ: Орлову\nо бюджете\nResolved:\nTo note")
+    assert (item.heard, item.spoke, item.decided) == (
+        "Орлову\nо бюджете",
+        "First\nSecond",
+        "To note",
+    )
+
+
+@pytest.mark.parametrize(
+    ("text", "spoke", "decided"),
+    [
+        ("Решили доработать устав\nКим против", "Ким против", "доработать устав"),
+        ("Обсудили проект. Решили: отложить\nСобраться", "Обсудили проект.", "отложить\nСобраться"),
+        ("Решили следующее собрание провести в марте", "", "следующее собрание провести в марте"),
+        ("Решили - взнос 5 000", "", "взнос 5 000"),
+        ("РЕШИЛИ\n1. Отложить", "", "1. Отложить"),
+        ("Решили единогласно: отложить", "", "отложить"),
+        ("Решение: отложить", "", "отложить"),
+        ("Принято решение не спешить", "", "не спешить"),
+        ("Too high. Decided to wait", "Too high.", "to wait"),
+        ("Решили задачу в прошлом году", "Решили задачу в прошлом году", ""),
+        ("В Томске решили подождать", "В Томске решили подождать", ""),
+        ("Решение принимать рано", "Решение принимать рано", ""),
+    ],
+)
+def test_a_resolution_is_recognised_however_it_is_introduced(text: str, spoke: str, decided: str):
+    empty = replace(ITEM, spoke="")
+    for item in (rules.add_note(empty, text), rules.sort_notes(replace(empty, spoke=text))):
+        assert (item.spoke, item.decided) == (spoke, decided)
+
+
+def test_a_sentence_that_begins_with_heard_goes_to_the_report():
+    item = rules.add_note(ITEM, "Слушали Орлову о бюджете\nКим возразил")
+
+    assert (item.heard, item.spoke) == ("Орлову о бюджете", "First\nКим возразил")
+
+
+def test_english_headings_are_those_that_the_minutes_print():
+    item = rules.add_note(ITEM, "Report: Budget\nResolved: To note\nDiscussion: Too high")
+
+    assert (item.heard, item.decided) == ("Budget", "To note")
+    assert item.spoke.splitlines()[-1] == "Too high"
+
+
+@pytest.mark.parametrize(
+    ("text", "key"),
+    [("Решили:", "item-note-empty"), ("a" * 20_000, "item-notes-full")],
+    ids=range(2),
+)
+def test_a_note_without_words_or_room_is_refused(text: str, key: str) -> None:
+    with pytest.raises(Refusal, match=key):
+        rules.add_note(ITEM, text)
+
+
+def test_a_note_is_undone_only_while_it_is_the_last() -> None:
+    noted = rules.add_note(ITEM, "Second\nРешили: отложить")
+    digest, lengths = rules.notes_digest(noted), rules.notes_lengths(ITEM)
+    assert rules.undo_note(noted, digest, lengths) == ITEM
+    with pytest.raises(Refusal, match="item-notes-changed"):
+        rules.undo_note(rules.add_note(noted, "Third"), digest, lengths)
+
+
+def test_the_marks_are_the_choices_and_absence() -> None:
+    assert list_marks(MOTION) == ("against", "abstain", "for", "absent")
+    assert list_marks(CHOICE) == ("A", "B", "C", "against_all", "abstain", "absent")
+
+
+@pytest.mark.parametrize(
+    ("ballot", "before", "mark", "is_ticked", "after"),
+    [
+        (MOTION, "for", "against", True, "against"),
+        (MOTION, "against", "against", False, None),
+        (MOTION, "for", "against", False, "for"),
+        (CHOICE, "A", "B", True, "B"),
+        (ELECTION, "C", "A", True, "AC"),
+        (ELECTION, "AC", "A", True, "AC"),
+        (ELECTION, "abstain", "A", True, "A"),
+        (ELECTION, "A", "A", False, None),
+        (RANKED, "C", "A", True, "CA"),
+        (RANKED, "CA", "abstain", True, "abstain"),
+    ],
+)
+def test_a_mark_changes_a_vote(ballot, before, mark, is_ticked, after) -> None:
+    assert apply_mark(ballot, before, mark, is_ticked=is_ticked) == after
+
+
+def test_only_an_unfilled_selection_has_room_for_another_option() -> None:
+    choices = [None, "A", "B", "AC", "abstain"]
+    assert [c for c in choices if has_room(ELECTION, c, "B")] == [None, "A"]
+    assert [c for c in choices if has_room(ELECTION, c, "abstain")] == [None]
+
+
+def test_the_attendance_checksum_ignores_the_order_and_the_absent() -> None:
+    first, second, absent = (RollEntry(id_, "", False, id_ < 3, ()) for id_ in (1, 2, 3))
+    checksum = attendance_checksum([first, second])
+    assert checksum == attendance_checksum([absent, second, first])
+    assert checksum != attendance_checksum([first])
+
+
+def test_marks_are_read_per_option() -> None:
+    totals = parse_totals(ELECTION, "4, 3\n1 0 1")
+    assert totals == {"A": 4, "B": 3, "C": 1, "against_all": 0, "abstain": 1}
+    check_totals(ELECTION, PaperCount(6, 1, totals))
+    assert format_totals(ELECTION, PaperCount(6, 1, totals)) == "4 3 1 0 1"
+
+
+def test_equal_rankings_are_added_up() -> None:
+    totals = parse_totals(RANKED, "3 1 = 2\n\n2,1,3: 1\n3 1 = 1\n0 = 1\n4 = 2")
+    assert totals == {"CA": 3, "BAC": 1, "abstain": 1, "against_all": 2}
+    assert parse_totals(RANKED, format_totals(RANKED, PaperCount(7, 0, totals))) == totals
+
+
+@pytest.mark.parametrize(
+    "line", ["1 1 = 2", "5 = 1", "4 1 = 1", "0 1 = 1", "1 2", ", = 1", "1 = -1"]
+)
+def test_an_invalid_ranking_is_refused(line: str) -> None:
+    with pytest.raises(Refusal, match="paper-bad-ranking"):
+        parse_totals(RANKED, line)
+
+
+@pytest.mark.parametrize(
+    ("ballot", "text", "key"),
+    [
+        (ELECTION, "5 0 0 0 1", "paper-too-many-for-option"),
+        (ELECTION, "5 0 0 1 0", "paper-too-many-for-option"),
+        (ELECTION, "4 4 1 0 1", "paper-too-many-marks"),
+        (ELECTION, "1 -1 0 0 0", "paper-not-a-number"),
+        (ELECTION, "1 1 1", "paper-wrong-length"),
+        (MOTION, "3 2 1", "paper-too-many-votes"),
+    ],
+)
+def test_impossible_totals_are_refused(ballot: Ballot, text: str, key: str) -> None:
+    with pytest.raises(Refusal, match=key):
+        check_totals(ballot, PaperCount(6, 1, parse_totals(ballot, text)))

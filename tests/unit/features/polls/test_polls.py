@@ -1,0 +1,101 @@
+"""Polls: dates as options, answers, what an edit keeps, and the dates to call a meeting on."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from bot.features.polls import rules
+from bot.features.polls.models import NONE_SUITS, Poll, PollAnswer
+from bot.lib.refusal import Refusal
+from bot.lib.work_calendar import WorkCalendar
+
+ZONE = ZoneInfo("Asia/Novosibirsk")
+NOON = datetime(2016, 10, 11, 12, tzinfo=ZONE)
+DATE_TITLES = ["10.10.2016", "12.10.2016", "13.10.2016 15:00"]
+PLACE_TITLES = ["В зале", "12.10.2016"]
+
+
+def poll_of(titles: list[str]) -> Poll:
+    return rules.with_options(Poll(body_id=1, question="?", closes_at=NOON), titles)
+
+
+DATES, PLACES = poll_of(DATE_TITLES), poll_of(PLACE_TITLES)
+
+
+def test_only_a_poll_on_dates_allows_several_answers_by_default():
+    assert (rules.takes_several(DATES), rules.takes_several(PLACES)) == (True, False)
+    assert rules.option_dates(PLACES) == {}
+
+
+def test_a_poll_ends_with_its_last_date_or_after_a_week():
+    assert rules.default_deadline(DATE_TITLES, NOON, WorkCalendar("RU", ZONE)) == datetime(
+        2016, 10, 13, 15, tzinfo=ZONE
+    )
+    assert rules.default_deadline(PLACE_TITLES, NOON, WorkCalendar("RU", ZONE)) == datetime(
+        2016, 10, 18, 18, tzinfo=ZONE
+    )
+
+
+def test_a_press_replaces_a_single_answer_and_toggles_one_of_several():
+    assert rules.updated_marks(PLACES, frozenset({1}), 2, is_ticked=True) == {2}
+    assert rules.updated_marks(DATES, frozenset({3}), 1, is_ticked=True) == {1, 3}
+    assert rules.updated_marks(DATES, frozenset({1, 3}), 1, is_ticked=False) == {3}
+    for poll, key in ((DATES, 4), (PLACES, NONE_SUITS)):
+        with pytest.raises(Refusal):
+            rules.updated_marks(poll, frozenset(), key, is_ticked=True)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_kept"),
+    [
+        ("В праке", "В парке", False),
+        ("в парке", "В Парке", True),
+        ("В Томске", "В Омске", False),
+        ("Надеть", "Надуть", False),
+        ("В июне", "В июле", False),
+        ("Согласен", "Не согласен", False),
+        ("Нужно", "Ненужно", False),
+        ("Взнос 500000", "Взнос 50000", False),
+        ("Вариант А", "Вариант Б", False),
+        ("10.10.2016 10:00", "10.10.2016 11:00", False),
+    ],
+)
+def test_only_an_unchanged_option_keeps_its_answers(old: str, new: str, is_kept: bool):
+    before = poll_of([old, "Другое"])
+    after = rules.with_options(before, ["Другое", new])
+    assert rules.surviving_marks(before, after, frozenset({1, 2})) == ({1, 2} if is_kept else {2})
+
+
+def test_key_of_a_removed_option_is_not_used_again():
+    shorter = rules.with_options(DATES, DATE_TITLES[:2])
+    longer = rules.with_options(shorter, [*DATE_TITLES[:2], "14.10.2016"])
+    assert [option.key for option in longer.options] == [1, 2, 4]
+
+
+@pytest.mark.parametrize(("quorum", "days"), [(1, [13, 12]), (2, [13]), (3, [13])])
+def test_future_dates_with_a_quorum_are_offered_or_else_the_best(quorum: int, days: list[int]):
+    starts = rules.best_meeting_starts(DATES, {1: 2, 2: 1, 3: 2}, quorum=quorum, local_now=NOON)
+    assert [start.day for start in starts.values()] == days
+
+
+@pytest.mark.parametrize(
+    ("counts", "voter_counts", "expected"),
+    [
+        ({}, {}, []),
+        ({2: 5, 3: 4}, {2: 3, 3: 4}, [3]),  # voters decide
+        ({2: 5, 3: 4}, {2: 4, 3: 4}, [2]),  # and then observers
+        ({2: 4, 3: 4}, {2: 4, 3: 4}, [2, 3]),
+        ({1: 9, 2: 1}, {1: 9, 2: 1}, [2]),  # the first date has passed
+        ({1: 9}, {1: 9}, [1]),
+    ],
+)
+def test_best_date(counts: dict[int, int], voter_counts: dict[int, int], expected: list[int]):
+    assert rules.best_date_keys(DATES, counts, voter_counts, local_now=NOON) == expected
+
+
+def test_marks_are_counted_by_option():
+    answers = [PollAnswer(1, "А", frozenset({1, 2})), PollAnswer(2, "Б", frozenset({2}))]
+    assert rules.count_marks(answers) == {1: 1, 2: 2}
