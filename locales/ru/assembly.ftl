@@ -1,4 +1,4 @@
-# What all parts of the assembly share, and the refusals of its services.
+# What meetings, ballots and minutes share, and the refusals of their operations.
 
 body-assembly = Общее собрание
 

@@ -1,4 +1,7 @@
-"""The assembly: bodies, their meetings and ballots, and the minutes and decisions that result.
+"""The records, operations and counting that meetings, ballots, minutes and decisions share.
+
+This package has no route. The screens are in the features above it: `meetings`, `absentee`,
+`minutes`, `ballots`, `decisions`, `polls` and `bodies`.
 
 How the records fit together
 ----------------------------
@@ -58,29 +61,16 @@ A secret vote's choice is stored apart from its voter, as an entry in the ballot
 they are neither hashed nor logged. The reply with the tracking code `has_secret`, so it is never
 queued.
 
-Subpackages
------------
+What is here
+------------
 
-Each imports only from those below it, and links to those above it through callbacks.
-
-* `meetings`: the list of meetings, and a meeting's form, card and notice.
-* `hall`: motions, shows of hands and paper totals.
-* `agenda`: an item's screen and notes.
-* `absentee`: the Ballots section, absentee votes and the guide to legal forms.
-* `minutes`: issuing, signing and reissuing minutes, and their Word files.
-* `attendance`: RSVPs, check-in and the projector.
-* `action_items`: giving action items under an agenda item.
-* `ballots`: a ballot's form and card, voting, results and verification.
-* `decisions`: the register of decisions, and dissents.
-* `polls`: informal questions to a body.
-* `bodies`: bodies, their rules and their election.
-* `operations`: the changes to meetings, attendance, ballots and votes that the others share.
+* `operations`: the changes to meetings, attendance, ballots and votes.
 * `counting`: pure rules for majorities, the Schulze method, own votes and the ballot file.
+* `policies`: who may see and run a meeting and its parts.
+* `views`: the phrases that several features show. `ballot_words` shows questions and options, and
+  translates the ready-made ones.
+* `callbacks`: the buttons by which these features link to each other, also to one above.
+* `models`: the records.
 
-The modules beside this one serve them all: `models`, `callbacks`, `policies` and `views`. A record
-or button that only one subpackage uses is in that subpackage's own `models` or `callbacks`.
-Questions and options are shown through `ballot_words`, which translates the ready-made ones.
-`handlers` merges what the subpackages register, and `overview` sums them up for the start page.
-`newcomers` tells an accepted applicant of the next meeting and the open ballots.
-`setup_checklist` leads a new cluster to its first meeting.
+A record or button that only one feature uses is in that feature's own `models` or `callbacks`.
 """

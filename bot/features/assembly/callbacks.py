@@ -1,4 +1,4 @@
-"""The callbacks of the assembly: what each button or link asks for, and the values it carries.
+"""The buttons by which the features above `assembly` link to each other.
 
 A field named `acting_for` is the id of the organisation for which the user acts. If it is 0, the
 organisation is worked out, or asked for, when the button is pressed.

@@ -85,12 +85,6 @@ MEETING_POLICY = Policy(any_object={Permission.MANAGE}, only_if=_OF_MEETING)
 PART_POLICY = Policy(any_object={Permission.MANAGE}, only_if=_OF_PART)
 """The policy of an agenda item or a ballot."""
 BODY_POLICY = Policy(any_object={Permission.READ, Permission.MANAGE})
-
-POLICIES = {
-    "minutes": Policy({Permission.MANAGE}, _OF_MEETING, load=_load_meeting),
-    "decision": Policy({Permission.MANAGE}, _OF_PART, load=_load_decision),
-}
-"""The policies of the objects that have no `RecordType`.
-
-Minutes have the id of their meeting, so a handler's `minutes` parameter receives the `Meeting`.
-"""
+MINUTES_POLICY = Policy({Permission.MANAGE}, _OF_MEETING, load=_load_meeting)
+"""Minutes have their meeting's id, so a handler's `minutes` parameter receives the `Meeting`."""
+DECISION_POLICY = Policy({Permission.MANAGE}, _OF_PART, load=_load_decision)

@@ -21,6 +21,6 @@ The steps:
 * `verification`: reports ballots that differ from the journal.
 * `restore`: cancels the voting that a restored backup has interrupted.
 
-The secretary holds a ballot in `assembly.hall`, or remotely in `assembly.absentee`. Votes are saved
+The secretary holds a ballot in `meetings.hall`, or remotely in `absentee`. Votes are saved
 in `assembly.operations` and counted in `assembly.counting`.
 """

@@ -10,6 +10,7 @@ from bot.features.ballots import (
     code_lookup,
     details_page,
     question_heading,
+    record,
     result_section,
     verification,
     voting,
@@ -64,4 +65,4 @@ _HOOKS = Feature(
     integrity_checks=(verification.find_altered_ballots, verification.find_altered_typed_decisions),
 )
 
-FEATURE = merge_features([routes.feature(hooks=_HOOKS), voting.routes.feature()])
+FEATURE = merge_features([record.FEATURE, routes.feature(hooks=_HOOKS), voting.routes.feature()])

@@ -1,1 +1,6 @@
-"""What the start page sums up of the features below."""
+"""Summaries that draw on several features at once, and therefore stand above them.
+
+* `overview`: the meetings, ballots, polls and decisions on the start page, which `home` lays out.
+* `setup_checklist`: leads a new cluster to its first meeting.
+* `newcomers`: tells an accepted applicant of the next meeting, and of the open ballots and polls.
+"""

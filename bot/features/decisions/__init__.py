@@ -1,8 +1,7 @@
 """The register of decisions, repeals and dissents.
 
 Nothing here adds a decision: `finalise` in `assembly.operations.ballots` does when a result
-becomes final, and `assembly.minutes.register` does for typed resolutions when their minutes are
-signed.
+becomes final, and `minutes.register` does for typed resolutions when their minutes are signed.
 
 * `wording`: the words of a resolution, and how a decision is cited.
 * `typed`: finds the resolutions in an item's notes.

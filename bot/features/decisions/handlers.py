@@ -6,6 +6,7 @@ from functools import partial
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import ASSEMBLY_ID, Body, Decision
+from bot.features.assembly.policies import DECISION_POLICY
 from bot.features.assembly.views import body_name
 from bot.features.decisions import dissents, page, register
 from bot.features.decisions.callbacks import RepealDecision, UndoRepeal
@@ -160,6 +161,8 @@ def export_decisions(context: Context, language: Language) -> spreadsheet_writer
 
 
 _HOOKS = Feature(
-    exports={register.EXPORT_NAME: export_decisions}, citations={"decision": cite_decision}
+    policies={"decision": DECISION_POLICY},
+    exports={register.EXPORT_NAME: export_decisions},
+    citations={"decision": cite_decision},
 )
 FEATURE = merge_features([routes.feature(hooks=_HOOKS), dissents.FEATURE])

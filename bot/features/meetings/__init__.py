@@ -1,4 +1,13 @@
-"""Calling, editing and cancelling a meeting, and its list, card and notice.
+"""Meetings, from the invitation to the last agenda item. Their minutes are in `minutes`.
+
+The subpackages hold a meeting. Each imports only those below it.
+
+* `hall`: motions, shows of hands and paper totals.
+* `agenda`: an item's screen and notes.
+* `attendance`: RSVPs, check-in and the projector.
+* `action_items`: giving action items under an agenda item. `roadmap` follows them up.
+
+The modules beside this one call, edit and cancel a meeting, and show its list, card and notice.
 
 * `rules`: a meeting's times, and which items an edit of its agenda keeps.
 * `forms`, `agenda_question`: the one form that calls, edits and copies a meeting.

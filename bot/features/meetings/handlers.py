@@ -1,4 +1,4 @@
-"""The routes of meetings and their record type."""
+"""The routes and the record type of meetings, and what the subpackages register."""
 
 from __future__ import annotations
 
@@ -11,17 +11,22 @@ from bot.features.assembly.operations.meetings import has_final_result
 from bot.features.assembly.policies import MEETING_POLICY, limiting_guest_id
 from bot.features.home.views import menu_button
 from bot.features.meetings import forms, lists, papers, services, views
+from bot.features.meetings.action_items import handlers as action_item_handlers
+from bot.features.meetings.agenda import handlers as agenda_handlers
 from bot.features.meetings.agenda.overview import agenda_screen
 from bot.features.meetings.agenda_question import AGENDA, describe_lines
 from bot.features.meetings.attendance import cards as attendance
+from bot.features.meetings.attendance import handlers as attendance_handlers
 from bot.features.meetings.attendance import replies
 from bot.features.meetings.callbacks import ShowNextMeeting, ShowPastMeetings
 from bot.features.meetings.card import meeting_card, next_meeting_screen
+from bot.features.meetings.hall import handlers as hall_handlers
+from bot.features.meetings.hall import paper_count, tasks
 from bot.features.people.reachability import count_reached
 from bot.framework import sending_time
 from bot.framework.dates import local_day
 from bot.framework.email_preview import EmailPreview
-from bot.framework.feature import CommandPlace, Feature, MenuSection
+from bot.framework.feature import CommandPlace, Feature, MenuSection, merge_features
 from bot.framework.forms.engine import Answers, Draft, ParseContext
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
@@ -264,7 +269,16 @@ def start_for_body(request: Request, body: Body, start: Annotated[str, 32]) -> S
     return open_form_with_defaults(request, forms.MEETING_FORM, answers=answers)
 
 
-FEATURE = routes.feature(
-    MEETING,
-    hooks=Feature(on_members_changed=(services.schedule_invitations,)),
+_HOOKS = Feature(on_members_changed=(services.schedule_invitations,))
+
+FEATURE = merge_features(
+    [
+        routes.feature(MEETING, hooks=_HOOKS),
+        attendance_handlers.FEATURE,
+        agenda_handlers.FEATURE,
+        hall_handlers.FEATURE,
+        paper_count.FEATURE,
+        tasks.FEATURE,
+        action_item_handlers.FEATURE,
+    ]
 )

@@ -12,7 +12,7 @@ from bot.features.assembly.ballot_words import show_question, with_correction
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import times
 from bot.features.assembly.operations.meetings import check_may_be_dated
-from bot.features.assembly.policies import runs_meeting
+from bot.features.assembly.policies import MINUTES_POLICY, runs_meeting
 from bot.features.ballots.status_and_terms import mark_if_procedural, short_question
 from bot.features.decisions.typed import has_stray_resolution
 from bot.features.minutes import (
@@ -568,6 +568,7 @@ routes.job(
 
 FEATURE = routes.feature(
     hooks=Feature(
+        policies={"minutes": MINUTES_POLICY},
         tasks=(list_tasks,),
         overviews=(coming.build_overview,),
     )

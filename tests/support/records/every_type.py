@@ -37,10 +37,10 @@ REPLACING_FIELDS = {"listing_email", "listing_holder"}
 ELECTION_FIELDS = {"ballot_new_body", "ballot_election_effect"}
 """One creates a body, and the other needs candidates from outside it.
 
-See assembly/bodies/test_elections.py.
+See features/bodies/test_elections.py.
 """
 LATER_FIELDS = {"ballot_correction"}
-"""Asked only once somebody has voted: see assembly/absentee/test_absentee.py."""
+"""Asked only once somebody has voted: see features/absentee/test_absentee.py."""
 
 Connect = Callable[[int], Awaitable[Client]]
 Create = Callable[..., Awaitable[tuple[int, dict[str, str]]]]

@@ -5,6 +5,7 @@
 * `hands_page`: her page, with all the marks in each row and the agenda item beside them.
 * `views` has what the two share, and `state` who is there and what can still be entered.
 * `paper_count`: entering the totals of a ballot that was held on paper.
+* `tasks`: a representative's tasks to check in and to vote.
 
 A *mark* is what the secretary ticks for an organisation in a show of hands: a choice such as
 "against", the letter of an option, or "absent". The secretary usually ticks the exceptions, and

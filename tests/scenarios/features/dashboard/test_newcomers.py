@@ -37,6 +37,7 @@ async def test_a_newcomer_hears_that_nothing_is_going_on(cluster: World) -> None
     assert ru("application-no-news") in await accept(cluster)
 
 
+@pytest.mark.essential
 async def test_a_newcomer_can_read_an_open_ballot_but_is_not_on_its_roll(cluster: World) -> None:
     meeting = await call_meeting(cluster, "Об уставе")
     ballot = await open_remote_ballot(cluster)

@@ -1,0 +1,126 @@
+# Voting in the hall: motions, shows of hands and paper totals.
+
+form-name-motion = motion
+question-motion = <b>What is the motion?</b>
+
+    Write it as it should stand in the minutes: “To approve the work plan”.
+form-name-amendment = amendment
+question-amendment = <b>What is the amendment?</b>
+
+    For example: “To replace 10,000 with 5,000”. It is voted on first, and then the motion. If it is accepted, put it into the motion with “Edit”.
+hall-title = The item’s subject is “{ $title }”.
+hall-is-prepared = Draft motion
+hall-is-open = Put to the vote
+hall-option = • { $option }
+hall-use-title = Use the item’s subject
+hall-prepared = The draft is saved. It can be put to the vote at the meeting.
+hall-quorum = { $present } of { $eligible } { $present ->
+        [one] is
+       *[other] are
+    } present: a quorum.
+hall-no-quorum = <b>There is no quorum:</b> { $present ->
+        [0] nobody is checked in
+        [one] one is present
+       *[other] { $present } are present
+    }, and it takes { $needed }.
+hall-turnout = { $voted ->
+        [0] Nobody has voted yet.
+        [one] { $voted } of { $present } has voted.
+       *[other] { $voted } of { $present } have voted.
+    }
+hall-voted = Voted
+hall-pressed-count = Voted themselves
+hall-needed = of { $needed } needed
+hall-on-paper = Hand out the papers, count them and enter the numbers.
+hall-secret-too-late = The meeting is over, so nobody can cast a secret vote now. If the vote was on paper, choose that with “Edit”.
+hall-hint = Tick the raised hands, and press “Close and count”.
+hall-hint-hands = Tick who is against and who abstains, then enter the others with one press.
+hall-hint-counted = Raised hands can be corrected until the minutes are signed.
+hall-hint-open = Votes from phones come in by themselves. Tick any raised hands, and press “Close and count”.
+hall-nobody-found = No such organisation votes in this ballot. Try another part of its name.
+hall-column-name = Organisation
+hall-column-vote = Vote
+hall-no-vote = Not ticked
+hall-all = All
+hall-segment-for = For
+hall-segment-against = Against
+hall-segment-abstain = Abstained
+hall-segment-absent = Absent
+hall-absent-voters = Not in the hall
+hall-enter-late = Enter a vote
+hall-absent = Was not present
+hall-pressed = Voted itself
+hall-pressed-choice = <b>{ $choice }</b> · voted itself
+hall-untick = Undo “{ $mark }”
+hall-unanimously = Unanimously for
+hall-vote = Send to phones
+hall-sent = <b>The ballots have been sent.</b> Count the votes when everybody has voted.
+hall-refresh = Refresh
+hall-open = Open the vote
+hall-mark-hands = Mark the raised hands
+hall-how = <b>How do they vote?</b> Marks can be corrected until the minutes are signed.
+hall-hands = { $against } against, { $abstaining } abstaining
+hall-abstaining = Abstaining
+hall-tick = Mark
+hall-who-against = Who is against?
+hall-who-abstain = Who abstains?
+hall-who-for = Who is for? Leave no mark on those who did not vote.
+hall-who-absent = Who was away for this vote?
+hall-who-option = Who is for “{ $option }”?
+hall-option-number = Option { $number }
+hall-legend = <b>{ $label }:</b> { $option }
+hall-mark-for = for
+hall-mark-against = against
+hall-mark-abstain = abstains
+hall-mark-absent = away
+hall-mark-pressed = voted itself
+hall-amend = Amend
+hall-others = { $count ->
+        [1] The last one
+       *[other] The other { $count }
+    }: { $choice }
+hall-others-for = { $count ->
+        [1] The last one is
+       *[other] The other { $count } are
+    } for
+hall-others-except = Some did not vote; others for
+hall-close = Close and count
+hall-close-sure = Not everybody present has voted. A secret vote cannot be added after the count.
+hall-close-question = Close the ballot?
+hall-close-fails-sure = Fewer organisations have voted than the quorum of { $quorum }. <b>If you close it now, the ballot fails</b>, and everybody will have to vote again.
+hall-next-round = Next round
+hall-to-item = To the item
+hall-to-ballot = See the result
+hall-has-pressed = This organisation has voted itself, and its vote stands.
+hall-attendance-changed = The attendance has changed, so no votes were entered. Check the list and press again.
+
+paper-enter = Enter the count
+paper-correct = Correct the count
+form-name-paper_count = the count of ballot papers
+form-send-paper_count = Save the count
+paper-review = <b>Check the count:</b> { $question }
+paper-tally = { $choice } — { $papers }
+paper-too-many-issued = There cannot be more papers than voting organisations present: { $present }. Correct the number, or record who came.
+question-paper_issued = <b>How many papers were issued?</b>
+question-paper_invalid = <b>How many of them are invalid?</b>
+question-paper_totals = <b>How many votes does each option have?</b>
+
+    Numbers separated by spaces, in the order of the list, including zeros.
+question-paper_rankings = <b>How were the options ranked?</b>
+
+    A line for each ranking: the numbers from best to worst and how many papers have it, such as “3 1 2 = 5”.
+label-paper_issued = Papers issued
+label-paper_invalid = Invalid papers
+label-paper_totals = Votes
+paper-legend = { $number }. { $choice }
+paper-missing = <b>{ $count ->
+        [one] One paper was
+       *[other] { $count } papers were
+    } issued but not accounted for.</b> This happens if a paper is not put in the box.
+paper-not-a-number = Use whole numbers only, such as 12 or 0.
+paper-too-many-invalid = There cannot be more invalid papers than were issued: { $issued }.
+paper-wrong-length = One number is needed for each line of the list: { $expected }, but you gave { $given }.
+paper-bad-ranking = The line “{ $line }” is not clear. It needs numbers from 1 to { $options } without repeats, “=” and the number of papers.
+paper-too-many-votes = The votes add up to { $total }, more than the valid papers: { $valid }.
+paper-too-many-for-option = One option’s votes and the abstentions add up to { $needed }, more than the valid papers: { $valid }.
+paper-too-many-marks = The marks add up to { $marks }, but there can be at most { $most }: up to { $each } on a paper.

@@ -1,0 +1,127 @@
+# Voting in the hall: motions, shows of hands and paper totals.
+
+form-name-motion = предложение
+question-motion = <b>Что предлагается решить?</b>
+
+    Напишите так, как это войдёт в протокол: «Утвердить план работы».
+form-name-amendment = поправка
+question-amendment = <b>Какую поправку предлагают?</b>
+
+    Например: «Заменить 10 000 на 5 000». Сначала голосуют за неё, потом за само предложение. Если поправку примут, впишите её в предложение кнопкой «Изменить».
+hall-title = Тема вопроса — «{ $title }».
+hall-is-prepared = Проект решения
+hall-is-open = На голосовании
+hall-option = • { $option }
+hall-use-title = Взять тему вопроса
+hall-prepared = Проект сохранён. На собрании его можно будет поставить на голосование.
+hall-quorum = { $present ->
+        [one] Присутствует
+       *[other] Присутствуют
+    } { $present } из { $eligible }. Кворум есть.
+hall-no-quorum = <b>Кворума нет:</b> { $present ->
+        [0] никто не отмечен
+        [one] присутствует { $present }
+       *[other] присутствуют { $present }
+    }, а нужно { $needed }.
+hall-turnout = { $voted ->
+        [0] Пока никто не проголосовал.
+        [one] Проголосовала { $voted } из { $present }.
+       *[other] Проголосовали { $voted } из { $present }.
+    }
+hall-voted = Проголосовали
+hall-pressed-count = Голосовали сами
+hall-needed = нужно { $needed }
+hall-on-paper = Раздайте бюллетени, подсчитайте их и внесите числа.
+hall-secret-too-late = Собрание закончилось, и тайно проголосовать уже нельзя. Если голосовали бюллетенями, выберите этот способ кнопкой «Изменить».
+hall-hint = Отметьте поднятые руки и нажмите «Подсчитать».
+hall-hint-hands = Отметьте, кто против и кто воздержался, а затем остальных — одной кнопкой.
+hall-hint-counted = Поднятые руки можно исправить, пока протокол не подписан.
+hall-hint-open = Голоса с телефонов учитываются сами. Отметьте поднятые руки, если они есть, и нажмите «Подсчитать».
+hall-nobody-found = В списке голосующих нет такой организации. Напишите часть названия иначе.
+hall-column-name = Организация
+hall-column-vote = Голос
+hall-no-vote = Без отметки
+hall-all = Все
+hall-segment-for = За
+hall-segment-against = Против
+hall-segment-abstain = Воздержались
+hall-segment-absent = Не было
+hall-absent-voters = Нет в зале
+hall-enter-late = Внести голос
+hall-absent = Не было в зале
+hall-pressed = Проголосовала сама
+hall-pressed-choice = <b>{ $choice }</b> · голосовала сама
+hall-untick = Снять «{ $mark }»
+hall-unanimously = Единогласно «за»
+hall-vote = На телефоны
+hall-sent = <b>Бюллетени разосланы.</b> Когда все проголосуют, подсчитайте голоса.
+hall-refresh = Обновить
+hall-open = Открыть голосование
+hall-mark-hands = Отметить поднятые руки
+hall-how = <b>Как голосуют?</b> Отметки можно исправить, пока протокол не подписан.
+hall-hands = Против — { $against }, воздержались — { $abstaining }
+hall-abstaining = Воздержались
+hall-tick = Отметить
+hall-who-against = Кто против?
+hall-who-abstain = Кто воздержался?
+hall-who-for = Кто за? Тех, кто не голосовал, оставьте без отметки.
+hall-who-absent = Кого не было при голосовании?
+hall-who-option = Кто за вариант «{ $option }»?
+hall-option-number = Вариант { $number }
+hall-legend = <b>{ $label }:</b> { $option }
+hall-mark-for = за
+hall-mark-against = против
+hall-mark-abstain = воздержались
+hall-mark-absent = не было
+hall-mark-pressed = свой голос
+hall-amend = Внести поправку
+hall-others = { $count ->
+        [1] Ещё одна
+       *[other] Остальные { $count }
+    } — { $choice }
+hall-others-for = { $count ->
+        [1] Ещё одна
+       *[other] Остальные { $count }
+    } — за
+hall-others-except = Кто-то не голосовал, прочие за
+hall-close = Подсчитать
+hall-close-sure = Проголосовали ещё не все присутствующие. Тайный голос нельзя будет добавить после подсчёта.
+hall-close-question = Закрыть голосование?
+hall-close-fails-sure = Проголосовало меньше организаций, чем нужно для кворума ({ $quorum }). <b>Если закрыть сейчас, голосование не состоится</b>, и всем придётся голосовать заново.
+hall-next-round = Следующий тур
+hall-to-item = К вопросу
+hall-to-ballot = Открыть итог
+hall-has-pressed = Эта организация проголосовала сама: её голос остаётся.
+hall-attendance-changed = Список присутствующих изменился, поэтому голоса не внесены. Проверьте его и нажмите ещё раз.
+
+paper-enter = Внести подсчёт
+paper-correct = Исправить подсчёт
+form-name-paper_count = подсчёт бюллетеней
+form-send-paper_count = Сохранить подсчёт
+paper-review = <b>Проверьте подсчёт:</b> { $question }
+paper-tally = { $choice } — { $papers }
+paper-too-many-issued = Бюллетеней не может быть больше, чем присутствует организаций с правом голоса: { $present }. Исправьте число или отметьте, кто пришёл.
+question-paper_issued = <b>Сколько бюллетеней выдано?</b>
+question-paper_invalid = <b>Сколько из них недействительных?</b>
+question-paper_totals = <b>Сколько голосов у каждого варианта?</b>
+
+    Числа через пробел, в порядке списка, включая нули.
+question-paper_rankings = <b>Как расставлены варианты?</b>
+
+    По строке на каждый порядок: номера от лучшего к худшему и число бюллетеней, например «3 1 2 = 5».
+label-paper_issued = Выдано бюллетеней
+label-paper_invalid = Недействительных
+label-paper_totals = Голоса
+paper-legend = { $number }. { $choice }
+paper-missing = <b>{ $count ->
+        [one] Не учтён { $count } выданный бюллетень
+        [few] Не учтены { $count } выданных бюллетеня
+       *[other] Не учтено { $count } выданных бюллетеней
+    }.</b> Так бывает, если бюллетень не опустили в урну.
+paper-not-a-number = Нужны только целые числа, например 12 или 0.
+paper-too-many-invalid = Недействительных не может быть больше, чем выдано: { $issued }.
+paper-wrong-length = Нужно по числу на каждую строку списка: { $expected }, а у вас { $given }.
+paper-bad-ranking = Не понимаю строку «{ $line }». Нужны номера от 1 до { $options } без повторов, знак «=» и число бюллетеней.
+paper-too-many-votes = Голосов получается { $total }, а действительных бюллетеней только { $valid }.
+paper-too-many-for-option = За один из вариантов вместе с воздержавшимися получается { $needed }, а действительных бюллетеней только { $valid }.
+paper-too-many-marks = Отметок получается { $marks }, а может быть не больше { $most }: до { $each } в бюллетене.
