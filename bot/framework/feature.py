@@ -459,8 +459,9 @@ ExportBuilder = Callable[[Context, Language], "Table"]
 class Feature:
     """The routes, forms and hooks that a feature registers with the application.
 
-    `Routes` fills in the fields up to `jobs`; the rest are hooks.
-    Every field is a tuple or a mapping, so `merge_features` can combine any number of features.
+    `Routes.feature` builds one from what was declared. A field for which `Routes` has no method is
+    a hook, and is passed as in `routes.feature(hooks=Feature(tasks=(list_tasks,)))`. Every field is
+    a tuple or a mapping, so `merge_features` can combine any number of features.
     """
 
     routes: tuple[Route, ...] = ()
@@ -494,13 +495,17 @@ class Feature:
     """Answer a message that must not be stored, before any form or other handler."""
 
     text_handlers: Mapping[type[Callback], TextHandler] = field(default_factory=dict)
-    """Handle text typed on a screen, by its target. None leaves it to `message_handlers`."""
+    """Handle text typed after a screen with `Screen.text_input`, by the class of its target.
+
+    Each gets the request, that target and the `FreeMessage`. In a chat, returning None leaves the
+    text to `message_handlers`.
+    """
 
     message_handlers: tuple[MessageHandler, ...] = ()
     """Handle a message that answers no form. The first to return a screen wins.
 
-    The inbox has both the first handler, for replies to notices, and the last, which takes
-    anything.
+    Each gets the request and a `FreeMessage`, and returns None to pass it on. The inbox has both
+    the first handler, for replies to notices, and the last, which takes anything.
     """
 
     deep_links: tuple[DeepLinkHandler, ...] = ()
@@ -510,10 +515,17 @@ class Feature:
     """The types of record that group chats see, by name."""
 
     on_members_changed: tuple[Callable[[Context], None], ...] = ()
-    """Called by `members_have_changed`, once for each row of an import: only schedule a job."""
+    """Called when the participants or their people have changed.
+
+    An import calls them once for each row, so they should only schedule a job.
+    """
 
     on_merged: tuple[Callable[[Request, int, int], Text | None], ...] = ()
-    """Called with the ids of a merged organisation and its survivor. May add to the receipt."""
+    """Move a feature's rows when two organisations are merged.
+
+    Each gets the ids of the one that goes and the one that stays, and may return a line for the
+    receipt.
+    """
 
     register_columns: tuple[RegisterColumns, ...] = ()
     """Further columns of the register's table and of the export of participants."""
@@ -543,7 +555,10 @@ class Feature:
     """Find what the operator should know of. Run after every change, so they must be quick."""
 
     integrity_checks: tuple[ProblemFinder, ...] = ()
-    """Find damaged or altered records. Run by `check`, at the start and daily; may read it all."""
+    """Find damaged or altered records. They may read the whole database.
+
+    They run at the start, daily, and for the console command `check`.
+    """
 
     @property
     def closing_jobs(self) -> tuple[str, ...]:

@@ -118,11 +118,13 @@ class Context:
     """One database transaction, with helpers to write the journal and queue messages."""
 
     now: datetime
-    """The time, read once right after the transaction began."""
+    """The time, with a time zone, read once right after the transaction began."""
     store: Store
+    """The repositories, within this transaction: `store.jobs`, or `store.use(SomeRepository)`."""
     app: AppContext
+    """What all requests share, such as the cluster's name, time zone and channels."""
     is_automatic: bool = field(default=False, kw_only=True)
-    """Whether the bot started this by itself; see `bot.runtime.delivery.timing`."""
+    """Whether no person caused this, so that its messages may wait for a working morning."""
 
     @property
     def actor_ref(self) -> str:
@@ -165,7 +167,11 @@ class Context:
         self.store.live_cards.mark_stale(data, self.now)
 
     def clear_secret_marks(self, source: Callback, person_id: int = 0) -> None:
-        """Have this card redrawn wherever it `has_secret_marks`: for one person, or for all."""
+        """Redraw the messages that have this `Screen.source` and `Screen.has_secret_marks`.
+
+        Args:
+            person_id: Whose messages to redraw; 0 for everybody's.
+        """
         self.store.live_cards.clear_marks(self.app.renderer.codec.encode(source), person_id)
 
     def notify(
@@ -268,11 +274,18 @@ class JobContext(Context):
 
 @dataclass(frozen=True)
 class Request(Context):
-    """The context of one user action: a command, a button press or a message."""
+    """The context of one user action: a command, a button press or a message.
+
+    It lasts for one database transaction, and is the first argument of every handler. What it
+    inherits from `Context` is also in the `JobContext` of a scheduled job.
+    """
 
     actor: Actor
+    """The user, with their current roles."""
     language: Language
+    """The language of the reply."""
     sender: Sender
+    """The Telegram account or email address that the request came from. It grants no rights."""
     last_action_at: datetime | None = None
     """When the user last pressed a button or sent a command; None if unknown to this process."""
     first_part_at: datetime | None = None
@@ -288,14 +301,17 @@ class Request(Context):
 
     @property
     def actor_ref(self) -> str:
+        """The random reference under which the journal records the user."""
         return self.actor.ref
 
     @property
     def actor_id(self) -> int:
+        """The user's id in our database, not in Telegram. Raises LookupError before consent."""
         return self.actor.id
 
     @property
     def sender_id(self) -> int:
+        """Who signs the emails queued now: the user's id if an organiser, else 0 (secretariat)."""
         if self.actor.is_organiser:
             return self.actor.id
         return 0
@@ -315,10 +331,10 @@ class Request(Context):
             raise
 
     def find_record(self, record_type: RecordType[R], record_id: int) -> R | None:
-        """Return a record, loading it again only if this request has written something since.
+        """Return a record, or None if there is none. Does not check permissions.
 
-        The policy, the handler and several buttons of a card each ask for the same record, and an
-        announcement comes with the ids of all its recipients.
+        It is loaded again only if this request has written something since, because the policy, the
+        handler and several buttons of a card each ask for the same record.
         """
         key = (record_type.name, record_id)
         return self._load_once(key, partial(record_type.load, self, record_id))
@@ -332,10 +348,11 @@ class Request(Context):
         return result
 
     def has_permission(self, permission: Permission) -> bool:
+        """Return whether one of the user's roles grants it. No record's `Policy` is applied."""
         return is_allowed(self.actor, permission)
 
     def list_own_listings(self) -> list[Listing]:
-        """Return the user's present listings, oldest first."""
+        """Return the user's present listings (places at an organisation), oldest first."""
         load = partial(self.store.listings.list_for_person, self.actor.id)
         return list(self._load_once("own listings", load))
 
@@ -354,13 +371,19 @@ class Request(Context):
         return list(self._load_once("acting ids", load))
 
     def may_act_for(self, organisation_id: int | None) -> bool:
+        """Return whether it is one of `list_acting_ids`. Being an organiser is not enough."""
         return organisation_id in self.list_acting_ids()
 
     def use_daily_quota(self, kind: str, key: str, limit: int) -> None:
-        """Count an action that writes to others or to a history; allow `limit` in 24 hours.
+        """Count an action that writes to others or to a history. Organisers have no limit.
 
-        `key` says what is counted together, such as "<sender's organisation>:<recipient's>".
-        Organisers have no limit.
+        Args:
+            kind: Names the action.
+            key: What is counted together, such as `<sender's organisation>:<recipient's>`.
+            limit: How many are allowed in 24 hours.
+
+        Raises:
+            Refusal: If the limit has been reached.
         """
         if self.actor.is_organiser:
             return
@@ -379,6 +402,7 @@ class Request(Context):
     def render_for_chat(
         self, screen: Screen, language: Language, viewport: Viewport = FIRST_PAGE
     ) -> RenderedScreen:
+        """Translate a screen and lay it out as a chat message, whatever the user's channel."""
         if screen.source and not screen.marker:
             screen = screen.marked(self.app.routes[type(screen.source)].marker)
         return self.app.renderer.render(screen, language, viewport, self._is_available, self.today)
@@ -396,7 +420,7 @@ class Request(Context):
     def queue_receipt(self, screen: Screen, *, key: str, is_chat_only: bool = False) -> Screen:
         """Queue a fallback copy of a receipt for the user, and return the screen unchanged.
 
-        The outbox sends the copy after RECEIPT_FALLBACK_DELAY unless the direct reply was
+        The outbox sends the copy after `RECEIPT_FALLBACK_DELAY` unless the direct reply was
         delivered. Only one copy is queued per user and `key`. With `is_chat_only` the copy is
         never emailed.
         """

@@ -1,16 +1,7 @@
 """Declares routes on their handlers, and gives each handler the arguments that it names.
 
-After `request`, a handler's parameters are filled by name:
-
-* `announcement`, for a callback field `announcement_id`: the record, loaded and authorised;
-* the name of any other callback field: its value;
-* `acting_for`: an `ActingFor`, if the route has `acting`;
-* `answers`: those of the submitted form;
-* `initial_answers`: those with which that form opened, to tell what the user has changed;
-* `callback`: the callback itself, for a handler that serves several types.
-
-The same goes for the functions that a declaration names, such as `refresh` and `confirm`. mypy
-cannot connect a function with its callback, so `check_parameters` does that at start-up.
+`Routes` lists those names. mypy cannot connect a function with its callback, so `check_parameters`
+does that at start-up.
 """
 
 from __future__ import annotations
@@ -61,7 +52,25 @@ _USUAL_PLACE = CommandPlace()
 
 
 class Routes:
-    """Collects the routes and jobs of a feature."""
+    """Collects the routes and jobs of a feature.
+
+    A route binds a command or a type of button to a handler: a plain function that takes a
+    `Request` and returns a `Screen`. A *callback* is not a function here, but a button's data: an
+    instance of a subclass of `Callback`. The methods `page`, `command`, `button`, `form` and `part`
+    are decorators.
+
+    After `request`, a handler's parameters are filled by name:
+
+    * `announcement`, for a callback field `announcement_id`: the record, loaded and authorised;
+    * the name of any other callback field: its value;
+    * `acting_for`: an `ActingFor`, if the route has `acting`;
+    * `answers`: those of the submitted form;
+    * `initial_answers`: those with which that form opened, to tell what the user has changed;
+    * `callback`: the callback itself, for a handler that serves several types.
+
+    The same goes for the functions given as `refresh`, `confirm`, `authorise`, `initial` and
+    `preview`.
+    """
 
     def __init__(
         self,
@@ -74,8 +83,8 @@ class Routes:
 
         Args:
             permission: What its routes need, unless they name another permission.
-            section: The page of the menu under which its routes belong; see `Route.section`.
-            marker: What opens their screens in a chat.
+            section: The page whose entry the website's menu highlights on these routes' pages.
+            marker: The emoji with which their messages begin in a chat.
         """
         self._permission = permission
         self._section = section
@@ -102,21 +111,25 @@ class Routes:
         allows_email_link: bool = False,
         authorise: Callable[..., object] | None = None,
     ) -> Callable[[H], H]:
-        """Declare a handler that only shows something. On the web it is a link.
+        """Declare a handler that only shows something. Its button is a link on the web.
+
+        A page with `command`, `menu`, `setting` or `dashboard` has a callback without fields.
 
         Args:
+            callback_type: The class of the buttons that lead to it.
             path: Its address on the web, with "{}" for each field of the callback.
             command: A chat command that shows it too; see `Routes.command`.
+            command_place: Where that command stands in Telegram's menu, and for which roles.
             menu: The locale key and the position of an entry that follows the menu's sections.
             setting: The same for an entry under "Settings".
             dashboard: The same for a section of the start page; see `DashboardSection`.
-            found_as: See `Route.found_as`.
-            query_box: See `Route.query_box`.
+            found_as: The same for a name by which a search finds a page that is not in the menu.
+            query_box: Adds a box to the website's header, whose text arrives as `Request.query`.
             required_channel: Its buttons are hidden unless this channel is configured.
-            allows_email_link: See `Route.allows_email_link`.
-            authorise: See `Route.authorise`.
-
-        A page with a command, an entry or a section has a callback without fields.
+            allows_email_link: Whether an emailed link may use it without signing in. Emails are
+                forwarded, so it must show no contacts, and be harmless to repeat.
+            authorise: A further check of rights, which raises `Refusal`. It is for a button that
+                can name records of several types.
         """
         permission = self._or_default(permission)
         if menu:
@@ -161,8 +174,11 @@ class Routes:
         """Declare the handler of a chat command. It may take `payload`, the text after the name.
 
         Args:
-            name: Without the slash. Telegram's menu and the help show `command-<name>` beside it.
-            refresh: As for a button; required if the handler changes something.
+            name: Without the slash. Telegram's menu and the help describe it with the locale
+                message `command-<name>`.
+            place: Where it stands in those two lists, and for which roles.
+            refresh: Answers in place of the handler if the update is delivered twice. Required if
+                the handler changes something.
         """
 
         def register(handler: H) -> H:
@@ -189,13 +205,19 @@ class Routes:
         is_setting: bool = False,
         is_pinned: bool = False,
     ) -> None:
-        """Declare an entry that `page` cannot; for the arguments, see `MenuEntry`."""
+        """Add a button to the menu, where `menu=` of `Routes.page` is not enough.
+
+        `label` is a locale key, and a lower `position` comes first. For the rest, see `MenuEntry`.
+        """
         permission = self._or_default(permission)
         entry = MenuEntry(label, callback, permission, position, is_hidden, is_setting, is_pinned)
         self._parts.append(Feature(menu=(entry,)))
 
     def shortcut(self, callback: Callback, label: str, position: int) -> None:
-        """Declare a button that begins one of the staff's jobs; see `Feature.shortcuts`."""
+        """Add a button to the staff's menu in the chat, such as the one that calls a meeting.
+
+        `label` is a locale key, and a lower `position` comes first.
+        """
         entry = MenuEntry(label, callback, Permission.MANAGE, position)
         self._parts.append(Feature(shortcuts=(entry,)))
 
@@ -235,17 +257,21 @@ class Routes:
         email_preview: EmailPreview | None = None,
         is_answer: bool = False,
     ) -> Callable[[H], H]:
-        """Declare a handler that changes something.
+        """Declare the handler of a button that changes something. On the web it is a POST.
 
         Args:
-            refresh: Shows the current state, for a press that is refused or repeated.
+            callback_type: The class of the buttons that it handles.
+            refresh: Shows the current state, for a press that is refused or delivered twice.
             confirm: Returns what the user must agree to first, or None to act at once.
-            acting: Set if the action is done for an organisation.
-            required_channel: Its buttons are hidden unless this channel is configured.
-            allows_email_link: See `Route.allows_email_link`.
-            authorise: See `Route.authorise`.
-            email_preview: See `Route.email_preview`.
-            is_answer: See `Route.is_answer`. `refresh` must then return the card.
+            acting: Set if the action is done for an organisation. A user who has several is asked
+                for which. The callback then needs the field `acting_for`.
+            required_channel: As in `Routes.page`.
+            allows_email_link: As in `Routes.page`.
+            authorise: As in `Routes.page`.
+            email_preview: Lets staff see the email that a press would send. The screen with the
+                button must add `preview_button`.
+            is_answer: Whether a press redraws its message, even a notice, and even if it is
+                refused. `refresh` must then return the card.
         """
 
         def register(handler: H) -> H:
@@ -291,19 +317,24 @@ class Routes:
     ) -> Callable[[H], H]:
         """Declare the handler of a submitted form, and the button that opens the form.
 
-        The button is the form's subject: it is authorised again at every step.
+        That button's callback is the form's *subject*: it says what the form is about, fills the
+        handler's parameters, and is authorised again at every step.
 
         Args:
-            callback_type: None for a form that only other handlers open, with prefilled answers.
-            refresh: Shows where the form was opened from.
+            callback_type: The class of that button; None for a form that only other handlers open,
+                with prefilled answers.
+            refresh: Shows where the form was opened from, when it is discarded or submitted twice.
             command: A chat command that opens the form too, with 0 in any field of the callback.
+            command_place: As in `Routes.page`.
             initial: Returns defaults that depend on the moment or the subject. It may raise
-                Refusal to keep the form from being opened.
+                `Refusal` to keep the form from being opened.
             preview: Returns what submitting will do. With it, a page has a review too.
-            is_reviewed_on_page: See `FormRoute.is_reviewed_on_page`.
-            submit_label: See `FormRoute.submit_label`.
-            checks: See `FormRoute.checks`.
-            email_preview: See `FormRoute.email_preview`.
+            is_reviewed_on_page: False if `preview` is only for the chat.
+            submit_label: Returns the label of the review's button, if that depends on the answers.
+            checks: Checks that need the database, by question key. Each runs on the answer and
+                again on submission, and returns None to accept it, or a screen to show instead.
+            acting: As in `Routes.button`.
+            email_preview: Lets staff see the email that submitting would send.
         """
         permission = self._or_default(permission)
         opener_type = callback_type or Callback
@@ -375,12 +406,29 @@ class Routes:
         is_closing: bool = False,
         is_digest: bool = False,
     ) -> None:
-        """Declare a kind of scheduled job; for the arguments, see `JobType`."""
+        """Declare a kind of scheduled job. `request.store.jobs.schedule` then sets its time.
+
+        Args:
+            kind: Its name, which is stored in the database.
+            handler: Takes a `JobContext` and runs in a transaction. It must cope with being late,
+                even after its record was deleted.
+            description: What it does, for the staff's list of failed jobs.
+            about: The `RecordType.name` of the record whose id begins the job's key, if any.
+            is_closing: Whether it closes a ballot, meeting or poll, and so is retried until it
+                succeeds. Any other job waits for staff after three failures.
+            is_digest: Whether it sums up how things stand, and so runs only when its messages can
+                be sent.
+        """
         job_type = JobType(handler, description, about, is_closing, is_digest)
         self._parts.append(Feature(jobs={kind: job_type}))
 
     def feature(self, *record_types: RecordType[Any], hooks: Feature | None = None) -> Feature:
-        """Return everything declared so far, with these record types and any other hooks."""
+        """Return everything declared so far, with these record types and any other hooks.
+
+        Raises:
+            ValueError: If a command, a type of button or a name is declared twice, or a record
+                type's policy lacks the permission to edit.
+        """
         parts = list(self._parts)
         parts += [_declare(record_type) for record_type in record_types]
         if hooks is not None:

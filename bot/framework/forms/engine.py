@@ -257,11 +257,17 @@ UnusableChoices = Mapping[tuple[str, str], Refusal]
 
 @dataclass(frozen=True)
 class Form:
-    """A sequence of questions, asked one at a time in a chat and all at once on the web."""
+    """A sequence of questions, asked one at a time in a chat and all at once on the web.
+
+    Pass it to `Routes.form`. The answers are strings, by `Question.key`, and "" means none. Until
+    they are submitted, they are a `Draft` in the database. The *review* is the last screen, on
+    which the user can check and change them.
+    """
 
     name: str
     """Stored in drafts and buttons, and part of locale keys such as `form-name-<name>`."""
     questions: tuple[Question, ...]
+    """In the order of asking. `bot.framework.forms.questions` builds the common kinds."""
     is_irreversible: bool = False
     """Submitting cannot be undone or affects somebody at once, so a review is always shown."""
     is_destructive: bool = False
@@ -271,12 +277,13 @@ class Form:
     is_edit: bool = False
     """It edits a record, so only the answers that were changed are checked."""
     custom_title: Text | None = None
+    """Replaces the message `form-name-<name>` as the title."""
     short_title: Text | None = None
     """Replaces the title before the number of a step in a chat."""
     summary: Text | None = None
     """A sentence under the title of its page."""
     submit_label: Text | None = None
-    """Replaces the message `form-send-<name>`."""
+    """Replaces the message `form-send-<name>` on the button that submits it."""
     find_unusable_choices: Callable[[Context, Draft], UnusableChoices] = lambda _context, _draft: {}
     """Returns the choices that the database rules out, given the draft's answers.
 
@@ -285,21 +292,23 @@ class Form:
     build_for: Callable[[Request, int], Form] | None = None
     """Returns this form with the questions for one subject, if those are made from data.
 
-    `services.load_route` calls it whenever a draft is used, so the draft follows the data as it
-    follows an upgrade. A question whose meaning has changed must therefore get another key.
+    It gets `Draft.subject`, and is called whenever a draft is used, so saved drafts follow the
+    data. A question whose meaning has changed must therefore get another key.
     """
 
     @property
     def title(self) -> Text:
+        """What users call it: `custom_title`, or else the message `form-name-<name>`."""
         return self.custom_title or Text(f"form-name-{self.name}")
 
     @property
     def defaults(self) -> dict[str, str]:
-        """The `Question.default` of those that have one, by key."""
+        """The `Question.default` of each question that has one, by key."""
         return {each.key: each.default for each in self.questions if each.default is not None}
 
     @property
     def has_defaults(self) -> bool:
+        """Whether it opens with answers: its `defaults`, or the values of the edited record."""
         return self.is_edit or bool(self.defaults)
 
     @property
@@ -313,11 +322,12 @@ class Form:
 
     @property
     def has_single_question(self) -> bool:
-        """Whether it always has just one. A form that is made from data keeps its review."""
+        """Whether it always has just one question, which a form with `build_for` does not."""
         return len(self.questions) == 1 and self.build_for is None
 
     @property
     def has_single_step(self) -> bool:
+        """Whether it `has_single_question` and does not edit a record."""
         return self.has_single_question and not self.is_edit
 
     @property

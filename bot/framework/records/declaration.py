@@ -255,10 +255,11 @@ class Searching:
 
 @dataclass(frozen=True, kw_only=True)
 class RecordType(Generic[R]):
-    """What the framework must know about a kind of record. Pass it to `Routes.feature`.
+    """Declares a kind of record, which then gets Edit, Delete, History, files and notices.
 
-    The type is named after its class, as in the callback field `<name>_id` and in the locale
-    message `record-name-<name>`. Add a field here or to a group only if several types need it.
+    Pass it to `Routes.feature`. `R` is the record's class. The type is named after that class, as
+    in the callback field `<name>_id` and in the locale message `record-name-<name>`. Add a field
+    here, or to a group such as `Editing`, only if several types need it.
     """
 
     model: type[R]
@@ -271,19 +272,26 @@ class RecordType(Generic[R]):
     """Returns what the record is called in headings and lists."""
 
     show: Callable[[int], Callback]
-    """The callback class of the record's card."""
+    """The callback class of the record's card. It is called with the record's id."""
     show_list: Callback
-    """Where to go on once the record is gone."""
+    """The list to which "Back" leads from the card, and where to go once the record is gone."""
     show_parent: Callable[[R], Callback] | None = None
     """Returns where to go instead of `show_list`, for a record that is part of another's card."""
 
     editing: Editing[R]
+    """Who may edit a record, in which form, and how the answers are saved."""
     removal: Removal[R]
+    """How a record is deleted or, once somebody has relied on it, cancelled."""
     messages: Messages[R] = field(default_factory=Messages)
+    """Who is told of a record and its changes, and in what words. By default nobody is."""
     responding: Responding[R] = field(default_factory=Responding)
+    """How staff see and enter what organisations answer to a record, such as an RSVP."""
     rescheduling: Rescheduling[R] = field(default_factory=Rescheduling)
+    """Which records keep their local time when the cluster's time zone is changed."""
     searching: Searching | None = None
+    """What a search finds of these records; None for nothing."""
     publicity: Publicity | None = None
+    """What the website's front page tells visitors about them; None for nothing."""
 
     files: Callable[[R], Sequence[str]] = lambda _record: ()
     """Returns the references of its stored files. Whoever may read the record gets them."""
@@ -294,6 +302,7 @@ class RecordType(Generic[R]):
 
     @property
     def name(self) -> str:
+        """The name of `model` in snake case, such as "action_item". It is stored."""
         return type_name(self.model)
 
     @property
@@ -303,6 +312,7 @@ class RecordType(Generic[R]):
 
     @property
     def remove_permission(self) -> Permission:
+        """Who may delete or cancel a record: by default, whoever may edit it."""
         return self.removal.permission or self.editing.permission
 
     @property
@@ -312,10 +322,12 @@ class RecordType(Generic[R]):
 
     @property
     def edit_form_name(self) -> str:
+        """The `Form.name` of the generated form that edits a record."""
         return f"{self.name}_edit"
 
     @property
     def cancel_form_name(self) -> str:
+        """The `Form.name` of the generated form that asks why a record is cancelled."""
         return f"{self.name}_cancel"
 
     def back_from(self, record: R) -> Callback:
@@ -325,7 +337,7 @@ class RecordType(Generic[R]):
         return self.show_list
 
     def read_answers(self, context: Context, record: R) -> Answers:
-        """Return the whole record as answers to its form, including the related ones."""
+        """Return the record as answers to its form, including `Editing.related_answers`."""
         return {**self.editing.to_answers(record), **self.editing.related_answers(context, record)}
 
     def build_notice(self, context: Context, record: R) -> Screen:
@@ -343,7 +355,11 @@ class RecordType(Generic[R]):
         return {key: value for key, value in answers.items() if key in keys}
 
     def get(self, context: Context, record_id: int) -> R:
-        """Return a record; raise a Refusal that says so if it was deleted."""
+        """Return a record. Does not check permissions.
+
+        Raises:
+            Refusal: If there is none. If it was deleted, the message says when.
+        """
         record = context.find_record(self, record_id)
         if record is not None:
             return record

@@ -51,7 +51,10 @@ class TextInput:
 
 @dataclass(frozen=True)
 class Screen:
-    """One message to a user: its content and how to display it.
+    """One message to a user, shown in the chat, as a web page or as an email.
+
+    Build one with the function `screen`. It is immutable: its methods return copies, and
+    `dataclasses.replace` sets any other field.
 
     By default, the response to a button replaces the message with that button. A permanent message
     is not replaced: the response appears below it. Outbox messages and receipts are permanent.
@@ -71,10 +74,11 @@ class Screen:
     Without it, as in a notice, there is no paging and no "More": everything is shown at once.
     """
     text_input: TextInput | None = None
+    """Set if text typed after this screen goes to one of `Feature.text_handlers`."""
     alert: Text | None = None
     """A toast shown in response to the button press."""
     marker: Marker | None = None
-    """Opens a chat message. A reply has that of its source's route by default."""
+    """The emoji that begins a chat message. By default a reply has that of its source's route."""
     send_as_new: bool = False
     """Whether to send a new message and leave the previous one unchanged, with its buttons."""
     is_refusal: bool = False
@@ -87,7 +91,7 @@ class Screen:
     """The callback that rebuilds this screen, which makes it a live card.
 
     A card sent as a direct reply is refreshed periodically; one sent through the outbox is
-    refreshed on `Context.refresh_live_cards`. Only the first page of a list is live.
+    refreshed on `Request.refresh_live_cards`. Only the first page of a list is live.
     """
     permanent: bool = False
     """Whether later screens leave it in the chat. It is a new message, unless `edit_in_place`."""
@@ -99,7 +103,7 @@ class Screen:
     secret_receipt: Screen | None = None
     """A second chat message, with a secret vote's code. It is sent directly and never stored."""
     has_secret_marks: bool = False
-    """Whether it shows an unconfirmed secret choice, until `Context.clear_secret_marks`."""
+    """Whether it shows an unconfirmed secret choice, until `Request.clear_secret_marks`."""
     erases_pressed: bool = False
     """Whether the pressed message may show a secret choice, and must go if it cannot be edited."""
     edit_in_place: bool = False
@@ -109,7 +113,7 @@ class Screen:
     calendar: str = ""
     """An .ics file for an email to attach, where no button can lead to it any more."""
     email_subject: Value = None
-    """The subject of its email, if the eyebrow and the title do not make a good one."""
+    """The subject of its email, if `Heading.eyebrow` and the title do not make a good one."""
     email_heading: Heading | None = None
     """Replaces the first heading in an email, or heads the email of a message that has none."""
     email_body: tuple[Block, ...] | None = None
@@ -127,24 +131,25 @@ class Screen:
     """How many tasks the user has, if the screen lists them: the site's menu takes this count."""
 
     def prepend(self, *blocks: Block) -> Screen:
-        """Return a copy with these blocks first. A reworded email gets them too."""
+        """Return a copy with these blocks first, also in `email_body` if that is set."""
         extended = replace(self, blocks=(*blocks, *self.blocks))
         if self.email_body is None:
             return extended
         return replace(extended, email_body=(*blocks, *self.email_body))
 
     def append(self, *blocks: Block) -> Screen:
-        """Return a copy with these blocks last. A reworded email gets them too."""
+        """Return a copy with these blocks last, also in `email_body` if that is set."""
         extended = replace(self, blocks=(*self.blocks, *blocks))
         if self.email_body is None:
             return extended
         return replace(extended, email_body=(*self.email_body, *blocks))
 
     def marked(self, marker: Marker | None) -> Screen:
+        """Return a copy with this `marker`."""
         return replace(self, marker=marker)
 
     def with_toast(self, toast: Text) -> Screen:
-        """Return a copy that confirms a press in a chat. A page has the receipt alone."""
+        """Return a copy with an `alert` that only a chat shows."""
         return replace(self, alert=by_channel(chat=toast))
 
     def for_chat(self) -> Screen:
@@ -180,9 +185,11 @@ class Screen:
         return replace(self, email_heading=Heading(title, eyebrow=kind))
 
     def introduced_for_email(self, opening: Text | None = None, *, kind: Value = None) -> Screen:
-        """Return a copy whose email keeps the title, but has a first sentence or a kind of its own.
+        """Return a copy whose email keeps the title, but begins differently.
 
-        Such a kind stays out of the subject.
+        Args:
+            opening: Its first sentence.
+            kind: The small line above its title, such as "Reminder". It stays out of the subject.
         """
         heading = self.heading or Heading(None)
         heading = replace(heading, summary=lines(opening, heading.summary))
@@ -199,9 +206,11 @@ class Screen:
         return replace(self, email_heading=heading, email_body=blocks, email_subject=subject)
 
     def prepend_buttons(self, *buttons: Button) -> Screen:
+        """Return a copy with these buttons before its own."""
         return replace(self, buttons=(*buttons, *self.buttons))
 
     def append_buttons(self, *buttons: Button) -> Screen:
+        """Return a copy with these buttons after its own."""
         return replace(self, buttons=(*self.buttons, *buttons))
 
     def keep_buttons(self, is_kept: Callable[[Button], bool]) -> Screen:
@@ -258,12 +267,16 @@ class Screen:
 
     @property
     def section_callbacks(self) -> list[Callback | None]:
-        """Those of the sections, even if `buttons` repeats one as another kind for the chat."""
+        """The callbacks of its sections: other screens that a page shows in place.
+
+        One counts even if `buttons` repeats it as another kind of button for the chat.
+        """
         buttons = [*self.block_buttons, *self.buttons]
         return [button.callback for button in buttons if button.kind is ButtonKind.SECTION]
 
     @property
     def primary_button(self) -> Button | None:
+        """The first of the `actions` that is marked as primary, if any."""
         for button in self.actions:
             if button.kind is ButtonKind.PRIMARY:
                 return button
@@ -271,6 +284,7 @@ class Screen:
 
     @property
     def file(self) -> TextFile | LazyFile | None:
+        """The first of the `blocks` that is a generated file, if any."""
         for block in self.blocks:
             if isinstance(block, TextFile | LazyFile):
                 return block
