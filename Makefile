@@ -12,7 +12,7 @@
 #   make wheel         build dist/veche-*.whl
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
 #   make bench         benchmarks
-#   make docs          regenerate .env.example and the references of settings and commands
+#   make docs          regenerate .env.example and the references of settings, commands and the framework
 #   make docs-site     build the documentation's site in build/site; a dead link fails it
 #   make screenshots   take docs/pictures anew; CONTRIBUTING.md says what it needs
 #   make lock          upgrade the locked dependencies; needs uv

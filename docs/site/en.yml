@@ -53,5 +53,6 @@ nav:
   - For contributors:
       - contributing.md
       - architecture.md
+      - framework.md
       - glossary.md
       - benchmarks.md

@@ -1,4 +1,4 @@
-"""Generates `.env.example` and the references of settings and commands: `make docs`.
+"""Generates `.env.example` and the references of settings, commands and the framework: `make docs`.
 
 Settings are described in the docstrings of their fields, chat commands in `locales/`, and console
 commands in their `--help`. The console speaks only English, so its Russian descriptions are here.
@@ -22,6 +22,7 @@ from bot.config.settings import Settings, secret_field_names
 from bot.features.home.commands import list_commands_for_roles
 from bot.framework.i18n import Language, Translator
 from bot.framework.permissions import Role
+from tests.support import framework_reference
 from tests.support.paths import ROOT
 from tests.support.plugins import ALL_FEATURES
 
@@ -233,6 +234,7 @@ def generate() -> dict[Path, str]:
         )
         for name, page in (("settings", settings), ("commands", commands)):
             files[ROOT / "docs" / f"{name}{suffix}"] = f"<!-- {GENERATED} -->\n\n{page}"
+    files[ROOT / "docs/framework.md"] = f"<!-- {GENERATED} -->\n\n{framework_reference.generate()}"
     return files
 
 
