@@ -21,8 +21,6 @@ from typing import (
 
 MAX_CALLBACK_BYTES = 64
 _PERMANENT_PREFIX = "="
-_OLD_PERMANENT_PREFIX = "#"
-"""What version 1.1.0 put on the buttons under a typed message."""
 _BASE36_DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz"
 _MAX_INT = 36**12 - 1
 
@@ -139,14 +137,12 @@ class CallbackCodec:
 
     def decode(self, data: str) -> Callback:
         """Parse button data, ignoring its message's mark; raise UnknownCallbackError if invalid."""
-        data = _without_mark(data)
+        data = data.removeprefix(_PERMANENT_PREFIX)
         tag = data.partition(":")[0]
         callback_type = self._types.get(tag)
         if callback_type is None:
             raise UnknownCallbackError
         hints = callback_type.FIELD_TYPES
-        if data == tag and all(hasattr(callback_type, name) for name in hints):
-            return callback_type()  # it may have gained these defaults since the button was sent
         # The last field may itself contain colons. Split at least once, so that data with fields
         # is refused for a type that has none.
         max_splits = max(len(hints), 1)
@@ -176,13 +172,7 @@ def mark_permanent(data: str) -> str:
 
 def is_marked_permanent(data: str) -> bool:
     """Return whether the callback data belongs to a message that must not be replaced."""
-    return data.startswith((_PERMANENT_PREFIX, _OLD_PERMANENT_PREFIX))
-
-
-def _without_mark(data: str) -> str:
-    if is_marked_permanent(data):
-        return data[1:]
-    return data
+    return data.startswith(_PERMANENT_PREFIX)
 
 
 def max_encoded_bytes(callback_type: type[Callback]) -> int:

@@ -139,7 +139,11 @@ def _list_unsigned_rows(request: Request, all_votes: Sequence[Meeting]) -> list[
 
 
 @routes.page(
-    callbacks.ShowBallots, path="/ballots", command="ballots", command_place=CommandPlace(22)
+    callbacks.ShowBallots,
+    path="/ballots",
+    command="ballots",
+    command_place=CommandPlace(22),
+    found_as=("polls", 20),
 )
 def show_ballots(request: Request) -> Screen:
     """List what takes answers, then the unsent votes, and every result that awaits a signature."""

@@ -306,7 +306,7 @@ def show_offer(request: Request, inbox_item: InboxItem) -> Screen:
 @routes.button(callbacks.SendToOrganisers, permission=_ANYBODY, refresh=show_offer)
 def send_held(request: Request, inbox_item: InboxItem) -> Screen:
     if inbox_item.state is ItemState.HELD:
-        receipt = services.send_held(request, inbox_item)
+        receipt = views.receipt(request, services.send(request, inbox_item))
         redrawn = replace(receipt.append_buttons(menu_button()), edit_in_place=True)
         shown = _above_open_form(request, receipt) or redrawn
         return shown.with_toast(Text("inbox-sent-toast"))

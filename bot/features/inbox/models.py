@@ -63,11 +63,6 @@ class InboxItem:
             return None
         return Subject(self.subject_type, self.subject_id)
 
-    @property
-    def answered_item_id(self) -> int | None:
-        """The item to whose sender version 1.1.0 offered to send this held one, if any."""
-        return self.subject_id if self.subject_type == "inbox_item" else None
-
 
 @dataclass(frozen=True)
 class InboxAnswer:

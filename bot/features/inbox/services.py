@@ -183,15 +183,6 @@ def offer_in_form(request: Request, message: FreeMessage) -> Screen:
     )
 
 
-def send_held(request: Request, held: InboxItem) -> Screen:
-    """Send a held item to whom its offer named, and return the receipt."""
-    if held.answered_item_id and request.actor.is_organiser:
-        answered = access.load(request, Subject("inbox_item", held.answered_item_id))
-        request.store.inbox.delete(held.id)
-        return answer(request, answered, RichText(held.html, held.files))
-    return views.receipt(request, send(request, held))
-
-
 def send(request: Request, item: InboxItem) -> InboxItem:
     """Save an item as open, and tell staff as soon as all its parts can have arrived.
 

@@ -5,10 +5,6 @@ from __future__ import annotations
 from bot.framework.callbacks import Callback
 
 
-class ShowPolls(Callback, tag="polls"):
-    pass
-
-
 class ShowPollFor(Callback, tag="pollfor"):
     """Show the options of a poll as one organisation has marked them."""
 

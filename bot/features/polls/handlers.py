@@ -12,7 +12,6 @@ from bot.features.polls.callbacks import (
     ClosePoll,
     ShowPollAnswers,
     ShowPollFor,
-    ShowPolls,
 )
 from bot.features.polls.models import Poll
 from bot.features.polls.wording import numbered_options
@@ -103,9 +102,8 @@ routes = Routes(Permission.READ, section=callbacks.ShowBallots, marker=Marker.PO
 routes.shortcut(callbacks.NewPoll(), "shortcut-ask", 2)
 
 
-@routes.page(ShowPolls, path="/polls", found_as=("polls", 20))
 def show_polls(request: Request) -> Screen:
-    """Show the Ballots section, which lists polls too. Buttons of version 1.0.0 lead here."""
+    """Show the Ballots section, which lists polls too."""
     section = callbacks.ShowBallots()
     return request.app.routes[type(section)].handler(request, section)
 

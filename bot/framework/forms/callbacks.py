@@ -33,9 +33,6 @@ class PickOption(StepCallback, tag="fp"):
 class ShowOptions(StepCallback, tag="fq"):
     """Show all of a picker's options again, after a typed text has narrowed them."""
 
-    page: int
-    """Ignored. The buttons that version 1.1.0 sent have it."""
-
 
 class StepBack(StepCallback, tag="fb"):
     """Go back to the previous question."""

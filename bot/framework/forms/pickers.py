@@ -222,7 +222,7 @@ def picker_screen(
         notes.append(Text.of("pick-chosen", names=names))
     if only_ids:
         notes.append(Text.of("pick-fitting", count=len(only_ids)))
-        buttons.append(Button(Text("pick-all"), callbacks.ShowOptions(draft.version, 0)))
+        buttons.append(Button(Text("pick-all"), callbacks.ShowOptions(draft.version)))
     elif len(options) > MAX_ITEMS_PER_PAGE:
         notes.append(Text("pick-several-hint") if takes_many else Text("pick-hint"))
     return screen(

@@ -55,14 +55,14 @@ def show_results(request: Request, inbox_item: InboxItem, callback: SearchForIte
     """Open the section that a typed text names, or show its results in place of the offer."""
     if inbox_item.email_ids:  # it may be forged, and so not the user's own words
         raise Refusal("button-expired")
-    text = strip_html(inbox_item.html[callback.index : callback.index + callback.count])
+    text = strip_html(inbox_item.html)
     sections = list_sections(request)
     section = find_asked(request, text, sections)
     if section is not None:
         return _show_section(request, section)
     results = services.search(request, text, sections)
     shown = views.results_screen(text, results, sections, list_groups(request.app.features))
-    if inbox_item.state is ItemState.HELD and inbox_item.answered_item_id is None:
+    if inbox_item.state is ItemState.HELD:
         shown = shown.append_buttons(send_button(inbox_item).as_fallback())
     # The offer that it replaces is permanent, and such a message has no row for the way back.
     shown = shown.append_buttons(menu_button().as_fallback())
@@ -74,7 +74,7 @@ def offer_search(_request: Request, inbox_item: InboxItem) -> Screen:
     """Add "Search for it" to the offer under a typed text."""
     if not inbox_item.html:
         return screen()
-    search = SearchForItem(inbox_item.id, index=0, count=len(inbox_item.html))
+    search = SearchForItem(inbox_item.id)
     return screen(buttons=[Button(Text("inbox-search"), search).as_fallback()])
 
 

@@ -20,7 +20,7 @@ async def cluster(world: World) -> World:
 
 
 async def test_statements_do_not_grow_with_the_years(cluster: World) -> None:
-    others = ("/minutes", "/decisions", "/polls", "/bodies/1")
+    others = ("/minutes", "/decisions", "/bodies/1")
     paths = (*EVERYDAY, *LISTS, *others, "/action-items")
     texts = (*COMMANDS, *LISTS)
     assert await find_growth(cluster, count_statements, paths, texts) == {}

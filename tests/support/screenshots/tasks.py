@@ -170,7 +170,7 @@ async def options(tour: Tour) -> None:
 
 
 async def polls(tour: Tour) -> None:
-    await tour.opens("/polls")
+    await tour.opens("/ballots")
     await tour.site.follows(tour.texts.date_poll)
     await tour.camera.site("task-polls", tour.site)
 

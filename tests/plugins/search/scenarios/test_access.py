@@ -161,7 +161,7 @@ async def test_an_outsider_opens_no_section_of_the_members(cluster: World, perso
 async def test_a_forged_button_does_not_read_what_another_person_typed(cluster: World) -> None:
     await cluster.says(MEMBER, "Личное дело")
     [(item_id,)] = await cluster.rows("SELECT max(id) FROM inbox_items")
-    button = SearchForItem(item_id, 0, 100)
+    button = SearchForItem(item_id)
     assert "Личное дело" in await press_old(cluster, MEMBER, button)
     for person in (OTHER_MEMBER, ORGANISER):
         assert "Личное" not in await press_old(cluster, person, button)

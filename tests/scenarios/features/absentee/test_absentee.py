@@ -9,6 +9,7 @@ import pytest
 from bot.features.absentee.callbacks import CloseEarly
 from bot.features.absentee.proposals import propose
 from bot.features.assembly import callbacks
+from bot.features.assembly.callbacks import ShowBallots
 from bot.features.assembly.models import (
     AbsenteeVote,
     Ballot,
@@ -22,7 +23,6 @@ from bot.features.assembly.models import (
 from bot.features.assembly.operations import votes
 from bot.features.people.listings.services import add_listing, set_role
 from bot.features.people.models import ListingDetails, ListingRole
-from bot.features.polls.callbacks import ShowPolls
 from bot.framework.forms.callbacks import ResumeForm
 from bot.framework.request import Request
 from bot.runtime.delivery.channel import SendFailure, SendOutcome
@@ -241,7 +241,7 @@ async def test_tabs_list_polls_too_and_show_outcomes(cluster: World):
     await cluster.presses(ORGANISER, ru("form-send-poll"))
     await cluster.presses(ANNA, "Рано")
 
-    shown = await press(cluster, ANNA, ShowPolls())
+    shown = await press(cluster, ANNA, ShowBallots())
     assert f"Где провести форум?\n{ru('ballots-awaits-answer')}" in shown
     assert f"Когда обедаем?\n{ru('ballots-has-answered')}" in shown
     assert ru("ballots-no-results") in await cluster.presses(ANNA, ru("ballots-tab-closed"))

@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from bot.features.announcements.callbacks import NewAnnouncement
 from tests.support.labels import ru
 from tests.support.steps.announcements import (
     ANNA,
@@ -113,7 +112,3 @@ async def test_staff_write_to_one_organisation_from_its_card(cluster: EmailWorld
 
     await open_organisation(cluster, "СтериУпак", person=BORIS)
     assert ru("announcement-write-to") not in await cluster.all_labels(BORIS)
-
-
-async def test_button_of_version_1_0_still_opens_the_form(cluster: EmailWorld) -> None:
-    assert cluster.app.context.renderer.codec.decode("nw") == NewAnnouncement()

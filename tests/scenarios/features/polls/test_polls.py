@@ -368,7 +368,7 @@ async def test_poll_is_created_on_the_page_and_answered_from_an_email(tmp_path: 
         await add_voters(world, *VOTING)
         await link_email(world, FIRST)
         staff = await telegram_user_browser(world, ORGANISER)
-        await staff.opens("/polls")
+        await staff.opens("/ballots")
         await staff.presses(ru("poll-new"))
         await staff.fills(poll_question="Где встретимся?", poll_options="В зале\nВ парке")
         await staff.presses(ru("form-send-poll"))
