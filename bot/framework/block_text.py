@@ -25,8 +25,6 @@ def list_lines(block: RenderedBlock) -> list[str]:
             lines = [figure_text(block, figure) for figure in block.figures]
         case "facts":
             lines = [f"<b>{row.cells[0]}:</b> {row.cells[1]}" for row in block.rows]
-        case "bars":  # queued by version 1.0, whose chat messages are laid out already
-            lines = [f"• {row.cells[0]}" for row in block.rows]
         case _:
             lines = [block.html]
     return [line for line in lines if line]

@@ -56,7 +56,7 @@ class Style(NamedTuple):
     """Either "date", the tone of a `Status`, or "" for nothing."""
     done: int = 0
     total: int = 0
-    """These two are only in messages that version 1.0 queued. Nothing reads them."""
+    """Nothing reads these two. They keep the places of the later fields in stored messages."""
     options: tuple[RenderedButton, ...] = ()
     """Those of a `Choice`."""
     field_date: str = ""
@@ -150,7 +150,6 @@ BlockKind = Literal[
     "facts",
     "table",
     "section",
-    "bars",
     "chart",
     "email",
 ]
@@ -167,8 +166,6 @@ class RenderedBlock:
     """Those of a table, the facts, or the `Heading.meta`."""
     columns: tuple[str, ...] = ()
     """Their labels, in plain text."""
-    main_columns: int = 0
-    """Only in messages that version 1.0 queued. Nothing reads it."""
     is_numbered: bool = False
     chart: Chart[str] | None = None
     style: Style | None = None
@@ -237,7 +234,7 @@ class RenderedScreen:
     is_resent: bool = False
     """See `Screen.is_resent`."""
     language: str = ""
-    """That of a queued message; "" in a direct reply, and if version 1.0 queued it."""
+    """That of a queued message; "" in a direct reply."""
     sender_id: int = 0
     """The organiser whose action queued the message, and who signs its email; 0 if none did."""
 
@@ -351,7 +348,8 @@ def _mark_button(button: RenderedButton) -> RenderedButton:
 
 
 def _load_block(fields: dict[str, Any]) -> RenderedBlock:
-    """Load a block. One that an earlier version stored lacks the fields that were added since."""
+    """Load a block. A stored one may lack the fields that have a default."""
+    fields.pop("main_columns", None)  # stored messages may have it
     fields["rows"] = tuple(_load_row(row) for row in fields["rows"])
     fields["columns"] = tuple(fields["columns"])
     if fields["chart"] is not None:

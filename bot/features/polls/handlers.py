@@ -214,11 +214,6 @@ def close_at_deadline(job: JobContext) -> None:
         services.close(job, poll)
 
 
-def refresh_notices(job: JobContext) -> None:
-    """Run a job left by version 1.1.0, in which members' notices were live cards."""
-    job.refresh_live_cards(callbacks.ShowPoll(int(job.key)))
-
-
 routes.job(
     services.CLOSING_JOB,
     close_at_deadline,
@@ -226,7 +221,6 @@ routes.job(
     about="poll",
     is_closing=True,
 )
-routes.job(services.REFRESH_JOB, refresh_notices, Text("failed-job-update-copies"), about="poll")
 routes.job(
     services.MEMBERS_JOB, services.update_members, Text("failed-job-send-poll"), about="poll"
 )

@@ -20,7 +20,6 @@ from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 
 CLOSING_JOB = "close poll"
-REFRESH_JOB = "refresh poll"
 MEMBERS_JOB = "update poll members"
 
 

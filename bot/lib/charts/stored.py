@@ -20,7 +20,7 @@ def list_kinds() -> dict[str, type[Chart[str]]]:
 
 
 def load_chart(fields: dict[str, Any]) -> Chart[str] | None:
-    """Return the chart, or None for one of version 1.0 or of a deleted plug-in.
+    """Return the chart, or None if its kind is unknown, as that of a deleted plug-in is.
 
     Its message then goes without it.
     """

@@ -55,7 +55,6 @@ class Scheduler(SleepingWorker):
         self._job_types = job_types
         self._quarantine = quarantine
         self._failpoints = failpoints
-        self._is_starting = True
 
     async def _run_once(self) -> datetime | None:
         try:
@@ -74,13 +73,10 @@ class Scheduler(SleepingWorker):
         """
         while await self._database.transaction(self._run_batch):
             self._failpoints.reach("due-committed")
-        self._is_starting = False
 
     def _run_batch(self, store: Store) -> int:
         """Run some of the due jobs, and return how many there were."""
         now = self._now()
-        if self._is_starting:
-            self._resume_closing_jobs(store, now)
         jobs = store.jobs.list_due(now, limit=JOB_BATCH_SIZE)
         if not jobs:
             return 0
@@ -101,12 +97,6 @@ class Scheduler(SleepingWorker):
         if job_type.about == ANY_RECORD and record_type not in self._app.features.record_types:
             return UNKNOWN_JOB
         return job_type
-
-    def _resume_closing_jobs(self, store: Store, now: datetime) -> None:
-        """Take up the closing jobs that version 1.0.0 gave up."""
-        for job in store.jobs.list_failed():
-            if self._type_of(job).is_closing:
-                store.jobs.resume(job, now)
 
     def _run_job(self, store: Store, job: Job, now: datetime) -> None:
         working_time = self._app.calendar.next_working_time(now)

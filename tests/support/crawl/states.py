@@ -116,7 +116,7 @@ STATES = (
     State(
         [home.RunJobAgain(0), home.RunJobAgain(9000)],
         sql="""INSERT INTO jobs (id, kind, key, due_at, not_before, state, finished_at)
-            VALUES (9000, 'refresh poll', '999', 0, 0, 'failed', 0)""",
+            VALUES (9000, 'update poll members', '999', 0, 0, 'failed', 0)""",
     ),
     State([forms.RestartForm, forms.DeleteDraft], _FIND_DRAFT),
     State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),

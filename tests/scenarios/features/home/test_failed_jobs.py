@@ -234,17 +234,3 @@ async def test_hall_ballot_takes_no_vote_while_its_meeting_cannot_be_closed(clus
     cluster.clock.tick(hours=72)
     with pytest.raises(Refusal):
         await assembly.cast_vote(cluster, ballot, MEMBER + 1, "for")
-
-
-async def test_closing_that_was_given_up_is_resumed_at_the_start_without_an_extension(
-    cluster: World,
-) -> None:
-    vote = await send_vote(cluster)
-    await give_up(cluster, WATCH_JOB, vote.id)
-    cluster.clock.current_time = vote.ends_at + timedelta(days=30)
-    restarted = await cluster.restart()
-    restarted.app.context.availability.up_since = restarted.clock.now()
-    await restarted.settle()
-    closed = await latest_vote(restarted)
-    assert closed.closed_at
-    assert closed.ends_at == vote.ends_at
