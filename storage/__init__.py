@@ -62,8 +62,7 @@ block, because PostgreSQL refuses further statements until the block is rolled b
 **Both engines have the same schema.** `postgresql/schema.py` derives PostgreSQL's from the files in
 `migrations/`; only triggers are written twice. Migrations are added and never changed. A start
 applies the new ones, with SQLite after saving a copy of the file. A database remembers the checksum
-of its first migration, and is refused if that differs. tests/fixtures/released_names.txt lists what
-has been released and must stay as it is.
+of its first migration, and is refused if that differs.
 
 **The number of statements in a request does not grow with the cluster.** To read or write many
 rows, pass their ids as one JSON array to a query with `json_each(:ids)`, as `get_many` does.

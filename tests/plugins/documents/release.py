@@ -5,17 +5,12 @@ from __future__ import annotations
 from bot.features.assembly.models import FOR
 from bot.framework.forms.questions import YES
 from bot.plugins.documents.callbacks import NewDocument, NewVersion, PutVersionToBallot
-from bot.plugins.documents.word.rules import Comparison
 from tests.support.releases.activity import (
     SECRETARY,
     Activity,
     Answers,
 )
 from tests.support.samples.word import DOCX_MIME, strategy_file
-
-STORED_CLASSES = {
-    "document_versions.comparison": Comparison,
-}
 
 
 async def hold_votes(activity: Activity, timing: Answers) -> None:

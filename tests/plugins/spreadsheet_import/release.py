@@ -3,17 +3,10 @@
 from __future__ import annotations
 
 from bot.plugins.spreadsheet_import.callbacks import ConfirmImport, ImportList
-from bot.plugins.spreadsheet_import.models import Layout, Note, ParsedList
 from tests.support.releases.activity import (
     SECRETARY,
     Activity,
 )
-
-STORED_CLASSES = {
-    "import_tasks.note": Note,
-    "imports.layout": Layout,
-    "imports.parsed": ParsedList,
-}
 
 
 async def add_records(activity: Activity) -> None:

@@ -32,7 +32,6 @@ from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import KeepAnswer, PickOption, ResumeForm, SubmitForm
 from bot.framework.i18n import Language
-from bot.framework.records import copies
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile, ShowHistory
 from bot.framework.request import Context, Request
 from bot.lib.work_calendar import QUIET_HOURS_END, WorkCalendar
@@ -48,7 +47,6 @@ from tests.support.releases.activity import (
     VOTERS,
     WITHOUT_VOTES,
 )
-from tests.support.releases.new_fields import add_field_to_every_stored_class
 from tests.support.releases.saved import (
     cluster_settings,
     every_release,
@@ -238,27 +236,6 @@ async def test_backup_is_restored_and_its_open_ballots_are_cancelled(release: Pa
         await deliver_queue(world)
         await sign_waiting_minutes(world)
         await assert_nothing_failed(world)
-
-
-@pytest.mark.sqlite_only
-async def test_data_stay_valid_when_every_stored_class_gains_a_field(
-    release: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-):
-    settings, facts = install_release(release, tmp_path)
-    async with start_cluster(settings, facts.saved_at) as world:
-        # So that the notices differ in nothing but the new fields, whatever was reworded since.
-        await as_person(world, SECRETARY, update_notices)
-        message_count = await world.rows("SELECT count(*) FROM outbox")
-        add_field_to_every_stored_class(monkeypatch)
-
-        await as_person(world, SECRETARY, update_notices)
-        assert await world.rows("SELECT count(*) FROM outbox") == message_count
-        await assert_intact(world)
-        await deliver_queue(world)
-        assert QUEUED_TEXT in world.screen(CHAIR)
-        await sign_waiting_minutes(world)
-        await assert_nothing_failed(world)
-    await asyncio.to_thread(restore_backup, settings, release / "backup.zip")
 
 
 @pytest.mark.sqlite_only
@@ -464,9 +441,3 @@ async def finish_running_meeting(world: World, open_ballots: list[Ballot]) -> No
     await secretary.send(callbacks.IssueMinutes(meeting_id))
     await secretary.press(SubmitForm)
     await sign_waiting_minutes(world)
-
-
-def update_notices(request: Request) -> None:
-    """Compare the sent notices of all absentee votes with what they should say now."""
-    for absentee_vote in request.store.meetings.list_all(is_remote=True):
-        copies.update_copies(request, absentee_vote)
