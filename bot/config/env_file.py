@@ -136,7 +136,7 @@ def _check_not_truncated(binding: Binding, *, path: Path) -> None:
 
 
 def _check_data_dir_is_written_out(binding: Binding, *, path: Path) -> None:
-    """Reject `DATA_DIR=${HOME}/veche`, which 1.0.0 expanded: now it would name an empty folder."""
+    """Reject `DATA_DIR=${HOME}/veche`, which is not expanded and would name an empty folder."""
     if binding.key == "DATA_DIR" and "${" in (binding.value or ""):
         raise SettingsError(
             f"{path.name}, line {_line_number(binding)}: variables are not expanded in DATA_DIR; "

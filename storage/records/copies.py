@@ -87,7 +87,7 @@ class CopyRepository(Repository):
     def find_notice_time(self, subject: Subject, queued_at: datetime) -> datetime:
         """Return when the notice that was queued at this time went out.
 
-        The two differ after an outage, and for versions before 1.2, which waited out quiet hours.
+        The two differ after an outage, or if the notice was queued for a later time.
         """
         sent_at = self._sql.value(
             "find_notice_sent_time", type=subject.type, id=subject.id, queued_at=queued_at

@@ -27,7 +27,7 @@ LEGAL_FORM_TITLES = {
     "other": Text("guide-option-other"),
 }
 _FORMER_ENGLISH_WORDS = {"guide-option-nao": "Non-public JSC (AO)"}
-"""Ready-made words, by locale key, that ballots of version 1.1.0 have stored."""
+"""Other ready-made words, by locale key, that a stored ballot may have."""
 
 
 def show_question(question: str, shorten: Callable[[str], str] = str) -> Text:

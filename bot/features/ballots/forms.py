@@ -97,7 +97,7 @@ _FORMER_MAJORITIES = {
     ),
     "all": VotingTerms(threshold=Threshold.UNANIMOUS, base=ThresholdBase.ELIGIBLE),
 }
-"""Drafts and ballots of version 1.1.0 may have these. Now the body alone sets the base."""
+"""A stored ballot may have these, and an edit keeps them. For a new one the body sets the base."""
 _MAJORITIES = {
     "body": VotingTerms(),
     **{answer: VotingTerms(threshold=share) for answer, share in _STRICTER_THRESHOLDS.items()},

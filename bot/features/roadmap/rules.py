@@ -117,7 +117,7 @@ def may_redate(items: Sequence[ActionItem]) -> bool:
 
 
 def has_estimated_day(item: ActionItem) -> bool:
-    """Return whether the template of version 1.1.0 took a step as done without asking.
+    """Return whether a step of the template is stored as done, though nobody said so.
 
     Its day is then only the template's estimate, until somebody edits the step.
     """

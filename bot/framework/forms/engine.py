@@ -393,7 +393,7 @@ def lacks_initial_answers(form: Form, draft: Draft) -> bool:
     """Return whether the form seems to have gained a question since the draft was begun.
 
     A form opens with all its defaults, an edit also with the record's values, and a draft reaches
-    the review only when it is complete. A draft that shows otherwise comes from an older version.
+    the review only when it is complete.
     """
     for question in _list_untouched_questions(form, draft):
         if question.default is not None:

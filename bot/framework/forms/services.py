@@ -102,9 +102,9 @@ def _look_up_facts(request: Request, form: Form) -> dict[str, str]:
 
 
 def fit_to_form(request: Request, draft: Draft) -> Draft:
-    """Return a stored draft as the present version of its form needs it. Nothing is saved.
+    """Return a stored draft as its form now needs it. Nothing is saved.
 
-    After an upgrade, the form may have other questions than when the draft was begun. A new one
+    A form made from data may have other questions than when the draft was begun. A new one
     gets the answer with which it would open, or else is asked. Call this on every draft that is
     loaded to be shown or answered, once its form is authorised.
     """

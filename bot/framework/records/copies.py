@@ -401,7 +401,7 @@ def _plan_update(
             old = parse(copy.body)
             identity = id(screens[copy.id])
             body = render(identity, copy.language, old.sender_id, is_resent=old.is_resent)
-        if body and parse(body) == parse(copy.body):  # an older version's JSON has fewer fields
+        if body and parse(body) == parse(copy.body):  # stored JSON may have other fields
             continue
         if copy.is_being_sent:
             plan.being_sent.append(copy)

@@ -212,7 +212,7 @@ def check_ballot_may_open(context: Context, ballot: Ballot) -> None:
     if obstacle := find_obstacle(context, version):
         raise obstacle
     question = ballot_question(context, version)
-    # A ballot that was prepared in version 1.1.0 names the file too.
+    # The stored question of a ballot that waits to open may name the file too.
     with_file = Text.of(
         "version-ballot-with-file", question=question, name=file_name(context, version.file)
     )

@@ -116,7 +116,6 @@ def _build_form(request: Request, _subject: int) -> Form:
 
 
 REPORT_FORM = Form("report_period", (), build_for=_build_form)
-"""Its name is that of version 1.0.0, which asked for two days."""
 
 
 def _check_texts(request: Request, draft: Draft, _year: str) -> Screen | None:

@@ -87,7 +87,7 @@ async def test_two_organisers_keep_each_others_changes_and_a_conflict_is_asked_a
     assert await load(world) == expected
 
 
-async def test_a_specialisation_of_an_earlier_version_stays_until_she_removes_it(world: World):
+async def test_a_stored_specialisation_stays_until_she_removes_it(world: World):
     await save(world, ClusterProfile(specialisation="Медизделия"))
     await (await open_form(world)).fills(dossier_about="О нас.")
     assert "Медизделия" in (await download_dossier(world)).text

@@ -201,7 +201,6 @@ async def test_a_value_that_changed_since_the_preview_is_not_replaced_unseen(
 
 
 async def test_a_list_that_was_read_without_its_other_columns_is_imported(cluster: World) -> None:
-    """Version 1.0.0 stored neither them nor the answers about them."""
     await paste_list(cluster, FIRST_LIST)
     [(stored,)] = await cluster.rows("SELECT parsed FROM imports")
     fields = json.loads(stored)

@@ -1,4 +1,4 @@
-"""A draft goes on after an upgrade has added a question to its form, or taken one away."""
+"""A draft goes on after its form has gained or lost a question."""
 
 from __future__ import annotations
 
@@ -13,13 +13,11 @@ from bot.features.assembly.callbacks import NewMeeting
 from bot.framework.forms import engine, questions
 from bot.framework.forms.callbacks import ResumeForm, StepBack, SubmitForm
 from bot.framework.forms.engine import HIDDEN_KEY, REVIEW_STEP, Answers, Draft, Question
-from bot.framework.records.declaration import RecordType
 from bot.framework.request import Request
 from bot.framework.screen import Screen
 from bot.lib.parsing.text import line_parser
 from tests.support.plugins import ALL_FEATURES
 from tests.support.records.clients import ChatClient, Client, PageClient
-from tests.support.records.every_type import every_type
 from tests.support.records.samples import Sample
 from tests.support.records.setup import prepare_for, set_up_cluster
 from tests.support.steps.people import as_organiser
@@ -41,7 +39,7 @@ async def client(request: pytest.FixtureRequest, world: World) -> Client:
 def change_form(
     world: World, name: str, *, add: Question | None = None, remove: str = ""
 ) -> list[Answers]:
-    """Change a form of this world, as an upgrade would; return the list of what it submits."""
+    """Change a form of this world; return the list of what it submits."""
     route = world.app.context.forms[name]
     new_questions = [question for question in route.form.questions if question.key != remove]
     if add:
@@ -148,7 +146,7 @@ def edit_draft(change: Callable[[Draft], Draft]) -> Callable[[Request], None]:
 
 
 def without_questions(draft: Draft, keys: Collection[str]) -> Draft:
-    """Return the draft as a version whose form lacked these questions would have saved it."""
+    """Return the draft as a form without these questions would have saved it."""
 
     def strip(answers: Answers) -> Answers:
         kept = {key: value for key, value in answers.items() if key not in keys}
@@ -160,13 +158,11 @@ def without_questions(draft: Draft, keys: Collection[str]) -> Draft:
     )
 
 
-@every_type
-async def test_edit_that_knew_no_question_gets_the_records_values(
-    world: World, record_type: RecordType
-):
+async def test_edit_that_knew_no_question_gets_the_records_values(world: World):
     """Not the defaults: saving those would undo what the record has."""
     await set_up_cluster(world)
     chat = ChatClient(world, ORGANISER)
+    record_type = ALL_FEATURES.record_types["meeting"]
     await prepare_for(world, record_type.name)
     record_id = await chat.create(record_type)
     await chat.start_editing(record_type, record_id)

@@ -320,7 +320,7 @@ async def test_erasing_old_values_takes_back_the_messages_that_quote_them(cluste
 
 
 @pytest.mark.parametrize(("length", "is_in_place"), [(10, True), (1100, False)])
-async def test_a_captioned_notice_of_an_older_version_is_corrected(
+async def test_a_captioned_notice_is_corrected(
     cluster: World, length: int, is_in_place: bool
 ) -> None:
     with delayed_delivery(cluster):

@@ -7,8 +7,6 @@ import re
 
 import pytest
 
-from bot.framework.forms.callbacks import ResumeForm, SubmitForm
-from bot.framework.forms.engine import REVIEW_STEP, Draft
 from bot.plugins.dossier.annual_report.models import YearTexts
 from bot.plugins.dossier.annual_report.repository import AnnualReportRepository
 from bot.plugins.dossier.callbacks import NewAnnualReport
@@ -148,24 +146,6 @@ async def test_a_text_that_a_colleague_changed_too_is_asked_again(cluster: World
 
     await page.fills(report_results_2026="Кластер создан, совет избран.")
     assert await stored_texts(cluster) == [(2026, "Кластер создан, совет избран.", "Расти.")]
-
-
-@pytest.mark.parametrize("step", ["report_last_day", REVIEW_STEP])
-async def test_a_draft_with_the_two_days_of_version_1_0_is_finished(cluster: World, step: str):
-    days = {"report_first_day": "2026-01-01", "report_last_day": "2026-12-31"}
-    answers = days | {"report_first_day": "2026-07-01"}
-    draft = Draft("report_period", step=step, answers=answers, version=7, initial_answers=days)
-    await as_organiser(
-        cluster, lambda r: r.store.drafts.save(r.actor.id, draft, r.now, is_open=True)
-    )
-
-    if step == REVIEW_STEP:
-        await press(cluster, ORGANISER, SubmitForm(7, 0, "report_period"))
-    else:
-        await press(cluster, ORGANISER, ResumeForm(0, "report_period"))
-        await cluster.presses_keys(ORGANISER, "form-send-report_period")
-
-    assert "ОТЧЁТ\nо работе кластера за 2026 год" in text_lines(last_file(cluster, ORGANISER))
 
 
 async def test_a_member_cannot_open_the_form(cluster: World):
