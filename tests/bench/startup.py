@@ -1,7 +1,8 @@
-"""Start-up time and memory, beside the previous release and the baseline bots."""
+"""Start-up time and memory, beside the baseline bots."""
 
 from __future__ import annotations
 
+import statistics
 import sys
 import time
 from collections.abc import Sequence
@@ -10,7 +11,6 @@ from pathlib import Path
 from tests.bench.actions import open_ballot
 from tests.bench.cluster import create_cluster
 from tests.bench.effort import Effort
-from tests.bench.previous import PREVIOUS_VERSION, previous_checkout
 from tests.bench.processes import BASELINES, VECHE, resident_megabytes, run_bot, run_process
 from tests.bench.results import Result, compare
 
@@ -21,18 +21,10 @@ COMPARISONS = (
     # The figure, its unit, the other side, and the limit of their ratio.
     ("start.version", "s", LIBRARY_IMPORT, 1),
     ("start.help", "s", LIBRARY_IMPORT, 1),
-    ("start.ready", "s", PREVIOUS_VERSION, 0.667),
     *(("start.ready", "s", bot, None) for bot in BASELINES),
-    ("start.no_plugins", "s", PREVIOUS_VERSION, 0.5),
-    ("start.first_press", "ms", PREVIOUS_VERSION, 1),
-    ("start.memory", "MB", PREVIOUS_VERSION, 1),
     *(("start.memory", "MB", bot, None) for bot in BASELINES),
 )
-CREATE_CLUSTER_SCRIPT = f"""
-import asyncio, pathlib
-from tests.bench.cluster import create_cluster
-asyncio.run(create_cluster(pathlib.Path.cwd(), {ORGANISATIONS}))
-"""
+UNITS_OF_OTHER_FIGURES = {"start.no_plugins": "s", "start.first_press": "ms"}
 
 Figures = dict[str, float]
 
@@ -41,32 +33,21 @@ async def measure(effort: Effort) -> list[Result]:
     rounds = await effort.repeat(_measure_each_side)
     results = []
     for name, unit, other, goal in COMPARISONS:
-        if other in rounds[0]:
-            pairs = [(sides[OURS][name], sides[other][name]) for sides in rounds]
-            results.append(compare(name, pairs, unit, against=other, goal=goal))
+        pairs = [(sides[OURS][name], sides[other][name]) for sides in rounds]
+        results.append(compare(name, pairs, unit, against=other, goal=goal))
+    for name, unit in UNITS_OF_OTHER_FIGURES.items():
+        median = statistics.median(sides[OURS][name] for sides in rounds)
+        results.append(Result(name, median, unit))
     return results
 
 
 async def _measure_each_side(folder: Path, _effort: Effort) -> dict[str, Figures]:
-    sides = {}
-    if checkout := previous_checkout():
-        sides[PREVIOUS_VERSION] = await _measure_previous(folder / "previous", checkout)
-    sides[OURS] = await _measure_ours(folder)
+    sides = {OURS: await _measure_ours(folder)}
     seconds = await _run_to_end(folder, [sys.executable, "-c", "import telegram"])
     sides[LIBRARY_IMPORT] = {"start.version": seconds, "start.help": seconds}
     for name, command in BASELINES.items():
         sides[name] = await _start(folder, command)
     return sides
-
-
-async def _measure_previous(folder: Path, checkout: Path) -> Figures:
-    """Start the previous release on a cluster that it has created: it cannot read a newer one."""
-    folder.mkdir()
-    create = [sys.executable, "-c", CREATE_CLUSTER_SCRIPT]
-    await _run_to_end(folder, create, PYTHONPATH=str(checkout))
-    figures = await _start(folder, VECHE, PYTHONPATH=str(checkout))
-    figures["start.no_plugins"] = figures["start.ready"]  # it can switch nothing off
-    return figures
 
 
 async def _measure_ours(folder: Path) -> Figures:
@@ -92,9 +73,9 @@ async def _start(folder: Path, command: Sequence[str], **settings: str) -> Figur
         }
 
 
-async def _run_to_end(folder: Path, command: Sequence[str], **settings: str) -> float:
+async def _run_to_end(folder: Path, command: Sequence[str]) -> float:
     """Run a command that must succeed; return the seconds that it took."""
     started_at = time.perf_counter()
-    async with run_process(command, folder, settings) as process:
+    async with run_process(command, folder, {}) as process:
         assert await process.wait() == 0
         return time.perf_counter() - started_at

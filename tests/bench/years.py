@@ -11,7 +11,7 @@ import httpx
 
 from bot.sandbox.demo.cluster import ORGANISERS, load_participants
 from tests.bench.effort import Effort
-from tests.bench.page_timer import time_page
+from tests.bench.pages import time_page
 from tests.bench.results import Pair, Result, compare
 from tests.support.demo import open_demo
 from tests.support.web_client import FakeMailer, WebClient, telegram_user_browser
