@@ -17,7 +17,7 @@ from bot.framework.i18n import Language
 from bot.framework.problems import Problem
 from bot.framework.rendering import Renderer
 from bot.framework.request import Context, Request
-from bot.framework.screen import Button, Text
+from bot.framework.screen import Button, Screen, Text
 from bot.lib.address import TELEGRAM
 from bot.lib.expiring_cache import ExpiringCache
 from bot.lib.work_calendar import WorkCalendar
@@ -63,6 +63,8 @@ class AppContext:
     """Returns the page for a command that the user does not have, if its name suggests one."""
     list_ways_out: Callable[[Request], tuple[Button, ...]]
     """Returns the buttons under an apology."""
+    offer_tasks: Callable[[Request, Screen], Screen]
+    """Turns the home screen into the answer to an outdated button, which offers "My tasks"."""
     new_ref: Callable[[], str]
     """Generates a random opaque reference, such as a person's in the journal."""
     hash_address: Callable[[str], str]

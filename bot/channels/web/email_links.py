@@ -37,6 +37,7 @@ from bot.channels.web.login import OLD_LINK_PARAMETER, EmailLogin
 from bot.channels.web.redirects import to_status
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import is_same_origin, read_form_field
+from bot.features.home.callbacks import ShowTasks
 from bot.framework.email_links import find_subject_page, is_open_to_link
 from bot.framework.i18n import Language, refusal_text
 from bot.framework.policies import decode_and_authorise
@@ -143,9 +144,21 @@ class EmailLinkPages:
         session = await self._find_own_session(request, link)
         if "file" in request.query_params or self._is_file(data):
             return self._download(request, link, data, session or link.sender)
+        if request.path_params.get("path") and not data:
+            return await self._show_outdated(request, link)
         if session:
             return redirect(self._ordinary_path(data))
         return await self._show_page(request, link, data)
+
+    async def _show_outdated(self, request: HttpRequest, link: EmailLink) -> Response:
+        """Say that a button is outdated and offer "My tasks", above the link's subject."""
+        translate = self._app.renderer.translator.to_plain_text
+        language = Language(link.recipient.language)
+        tasks_url = self._app.public_url + self._codec.paths[ShowTasks]
+        tasks = RenderedButton(translate(Text("menu-tasks"), language), "", url=tasks_url)
+        alert = translate(Text("button-expired"), language)
+        status = Reply(RenderedScreen("", alert=alert, actions=(tasks,)), refused=True)
+        return await self._show_page(request, link, "", status)
 
     async def _show_page(
         self, request: HttpRequest, link: EmailLink, data: str, status: Reply | None = None
@@ -177,6 +190,8 @@ class EmailLinkPages:
         if not is_same_origin(request):
             return await self._show_page(request, link, self._named_data(request))
         data = await read_form_field(request, "data")
+        if data and self._codec.find(data) is None:
+            return await self._show_outdated(request, link)
         if not self._is_open(link, data):
             return await self._ask_to_sign_in(request, link, data)
         reply = await self._dispatch(link, data)

@@ -161,11 +161,18 @@ class WebRoutes:
         viewer = await self.pages.read_as(visitor, load_viewer)
         if not viewer.is_registered:
             return redirect("/")
-        data = urls.to_callback_data(self.pages.app_context.renderer.codec, path)
+        codec = self.pages.app_context.renderer.codec
+        data = urls.to_callback_data(codec, path)
+        is_outdated = bool(data) and codec.find(data) is None
         is_closed_to_roles = await self.pages.read_as(visitor, partial(is_forbidden, data=data))
         code = 403 if is_closed_to_roles else 404
         response = self.pages.render_in_layout(
-            visitor, viewer, "missing.html", code=code, reason=refusal_text(refusal)
+            visitor,
+            viewer,
+            "missing.html",
+            code=code,
+            reason=refusal_text(refusal),
+            is_outdated=is_outdated,
         )
         response.status_code = code
         return response

@@ -60,6 +60,18 @@ def menu_screen(request: Request) -> Screen:
     return replace(menu, source=callbacks.ShowMenu())
 
 
+def offer_tasks(request: Request, menu: Screen) -> Screen:
+    """Add "My tasks" to a menu, even if there are none. The website opens that page instead."""
+    if not request.has_permission(Permission.READ):
+        return menu
+    if request.sender.session:
+        return my_tasks.tasks_screen(request)
+    show_tasks = callbacks.ShowTasks()
+    if any(button.callback == show_tasks for button in menu.buttons):
+        return menu
+    return menu.prepend_buttons(Button(Text("menu-tasks"), show_tasks, row=_TASKS_ROW))
+
+
 def _heading(request: Request) -> Heading:
     return Heading(request.app.cluster_name, summary=standing.describe(request))
 

@@ -135,7 +135,10 @@ class Router:
         try:
             callback = decode_and_authorise(request, data)
         except Refusal as refusal:
-            return self._with_refusal(request, self._app.show_home(request, None), refusal)
+            home = self._app.show_home(request, None)
+            if self._app.renderer.codec.find(data) is None:
+                home = self._app.offer_tasks(request, home)
+            return self._with_refusal(request, home, refusal)
         route = self._app.routes[type(callback)]
         response = self._run_route(request, route, callback, is_new=is_new)
         # Only the card may take a notice's place. The menu stands in for one that is gone.
