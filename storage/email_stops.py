@@ -21,7 +21,7 @@ class EmailStopRepository(Repository):
 
     The key is generated with the first stop and kept in the database, so that stops survive a
     restore on another machine and a change of any secret. A stop is the hash of `mailbox_key`;
-    version 1.0.0 hashed the address as it was written, so its usual spellings are looked up too.
+    a stored one may be that of the address as written, so its usual spellings are looked up too.
     """
 
     def add(self, address: str, now: datetime) -> None:

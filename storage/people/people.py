@@ -36,7 +36,7 @@ class PersonRepository(Repository):
     def as_stored(self, address: Address) -> Address:
         """Return the spelling under which somebody has this mailbox, or else the address itself.
 
-        Version 1.0.0 could give two spellings to two people. Each of them keeps their own.
+        Two stored people may have two spellings of one mailbox. Each of them keeps their own.
         """
         if address.channel != EMAIL:
             return address

@@ -40,8 +40,8 @@ from bot.framework.request import Context
 from bot.lib.parsing.person_names import is_full_name
 from bot.lib.parsing.text import join_filled
 
-_OLD_EXCERPT_CHARS = 200
-"""How much of a resolution version 1.0.0 showed above its Sign button."""
+_LONG_TEXT_CHARS = 200
+"""A text above this length adds to the `fingerprint`."""
 
 
 def collect(context: Context, meeting: Meeting, previous: Content | None = None) -> Content:
@@ -222,20 +222,20 @@ def with_current_dissents(context: Context, meeting_id: int, content: Content) -
 def fingerprint(content: Content, dissents: Sequence[Dissent]) -> int:
     """Return a number for what a signer is shown, which the Sign button carries.
 
-    It changes when a dissent is added, reworded or withdrawn. It also covers what the messages of
-    version 1.0.0 left out, typed resolutions and the ends of long questions, so that a button of
-    that version signs only if its message said everything.
+    It changes when a dissent is added, reworded or withdrawn. It also covers typed resolutions and
+    long texts, so that a button under a shortened message does not sign. Any change to the formula
+    stops the Sign buttons that are already sent or queued.
     """
     shown: list[object] = []
     for dissent in dissents:
         shown.append((dissent.ballot_id, dissent.organisation_id, dissent.text))
-        if len(dissent.text) > _OLD_EXCERPT_CHARS:  # version 1.1.0 showed only its beginning
+        if len(dissent.text) > _LONG_TEXT_CHARS:
             shown.append(dissent.text)
     for section in content.sections:
         if section.item.decided:
             shown.append(section.item.decided)
     for result in content.results:
-        if len(result.ballot.question) > _OLD_EXCERPT_CHARS:
+        if len(result.ballot.question) > _LONG_TEXT_CHARS:
             shown.append(result.ballot.question)
     return crc32(repr(shown).encode())
 

@@ -127,7 +127,7 @@ def _spell_mailboxes_alike(context: Context, entries: Sequence[Entry]) -> list[E
             stored = context.store.people.as_stored(email_address(email))
             spelling = spellings.setdefault(mailbox_key(email), stored.value)
             if spelling != stored.value and context.store.people.find_by_address(stored):
-                spelling = stored.value  # version 1.0.0 gave two spellings to two people
+                spelling = stored.value  # two stored people have a spelling each
             if spelling != email.lower():
                 values["email"] = spelling
         respelled.append(replace(entry, values=values))
