@@ -49,8 +49,8 @@ connection class (`connect(factory=...)`) with one more statement, which calls a
 **There is one writer.** While the bot runs, console commands only read the database. Important
 invariants are nevertheless also constraints of the schema.
 
-**With PostgreSQL, the writer's connection holds an advisory lock,** and the worker process that has
-it is the cluster's owner. Other workers forward requests to the owner. A worker that loses the
+**With PostgreSQL, the writer's connection holds an advisory lock,** and the process that has
+it is the cluster's owner. Any other process waits for the lock. An owner that loses the
 connection can no longer write. It discards its `App`, whose memory may be stale, and competes for
 the lock again.
 

@@ -184,7 +184,6 @@ def build_app(
         mailer = smtp_client
     cluster_metrics = ClusterMetrics(
         metrics or Metrics(),
-        settings.cluster_id,
         database,
         backups_dir=settings.backups_dir,
         now=now,

@@ -15,8 +15,7 @@ from bot.app.admin import setup
 from bot.app.admin.database_errors import check_folder_is_unused
 from bot.app.admin.engine import select_unchecked_engine
 from bot.cli import questions
-from bot.config.clusters import find_cluster
-from bot.config.draft import SettingsDraft
+from bot.config.draft import ENV_FILE, SettingsDraft
 from bot.config.errors import FatalError, SettingsError
 from bot.config.logs import configure_logging
 from bot.config.postgres_driver import check_postgres_driver
@@ -34,14 +33,14 @@ def set_up_cluster(
 ) -> int:
     """Run `init` with its options, and return the exit code."""
     context = click.get_current_context()
-    cluster = context.meta.get("cluster")
     can_ask = not (no_input or as_json) and _has_terminal()
-    draft = SettingsDraft(cluster, overrides)
+    draft = SettingsDraft(overrides)
+    draft.check_folders()
     # The checks report failures themselves, so the warnings of the mail client would repeat them.
-    configure_logging(Settings.for_cluster("", {"log_level": "ERROR"}))
+    configure_logging(Settings.from_values({"log_level": "ERROR"}))
     try:
         _complete_and_save(draft, can_ask=can_ask, check=not no_check)
-        settings = find_cluster(read_settings(), cluster)
+        settings = read_settings()
         is_new = _ensure_database(settings, can_ask=can_ask, start_anew=start_anew)
     except click.Abort:
         raise FatalError("\nStopped. Run `init` again to go on from the saved answers.") from None
@@ -54,7 +53,7 @@ def set_up_cluster(
         with suppress(setup.CheckFailedError):  # the operator chose to keep the token
             bot_link = asyncio.run(setup.find_bot_link(settings))
     link = setup.invite_first_organiser(settings, bot_link)
-    path = draft.path.absolute()
+    path = ENV_FILE.absolute()
     start_command = os.environ.get("VECHE_START_COMMAND") or f"{context.find_root().info_name} run"
     if as_json:
         row = {
@@ -87,7 +86,7 @@ def _complete_and_save(draft: SettingsDraft, *, can_ask: bool, check: bool) -> N
         questions.check_all(draft)
     if settings.uses_postgres and not draft["secret_key"]:
         draft["secret_key"] = secrets.token_hex(32)
-        click.echo("A SECRET_KEY was generated. Every worker needs the same one.", err=True)
+        click.echo("A SECRET_KEY was generated. A standby process needs the same one.", err=True)
     draft.save()
 
 

@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING, NoReturn
 import click
 
 from bot.config.errors import FatalError, SettingsError
+from bot.config.named_clusters import MOVE_ADVICE, refuse_removed_settings
 from bot.lib.garbage import loading_code
 from bot.lib.version import VERSION
 from bot.runtime.failpoints import FAIL_POINTS
@@ -57,6 +58,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     signal.signal(signal.SIGTERM, _exit_on_signal)
     os.umask(0o077)  # files we create are accessible only to their owner
     try:
+        _refuse_cluster_option(sys.argv[1:] if arguments is None else arguments)
         return veche.main(arguments, standalone_mode=False) or 0
     except click.ClickException as usage_error:
         usage_error.show()
@@ -66,6 +68,11 @@ def main(arguments: Sequence[str] | None = None) -> int:
         return error.exit_code
     except click.Abort:
         return 0
+
+
+def _refuse_cluster_option(arguments: Sequence[str]) -> None:
+    if any(argument.partition("=")[0] == "--cluster" for argument in arguments):
+        raise SettingsError(f"--cluster: this option was removed: {MOVE_ADVICE}")
 
 
 @click.group(
@@ -79,8 +86,6 @@ def veche(context: click.Context) -> int:
 
     The default command is `run`. Settings come from the environment and .env, which `init` writes.
     """
-    if context.invoked_subcommand not in {None, "run"}:
-        _end_with_the_terminal()
     if context.invoked_subcommand:
         return 0
     return int(context.invoke(run))
@@ -95,6 +100,7 @@ def _parse_assignments(
     values = {}
     for assignment in assignments:
         name, separator, value = assignment.partition("=")
+        refuse_removed_settings({name: value})
         if not separator or name not in allowed_env_names():
             # The message does not quote the argument, which may be a secret.
             raise click.BadParameter("allowed: NAME=VALUE, with the name of a setting")
@@ -137,26 +143,21 @@ def init(
 
 @veche.command()
 def run() -> int:
-    """Start the bot, or the sandbox if none of BOT_TOKEN, MAIL_URL and CLUSTERS_DIR is set."""
+    """Start the bot, or the sandbox if neither BOT_TOKEN nor MAIL_URL is set."""
     with loading_code():
         from bot.app.server import serve
-        from bot.config.clusters import read_clusters
         from bot.config.data_dir import exclusive_lock
-        from bot.config.postgres_driver import check_postgres_driver
-        from bot.config.settings import check_sandbox_fallback_allowed, read_settings
+        from bot.config.settings import check_sandbox_fallback_allowed
 
-    settings = read_settings()
-    check_postgres_driver(settings)
-    if not (settings.clusters_dir or settings.has_channel):
+    settings = _cluster_settings()
+    if not settings.has_channel:
         check_sandbox_fallback_allowed(settings)
-        _end_with_the_terminal()
         return _start_sandbox(settings, empty=False, fresh=False)
     settings.check_secret_key()
-    clusters = read_clusters(settings, _cluster_name())
-    if settings.uses_postgres:  # its workers take a lock in the database instead
-        return serve.run(settings, clusters, _cluster_name())
+    if settings.uses_postgres:  # the lock is in the database instead
+        return serve.run(settings)
     with exclusive_lock(settings.data_dir):
-        return serve.run(settings, clusters, _cluster_name())
+        return serve.run(settings)
 
 
 @veche.command()
@@ -183,39 +184,22 @@ def sandbox(*, port: int | None, empty: bool, language: str | None, fresh: bool,
 def check(*, fail_points: bool, as_json: bool) -> int:
     """List the problems of settings, data, backups and channels; exit with 1 if there are any."""
     from bot.app.admin import checks
-    from bot.config.clusters import read_clusters
-    from bot.config.settings import read_settings
+    from bot.config.settings import describe_missing_channel
 
     if fail_points:
         points = [{"name": name, "where": where} for name, where in FAIL_POINTS.items()]
         _print_rows(points, as_json=as_json, template="{name}: {where}")
         return 0
-    settings = read_settings()
-    if settings.clusters_dir is None or _cluster_name():
-        return _print_problems(_check_cluster(_existing_cluster_settings()), as_json=as_json)
-    rows = []
-    for cluster in read_clusters(settings):
-        if cluster.settings:
-            cluster_rows = _check_cluster(cluster.settings)
-        else:
-            cluster_rows = _problem_rows([checks.settings_problem(cluster.problem)])
-        rows += [{"cluster": cluster.name, **row} for row in cluster_rows]
-    return _print_problems(rows, as_json=as_json)
-
-
-def _check_cluster(settings: Settings) -> list[dict[str, str | None]]:
-    from bot.app.admin import checks
-    from bot.config.settings import describe_missing_channel
-
+    settings = _existing_cluster_settings()
     for note in checks.list_advice(settings):
         click.echo(f"Note: {note}", err=True)
     problems = checks.check_cluster(settings)
     message = describe_missing_channel(settings)
     if message and not settings.uses_postgres:  # `run` would refuse to start
         problems.insert(0, checks.settings_problem(message))
-    elif message and not problems:  # the workers may have settings that this console lacks
+    elif message and not problems:  # the bot may have settings that this console lacks
         click.echo(f"Note: Telegram and email were not checked: {message}", err=True)
-    return _problem_rows(problems)
+    return _print_problems(problems, as_json=as_json)
 
 
 @veche.command(context_settings={"ignore_unknown_options": True})  # a group's id is negative
@@ -361,7 +345,7 @@ def verify(*, as_json: bool) -> int:
 
     settings = _existing_cluster_settings()
     if problems := checks.verify_journal(settings):
-        return _print_problems(_problem_rows(problems), as_json=as_json)
+        return _print_problems(problems, as_json=as_json)
     head = checks.read_database(settings, lambda store: store.journal.verify())
     row = {"entries": head.valid_entries, "head": head.head_hash}
     _print_rows([row], as_json=as_json, template="{entries} entries verified, head {head:.16}")
@@ -397,29 +381,6 @@ def verify_ballot(*, file: Path, as_json: bool) -> int:
     return 0
 
 
-def _add_cluster_option(command: click.Command) -> None:
-    """Accept --cluster before and after the name of each command that reads a cluster's data."""
-
-    def remember(context: click.Context, _option: click.Parameter, name: str | None) -> None:
-        if name is not None:
-            context.meta["cluster"] = name
-
-    if command not in {sandbox, verify_ballot}:
-        click.option(
-            "--cluster",
-            metavar="NAME",
-            help="The cluster whose file in CLUSTERS_DIR is NAME.env.",
-            expose_value=False,
-            callback=remember,
-        )(command)
-    if isinstance(command, click.Group):
-        for subcommand in command.commands.values():
-            _add_cluster_option(subcommand)
-
-
-_add_cluster_option(veche)
-
-
 def _start_sandbox(settings: Settings, *, empty: bool, fresh: bool, port: int | None = None) -> int:
     with loading_code():
         from bot.config.data_dir import exclusive_lock
@@ -427,24 +388,19 @@ def _start_sandbox(settings: Settings, *, empty: bool, fresh: bool, port: int | 
         from bot.config.settings import sandbox_settings
         from bot.sandbox.run import run_sandbox
 
-    if _cluster_name():
-        raise click.UsageError("--cluster needs CLUSTERS_DIR, and does not apply to the sandbox")
     settings = sandbox_settings(settings, port=port, empty=empty)
     with exclusive_lock(settings.data_dir):
         configure_logging(settings)
         return run_sandbox(settings, empty=empty, fresh=fresh)
 
 
-def _cluster_name() -> str | None:
-    name: str | None = click.get_current_context().meta.get("cluster")
-    return name
-
-
 def _cluster_settings() -> Settings:
-    from bot.config.clusters import find_cluster
+    from bot.config.postgres_driver import check_postgres_driver
     from bot.config.settings import read_settings
 
-    return find_cluster(read_settings(), _cluster_name())
+    settings = read_settings()
+    check_postgres_driver(settings)
+    return settings
 
 
 def _existing_cluster_settings() -> Settings:
@@ -477,21 +433,17 @@ def _print_findings(findings: Sequence[Finding], *, as_json: bool) -> int:
     return 0 if all(finding.is_well for finding in findings) else 1
 
 
-def _problem_rows(problems: Sequence[Problem]) -> list[dict[str, str | None]]:
-    return [problem.to_json() for problem in problems]
-
-
-def _print_problems(rows: Sequence[Mapping[str, str | None]], *, as_json: bool) -> int:
+def _print_problems(problems: Sequence[Problem], *, as_json: bool) -> int:
     """Print the problems, and return the exit code: 1 if there are any."""
+    rows = [problem.to_json() for problem in problems]
     if as_json:
         _print_rows(rows, as_json=True, template="")
     elif not rows:
         click.echo("No problems found.")
     else:
         for row in rows:
-            cluster = f"{row['cluster']}: " if "cluster" in row else ""
             since = f" (since {row['since']})" if row["since"] else ""
-            click.echo(f"{cluster}{row['code']}{since}: {row['text']}")
+            click.echo(f"{row['code']}{since}: {row['text']}")
     return 1 if rows else 0
 
 
@@ -509,14 +461,6 @@ def _warn_of_missing_files(count: int) -> None:
 
     if count:
         click.echo(f"Warning: {checks.lost_files_problem(count).describe()}", err=True)
-
-
-def _end_with_the_terminal() -> None:
-    """Unblock SIGHUP, so that the command ends when its terminal is closed.
-
-    The entry point blocks that signal, because it must not end the running bot.
-    """
-    signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGHUP})
 
 
 def _exit_on_signal(_signal_number: int, _frame: object) -> NoReturn:

@@ -9,28 +9,21 @@ from pathlib import Path
 
 from dotenv import set_key
 
-from bot.config.clusters import (
-    INHERITED_SETTINGS,
-    PROCESS_SETTINGS,
-    cluster_file,
-    is_process_setting,
-)
 from bot.config.env_file import (
     check_env_file,
     read_filled_values,
     resolve_secret_files,
-    select_values,
 )
 from bot.config.errors import FatalError, SettingsError
+from bot.config.named_clusters import refuse_removed_settings
 from bot.config.settings import (
-    DEFAULT_CLUSTER_ID,
     Settings,
     allowed_env_names,
     secret_field_names,
 )
 
 ENV_FILE = Path(".env")
-UNSAVED_VARIABLES = frozenset({"HTTP_HOST", "WORKER_URL"})
+UNSAVED_VARIABLES = frozenset({"HTTP_HOST"})
 """The environment variables that are not saved to `.env`.
 
 A container sets them for itself. In a copy of `.env` they would open the port on another computer.
@@ -40,36 +33,18 @@ A container sets them for itself. In a copy of `.env` they would open the port o
 class SettingsDraft:
     """A cluster's settings as text, by lower-case name. Nothing is written before `save`."""
 
-    def __init__(self, cluster: str | None, overrides: Mapping[str, str]) -> None:
-        """Read the files, then the environment, then `overrides`, whose names are in upper case.
+    def __init__(self, overrides: Mapping[str, str]) -> None:
+        """Read `.env`, then the environment, then `overrides`, whose names are in upper case.
 
         Raises:
-            SettingsError: If a file has a line that is not a setting, or `cluster` is wrong.
+            SettingsError: If the file has a line that is not a setting, or a removed one is set.
         """
-        self._cluster = cluster
+        refuse_removed_settings(os.environ)
         self._values = _read(ENV_FILE)
         self._changed: set[str] = set()
         names = [name for name in allowed_env_names() if name not in UNSAVED_VARIABLES]
         environment = {name.lower(): os.environ[name] for name in names if os.environ.get(name)}
         from_arguments = {name.lower(): value for name, value in overrides.items()}
-        self.path = ENV_FILE
-        """The cluster's own file."""
-        folder = (self._values | environment | from_arguments).get("clusters_dir")
-        if folder:
-            self.path = cluster_file(Path(folder).expanduser(), cluster)
-            if "cluster_created" in self._values and "clusters_dir" not in self._values:
-                raise SettingsError(
-                    "CLUSTERS_DIR: the cluster of .env would no longer be served; allowed: after "
-                    "its settings are moved to a file in that folder, and its data to "
-                    "DATA_DIR/clusters/NAME"
-                )
-            # A DATABASE_URL in the environment belongs to the process: it is used, but not saved.
-            inherited = select_values(environment, ["database_url"])
-            self._values = select_values(self._values, (*PROCESS_SETTINGS, *INHERITED_SETTINGS))
-            self._values |= inherited | _read(self.path)
-            environment = {name: environment[name] for name in environment.keys() - inherited}
-        elif cluster:
-            raise SettingsError('--cluster needs CLUSTERS_DIR: add "--set CLUSTERS_DIR=clusters"')
         for name, value in (environment | from_arguments).items():
             self._replace(name, value)
 
@@ -83,17 +58,26 @@ class SettingsDraft:
     def validate(self, *, without: Collection[str] = ()) -> Settings:
         """Return the settings, with defaults for the names `without`; or raise SettingsError."""
         values = {name: value for name, value in self._resolve().items() if name not in without}
-        return Settings.for_cluster(self._cluster or DEFAULT_CLUSTER_ID, values)
+        return Settings.from_values(values)
+
+    def check_folders(self) -> None:
+        """Run `Settings.check_folders`, whatever is wrong with the other settings."""
+        try:
+            settings = self.validate(
+                without=Settings.model_fields.keys() - {"data_dir", "database_url"}
+            )
+        except SettingsError:
+            return  # `validate` reports it
+        settings.check_folders()
 
     def save(self) -> None:
         """Write what has changed, keeping all other lines; raise FatalError if that fails."""
         for name in sorted(self._changed):
-            path = ENV_FILE if is_process_setting(name) else self.path
             try:
-                _write(path, name.upper(), self._values[name])
+                _write(ENV_FILE, name.upper(), self._values[name])
             except OSError as error:
                 raise FatalError(
-                    f"{path.absolute()} cannot be written ({error.strerror}): "
+                    f"{ENV_FILE.absolute()} cannot be written ({error.strerror}): "
                     "run this as the bot's user, in a folder of theirs"
                 ) from None
         self._changed.clear()
@@ -122,7 +106,6 @@ def _read(path: Path) -> dict[str, str]:
 
 
 def _write(path: Path, name: str, value: str) -> None:
-    path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     path.touch(mode=0o600)
     before = path.stat()
     set_key(path.resolve(), name, value)

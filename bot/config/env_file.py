@@ -11,6 +11,7 @@ from pathlib import Path
 from dotenv.parser import Binding, parse_stream
 
 from bot.config.errors import SettingsError
+from bot.config.named_clusters import REMOVED_SETTINGS, refuse_removed_settings
 
 GROUP_AND_WORLD_BITS = 0o077
 WORLD_BITS = 0o007
@@ -68,6 +69,7 @@ def check_env_file(path: Path, *, allowed_names: Collection[str], secrets: Colle
     """
     if not path.is_file():
         return
+    refuse_removed_settings(read_env_file(path))
     bindings = _parse(path)
     for binding in bindings:
         _check_name(binding, path=path, allowed_names=allowed_names)
@@ -109,7 +111,7 @@ def _check_name(binding: Binding, *, path: Path, allowed_names: Collection[str])
         raise SettingsError(
             f"{location}: is not a setting; allowed: NAME=value, or # and a comment"
         )
-    if name in allowed_names:
+    if name in allowed_names or name in REMOVED_SETTINGS:
         return
     suggestions = get_close_matches(name.upper(), allowed_names, n=1)
     if suggestions:
@@ -149,11 +151,6 @@ def _line_number(binding: Binding) -> int:
     text = binding.original.string
     leading_space = text[: len(text) - len(text.lstrip())]
     return binding.original.line + leading_space.count("\n")
-
-
-def select_values(values: Mapping[str, str], names: Collection[str]) -> dict[str, str]:
-    """Return the values of these settings, whether they are given as `name` or as `name_file`."""
-    return {name: value for name, value in values.items() if name.removesuffix("_file") in names}
 
 
 def resolve_secret_files(

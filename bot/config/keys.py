@@ -1,6 +1,6 @@
-"""A cluster's keys, and the signatures of requests between workers.
+"""The keys that sign cookies, links and the webhook's requests.
 
-Keys are derived from SECRET_KEY, so that all workers agree on them. Without SECRET_KEY they are
+Keys are derived from SECRET_KEY, so that a standby has the same. Without SECRET_KEY they are
 generated and kept in the cluster's data folder.
 """
 
@@ -8,16 +8,11 @@ from __future__ import annotations
 
 import hmac
 import secrets
-import time
 
-from itsdangerous import BadData, URLSafeSerializer
 from pydantic import SecretStr
 
 from bot.config.data_dir import WEB_SECRET_FILE, read_or_create_secret
 from bot.config.settings import Settings
-
-SIGNATURE_SECONDS = 60
-"""How long a signed request is valid, and so how far the workers' clocks may differ."""
 
 
 def web_signing_key(settings: Settings, last_restore: str) -> str:
@@ -33,23 +28,6 @@ def with_webhook_secret(settings: Settings) -> Settings:
     return settings.model_copy(update={"webhook_secret": secret})
 
 
-def sign_request(settings: Settings, purpose: str, values: list[str]) -> str:
-    """Return a header's value that carries `values` to another worker of this cluster."""
-    return URLSafeSerializer(_derive_key(settings, purpose)).dumps([time.time(), *values])
-
-
-def verify_request(settings: Settings, purpose: str, header: str) -> list[str] | None:
-    """Return the values given to `sign_request`; None if the header is forged or too old."""
-    if not settings.secret_key.get_secret_value():
-        return None
-    try:
-        signed_at, *values = URLSafeSerializer(_derive_key(settings, purpose)).loads(header)
-    except BadData:
-        return None
-    age_seconds = abs(time.time() - signed_at)
-    return values if age_seconds <= SIGNATURE_SECONDS else None
-
-
 def _load_key(settings: Settings, name: str, version: str = "") -> str:
     """Derive a key from SECRET_KEY or, without one, read or create it in the data folder."""
     if settings.secret_key.get_secret_value():
@@ -60,4 +38,4 @@ def _load_key(settings: Settings, name: str, version: str = "") -> str:
 
 def _derive_key(settings: Settings, purpose: str) -> str:
     key = settings.secret_key.get_secret_value().encode()
-    return hmac.new(key, f"{settings.cluster_id}/{purpose}".encode(), "sha256").hexdigest()
+    return hmac.new(key, f"{settings.secret_key_salt}/{purpose}".encode(), "sha256").hexdigest()

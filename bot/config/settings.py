@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
 from datetime import date
 from pathlib import Path
@@ -11,7 +12,6 @@ from zoneinfo import ZoneInfo
 
 from pydantic import (
     Field,
-    PrivateAttr,
     SecretStr,
     ValidationError,
     ValidationInfo,
@@ -30,6 +30,7 @@ from pydantic_settings import (
 from bot.config import validators
 from bot.config.env_file import check_env_file, read_env_file, resolve_secret_files
 from bot.config.errors import SettingsError
+from bot.config.named_clusters import refuse_named_folder, refuse_removed_settings
 from bot.lib.address import EMAIL, TELEGRAM
 from bot.lib.vocabulary.organisations import DEFAULT_CLUSTER_NAME
 
@@ -41,7 +42,7 @@ MESSAGE_BY_ERROR_TYPE = {
     "literal_error": "unknown value",
 }
 
-DEFAULT_CLUSTER_ID = "default"
+POSTGRES_SCHEMA = "veche_default"
 SANDBOX_DIR = "sandbox"
 EMPTY_SANDBOX_DIR = "sandbox-empty"
 DEMO_LANGUAGE_FILE = "language"
@@ -58,7 +59,6 @@ _RESET_IN_SANDBOX = (
     "cluster_created",
     "operator_contact",
     "heartbeat_url",
-    "worker_url",
 )
 """The settings that would connect the sandbox to a real cluster."""
 
@@ -105,21 +105,14 @@ class Settings(BaseSettings):
     cluster_created: date | None = Field(None, description="a date such as 2027-01-31, or nothing")
     """Written by init. While it is set, a lost database is never replaced with an empty one.
     Эту дату пишет init. Пока она задана, бот не создаст пустую базу вместо пропавшей."""
-    clusters_dir: validators.Folder | None = Field(
-        None, description="a folder with one <name>.env per cluster, or nothing"
-    )
-    """A folder with one NAME.env per cluster, to serve several in one process.
-    Папка с файлами ИМЯ.env, по одному на кластер, если их в процессе несколько."""
     secret_key: validators.SecretKey = Field(
         SecretStr(""), description='32 or more characters, such as from "openssl rand -hex 32"'
     )
     """The signing key, required with PostgreSQL: openssl rand -hex 32.
     Ключ подписей, обязателен с PostgreSQL: openssl rand -hex 32."""
-    worker_url: validators.WorkerUrl = Field(
-        "", description="http://host:port in up to 63 ASCII characters, or nothing"
-    )
-    """With PostgreSQL, where other workers reach this one. Empty: HTTP_HOST and HTTP_PORT.
-    С PostgreSQL: адрес этого процесса для остальных. Пусто: HTTP_HOST и HTTP_PORT."""
+    secret_key_salt: str = Field("default", max_length=40, description="up to 40 characters")
+    """Mixed into SECRET_KEY. For a cluster that had a name in 1.2, that name; otherwise leave it.
+    Добавка к SECRET_KEY. Если в версии 1.2 у кластера было имя, укажите его; иначе не меняйте."""
     organisers: validators.AddressList = Field(
         (), description="comma-separated Telegram user ids and email addresses, or nothing"
     )
@@ -227,8 +220,6 @@ class Settings(BaseSettings):
     """For tests only: where to simulate a crash.
     Только для тестов: где имитировать падение."""
 
-    _cluster_id: str = PrivateAttr(DEFAULT_CLUSTER_ID)
-
     @field_validator("*", mode="before")
     @classmethod
     def _empty_means_default(cls, value: object, field: ValidationInfo) -> object:
@@ -277,46 +268,38 @@ class Settings(BaseSettings):
         return default_sources
 
     @classmethod
-    def for_cluster(cls, cluster_id: str, values: Mapping[str, object]) -> Self:
+    def from_values(cls, values: Mapping[str, object]) -> Self:
         """Validate `values`, ignoring the environment; raise SettingsError as `read_settings`."""
         fields: dict[str, Any] = {
             name: values.get(name, field.default) for name, field in cls.model_fields.items()
         }
         try:
-            settings = cls(**fields)
+            return cls(**fields)
         except ValidationError as error:
             raise _settings_error(error) from None
-        settings._cluster_id = cluster_id
-        return settings
+
+    def check_folders(self) -> None:
+        """Raise SettingsError if the data folder or the SQLite file is that of a named cluster."""
+        refuse_named_folder("DATA_DIR", self.data_dir)
+        refuse_named_folder("DATABASE_URL", self.database_path.parent)
 
     def check_secret_key(self) -> None:
-        """Raise SettingsError if PostgreSQL is used without the key that its workers share."""
+        """Raise SettingsError if PostgreSQL is used without the key that its processes share."""
         if self.uses_postgres and not self.secret_key.get_secret_value():
             allowed = Settings.model_fields["secret_key"].description
             raise SettingsError(f"SECRET_KEY: it is required with PostgreSQL; allowed: {allowed}")
 
     @property
     def own_url(self) -> str:
-        """Where other workers reach this one: WORKER_URL, or the address that it listens on."""
-        if self.worker_url:
-            return self.worker_url
+        """The address that the web server listens on."""
         host = self.http_host.strip("[]")
         if ":" in host:  # an IPv6 address
             host = f"[{host}]"
         return f"http://{host}:{self.http_port}"
 
     @property
-    def cluster_id(self) -> str:
-        """The name of the cluster's file in CLUSTERS_DIR without `.env`, or "default"."""
-        return self._cluster_id
-
-    @property
     def uses_postgres(self) -> bool:
         return self.database_url.get_secret_value().startswith(validators.POSTGRES_SCHEMES)
-
-    @property
-    def postgres_schema(self) -> str:
-        return f"veche_{self.cluster_id}"
 
     @property
     def database_path(self) -> Path:
@@ -369,11 +352,14 @@ class Settings(BaseSettings):
 
 def read_settings(env_file: Path = Path(".env")) -> Settings:
     """Read the environment and `.env`; raise SettingsError with a line per invalid value."""
+    refuse_removed_settings(os.environ)
     check_env_file(env_file, allowed_names=allowed_env_names(), secrets=secret_field_names())
     try:
-        return Settings(_env_file=env_file)
+        settings = Settings(_env_file=env_file)
     except ValidationError as error:
         raise _settings_error(error) from None
+    settings.check_folders()
+    return settings
 
 
 def describe_missing_channel(settings: Settings) -> str:

@@ -162,17 +162,6 @@ def _validate_public_url(value: str) -> str:
     return value.rstrip("/")
 
 
-def _validate_worker_url(value: str) -> str:
-    """Accept an address of up to 63 ASCII characters.
-
-    It is published as PostgreSQL's `application_name`, which holds no more.
-    """
-    value = value.rstrip("/")
-    if value and not (re.fullmatch(r"(?a)(?=.{,63}$)https?://[\w.:\[\]-]+", value)):
-        raise ValueError("this is not the address of a worker")
-    return _split_url(value).geturl()
-
-
 def _validate_smtp_url(value: SecretStr) -> SecretStr:
     return _validate_mail_url(value, "smtp")
 
@@ -202,6 +191,14 @@ def _validate_from_address(value: str) -> str:
     return formataddr((name, address))
 
 
+def host_name(url: str) -> str:
+    """Return the URL's host in lower-case ASCII and without the port; "" if it has none."""
+    try:
+        return (urlsplit(url).hostname or "").rstrip(".").encode("idna").decode()
+    except ValueError:
+        return ""
+
+
 def is_loopback(host: str) -> bool:
     if host == "localhost":
         return True
@@ -228,7 +225,6 @@ WebhookSecret = Annotated[
     SecretStr, _secret_validator(r"[A-Za-z0-9_-]{16,256}", "wrong length or characters")
 ]
 SecretKey = Annotated[SecretStr, _secret_validator(r".{32,}", "the key is too short")]
-WorkerUrl = Annotated[str, AfterValidator(_validate_worker_url)]
 ApiUrl = Annotated[str, AfterValidator(_validate_api_url)]
 ProxyUrl = Annotated[SecretStr, AfterValidator(_validate_proxy_url)]
 HeartbeatUrl = Annotated[SecretStr, AfterValidator(_validate_heartbeat_url)]

@@ -415,7 +415,7 @@ def load_messages() -> None:
         _load_bundle(_default_locales_dir(), language)
 
 
-@cache  # the clusters of a process share the messages
+@cache
 def _load_bundle(locales_dir: Path, language: Language) -> FluentBundle:
     files = list_locale_files(locales_dir, language)
     return LazyBundle(language, "\n".join(path.read_text(encoding="utf-8") for path in files))

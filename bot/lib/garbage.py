@@ -12,7 +12,7 @@ def loading_code() -> Iterator[None]:
     """Collect no garbage during the block, and leave all that exists then out of later collections.
 
     Modules never become garbage. Searching them slows the start down, and later stops every thread.
-    Open clusters after the block: a reload must be able to free them.
+    Open the cluster after the block: a process that loses its database must be able to free it.
     """
     gc.disable()
     try:

@@ -20,7 +20,7 @@ from pathlib import PurePath
 
 import structlog
 
-from bot.config.settings import Settings
+from bot.config.settings import POSTGRES_SCHEMA, Settings
 from bot.lib import credentials
 from bot.lib.threads import run_in_thread
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
@@ -302,7 +302,7 @@ def open_file_contents(settings: Settings) -> FileContents:
     from storage.postgresql.file_contents import PostgresContents  # noqa: PLC0415 - optional driver
 
     url = settings.database_url.get_secret_value()
-    return PostgresContents(Location(url, settings.postgres_schema))
+    return PostgresContents(Location(url, POSTGRES_SCHEMA))
 
 
 def is_program_name(file_name: str) -> bool:

@@ -40,6 +40,7 @@ problem-closing-failed = The jobs that close ballots or polls are failing ({ $co
 problem-worker-stuck = The background worker “{ $worker }” is stuck. Save the log for the developers and restart the bot.
 problem-worker-failing = The background worker “{ $worker }” is failing. The error is in the log.
 problem-cluster-starting = The cluster is starting. Wait a moment.
+problem-standby = This process is a standby. It takes over when the one that serves the cluster stops.
 problem-cluster-down = The cluster is not served: { $detail }. The log has the details.
 problem-no-organiser =
     There is no organiser. Let an appointed person sign in and consent{ $link ->

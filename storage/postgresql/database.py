@@ -1,4 +1,4 @@
-"""The PostgreSQL engine: one schema per cluster, written by the process that holds its lock."""
+"""The PostgreSQL engine: one schema, written by the process that holds its lock."""
 
 from __future__ import annotations
 
@@ -150,7 +150,7 @@ async def open_postgres(
 
     Args:
         location: The server and the schema.
-        owner_name: What `list_owners` shows to other processes; at most 63 ASCII characters.
+        owner_name: What `find_owner` shows to other processes; at most 63 ASCII characters.
         before_create: Called under the lock if the schema has no tables yet; raises to refuse.
         before_upgrade: Called instead if it has tables, of any version; raises to refuse.
 

@@ -1,4 +1,4 @@
-"""The erasure log of all clusters. It is outside their schemas, so that it survives a restore."""
+"""The erasure log in PostgreSQL. It is outside the cluster's schema, to survive a restore."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ _CREATED_MEANWHILE = (
 
 
 def ensure_erasure_log(connection: Adapter) -> None:
-    """Create the shared schema and the table unless they exist. Call it outside a transaction."""
+    """Create the log's schema and the table unless they exist. Call it outside a transaction."""
     ensure_schema(connection, "veche")
     if not _has_log(connection):
         with suppress(*_CREATED_MEANWHILE):

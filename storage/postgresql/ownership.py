@@ -16,16 +16,22 @@ from storage.database import ClusterOwnedError, DatabaseUnavailableError
 from storage.postgresql.adapter import Adapter
 
 RELEASE_TIMEOUT_SECONDS = 2.0
+OTHER_ROLE = "another role"
 
 _LOCK_CLASS = int.from_bytes(b"vech")
 """The upper half of a lock's key. The lower half is the OID of the cluster's schema."""
 
-_LIST_OWNERS = """
-SELECT n.nspname, CASE a.usename WHEN session_user THEN a.application_name ELSE 'another role' END
+_FIND_OWNER = """
+SELECT CASE a.usename WHEN session_user THEN a.application_name ELSE :other_role END
 FROM pg_locks l
-JOIN pg_namespace n ON n.oid = l.objid
+JOIN pg_namespace n ON n.oid = l.objid AND n.nspname = :name
 JOIN pg_stat_activity a ON a.pid = l.pid AND a.datname = current_database()
 WHERE l.locktype = 'advisory' AND l.granted AND CAST(l.classid AS BIGINT) = :lock_class
+"""
+_LIST_NAMED_SCHEMAS = """
+SELECT schemaname FROM pg_tables
+WHERE tablename = 'schema_version' AND starts_with(schemaname, 'veche_') AND schemaname <> :name
+ORDER BY schemaname
 """
 _CAN_USE = """
 SELECT COALESCE(
@@ -66,12 +72,24 @@ def release_ownership(connection: Adapter) -> None:
             timer.join()
 
 
-def list_owners(connection: Adapter) -> dict[str, str]:
-    """Return {schema: the name that its owner gave} for the clusters that have an owner.
+def find_owner(connection: Adapter) -> str | None:
+    """Return the name that the holder of the schema's lock gave; None if the lock is free.
 
-    Any role can take an advisory lock, so only the names given by our own role are believed.
+    Any role can take an advisory lock. The name is OTHER_ROLE unless our own role gave it.
     """
-    return dict(connection.execute(_LIST_OWNERS, {"lock_class": _LOCK_CLASS}).fetchall())
+    params = {
+        "name": connection.location.schema,
+        "lock_class": _LOCK_CLASS,
+        "other_role": OTHER_ROLE,
+    }
+    row = connection.execute(_FIND_OWNER, params).fetchone()
+    return str(row[0]) if row else None
+
+
+def list_named_schemas(connection: Adapter) -> list[str]:
+    """Return the database's other schemas `veche_<name>` that have a cluster's tables."""
+    rows = connection.execute(_LIST_NAMED_SCHEMAS, {"name": connection.location.schema})
+    return [row[0] for row in rows]
 
 
 def can_use_schema(connection: Adapter) -> bool:
@@ -83,7 +101,7 @@ def ensure_schema(connection: Adapter, name: str) -> int:
     """Create a schema unless it exists, and return its OID. Call it outside a transaction."""
     find = "SELECT oid FROM pg_namespace WHERE nspname = :name"
     while not (row := connection.execute(find, {"name": name}).fetchone()):
-        # Another worker may create it at the same moment.
+        # Another process may create it at the same moment.
         with suppress(psycopg.errors.UniqueViolation, psycopg.errors.DuplicateSchema):
             connection.execute(sql.SQL("CREATE SCHEMA {}").format(sql.Identifier(name)).as_string())
     return int(row[0])

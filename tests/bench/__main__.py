@@ -23,7 +23,6 @@ from tests.bench import (
     documents,
     groups,
     hostile,
-    many_clusters,
     pages,
     recovery,
     startup,
@@ -53,8 +52,6 @@ BENCHMARKS = {
     "group.presses": groups.measure,
     "documents.interactive_p99": documents.measure,
     "hostile.interactive_p99": hostile.measure,
-    "clusters.memory": many_clusters.measure_memory,
-    "clusters.neighbour_p99": many_clusters.measure_neighbour_latency,
     "failover.kill": recovery.measure_failover,
     "chaos.lost": recovery.measure_chaos,
 }

@@ -48,10 +48,9 @@ async def run_bot(
             yield RunningBot(stub, process.pid, port)
 
 
-def cluster_settings(api: StubApi, number: int = 0) -> dict[str, str]:
-    """Return the settings of a cluster; those in one process need different numbers."""
+def cluster_settings(api: StubApi) -> dict[str, str]:
     return {
-        "BOT_TOKEN": f"{4200000000 + number}:AAtest-token-of-the-stub-opens-nothing",
+        "BOT_TOKEN": "4200000000:AAtest-token-of-the-stub-opens-nothing",
         "TELEGRAM_API_URL": api.url,
         "ORGANISERS": str(ORGANISER),
         "OPERATOR_NAME": "Bench",

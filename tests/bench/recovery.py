@@ -13,10 +13,9 @@ from tests.support.bot_process import process_harness, wait_until
 from tests.support.chaos.checker import InvariantChecker
 from tests.support.chaos.runner import ChaosRun, deliver_with_kills, fill_outbox, flaky_servers
 from tests.support.postgres_server import run_postgres
-from tests.support.workers import Workers, run_workers
+from tests.support.standby import Bots, run_bots
 from tests.support.world import World, make_settings
 
-WORKERS = 3
 KILLS = 75
 RECIPIENTS, REMINDERS, NOTICES = 250, 150, 100
 """Each recipient gets two announcements, so there are 750 messages."""
@@ -32,22 +31,22 @@ async def _seconds_without_owner(folder: Path, _effort: Effort) -> float:
     await world.close()
     world.settings = make_settings(folder / "data")
     with run_postgres() as server:
-        async with process_harness(world) as harness, run_workers(harness, server.url) as workers:
-            workers.settings["WEBHOOK_URL"] = f"{workers.url}/hook"
-            for _ in range(WORKERS):
-                await workers.add()
-            await _time_answer(workers)
-            workers.kill(await workers.wait_for_owner())
-            seconds = await _time_answer(workers)
+        async with process_harness(world) as harness, run_bots(harness, server.url) as bots:
+            bots.settings["WEBHOOK_URL"] = f"{bots.url}/hook"
+            for _ in bots.ports:
+                await bots.add()
+            await _time_answer(bots)
+            await bots.kill(await bots.wait_for_owner())
+            seconds = await _time_answer(bots)
             check_no_fallback(harness.output.read_text(encoding="utf-8"))
     return seconds
 
 
-async def _time_answer(workers: Workers) -> float:
-    started_at, telegram = time.perf_counter(), workers.harness.telegram
+async def _time_answer(bots: Bots) -> float:
+    started_at, telegram = time.perf_counter(), bots.harness.telegram
     visitor = telegram.add_person("Гость").id
     telegram.start(visitor)
-    await wait_until(lambda: workers.harness.texts(visitor))
+    await wait_until(lambda: bots.harness.texts(visitor))
     return time.perf_counter() - started_at
 
 

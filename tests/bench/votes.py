@@ -23,7 +23,7 @@ from tests.bench.results import Pair, Result, compare, medians
 from tests.bench.stub_api import StubApi
 from tests.support.postgres_server import run_postgres
 from tests.support.smtp_server import SENDER, serve_smtp
-from tests.support.workers import copy_to_postgres
+from tests.support.standby import copy_to_postgres
 
 THROUGHPUT_GOALS = {"python-telegram-bot": 0.75, "aiogram": None}
 """The lowest share of each baseline's rate."""

@@ -72,3 +72,10 @@ def test_guide_runs_commands_as_the_service_does(language):
     guide = (ROOT / "docs" / f"operators.{language}.md").read_text(encoding="utf-8")
     assert "sudo -u {User} env -C {WorkingDirectory} {ExecStart}'".format_map(unit) in guide
     assert "DATA_DIR=/var/lib/{StateDirectory}".format_map(unit) in guide
+
+
+def test_template_differs_from_the_service_only_in_the_clusters_name():
+    template = read("veche@.service").partition("[Unit]")[2]
+    assert "WorkingDirectory=/etc/veche-%i\n" in template
+    assert "StateDirectory=veche-%i\n" in template
+    assert re.sub("[- ]%i", "", template) == read("veche.service").partition("[Unit]")[2]

@@ -58,7 +58,7 @@ class OutboxHarness:
         self.clock = Clock()
         self.telegram = FakeTelegram(now=self.clock.now, token=TOKEN)
         self.metrics = ClusterMetrics(
-            Metrics(), "default", database, backups_dir=path.parent, now=self.clock.now
+            Metrics(), database, backups_dir=path.parent, now=self.clock.now
         )
         self.worker = self.new_worker()
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import os
 import re
-from collections.abc import AsyncIterator, Callable, Mapping
+from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 
@@ -41,51 +41,53 @@ def copy_shipped_file(name: str, folder: Path, replacements: Mapping[str, str]) 
     (folder / name).write_text(text, encoding="utf-8")
 
 
-def prepare_caddy(folder: Path, port: int, bot_port: int) -> list[str]:
+def prepare_caddy(folder: Path, port: int, bot_ports: Sequence[int]) -> list[str]:
     replacements = {
         "servers {": "admin off\nservers {",
         "read_header 15s": "read_header 3s",
         r"https:// \{\s+tls \{[^}]+\}": f"http://:{port} {{\nbind 127.0.0.1",
-        "127.0.0.1:8080": f"127.0.0.1:{bot_port}",
+        r"(?<=UPSTREAMS:)127.0.0.1:8080": " ".join(f"127.0.0.1:{each}" for each in bot_ports),
     }
     copy_shipped_file("Caddyfile", folder, replacements)
     return [require_program("caddy"), "run"]
 
 
-def prepare_nginx(folder: Path, port: int, bot_port: int) -> list[str]:
+def prepare_nginx(folder: Path, port: int, bot_ports: Sequence[int]) -> list[str]:
     replacements = {
         "listen 80": f"listen 127.0.0.1:{free_port()}",
         "listen 443 ssl": f"listen 127.0.0.1:{port}",
         "ssl_certificate.*": "",
         "client_header_timeout 15s": "client_header_timeout 3s",
-        "127.0.0.1:8080": f"127.0.0.1:{bot_port}",
+        "127.0.0.1:8080": f"127.0.0.1:{bot_ports[0]}",
     }
+    if len(bot_ports) > 1:
+        replacements |= {"# server ": "server ", "127.0.0.1:8081": f"127.0.0.1:{bot_ports[1]}"}
     copy_shipped_file("nginx.conf", folder, replacements)
     (folder / "main.conf").write_text(NGINX_MAIN_CONFIG, encoding="utf-8")
     return [require_program("nginx"), "-p", str(folder), "-c", "main.conf", "-e", "stderr"]
 
 
-PrepareProxy = Callable[[Path, int, int], list[str]]
-"""Writes a proxy's files into a folder, given its port and the bot's, and returns its command."""
+PrepareProxy = Callable[[Path, int, Sequence[int]], list[str]]
+"""Writes a proxy's files into a folder, given its port and the bots', and returns its command."""
 
 PROXIES: dict[str, PrepareProxy] = {"caddy": prepare_caddy, "nginx": prepare_nginx}
 
 
 @asynccontextmanager
-async def run_proxy(name: str, folder: Path, bot_port: int) -> AsyncIterator[int]:
-    """Yield the port of one of PROXIES once it passes requests on."""
+async def run_proxy(name: str, folder: Path, *bot_ports: int) -> AsyncIterator[int]:
+    """Yield the port of one of PROXIES once it answers. A second port is the standby's."""
     port = free_port()
-    command = PROXIES[name](folder, port, bot_port)
+    command = PROXIES[name](folder, port, bot_ports)
     environment = {"PATH": os.defpath, "HOME": str(folder)}
     proxy = await asyncio.create_subprocess_exec(*command, cwd=folder, env=environment)
     try:
         async with httpx.AsyncClient(trust_env=False, timeout=HANG_TIMEOUT_SECONDS) as client:
-            is_ready = False
-            while not is_ready:
+            while True:
                 assert proxy.returncode is None, "the proxy has stopped"
                 with suppress(httpx.ConnectError):
-                    response = await client.get(f"http://127.0.0.1:{port}/")
-                    is_ready = not response.is_server_error
+                    await client.get(f"http://127.0.0.1:{port}/metrics")  # which it answers itself
+                    break
+                await asyncio.sleep(0.02)
         yield port
     finally:
         with suppress(ProcessLookupError):

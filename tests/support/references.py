@@ -17,7 +17,6 @@ import click
 from pydantic import SecretStr
 
 from bot.cli.main import veche
-from bot.config.clusters import INHERITED_SETTINGS, PROCESS_SETTINGS
 from bot.config.settings import Settings, secret_field_names
 from bot.features.home.commands import list_commands_for_roles
 from bot.framework.i18n import Language, Translator
@@ -58,12 +57,8 @@ Secrets are marked with \\*. A `.env` that holds one must have mode 600. Alterna
 path of a file that contains only the secret in a setting with the suffix `_FILE`, such as
 `BOT_TOKEN_FILE`.
 
-The last column applies to [many clusters in one
-process](scaling.en.md#many-clusters-in-one-process): a setting belongs to the process, to the
-cluster's file, or to both, in which case the file wins.
-
-| setting | default | meaning | allowed | set for |
-|---|---|---|---|---|
+| setting | default | meaning | allowed |
+|---|---|---|---|
 {settings}
 """,
     "ru": """\
@@ -85,18 +80,10 @@ cluster's file, or to both, in which case the file wins.
 хранить и в отдельном файле: укажите путь к нему в настройке с окончанием `_FILE`, например
 `BOT_TOKEN_FILE`.
 
-Последний столбец нужен, если [кластеров в процессе
-несколько](scaling.ru.md#несколько-кластеров-в-одном-процессе). Когда настройка задана и у процесса,
-и в файле кластера, действует значение из файла.
-
-| настройка | по умолчанию | назначение | где задаётся |
-|---|---|---|---|
+| настройка | по умолчанию | назначение |
+|---|---|---|
 {settings}
 """,
-}
-SETTING_SCOPES = {
-    "en": {"process": "process", "both": "both", "cluster": "cluster"},
-    "ru": {"process": "у процесса", "both": "там и там", "cluster": "у кластера"},
 }
 
 COMMANDS_PAGES = {
@@ -122,8 +109,8 @@ Run `veche COMMAND`, or `.venv/bin/python -m bot COMMAND` in a clone; the defaul
 and `--version` prints the version. Exit codes: 0 done, 1 refused or found a problem, 2 wrong usage
 or [settings](settings.md).
 
-All commands except `run` and `sandbox` take `--json`. With `CLUSTERS_DIR`, name the cluster with
-`--cluster NAME`. Only `restore` needs the bot to be stopped. The [operator's
+All commands except `run` and `sandbox` take `--json`.
+Only `restore` needs the bot to be stopped. The [operator's
 guide](operators.en.md) says when to use what.
 
 {console}
@@ -150,8 +137,8 @@ guide](operators.en.md) says when to use what.
 версию — `--version`. Консоль отвечает по-английски. Коды выхода: 0 — готово, 1 — отказ или найдена
 неполадка, 2 — ошибка в вызове или [настройках](settings.ru.md).
 
-Все команды, кроме `run` и `sandbox`, принимают `--json`. Если задан `CLUSTERS_DIR`, укажите
-кластер: `--cluster ИМЯ`. Останавливать бота нужно только для `restore`. Когда какая команда нужна,
+Все команды, кроме `run` и `sandbox`, принимают `--json`.
+Останавливать бота нужно только для `restore`. Когда какая команда нужна,
 сказано в [руководстве оператора](operators.ru.md).
 
 {console}
@@ -165,7 +152,7 @@ ROLE_NAMES = {
     Role.GUEST: {"en": "guests of a meeting", "ru": "гости собрания"},
     Role.ORGANISER: {"en": "organisers", "ru": "организаторы"},
 }
-COMMON_OPTIONS = {"--json", "--cluster"}
+COMMON_OPTIONS = {"--json"}
 RUSSIAN_HELP = {
     "init": (
         "Настраивает кластер: пишет .env, создаёт базу и печатает ссылку для первого организатора. "
@@ -177,7 +164,7 @@ RUSSIAN_HELP = {
     "init --no-input": "Ничего не спрашивать, как без терминала.",
     "init --no-check": "Сохранить настройки без проверки.",
     "init --start-anew": "Если база пропала, создать пустую.",
-    "run": "Запускает бота, а если не заданы BOT_TOKEN, MAIL_URL и CLUSTERS_DIR — песочницу.",
+    "run": "Запускает бота, а если не заданы ни BOT_TOKEN, ни MAIL_URL — песочницу.",
     "sandbox": "Открывает бота в браузере с имитацией Telegram. Настоящих данных не касается.",
     "sandbox --port": "Порт; по умолчанию HTTP_PORT.",
     "sandbox --empty": "Открыть пустой кластер; его данные хранятся отдельно от демонстрации.",
@@ -258,7 +245,6 @@ def _default(name: str) -> str:
 
 
 def _setting_row(name: str, meaning: dict[str, str], language: str) -> str:
-    is_inherited = "both" if name in INHERITED_SETTINGS else "cluster"
     allowed = Settings.model_fields[name].description.removesuffix(", or nothing")
     return _table_row(
         [
@@ -266,7 +252,6 @@ def _setting_row(name: str, meaning: dict[str, str], language: str) -> str:
             _default(name) and f"`{_default(name)}`",
             meaning[language],
             *([allowed] if language == "en" else []),
-            SETTING_SCOPES[language]["process" if name in PROCESS_SETTINGS else is_inherited],
         ]
     )
 

@@ -25,8 +25,6 @@ PRODUCT_TIMEOUTS = (
     "bot.channels.telegram.request.UPLOAD_TIMEOUT_SECONDS",
     "bot.channels.telegram.updates.SHUTDOWN_TIMEOUT_SECONDS",
     "bot.runtime.delivery.outbox.SHUTDOWN_TIMEOUT_SECONDS",
-    "bot.app.server.forwarding.CONNECT_TIMEOUT_SECONDS",
-    "bot.app.server.forwarding.READ_TIMEOUT_SECONDS",
     "bot.app.server.supervisor.START_WAIT_SECONDS",
     "bot.app.admin.smoke_test.operator_updates.WAIT_SECONDS",
     "bot.channels.telegram.chart_photos.PAUSE_AFTER_FAILURE_SECONDS",

@@ -26,7 +26,7 @@ from tests.support.smtp_server import SENDER, serve_smtp
 from tests.support.steps.emails import email_text
 from tests.support.steps.people import register_organisers
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
-from tests.support.world import TOKEN, World
+from tests.support.world import World
 
 OPERATOR_ID, OPERATOR_EMAIL = users.STRANGER, "admin@example.org"
 FULL_DISK_FLAG = "full"
@@ -237,14 +237,3 @@ async def test_a_refused_token_leaves_the_website_and_email_working(server: Serv
     assert (await server.get("/login")).status_code == 200
     assert (await server.get("/readyz")).status_code == 200
     assert process.is_alive()
-
-
-async def test_a_cluster_with_a_wrong_setting_tells_its_operator(server: Server) -> None:
-    file = server.harness.folder / "settings" / "north.env"
-    file.parent.mkdir()
-    file.touch(mode=0o600)
-    file.write_text(f"BOT_TOKEN={TOKEN}\nTIME_ZONE=Mars\n")
-    server.start(CLUSTERS_DIR=str(file.parent))
-    await server.pass_minutes_until(server.chat)
-    assert all(part in server.chat()[0] for part in ("north", "TIME_ZONE"))
-    await wait_until((server.harness.folder / "clusters" / "north" / "incidents.json").exists)

@@ -1,4 +1,4 @@
-"""Three workers lose their owner or their server while people vote and a broadcast goes out."""
+"""Behind a real proxy, the owner or its server fails while people vote and a broadcast goes out."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ import pytest
 import pytest_asyncio
 
 from tests.support import users
-from tests.support.bot_process import WorldTemplate, free_port, process_harness, wait_until
+from tests.support.bot_process import WorldTemplate, process_harness, wait_until
 from tests.support.labels import ru
 from tests.support.postgres_server import PostgresServer, run_postgres
 from tests.support.simultaneous_jobs import (
@@ -22,9 +22,9 @@ from tests.support.simultaneous_jobs import (
     representative_accounts,
     send_vote_with_firm_deadline,
 )
+from tests.support.standby import Bots, copy_to_postgres, run_bots
 from tests.support.steps.announcements import schedule_announcement
 from tests.support.steps.voters import add_voters
-from tests.support.workers import Workers, copy_to_postgres, run_workers
 from tests.support.world import START_TIME, Clock, World, make_settings
 
 ORGANISATIONS = tuple(range(2, 10))
@@ -59,29 +59,29 @@ async def prepared(tmp_path_factory: pytest.TempPathFactory) -> Prepared:
 
 
 @asynccontextmanager
-async def three_workers(
-    prepared: Prepared, folder: Path, database_url: str, *, webhook_path: str
-) -> AsyncIterator[Workers]:
+async def two_bots(
+    prepared: Prepared, folder: Path, database_url: str, *, webhook_path: str, proxy: str = "nginx"
+) -> AsyncIterator[Bots]:
     async with (
         process_harness(prepared.template.copy_to(folder / "data")) as harness,
-        run_workers(harness, database_url) as workers,
+        run_bots(harness, database_url, proxy) as bots,
     ):
         await asyncio.to_thread(
             copy_to_postgres, harness.world.settings.database_path, database_url
         )
-        workers.settings["WEBHOOK_URL"] = webhook_path and workers.url + webhook_path
-        workers.settings["MESSAGES_PER_SECOND"] = "10"  # so that a fault interrupts the broadcast
-        for _ in range(3):
-            await workers.add()
-        yield workers
-        assert all(process.is_alive() for process in workers.processes.values())
+        bots.settings["WEBHOOK_URL"] = webhook_path and bots.url + webhook_path
+        bots.settings["MESSAGES_PER_SECOND"] = "10"  # so that a fault interrupts the broadcast
+        for _ in bots.ports:
+            await bots.add()
+        yield bots
+        assert all(process.is_alive() for process in bots.processes.values())
 
 
 async def play_round(
-    prepared: Prepared, workers: Workers, number: int, fault: Callable[[int], Awaitable[None]]
+    prepared: Prepared, bots: Bots, number: int, fault: Callable[[int], Awaitable[None]]
 ) -> None:
     """Call `fault(owner's port)` during the votes and the broadcast, then close the ballot."""
-    harness = workers.harness
+    harness = bots.harness
 
     def advance_until(condition: Callable[[], object]) -> Awaitable[None]:
         return wait_until(lambda: harness.tick(seconds=0.2) or condition())
@@ -101,7 +101,7 @@ async def play_round(
     announcement, result = f"Объявление № {number}", f"Решение принято\nУтвердить смету № {number}"
     harness.world.clock.current_time = START_TIME + timedelta(days=number)
     await advance_until(lambda: any(received(announcement)))
-    owner = await workers.wait_for_owner()
+    owner = await bots.wait_for_owner()
     vote(VOTERS[:3])
     await wait_until(lambda: len(harness.telegram.data.updates) < 3)  # one is acknowledged
     vote(VOTERS[3:6])
@@ -120,32 +120,41 @@ async def play_round(
         assert sum(not text.startswith(REPEAT_MARK) for text in receipts(voter)) <= 2
 
 
-def assert_everything_happened_once(workers: Workers, rounds: int) -> None:
-    votes = workers.rows("SELECT ballot_id, COUNT(*) FROM votes GROUP BY 1 ORDER BY 1")
+def assert_everything_happened_once(bots: Bots, rounds: int) -> None:
+    votes = bots.rows("SELECT ballot_id, COUNT(*) FROM votes GROUP BY 1 ORDER BY 1")
     assert votes == [(number, len(VOTERS)) for number in ROUNDS[:rounds]]
-    entries = [str(entry) for (entry,) in workers.rows("SELECT entry FROM journal")]
+    entries = [str(entry) for (entry,) in bots.rows("SELECT entry FROM journal")]
     per_round = {"votes saved": len(VOTERS), "ballot counted": 1, "decision registered": 1}
     for action, count in per_round.items():
         assert sum(f'"action":"{action}"' in entry for entry in entries) == count * rounds
     sendings = "SELECT COUNT(DISTINCT key) FROM outbox WHERE subject_type = 'announcement'"
-    assert workers.rows(sendings) == [(rounds,)]
-    assert workers.rows("SELECT kind FROM jobs WHERE state = 'failed'") == []
+    assert bots.rows(sendings) == [(rounds,)]
+    assert bots.rows("SELECT kind FROM jobs WHERE state = 'failed'") == []
 
 
-@pytest.mark.parametrize("webhook_path", ["/hook", ""], ids=["webhook", "polling"])
+@pytest.mark.parametrize(
+    ("proxy", "webhook_path", "rounds"),
+    [
+        ("caddy", "/hook", 2),
+        pytest.param("caddy", "/hook", 4, marks=pytest.mark.nightly),
+        pytest.param("nginx", "/hook", 4, marks=pytest.mark.nightly),
+        pytest.param("nginx", "", 4, marks=pytest.mark.nightly, id="polling"),
+    ],
+)
 async def test_nothing_is_lost_or_done_twice(
-    prepared: Prepared, tmp_path: Path, webhook_path: str
+    prepared: Prepared, tmp_path: Path, proxy: str, webhook_path: str, rounds: int
 ) -> None:
     async def kill(owner: int) -> None:
-        workers.kill(owner)
-        await workers.add()
+        await bots.kill(owner)
+        await bots.wait_for_owner(other_than=owner)
+        await bots.add()
 
     async def freeze(owner: int) -> None:
-        async with workers.frozen(owner):
-            await workers.wait_for_owner(other_than=owner)
+        async with bots.frozen(owner):
+            await bots.wait_for_owner(other_than=owner)
 
     async def cut_connections(_owner: int) -> None:
-        workers.rows(
+        bots.rows(
             "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
             " WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()"
         )
@@ -155,16 +164,17 @@ async def test_nothing_is_lost_or_done_twice(
         await asyncio.to_thread(server.start)
 
     with run_postgres() as server:
-        start = three_workers(prepared, tmp_path, server.url, webhook_path=webhook_path)
-        async with start as workers:
-            faults = (kill, freeze, cut_connections, restart_server)
-            for number, fault in zip(ROUNDS, faults, strict=True):
-                await play_round(prepared, workers, number, fault)
-            assert_everything_happened_once(workers, len(ROUNDS))
-            assert await workers.run("journal", "verify") == 0
+        start = two_bots(prepared, tmp_path, server.url, webhook_path=webhook_path, proxy=proxy)
+        async with start as bots:
+            faults = (kill, cut_connections, freeze, restart_server)
+            for number, fault in enumerate(faults[:rounds], start=1):
+                await play_round(prepared, bots, number, fault)
+            assert_everything_happened_once(bots, rounds)
+            assert await bots.run("journal", "verify") == 0
 
 
-async def test_workers_follow_a_promoted_standby(prepared: Prepared, tmp_path: Path) -> None:
+@pytest.mark.nightly
+async def test_bots_follow_a_promoted_server(prepared: Prepared, tmp_path: Path) -> None:
     async def promote(_owner: int) -> None:
         await asyncio.to_thread(primary.stop)
         await asyncio.to_thread(standby.run, "pg_ctl", "promote")
@@ -172,10 +182,10 @@ async def test_workers_follow_a_promoted_standby(prepared: Prepared, tmp_path: P
     with run_postgres() as primary, run_postgres() as standby:
         make_synchronous_standby(standby, primary)
         url = f"{primary.url.rpartition('/')[0]},127.0.0.1:{standby.port}/postgres"
-        async with three_workers(prepared, tmp_path, url, webhook_path="/hook") as workers:
-            assert workers.rows("SELECT sync_state FROM pg_stat_replication") == [("sync",)]
-            await play_round(prepared, workers, 1, promote)
-            assert_everything_happened_once(workers, 1)
+        async with two_bots(prepared, tmp_path, url, webhook_path="/hook") as bots:
+            assert bots.rows("SELECT sync_state FROM pg_stat_replication") == [("sync",)]
+            await play_round(prepared, bots, 1, promote)
+            assert_everything_happened_once(bots, 1)
 
 
 def make_synchronous_standby(standby: PostgresServer, primary: PostgresServer) -> None:
@@ -187,14 +197,3 @@ def make_synchronous_standby(standby: PostgresServer, primary: PostgresServer) -
     with (primary.folder / "data" / "postgresql.conf").open("a") as settings:
         settings.write("synchronous_standby_names = '*'\n")
     primary.run("pg_ctl", "reload")
-
-
-async def test_a_standby_keeps_its_own_backups(prepared: Prepared, tmp_path: Path) -> None:
-    backups = tmp_path / "standby" / "backups"
-    with run_postgres() as server:
-        async with three_workers(prepared, tmp_path, server.url, webhook_path="") as workers:
-            await workers.wait_for_owner()
-            own = {"HTTP_PORT": str(free_port()), "DATA_DIR": str(tmp_path / "standby")}
-            workers.harness.start(**workers.settings | own)
-            await wait_until(lambda: any(backups.glob("veche-*.zip")))
-            assert (backups / "erased").exists()

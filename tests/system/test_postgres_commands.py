@@ -238,7 +238,7 @@ def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cl
         assert problem["code"] == "jobs-late"  # the lock is held, but no bot is running
         assert "Verified" in demo.run("backup")
         assert "Nothing was changed" in demo.run("restore", "--dry-run", demo_backup)
-        assert "stop all workers" in demo.run("restore", demo_backup, exit_code=1)
+        assert "stop it and any standby" in demo.run("restore", demo_backup, exit_code=1)
     assert (demo.folder / "list.csv").read_text() == (reference.folder / "list.csv").read_text()
 
 

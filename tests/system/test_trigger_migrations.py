@@ -13,7 +13,7 @@ import pytest
 
 from bot.app.admin.engine import select_engine
 from bot.app.admin.restore import restore_backup
-from bot.config.settings import Settings
+from bot.config.settings import POSTGRES_SCHEMA, Settings
 from storage import migrate as sqlite_migrations
 from storage.migrate import MIGRATIONS_DIR, list_migrations
 from storage.postgresql import migrate as postgres_migrations
@@ -69,7 +69,7 @@ def postgres_script(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, server) -> 
 
 
 def connect_to(settings: Settings) -> AbstractContextManager[Adapter]:
-    return connect(Location(settings.database_url.get_secret_value(), settings.postgres_schema))
+    return connect(Location(settings.database_url.get_secret_value(), POSTGRES_SCHEMA))
 
 
 def empty_cluster(server: PostgresEngine, folder: Path) -> Settings:
@@ -86,7 +86,7 @@ def assert_has_new_trigger(connection: Adapter) -> None:
 def test_new_database_gets_the_changed_trigger(server, postgres_script: Path, tmp_path: Path):
     settings = empty_cluster(server, tmp_path)
     with connect_to(settings) as connection:
-        ensure_schema(connection, settings.postgres_schema)
+        ensure_schema(connection, POSTGRES_SCHEMA)
         postgres_migrations.migrate(connection)
         connection.execute(
             "INSERT INTO journal (id, entry, previous_hash, hash) VALUES (1, '{}', 'a', 'b')"

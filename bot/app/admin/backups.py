@@ -7,7 +7,6 @@ from collections.abc import Callable, Collection
 from contextlib import suppress
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
-from typing import ClassVar
 
 import structlog
 
@@ -19,10 +18,10 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.framework.problems import Problem
 from bot.framework.screen import Text
-from bot.lib.threads import run_in_thread, wait_for_event
+from bot.lib.threads import run_in_thread
 from bot.runtime.clock import make_clock
 from bot.runtime.file_store import FileStore
-from bot.runtime.workers.base import SleepingWorker, Worker
+from bot.runtime.workers.base import SleepingWorker
 from storage.database import Database
 from storage.sql import EPOCH
 from storage.store import Store
@@ -33,8 +32,6 @@ MAX_BACKUP_AGE = timedelta(days=30)
 """The longest that a backup is kept: the consent text promises that erased data is gone by then."""
 
 BACKUP_STUCK_AFTER_SECONDS = 1800.0
-MAX_CONCURRENT_BACKUPS = 2
-"""The limit for one process, whose clusters would otherwise all start their backups at once."""
 BACKUP_CHECK_INTERVAL = timedelta(hours=1)
 
 log = structlog.get_logger("veche.backups")
@@ -94,7 +91,7 @@ def _delete_expired_backups(settings: Settings, cluster_uid: str, now: datetime)
     """Delete the cluster's automatically named archives, except those of the `days_to_retain`.
 
     Also deletes databases left by migrations and restores once they exceed MAX_BACKUP_AGE, and
-    what interrupted backups and restores left. Several workers may do so at once.
+    what interrupted backups and restores left.
     """
     backups = list_backups(settings, cluster_uid)
     retained_days = days_to_retain(backups.values(), now.astimezone(UTC).date())
@@ -150,8 +147,6 @@ class BackupWorker(SleepingWorker):
     """Makes one backup a day, deletes old ones, and logs erasures and mail stops at once."""
 
     name = "backup"
-    _running: ClassVar[set[BackupWorker]] = set()
-    """The workers, of all clusters in this process, that are making their daily backup."""
 
     def __init__(
         self,
@@ -175,21 +170,16 @@ class BackupWorker(SleepingWorker):
         return [*super().list_problems(), *find_backup_problems(self._settings, self._now())]
 
     def _has_work(self) -> bool:
-        return not self._is_wal_clean or self._can_back_up()
+        return not self._is_wal_clean or self._is_backup_check_due()
 
-    def _can_back_up(self) -> bool:
-        is_due = abs(self._now() - self._backup_checked_at) >= BACKUP_CHECK_INTERVAL
-        return is_due and len(self._running) < MAX_CONCURRENT_BACKUPS
+    def _is_backup_check_due(self) -> bool:
+        return abs(self._now() - self._backup_checked_at) >= BACKUP_CHECK_INTERVAL
 
     async def _run_once(self) -> None:
         await self.finish_erasures()
-        if self._can_back_up():
+        if self._is_backup_check_due():
             self._backup_checked_at = self._now()
-            self._running.add(self)
-            try:
-                await run_in_thread(self._ensure_daily_backup)
-            finally:
-                self._running.remove(self)
+            await run_in_thread(self._ensure_daily_backup)
 
     async def finish_erasures(self) -> None:
         """Log newly erased people, delete their files and truncate the WAL, which has old rows."""
@@ -226,28 +216,3 @@ class BackupWorker(SleepingWorker):
             self._found_problems = [Problem(text, since)]
         else:
             self._found_problems = []
-
-
-class StandbyBackupWorker(Worker):
-    """Keeps this process's backups folders complete while other workers own the clusters."""
-
-    name = "standby backup"
-
-    def __init__(
-        self, list_clusters: Callable[[], list[Settings]], *, now: Callable[[], datetime]
-    ) -> None:
-        """Create the worker. `list_clusters` returns the clusters that other workers own."""
-        super().__init__()
-        self._list_clusters = list_clusters
-        self._now = now
-        self._stalls.limit_seconds = BACKUP_STUCK_AFTER_SECONDS
-
-    async def _run_once(self) -> None:
-        for settings in self._list_clusters():
-            try:
-                await run_in_thread(ensure_daily_backup, settings, self._now())
-            except FatalError as error:
-                log.warning("daily backup failed", cluster=settings.cluster_id, reason=str(error))
-
-    async def _wait_for_work(self) -> None:
-        await wait_for_event(self._wakeup, BACKUP_CHECK_INTERVAL.total_seconds())

@@ -16,7 +16,8 @@ from bot.app.admin.database_errors import check_folder_is_unused, unsupported_sc
 from bot.app.admin.erasure_log import append_to_log, read_log
 from bot.config.data_dir import ensure_private_dir
 from bot.config.errors import FatalError
-from bot.config.settings import Settings
+from bot.config.named_clusters import MOVE_ADVICE
+from bot.config.settings import POSTGRES_SCHEMA, Settings
 from bot.features.people.accounts.rules import RemovedAddress
 from storage.database import Database, DatabaseUnavailableError, ReadOnlyError, load_queries
 from storage.file_contents import FolderContents
@@ -27,6 +28,7 @@ from storage.postgresql.database import BEGIN_SNAPSHOT, open_postgres
 from storage.postgresql.migrate import check_schema, schema_version
 from storage.postgresql.ownership import (
     can_use_schema,
+    list_named_schemas,
     release_ownership,
     take_ownership,
 )
@@ -36,7 +38,7 @@ from storage.store import Store
 
 T = TypeVar("T")
 
-_CONSOLE_NAME = "veche console"
+CONSOLE_NAME = "veche console"
 _NO_TIMEOUTS = dict.fromkeys(
     ("statement_timeout", "idle_session_timeout", "idle_in_transaction_session_timeout"), "0"
 )
@@ -44,7 +46,7 @@ _NO_TIMEOUTS = dict.fromkeys(
 
 
 def locate(settings: Settings) -> Location:
-    return Location(settings.database_url.get_secret_value(), settings.postgres_schema)
+    return Location(settings.database_url.get_secret_value(), POSTGRES_SCHEMA)
 
 
 def describe_unavailable(error: Exception | str) -> str:
@@ -52,13 +54,22 @@ def describe_unavailable(error: Exception | str) -> str:
     return f"PostgreSQL is unavailable ({reason}): check the address and the server"
 
 
-async def open_database(settings: Settings, *, worker_url: str) -> Database:
+def refuse_named_schemas(connection: Adapter) -> None:
+    """Raise FatalError if the database has a named cluster, which the operator may have meant."""
+    if names := list_named_schemas(connection):
+        raise FatalError(
+            f"DATABASE_URL: the database holds named clusters ({', '.join(names)}): {MOVE_ADVICE}. "
+            'If such a schema is only a copy that you set aside, give it a name without "veche_"'
+        )
+
+
+async def open_database(settings: Settings, *, owner_name: str) -> Database:
     """Open and migrate the cluster's schema as its owner; see `open_configured_database`."""
-    schema = f"DATABASE_URL: the schema {settings.postgres_schema}"
+    schema = f"DATABASE_URL: the schema {POSTGRES_SCHEMA}"
     try:
         return await open_postgres(
             locate(settings),
-            owner_name=worker_url or _CONSOLE_NAME,
+            owner_name=owner_name or CONSOLE_NAME,
             before_create=lambda: check_folder_is_unused(settings, schema),
             before_upgrade=lambda connection: check_data(connection, settings),
         )
@@ -80,7 +91,7 @@ class PostgresEngine:
         self._location = locate(settings)
         self._folder = settings.data_dir
         self._backups_dir = settings.backups_dir
-        self.name = f"PostgreSQL schema {settings.postgres_schema}"
+        self.name = f"PostgreSQL schema {POSTGRES_SCHEMA}"
 
     def exists(self) -> bool:
         with self._connect() as connection:
@@ -173,9 +184,10 @@ class PostgresEngine:
     @contextmanager
     def _connect(self) -> Iterator[Adapter]:
         """Yield a new connection; turn database errors in the block into one-line FatalErrors."""
-        settings = {"application_name": _CONSOLE_NAME, **_NO_TIMEOUTS}
+        settings = {"application_name": CONSOLE_NAME, **_NO_TIMEOUTS}
         try:
             with connect(self._location, settings) as connection:
+                refuse_named_schemas(connection)
                 if not can_use_schema(connection):
                     raise FatalError(
                         f"DATABASE_URL: permission denied for the {self.name}: "

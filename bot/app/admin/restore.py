@@ -118,7 +118,7 @@ def restore_backup(settings: Settings, file: Path, *, force: bool = False) -> Re
         ) from None
     except ClusterOwnedError:
         raise FatalError(
-            "the bot is running: stop all workers that serve this cluster, then restore again"
+            "the bot is running: stop it and any standby process, then restore again"
         ) from None
 
 

@@ -22,9 +22,9 @@ from bot.channels.telegram.client import create_configured_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.updates import get_updates
 from bot.config import data_dir
-from bot.config.clusters import host_name
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
+from bot.config.validators import host_name
 from bot.features.people.staff import links
 from bot.framework.request import Context
 from bot.lib.address import TELEGRAM, Address

@@ -23,10 +23,10 @@ from storage.migrate import SchemaError
 from storage.sqlite import open_database
 
 
-async def open_configured_database(settings: Settings, *, worker_url: str = "") -> Database:
+async def open_configured_database(settings: Settings, *, owner_name: str = "") -> Database:
     """Open and migrate the database. With PostgreSQL, this process becomes the cluster's owner.
 
-    `worker_url` is where other processes can reach the owner.
+    `owner_name` is what other processes see as the holder of the lock; "" for a console command.
 
     Raises:
         FatalError: If the database is unusable, or `check_data` refuses it.
@@ -36,7 +36,7 @@ async def open_configured_database(settings: Settings, *, worker_url: str = "") 
     if settings.uses_postgres:
         from bot.app.admin import postgres  # noqa: PLC0415 - optional driver
 
-        return await postgres.open_database(settings, worker_url=worker_url)
+        return await postgres.open_database(settings, owner_name=owner_name)
     path = settings.database_path
     with suppress(OSError):  # a hand-copied file may be world-readable
         path.chmod(0o600)
@@ -90,6 +90,6 @@ async def bootstrap_cluster(
             lambda store: ensure_organisers(Context(now, store, app), addresses)
         )
     except DatabaseUnavailableError as error:
-        if settings.uses_postgres:  # the worker competes for the cluster again
+        if settings.uses_postgres:  # the process competes for the cluster again
             raise
         raise FatalError(unwritable_database_message(settings.database_path, error)) from None

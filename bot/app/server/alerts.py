@@ -15,7 +15,7 @@ import structlog
 
 from bot.app.admin.operator_messages import send_to_operator
 from bot.app.composition import App
-from bot.app.server.health import STARTING, ProblemSource, cluster_down
+from bot.app.server.health import STANDBY, STARTING, ProblemSource, cluster_down
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.features.home import status
@@ -129,7 +129,7 @@ class ProblemAlerts(Worker):
 
     async def check(self) -> None:
         """Compare the current problems with the open incidents, and send what is due."""
-        problems = self._list_problems()
+        problems = [problem for problem in self._list_problems() if problem != STANDBY]
         app = self._find_app()
         if app:
             self._cluster_name = app.context.cluster_name
@@ -206,8 +206,6 @@ class ProblemAlerts(Worker):
             return []
         translate = Translator(ZoneInfo("UTC")).for_language(self._language)
         cluster = self._cluster_name
-        if self._settings.clusters_dir:
-            cluster += f" ({self._settings.cluster_id})"
         subject = translate(key, cluster=cluster, code=code)
         since = translate("alert-since", since=f"{incident.since:%Y-%m-%d %H:%M} UTC")
         contacts = self._settings.operator_contact

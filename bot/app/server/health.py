@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 
 from prometheus_client import CONTENT_TYPE_LATEST, CollectorRegistry, generate_latest
@@ -22,6 +22,7 @@ ProblemSource = Callable[[], list[Problem]]
 """Returns a cluster's current problems without waiting for anything."""
 
 STARTING = Problem(Text("problem-cluster-starting"), stops_service=True)
+STANDBY = Problem(Text("problem-standby"), stops_service=True)
 
 
 def cluster_down(detail: str) -> Problem:
@@ -108,25 +109,3 @@ def health_routes(*, find_problems: ProblemSource, metrics: CollectorRegistry) -
         return Response(generate_latest(metrics), media_type=CONTENT_TYPE_LATEST)
 
     return [Route("/healthz", healthz), Route("/readyz", readyz), Route("/metrics", export_metrics)]
-
-
-def clusters_readiness_route(sources: Mapping[str, ProblemSource]) -> Route:
-    """Return the `/readyz` of many clusters, in which each problem also has the key `cluster`.
-
-    The status is 200 while any cluster is served, so that one failing cluster does not take the
-    process out of a load balancer. `?cluster=NAME` asks about that cluster alone.
-    """
-    unknown = cluster_down("no such cluster")
-
-    async def readyz(request: Request) -> Response:
-        names = request.query_params.getlist("cluster") or sources
-        rows = []
-        status_code = 503
-        for name in dict.fromkeys(names):
-            problems = sources[name]() if name in sources else [unknown]
-            rows += [{"cluster": name, **problem.to_json()} for problem in problems]
-            if can_serve(problems):
-                status_code = 200
-        return JSONResponse(rows, status_code)
-
-    return Route("/readyz", readyz)

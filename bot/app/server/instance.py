@@ -89,7 +89,7 @@ class Instance:
                 await task
 
     async def discard(self, serving: asyncio.Task[None]) -> None:
-        """Stop sending at once, because another worker may have taken over; await `serving`."""
+        """Stop sending at once, because another process may have taken over; await `serving`."""
         self.app.telegram_outbox.cancel_sends()
         if self.app.email_outbox:
             self.app.email_outbox.cancel_sends()
@@ -119,7 +119,7 @@ class Instance:
             if not self.stop.is_set():
                 self.is_online = True
                 link = self.app.context.identity.link
-                _print_line(self.app.settings, f"The bot is online: {link}")
+                _print_line(f"The bot is online: {link}")
                 if self._first_code:  # only now is the bot's name known
                     _print_first_link(self.app, self._first_code)
                 await asyncio.gather(
@@ -137,28 +137,30 @@ async def open_instance(
     now: Callable[[], datetime],
     metrics: Metrics,
     redactor: Redactor,
+    *,
+    owner_name: str,
 ) -> Instance:
     """Take ownership of a cluster, build it and print its status. `resources` releases it.
 
-    Raises the errors of `open_configured_database`, and FatalError if the folder is in use.
+    For `owner_name` and the errors, see `open_configured_database`.
     """
     data_dir.ensure_private_dir(settings.data_dir)
-    if settings.clusters_dir and not settings.uses_postgres:  # the process locks only DATA_DIR
-        resources.enter_context(data_dir.exclusive_lock(settings.data_dir))
     if not settings.uses_postgres:  # a schema is checked under its lock, when it is opened
         await run_in_thread(select_engine, settings)  # refuses a lost or damaged file
     settings = keys.with_webhook_secret(settings)
     redactor.add_secret(settings.webhook_secret.get_secret_value())
-    app = await _open_app(settings, now, metrics)
+    app = await _open_app(settings, now, metrics, owner_name)
     resources.push_async_callback(app.close)
     routes = await _web_routes(app) if settings.public_url else ()
     first_code = await _bootstrap_and_print_status(app)
     return Instance(app, routes, first_code)
 
 
-async def _open_app(settings: Settings, now: Callable[[], datetime], metrics: Metrics) -> App:
+async def _open_app(
+    settings: Settings, now: Callable[[], datetime], metrics: Metrics, owner_name: str
+) -> App:
     client = create_configured_client(settings)
-    database = await startup.open_configured_database(settings, worker_url=settings.own_url)
+    database = await startup.open_configured_database(settings, owner_name=owner_name)
     try:
         return build_app(settings, client, database, now=now, metrics=metrics)
     except BaseException:
@@ -181,31 +183,28 @@ async def _web_routes(app: App) -> Sequence[BaseRoute]:
 async def _bootstrap_and_print_status(app: App) -> str:
     """Print URLs, warnings and, if there is no organiser, a link; return its code or ""."""
     settings = app.settings
-
-    def show(line: str) -> None:
-        _print_line(settings, line)
-
     code = await startup.bootstrap_cluster(app.database, app.context, settings, app.now())
     readiness_url = f"http://{settings.http_host}:{settings.http_port}/readyz"
-    show(f"Veche serves {app.context.cluster_name}; {readiness_url} tells whether it is ready.")
+    _print_line(
+        f"Veche serves {app.context.cluster_name}; {readiness_url} tells whether it is ready."
+    )
     if await startup.is_sqlite_data_left_behind(app.database, settings):
-        show(
+        _print_line(
             f"WARNING: the data in {settings.database_path} are not served: DATABASE_URL names "
             "PostgreSQL, and nothing was restored there. Stop the bot and either clear "
             f'DATABASE_URL or move the data with "veche restore --force {settings.database_path}".'
         )
     if app.context.public_url:
-        show(f"The members' pages: {app.context.public_url}")
+        _print_line(f"The members' pages: {app.context.public_url}")
     if code:
         _print_first_link(app, code)
     return code
 
 
 def _print_first_link(app: App, code: str) -> None:
-    _print_line(app.settings, f"No organiser yet. To become one, {describe_use(app.context, code)}")
+    _print_line(f"No organiser yet. To become one, {describe_use(app.context, code)}")
 
 
-def _print_line(settings: Settings, line: str) -> None:
-    prefix = f"{settings.cluster_id}: " if settings.clusters_dir else ""
-    sys.stdout.write(f"{prefix}{line}\n")
+def _print_line(line: str) -> None:
+    sys.stdout.write(f"{line}\n")
     sys.stdout.flush()

@@ -1,44 +1,33 @@
-"""Finds the cluster that an HTTP request is meant for."""
+"""Separates the operator's endpoints from the cluster's pages and webhook."""
 
 from __future__ import annotations
-
-from collections.abc import Sequence
 
 from starlette.requests import Request
 from starlette.responses import PlainTextResponse
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from bot.app.server.supervisor import Supervisor
-from bot.config.clusters import host_name, webhook_address
-from bot.config.validators import RESERVED_PATHS, is_loopback
+from bot.config.settings import Settings
+from bot.config.validators import RESERVED_PATHS, host_name, is_loopback
 
 NOT_FOUND = PlainTextResponse("Not Found", 404)
+NOT_SERVING = PlainTextResponse("not serving\n", 503)
 
 
-class ClusterRouter:
-    """Routes by host name and, for webhooks, by path. Without CLUSTERS_DIR any host will do.
+class HttpRouter:
+    """The ASGI app of the process. It hides `/readyz` and `/metrics` under the public host names.
 
-    `health` describes all clusters, so it is not served under the public name of any of them.
+    It also answers two questions of the reverse proxy; see deploy/Caddyfile:
+
+    * `/healthz?domain=NAME`: may it obtain a certificate for this name?
+    * `/healthz?serving`: should it send requests here? Unlike `/readyz`, this stays 200 while all
+      channels fail, because the website and the webhook must be reachable then too.
     """
 
-    def __init__(self, clusters: Sequence[Supervisor], health: ASGIApp) -> None:
-        self.update(clusters, health)
-
-    def update(self, clusters: Sequence[Supervisor], health: ASGIApp) -> None:
-        """Route all further requests to these clusters and this health app."""
+    def __init__(self, settings: Settings, supervisor: Supervisor, health: ASGIApp) -> None:
+        self._supervisor = supervisor
         self._health = health
-        self._only: Supervisor | None = None
-        self._by_host: dict[str, Supervisor] = {}
-        self._by_webhook: dict[tuple[str, str], Supervisor] = {}
-        # Where addresses coincide, a cluster with valid settings replaces one without.
-        for cluster in sorted(clusters, key=_has_valid_settings):
-            if cluster.is_only:
-                self._only = cluster
-            if host := host_name(cluster.config.public_url):
-                self._by_host[host] = cluster
-            self._by_webhook[webhook_address(cluster.config.webhook_url)] = cluster
-        webhook_hosts = {host for host, _path in self._by_webhook}
-        hosts = self._by_host.keys() | webhook_hosts
+        hosts = (host_name(settings.public_url), host_name(settings.webhook_url))
         self._public_hosts = {host for host in hosts if host and not is_loopback(host)}
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -49,20 +38,17 @@ class ClusterRouter:
         await app(scope, receive, send)
 
     def _find_app(self, request: Request) -> ASGIApp:
-        host = host_name(f"//{request.headers.get('host', '')}")
         path = request.scope["path"]
-        if path == "/healthz" and "domain" in request.query_params:
-            # Caddy asks this before it obtains a certificate; see deploy/Caddyfile.
-            is_ours = host_name(f"//{request.query_params['domain']}") in self._public_hosts
-            return self._health if is_ours else NOT_FOUND
-        if path in RESERVED_PATHS:
-            is_hidden = host in self._public_hosts and path != "/healthz"
-            return NOT_FOUND if is_hidden else self._health
-        webhook = self._by_webhook.get((host, path))
-        if webhook and webhook.config.settings:  # a file added later may claim the whole host
-            return webhook
-        return self._only or self._by_host.get(host) or webhook or NOT_FOUND
+        if path not in RESERVED_PATHS:
+            return self._supervisor
+        if path != "/healthz":
+            return NOT_FOUND if self._is_public(request.headers.get("host", "")) else self._health
+        query = request.query_params
+        if "domain" in query and not self._is_public(query["domain"]):
+            return NOT_FOUND
+        if "serving" in query and self._supervisor.instance is None:
+            return NOT_SERVING
+        return self._health
 
-
-def _has_valid_settings(cluster: Supervisor) -> bool:
-    return cluster.config.settings is not None
+    def _is_public(self, host: str) -> bool:
+        return host_name(f"//{host}") in self._public_hosts

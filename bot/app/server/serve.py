@@ -1,57 +1,50 @@
-"""Start-up and shutdown of the production process: HTTP server, clusters and signals."""
+"""Start-up and shutdown of the production process: HTTP server, cluster and signals."""
 
 from __future__ import annotations
 
 import asyncio
 import resource
 import signal
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
-from functools import partial
 
 import structlog
 from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 from starlette.applications import Starlette
 
-from bot.app.admin.backups import StandbyBackupWorker
 from bot.app.registry import load_features
 from bot.app.server.alerts import report_failed_start
-from bot.app.server.cluster_set import ClusterSet
-from bot.app.server.health import can_serve, clusters_readiness_route, health_routes
-from bot.app.server.heartbeat import Heartbeat, list_targets
-from bot.app.server.routing import ClusterRouter
+from bot.app.server.health import ProblemSource, can_serve, health_routes
+from bot.app.server.heartbeat import Heartbeat
+from bot.app.server.routing import HttpRouter
 from bot.app.server.supervisor import Supervisor
-from bot.config.clusters import ClusterConfig, reread_clusters
-from bot.config.errors import FatalError, SettingsError
+from bot.config.errors import FatalError
 from bot.config.logs import Redactor, configure_logging
 from bot.config.settings import Settings
 from bot.framework.i18n import load_messages
-from bot.framework.problems import Problem
-from bot.framework.screen import Text
 from bot.lib.garbage import loading_code
-from bot.lib.threads import run_in_thread, wait_for_first
+from bot.lib.threads import wait_for_first
 from bot.runtime.clock import SteadyClock, make_clock
 from bot.runtime.http_server import start_http_server
 from bot.runtime.metrics import Metrics
 from bot.runtime.workers.base import Worker
 from bot.runtime.workers.watchdog import ClockMonitor, Watchdog, create_stop_event
-from storage.database import Database
 
 MAX_OPEN_FILES = 65536
-"""The limit to ask for. The usual one is 1024, and a cluster keeps about ten files open."""
+"""The limit to ask for. The usual one is 1024, and each connection takes a file."""
+THREADS = 10
+"""The size of the default executor, with room for calls to mail servers that hang."""
 
 log = structlog.get_logger("veche.serve")
 
 
-def run(settings: Settings, clusters: Sequence[ClusterConfig], only_name: str | None) -> int:
-    """Serve the clusters until SIGTERM or SIGINT, then return exit code 0.
-
-    SIGHUP reads CLUSTERS_DIR again; `only_name` is the value of `--cluster`.
+def run(settings: Settings) -> int:
+    """Serve the cluster until SIGTERM or SIGINT, then return exit code 0.
 
     Raises:
-        FatalError: If the port or the process's PostgreSQL server cannot be used at the start, or
-            if there is no CLUSTERS_DIR and the cluster fails.
+        FatalError: If the port or the database cannot be used at the start, or the cluster fails.
     """
     redactor = configure_logging(settings)
     _raise_open_file_limit()
@@ -59,11 +52,9 @@ def run(settings: Settings, clusters: Sequence[ClusterConfig], only_name: str | 
         load_features(settings.plugins)
         load_messages()
     try:
-        asyncio.run(_run(settings, clusters, only_name, redactor))
+        asyncio.run(_run(settings, redactor))
     except FatalError as error:
-        for cluster in clusters:
-            if cluster.settings:
-                asyncio.run(report_failed_start(cluster.settings, error))
+        asyncio.run(report_failed_start(settings, error))
         raise
     return 0
 
@@ -75,133 +66,63 @@ def _raise_open_file_limit() -> None:
         resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard_limit))
 
 
-async def _run(
-    settings: Settings, configs: Sequence[ClusterConfig], only_name: str | None, redactor: Redactor
-) -> None:
+async def _run(settings: Settings, redactor: Redactor) -> None:
     stop = create_stop_event()
-    hangup = _create_hangup_event()
+    loop = asyncio.get_running_loop()
+    # By default SIGHUP would end the process in a way that systemd does not restart.
+    loop.add_signal_handler(
+        signal.SIGHUP, log.warning, "SIGHUP is ignored: restart the bot to apply new settings"
+    )
+    loop.set_default_executor(ThreadPoolExecutor(THREADS))
     now = make_clock(settings.test_clock_file)
     metrics = Metrics()
-    cluster_set = ClusterSet(settings, now, metrics, redactor)
-    clusters = cluster_set.supervisors
-    metrics.registry.register(_ProblemCollector(clusters))
-    workers: list[Worker] = [
-        Watchdog(partial(_find_only_database, clusters)),
-        StandbyBackupWorker(partial(_list_owned_elsewhere, clusters), now=now),
-        Heartbeat(partial(list_targets, settings, clusters)),
-    ]
-    if isinstance(now, SteadyClock):
-        workers.append(ClockMonitor(now, partial(_alert_all_organisers, clusters)))
-
-    async def reload_on_hangup(router: ClusterRouter) -> None:
-        while await hangup.wait():
-            hangup.clear()
-            await _reload(cluster_set, settings, only_name)
-            router.update(clusters, _build_health_app(settings, clusters, metrics))
-
     async with AsyncExitStack() as resources:
-        resources.push_async_callback(cluster_set.close)
-        await cluster_set.replace(configs)
-        await cluster_set.connect()
-        router = ClusterRouter(clusters, _build_health_app(settings, clusters, metrics))
+        lock = None
+        if settings.uses_postgres:
+            from bot.app.server.lock_monitor import LockMonitor  # noqa: PLC0415 - optional driver
+
+            lock = LockMonitor(settings)
+            resources.push_async_callback(lock.close)
+            await lock.connect()
+        supervisor = Supervisor(settings, lock, now, metrics, redactor)
+        metrics.registry.register(_ProblemCollector(supervisor.problems))
+        routes = health_routes(find_problems=supervisor.problems, metrics=metrics.registry)
+        router = HttpRouter(settings, supervisor, Starlette(routes=routes))
         server = await start_http_server(router, settings.http_host, settings.http_port)
         resources.push_async_callback(server.stop)
-        background = asyncio.gather(*(worker.run(stop) for worker in workers))
-        cluster_set.start()
+
+        workers: list[Worker] = [Watchdog(lambda: supervisor.database)]
+        if url := settings.heartbeat_url.get_secret_value():
+            workers.append(Heartbeat(url, supervisor.problems))
+        if isinstance(now, SteadyClock):
+            workers.append(ClockMonitor(now, supervisor.alert_organisers))
+        tasks = [asyncio.create_task(worker.run(stop)) for worker in workers]
+        tasks.append(asyncio.create_task(supervisor.run(stop)))
+        if lock:
+            tasks.append(asyncio.create_task(lock.run(stop)))
         try:
             await wait_for_first(
-                stop.wait(), cluster_set.has_failed.wait(), reload_on_hangup(router)
+                stop.wait(), asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
             )
         finally:
             stop.set()
             for worker in workers:
                 worker.wake()
-            await asyncio.gather(cluster_set.stop(), background)
-
-
-def _create_hangup_event() -> asyncio.Event:
-    """Return an event that SIGHUP sets, also one that the entry point has held back."""
-    hangup = asyncio.Event()
-    asyncio.get_running_loop().add_signal_handler(signal.SIGHUP, hangup.set)
-    signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGHUP})
-    return hangup
-
-
-async def _reload(cluster_set: ClusterSet, settings: Settings, only_name: str | None) -> None:
-    """Apply the present files of CLUSTERS_DIR, and log the outcome in one line."""
-    before = [supervisor.config for supervisor in cluster_set.supervisors]
-    try:
-        after, refused = await run_in_thread(reread_clusters, settings, before, only_name)
-    except (SettingsError, OSError) as error:
-        log.warning("SIGHUP changed nothing", reason=str(error))
-        return
-    await cluster_set.replace(after)
-    cluster_set.start()
-    names_before = {config.name for config in before}
-    names_after = {config.name for config in after}
-    new_or_changed = {config.name for config in after if config.settings and config not in before}
-    write_log = log.warning if refused else log.info
-    write_log(
-        "CLUSTERS_DIR was read again",
-        started=sorted(new_or_changed - names_before),
-        restarted=sorted(new_or_changed & names_before),
-        stopped=sorted(names_before - names_after),
-        refused=refused,
-    )
-
-
-def _build_health_app(
-    settings: Settings, clusters: Sequence[Supervisor], metrics: Metrics
-) -> Starlette:
-    def find_problems() -> list[Problem]:
-        problems = []
-        for cluster in clusters:
-            problems += cluster.problems()
-        return problems
-
-    routes = health_routes(find_problems=find_problems, metrics=metrics.registry)
-    if settings.clusters_dir:
-        checks = {cluster.config.name: cluster.problems for cluster in clusters}
-        routes.insert(0, clusters_readiness_route(checks))
-    return Starlette(routes=routes)
+            await asyncio.gather(*tasks)
 
 
 class _ProblemCollector(Collector):
-    """Exports `veche_cluster_ready` and `veche_problem`, except for other workers' clusters."""
+    """Exports `veche_cluster_ready` and `veche_problem`."""
 
-    def __init__(self, clusters: Sequence[Supervisor]) -> None:
-        self._clusters = clusters
+    def __init__(self, list_problems: ProblemSource) -> None:
+        self._list_problems = list_problems
 
     def collect(self) -> Iterator[GaugeMetricFamily]:
-        description = "1 if this worker serves the cluster, 0 if it is failing or has no owner"
-        ready = GaugeMetricFamily("veche_cluster_ready", description, labels=["cluster"])
+        problems = self._list_problems()
+        description = "1 if this process serves the cluster, 0 if it is failing or a standby"
+        yield GaugeMetricFamily("veche_cluster_ready", description, int(can_serve(problems)))
         description = "1 for each kind of problem that /readyz lists"
-        present = GaugeMetricFamily("veche_problem", description, labels=["cluster", "code"])
-        for cluster in self._clusters:
-            if not cluster.find_other_owner():
-                problems = cluster.problems()
-                ready.add_metric([cluster.config.name], int(can_serve(problems)))
-                for code in {problem.code for problem in problems}:
-                    present.add_metric([cluster.config.name, code], 1)
-        yield ready
+        present = GaugeMetricFamily("veche_problem", description, labels=["code"])
+        for code in {problem.code for problem in problems}:
+            present.add_metric([code], 1)
         yield present
-
-
-def _find_only_database(clusters: Sequence[Supervisor]) -> Database | None:
-    """Return the database for the watchdog, which ends the process if that is stuck.
-
-    Returns None with CLUSTERS_DIR: one stuck database must not end the other clusters.
-    """
-    if clusters and clusters[0].is_only:
-        return clusters[0].database
-    return None
-
-
-def _list_owned_elsewhere(clusters: Sequence[Supervisor]) -> list[Settings]:
-    configs = (cluster.config for cluster in clusters if cluster.find_other_owner())
-    return [config.settings for config in configs if config.settings]
-
-
-async def _alert_all_organisers(clusters: Sequence[Supervisor], text: Text, key: str) -> None:
-    apps = [cluster.instance.app for cluster in clusters if cluster.instance]
-    await asyncio.gather(*(app.alert_organisers(text, key) for app in apps))

@@ -230,7 +230,7 @@ def _describe(error: Exception) -> str:
     return type(error).__name__
 
 
-@cache  # the clusters of a process share it
+@cache
 def _ssl_context() -> ssl.SSLContext:
     """Trust what our other requests trust: SSL_CERT_FILE, SSL_CERT_DIR, or else certifi."""
     return httpx.create_ssl_context()

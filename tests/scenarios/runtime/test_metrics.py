@@ -11,7 +11,6 @@ import time
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
-from pathlib import Path
 
 import pytest
 from prometheus_client import generate_latest
@@ -27,7 +26,7 @@ from tests.support import users
 from tests.support.paths import ROOT
 from tests.support.running_workers import RunningWorkers, queue_message
 from tests.support.web_client import telegram_user_browser
-from tests.support.world import World, make_settings
+from tests.support.world import World
 
 MINUTE = timedelta(minutes=1)
 
@@ -49,8 +48,8 @@ async def cluster(world: World) -> World:
     return world
 
 
-def value(metrics: Metrics, name: str, cluster: str = "default", **labels: str) -> float | None:
-    return metrics.registry.get_sample_value(name, {"cluster": cluster, **labels})
+def value(metrics: Metrics, name: str, **labels: str) -> float | None:
+    return metrics.registry.get_sample_value(name, labels)
 
 
 async def test_updates_and_errors_are_counted_by_channel(cluster: World, metrics: Metrics) -> None:
@@ -134,17 +133,12 @@ async def test_backup_age_is_that_of_the_newest_archive(world: World, metrics: M
     assert value(metrics, "veche_backup_age_seconds") // 86400 == 2
 
 
-async def test_closed_cluster_loses_only_its_own_gauges(
-    world: World, metrics: Metrics, tmp_path: Path
+async def test_gauges_are_exported_only_while_the_cluster_is_open(
+    world: World, metrics: Metrics
 ) -> None:
-    (tmp_path / "other").mkdir()
-    settings = make_settings(tmp_path / "other")
-    settings._cluster_id = "other"
-    other = await World.open(settings)
-    while_open = value(metrics, "veche_outbox_messages", "other")
-    await other.close()
-    assert (while_open, value(metrics, "veche_outbox_messages", "other")) == (0, None)
     assert value(metrics, "veche_outbox_messages") == 0
+    await world.app.close()
+    assert value(metrics, "veche_outbox_messages") is None
 
     await world.restart()
     await world.app.close()  # the one that was replaced

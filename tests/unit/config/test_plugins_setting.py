@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
-from bot.config.clusters import find_cluster
 from bot.config.errors import SettingsError
 from bot.config.settings import read_settings
 
@@ -51,16 +48,3 @@ def test_a_deleted_plugin_that_another_needs_is_named(monkeypatch):
     monkeypatch.setattr("bot.lib.plugins.list_installed", lambda: ("digest",))
     with pytest.raises(SettingsError, match="digest also needs notes"):
         read_settings()
-
-
-@pytest.mark.parametrize(("line", "loaded"), [("", ()), ("PLUGINS=notes", ("notes",))])
-def test_a_cluster_has_the_plugins_of_the_process_unless_it_lists_its_own(
-    monkeypatch, line, loaded
-):
-    monkeypatch.setenv("PLUGINS", "none")
-    monkeypatch.setenv("CLUSTERS_DIR", "clusters")
-    file = Path("clusters/north.env")
-    file.parent.mkdir()
-    file.touch(mode=0o600)
-    file.write_text(f"BOT_TOKEN=1:a\n{line}\n", encoding="utf-8")
-    assert find_cluster(read_settings(), "north").plugins == loaded

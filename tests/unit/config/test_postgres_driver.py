@@ -10,10 +10,8 @@ import pytest
 from click.testing import CliRunner
 
 from bot.cli.main import veche
-from bot.config.clusters import read_clusters
 from bot.config.errors import SettingsError
 from bot.config.postgres_driver import REQUIREMENT
-from bot.config.settings import read_settings
 from tests.support.paths import ROOT
 
 PASSWORD = "hunter22"
@@ -39,18 +37,6 @@ def missing_driver(isolated_environment: None, monkeypatch: pytest.MonkeyPatch) 
     Path("backup.zip").touch()
 
 
-@pytest.fixture
-def two_clusters(missing_driver: None, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The cluster "north" is on PostgreSQL, and "south" on SQLite."""
-    monkeypatch.setenv("CLUSTERS_DIR", "clusters")
-    Path("clusters").mkdir()
-    files = {"north": f"BOT_TOKEN=1:a\nDATABASE_URL={URL}", "south": "BOT_TOKEN=2:b"}
-    for name, text in files.items():
-        path = Path("clusters", f"{name}.env")
-        path.touch(mode=0o600)
-        path.write_text(text, encoding="utf-8")
-
-
 def read_refusal(command: str) -> str:
     error = CliRunner().invoke(veche, command.split()).exception
     assert isinstance(error, SettingsError)
@@ -70,25 +56,6 @@ def test_every_command_says_what_to_install(monkeypatch: pytest.MonkeyPatch, com
     monkeypatch.setenv("DATABASE_URL", URL)
     assert_says_what_to_install(read_refusal(command))
     assert list(Path().iterdir()) == [Path("backup.zip")]
-
-
-@pytest.mark.parametrize("command", COMMANDS)
-def test_every_command_says_it_for_one_of_several_clusters(two_clusters: None, command: str):
-    assert_says_what_to_install(read_refusal(f"--cluster north {command}"))
-
-
-@pytest.mark.parametrize("command", ["run", "check"])
-def test_an_address_that_the_clusters_inherit_stops_the_process(
-    two_clusters: None, monkeypatch: pytest.MonkeyPatch, command: str
-):
-    monkeypatch.setenv("DATABASE_URL", URL)
-    assert_says_what_to_install(read_refusal(command))
-
-
-def test_a_cluster_on_sqlite_is_served_beside_one_that_lacks_the_driver(two_clusters: None):
-    [north, south] = read_clusters(read_settings())
-    assert_says_what_to_install(north.problem)
-    assert south.settings
 
 
 def test_the_message_installs_what_the_extra_has():

@@ -314,7 +314,7 @@ def test_env_file_with_any_secret_must_be_private(name):
 def test_values_that_are_written_by_hand_are_literal(value, quote):
     write_env(f"OPERATOR_NAME={quote}{value}{quote}\r\n")
     assert read_settings().operator_name == value
-    assert SettingsDraft(None, {})["operator_name"] == value
+    assert SettingsDraft({})["operator_name"] == value
 
 
 def test_a_password_with_a_dollar_sign_reaches_the_mail_client():
@@ -327,7 +327,7 @@ def test_a_password_with_a_dollar_sign_reaches_the_mail_client():
     "value", ["ab${cd}e", "it's", '"Луч" #1', "ends with \\", r"a\\b\n\'", "'both\"", "#first"]
 )
 def test_what_init_writes_is_read_back_unchanged(value):
-    SettingsDraft(None, {"OPERATOR_NAME": value, "OPERATOR_ADDRESS": "next"}).save()
+    SettingsDraft({"OPERATOR_NAME": value, "OPERATOR_ADDRESS": "next"}).save()
     settings = read_settings()
     assert (settings.operator_name, settings.operator_address) == (value, "next")
 

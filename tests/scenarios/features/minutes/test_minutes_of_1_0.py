@@ -17,6 +17,7 @@ import pytest
 from bot.app.admin.restore import restore_backup
 from bot.app.admin.startup import open_configured_database
 from bot.config.errors import FatalError
+from bot.config.settings import POSTGRES_SCHEMA
 from bot.features.assembly import callbacks
 from bot.features.decisions.wording import decision_source
 from bot.features.minutes import files
@@ -106,7 +107,7 @@ async def test_start_is_refused_before_any_migration(tmp_path: Path, statement: 
     if settings.uses_postgres:
         psycopg = pytest.importorskip("psycopg")
         connection = psycopg.connect(settings.database_url.get_secret_value(), autocommit=True)
-        connection.execute(f"SET search_path = {settings.postgres_schema}")
+        connection.execute(f"SET search_path = {POSTGRES_SCHEMA}")
         select_version = "SELECT version FROM schema_version"
     else:
         connection = sqlite3.connect(settings.database_path, isolation_level=None)

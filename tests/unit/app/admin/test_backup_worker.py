@@ -146,16 +146,3 @@ async def test_a_cluster_leaves_the_archives_of_another_alone(
     await worker._run_once()
     assert set(list_backups(world.settings)) > others
     assert len(list_backups(world.settings)) == 10
-
-
-async def test_clusters_of_a_process_take_turns_at_their_backups(
-    world: World, worker: BackupWorker, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    with monkeypatch.context() as patch:
-        patch.setattr("bot.app.admin.backups.MAX_CONCURRENT_BACKUPS", 0)
-        await worker._run_once()
-        assert not list_backups(world.settings)
-    assert worker._has_work()
-    await worker._run_once()
-    assert list_backups(world.settings)
-    assert not worker._has_work()

@@ -17,9 +17,8 @@ from bot.app.admin.restore import restore_backup
 from bot.app.registry import build_app_context
 from bot.cli import init as init_module
 from bot.cli.main import veche
-from bot.config.clusters import find_cluster
 from bot.config.data_dir import exclusive_lock
-from bot.config.errors import FatalError, SettingsError
+from bot.config.errors import FatalError
 from bot.config.settings import allowed_env_names, read_settings
 from bot.features.people.staff import links
 from bot.framework.request import Context
@@ -188,25 +187,6 @@ async def test_secret_file_is_named_and_not_copied():
     assert set(saved()) == {"TELEGRAM_API_URL", "BOT_TOKEN_FILE", "CLUSTER_CREATED"}
     await init(BOT_TOKEN=TOKEN)
     assert read_settings().bot_token.get_secret_value() == TOKEN
-
-
-async def test_cluster_gets_its_own_file_and_folder():
-    await init(
-        "--cluster", "north", "--set", "CLUSTERS_DIR=clusters", BOT_TOKEN=TOKEN, COUNTRY="KZ"
-    )
-    assert set(saved()) == {"TELEGRAM_API_URL", "CLUSTERS_DIR"}
-    assert set(saved("clusters/north.env")) == {"BOT_TOKEN", "COUNTRY", "CLUSTER_CREATED"}
-    assert find_cluster(read_settings(), "north").database_path.exists()
-    for args in ((), ("--cluster", "../south")):
-        with pytest.raises(SettingsError, match="--cluster"):
-            await init(*args, BOT_TOKEN=TOKEN)
-
-
-async def test_second_cluster_does_not_silently_replace_the_only_one():
-    await init(BOT_TOKEN=TOKEN)
-    with pytest.raises(SettingsError, match="no longer be served"):
-        await init("--cluster", "north", "--set", "CLUSTERS_DIR=clusters", BOT_TOKEN=TOKEN)
-    assert "CLUSTERS_DIR" not in saved()
 
 
 async def test_lost_data_folder_is_not_silently_replaced(answer):

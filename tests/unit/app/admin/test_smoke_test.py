@@ -388,11 +388,11 @@ async def test_nothing_is_sent_if_the_mailbox_refuses_the_password(mail):
 # The command line
 
 
-async def test_command_tests_the_named_cluster_and_creates_no_data(api_url, tmp_path):
-    cluster_file = tmp_path / "north.env"
+async def test_command_tests_the_cluster_and_creates_no_data(api_url, tmp_path):
+    cluster_file = tmp_path / ".env"
     cluster_file.write_text(f"BOT_TOKEN={TOKEN}\n")
     cluster_file.chmod(0o600)
-    environment = {"CLUSTERS_DIR": ".", "TELEGRAM_API_URL": api_url, "PYTHONPATH": str(ROOT)}
+    environment = {"TELEGRAM_API_URL": api_url, "PYTHONPATH": str(ROOT)}
 
     async def run(*arguments: str) -> tuple[int | None, bytes]:
         command = (sys.executable, "-m", "bot", "smoke-test", *arguments)
@@ -402,7 +402,7 @@ async def test_command_tests_the_named_cluster_and_creates_no_data(api_url, tmp_
         output, _ = await process.communicate()
         return process.returncode, output
 
-    exit_code, output = await run("-5", "--cluster", "north", "--json")
+    exit_code, output = await run("-5", "--json")
     assert exit_code == 1
     assert [row["name"] for row in json.loads(output) if not row["is_well"]] == ["chat"]
     assert b"t.me" not in output
