@@ -1,15 +1,9 @@
-# Two workers on PostgreSQL behind Caddy. See "Containers" in docs/scaling.en.md.
+# The bot and its standby on PostgreSQL behind Caddy. See "Containers" in docs/scaling.en.md.
 name: veche
 
 x-logging: &logging
   driver: json-file
   options: {max-size: 10m, max-file: "5"}
-
-x-environment: &environment
-  DATABASE_URL: postgresql://veche:${DATABASE_PASSWORD:?add it to .env}@postgres/veche
-  # Take the client's address from Caddy. Safe only while the workers publish no port.
-  FORWARDED_ALLOW_IPS: "*"
-  VECHE_START_COMMAND: docker compose up -d
 
 x-worker: &worker
   # Built from this clone, unless VECHE_IMAGE names an image built elsewhere.
@@ -17,13 +11,18 @@ x-worker: &worker
   build:
     context: ..
     dockerfile: deploy/Dockerfile
+  environment:
+    DATABASE_URL: postgresql://veche:${DATABASE_PASSWORD:?add it to .env}@postgres/veche
+    # Take the client's address from Caddy. Safe only while these services publish no port.
+    FORWARDED_ALLOW_IPS: "*"
+    VECHE_START_COMMAND: docker compose up -d
   volumes:
     - settings:/etc/veche
-    # Shared, so that the daily backups are in one place whichever worker made them.
+    # Shared, so that the daily backups are in one place whichever process made them.
     - data:/var/lib/veche
   networks:
     default:
-      aliases: [veche] # whichever worker is running
+      aliases: [veche] # whichever process is running
   depends_on:
     postgres:
       condition: service_healthy
@@ -35,17 +34,9 @@ x-worker: &worker
   logging: *logging
 
 services:
-  worker1:
-    <<: *worker
-    environment:
-      <<: *environment
-      WORKER_URL: http://worker1:8080
-
-  worker2:
-    <<: *worker
-    environment:
-      <<: *environment
-      WORKER_URL: http://worker2:8080
+  # Whichever takes the database's lock first serves the cluster, and the other waits.
+  worker1: *worker
+  worker2: *worker
 
   postgres:
     image: docker.io/library/postgres:17
