@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from pathlib import Path
 
+import httpx
 import pytest
 import pytest_asyncio
 
@@ -25,6 +26,7 @@ from tests.support.simultaneous_jobs import (
 from tests.support.standby import Bots, copy_to_postgres, run_bots
 from tests.support.steps.announcements import schedule_announcement
 from tests.support.steps.voters import add_voters
+from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import START_TIME, Clock, World, make_settings
 
 ORGANISATIONS = tuple(range(2, 10))
@@ -71,8 +73,9 @@ async def two_bots(
         )
         bots.settings["WEBHOOK_URL"] = webhook_path and bots.url + webhook_path
         bots.settings["MESSAGES_PER_SECOND"] = "10"  # so that a fault interrupts the broadcast
-        for _ in bots.ports:
-            await bots.add()
+        await bots.add()
+        await wait_until(lambda: "The bot is online" in harness.read_output())
+        await bots.add()
         yield bots
         assert all(process.is_alive() for process in bots.processes.values())
 
@@ -118,6 +121,15 @@ async def play_round(
         assert sum(not text.startswith(REPEAT_MARK) for text in copies) <= 1
     for voter in VOTERS:  # only the reply and its queued copy cannot know of each other
         assert sum(not text.startswith(REPEAT_MARK) for text in receipts(voter)) <= 2
+
+
+async def assert_only_the_owner_answers(bots: Bots) -> None:
+    """Check with POSTs that nobody repeats: Telegram's retries would hide a standby's 503."""
+    async with httpx.AsyncClient(timeout=HANG_TIMEOUT_SECONDS) as client:
+        await client.get(bots.url)  # Caddy holds this until it has found the owner
+        for _ in range(30):
+            assert (await client.post(f"{bots.url}/missing", content=b"x")).status_code == 404
+            await asyncio.sleep(0.1)  # to span one of Caddy's health checks
 
 
 def assert_everything_happened_once(bots: Bots, rounds: int) -> None:
@@ -166,6 +178,7 @@ async def test_nothing_is_lost_or_done_twice(
     with run_postgres() as server:
         start = two_bots(prepared, tmp_path, server.url, webhook_path=webhook_path, proxy=proxy)
         async with start as bots:
+            await assert_only_the_owner_answers(bots)
             faults = (kill, cut_connections, freeze, restart_server)
             for number, fault in enumerate(faults[:rounds], start=1):
                 await play_round(prepared, bots, number, fault)
