@@ -139,7 +139,7 @@ def options_from_json(stored: str) -> tuple[Option, ...]:
 
 
 def _to_option(stored: list[Any]) -> Option:
-    """Return an option from its fields in order. Version 1.0.0 stored only the first two."""
+    """Return an option from its fields in order. All but the first two may be absent."""
     values = list(stored)
     for index, value in enumerate(stored):
         if isinstance(value, list):  # a hint or a resolution

@@ -792,7 +792,7 @@ class Decision:
     """The number of its minutes. Like their date and the clause, it is None before the issue."""
     minutes_day: date | None
     clause: str | None
-    """Such as "2.1". Minutes of version 1.0.0 have no clauses, so it is only the item's number."""
+    """Such as "2.1". Minutes in format 1 have no clauses, so it is only the item's number."""
 
     @property
     def position(self) -> tuple[int, ...]:

@@ -39,7 +39,7 @@ def add_resolutions(
 def list_resolutions(content: Content) -> list[tuple[Section, Resolution]]:
     """Return all that an edition resolves.
 
-    An edition of version 1.0.0 has no clauses, so its resolutions get the numbers of their items.
+    An edition in format 1 has no clauses, so its resolutions get the numbers of their items.
     """
     pairs = []
     for section in content.sections:

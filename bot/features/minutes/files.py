@@ -96,7 +96,7 @@ def draft_file(context: Context, meeting: Meeting, language: Language) -> LazyFi
 def extract_file(context: Context, edition: Edition, item_id: int, language: Language) -> LazyFile:
     """Return the extract of one agenda item; raise Refusal if the edition does not have it.
 
-    An edition of version 1.0.0 is returned whole: only its stored file has the words as signed.
+    An edition in format 1 is returned whole: only its stored file has the words as signed.
     """
     content = context.store.minutes.load_content(edition)
     if content.format < FORMAT:

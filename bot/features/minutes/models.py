@@ -174,7 +174,7 @@ class Content:
     """Everything that minutes print."""
 
     format: int = 1
-    """1 in the editions of version 1.0.0, which did not number their resolutions; else FORMAT."""
+    """FORMAT, or 1 in a stored edition whose resolutions are not numbered."""
     cluster: str
     time_zone: str
     """A key of the tz database, so that a later change of the cluster's moves no time."""
@@ -191,7 +191,7 @@ class Content:
     notified_at: datetime | None = None
     """When the notice went out; None if the meeting was recorded afterwards, and in format 1."""
     move_notified_at: datetime | None = None
-    """When the last notice of a new start went out; None if there was none, and before 1.2."""
+    """When the last notice of a new start went out; None if the edition records none."""
     began_at: datetime | None = None
     """When a meeting really began; None if that is not known."""
     ended_at: datetime | None = None
@@ -342,7 +342,7 @@ class Edition:
     signed_by: int | None = None
     """Who pressed "Sign"; None if only the paper was signed."""
     signer_name: str | None = None
-    """With their organisation or place, like `scanner_name`. Version 1.0.0 stored only the name."""
+    """With their organisation or place, like `scanner_name`. Some rows have only the name."""
     scan: str = ""
     """The references of the signed paper's files, separated by spaces."""
     scanned_by: int | None = None

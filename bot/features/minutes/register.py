@@ -12,7 +12,7 @@ def register_typed(context: Context, meeting_id: int, content: Content) -> None:
     """Enter the typed resolutions of an edition that has just been signed.
 
     One that an earlier edition made final keeps its words, and only takes the correction. An
-    edition of version 1.0.0 has no numbered resolutions, so it adds nothing.
+    edition in format 1 has no numbered resolutions, so it adds nothing.
     """
     repository = context.store.decisions
     registered = {decision.clause: decision for decision in repository.list_typed(meeting_id)}

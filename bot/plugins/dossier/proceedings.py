@@ -60,7 +60,7 @@ class ReportedMeeting:
 
     @property
     def has_unregistered_resolutions(self) -> bool:
-        """Whether minutes of version 1.0.0 print typed resolutions, which are no decisions."""
+        """Whether minutes in format 1 print typed resolutions, which are no decisions."""
         if self.minutes is None or self.minutes.content.format == FORMAT:
             return False
         return any(section.item.decided for section in self.minutes.content.sections)

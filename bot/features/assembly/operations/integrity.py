@@ -29,7 +29,7 @@ _GARBAGE_ERRORS = (ValueError, TypeError, LookupError, AttributeError, OverflowE
 _SUFFIX = "_sha256"
 """A journal detail "<part>_sha256" commits to that part of a ballot, until a later one does."""
 _FORMAT_DETAIL = "format"
-"""The journal detail with the key in `FORMATS`. Version 1.0.0 wrote format 1, without saying so."""
+"""The journal detail with the key in `FORMATS`. An entry without it is in format 1."""
 
 
 @dataclass(frozen=True)
