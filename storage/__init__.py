@@ -60,9 +60,10 @@ that come from JSON and give every list an order. Catch an SQL error only outsid
 block, because PostgreSQL refuses further statements until the block is rolled back.
 
 **Both engines have the same schema.** `postgresql/schema.py` derives PostgreSQL's from the files in
-`migrations/`; only triggers are written twice. Migrations are added and never changed. A start
-applies the new ones, with SQLite after saving a copy of the file. A database remembers the checksum
-of its first migration, and is refused if that differs.
+`migrations/`; only triggers and changes of constraints are written twice. The first file has the
+whole schema, and each later one the changes of one release. A start applies the new ones, with
+SQLite after saving a copy of the file. A database remembers the checksum of those changes, and is
+refused if they have been edited since.
 
 **The number of statements in a request does not grow with the cluster.** To read or write many
 rows, pass their ids as one JSON array to a query with `json_each(:ids)`, as `get_many` does.

@@ -1,4 +1,8 @@
-"""Upgrades the database schema by applying each numbered .sql file once."""
+"""Upgrades the database schema by applying each numbered .sql file once.
+
+A database's schema version is the number of the last file applied to it. The numbers begin at 25,
+the version of the databases of release 1.2.0, so those are upgraded like any other.
+"""
 
 from __future__ import annotations
 
@@ -6,10 +10,17 @@ import re
 import sqlite3
 import zlib
 from contextlib import closing
-from functools import cache
 from pathlib import Path
 
+from storage.sql import RawConnection
+
 MIGRATIONS_DIR = Path(__file__).parent / "migrations"
+FIRST_VERSION = 25
+"""The number of the file with the whole schema."""
+_OLDEST_VERSION = 24
+"""It counts as FIRST_VERSION: they differ in two indexes, which the next migration builds anew."""
+_APPLICATION_ID = 936127192
+"""Marks the databases of all releases, so that each release recognises a newer one's."""
 
 
 class SchemaError(Exception):
@@ -25,20 +36,16 @@ class OlderSchemaError(SchemaError):
 
 
 class UnsupportedSchemaError(SchemaError):
-    """The database comes from a different first migration, so no migration can upgrade it."""
+    """No migration can upgrade the database, for example because its own were edited since."""
+
+
+class ObsoleteSchemaError(UnsupportedSchemaError):
+    """The database comes from a release that is older than the first migration."""
 
 
 def list_migrations(folder: Path = MIGRATIONS_DIR) -> list[tuple[int, Path]]:
     """Return (schema version, path) for each migration file, oldest first."""
     return [(int(path.name[:4]), path) for path in sorted(folder.glob("[0-9]*.sql"))]
-
-
-@cache
-def checksum(*scripts: Path) -> int:
-    """Return a 31-bit checksum of SQL files that ignores comment lines and white space."""
-    text = "".join(_strip_comments(path.read_text(encoding="utf-8")) for path in scripts)
-    without_white_space = "".join(text.split())
-    return zlib.crc32(without_white_space.encode()) >> 1
 
 
 def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
@@ -50,7 +57,7 @@ def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
 
     Raises:
         NewerSchemaError: If a newer release wrote the database.
-        UnsupportedSchemaError: If the database comes from a different first migration.
+        UnsupportedSchemaError: If no migration can upgrade the database.
         sqlite3.Error: If a migration fails.
     """
     if database.exists():
@@ -62,7 +69,7 @@ def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
         connection.execute("BEGIN IMMEDIATE")
         with connection:  # commits, or rolls back after an error
             pending = _pending_migrations(connection, folder)
-            if pending and _schema_version(connection):
+            if pending and schema_version(connection, folder):
                 next_version, _path = pending[0]
                 _back_up(database, backup_name=f"{database.name}.before-{next_version:04}")
             _apply(connection, pending)
@@ -84,7 +91,7 @@ def check_schema(connection: sqlite3.Connection) -> None:
     Raises:
         OlderSchemaError: If migrations are pending.
         NewerSchemaError: If a newer release wrote the database.
-        UnsupportedSchemaError: If the database comes from a different first migration.
+        UnsupportedSchemaError: If no migration can upgrade the database.
     """
     if _pending_migrations(connection, MIGRATIONS_DIR):
         raise OlderSchemaError
@@ -101,6 +108,10 @@ def _check_upgradable(database: Path, folder: Path) -> None:
         _pending_migrations(connection, folder)
 
 
+def _pending_migrations(connection: sqlite3.Connection, folder: Path) -> list[tuple[int, Path]]:
+    return list_migrations_after(schema_version(connection, folder), folder)
+
+
 def list_migrations_after(current_version: int, folder: Path) -> list[tuple[int, Path]]:
     """Return those that a database of this version lacks; raise NewerSchemaError if it is ahead."""
     migrations = list_migrations(folder)
@@ -110,25 +121,62 @@ def list_migrations_after(current_version: int, folder: Path) -> list[tuple[int,
     return [(version, path) for version, path in migrations if version > current_version]
 
 
-def _pending_migrations(connection: sqlite3.Connection, folder: Path) -> list[tuple[int, Path]]:
-    current_version = _schema_version(connection)
-    _first_version, first_path = list_migrations(folder)[0]
-    stored_checksum = connection.execute("PRAGMA application_id").fetchone()[0]
-    if current_version > 0 and stored_checksum != checksum(first_path):
+def schema_version(connection: sqlite3.Connection, folder: Path = MIGRATIONS_DIR) -> int:
+    """Return the number of the last applied migration; 0 if the database has no tables yet.
+
+    Raises:
+        UnsupportedSchemaError: If no migration can upgrade the database.
+    """
+    version = connection.execute("PRAGMA user_version").fetchone()[0]
+    if not version:
+        return 0
+    if connection.execute("PRAGMA application_id").fetchone()[0] != _APPLICATION_ID:
         raise UnsupportedSchemaError
-    return list_migrations_after(current_version, folder)
+    return accept_version(connection, version, folder)
 
 
-def _schema_version(connection: sqlite3.Connection) -> int:
-    return int(connection.execute("PRAGMA user_version").fetchone()[0])
+def accept_version(connection: RawConnection, stored_version: int, folder: Path) -> int:
+    """Return the version from which a database of either engine goes on. It may be a newer one.
+
+    Raises:
+        ObsoleteSchemaError: If it is too old.
+        UnsupportedSchemaError: If a migration has been edited since it was applied.
+    """
+    if stored_version < _OLDEST_VERSION:
+        raise ObsoleteSchemaError
+    latest_version, _path = list_migrations(folder)[-1]
+    if FIRST_VERSION < stored_version <= latest_version:
+        version, checksum = connection.execute("SELECT * FROM schema_checksum").fetchone()
+        if checksum != _checksum(version, folder):
+            raise UnsupportedSchemaError
+    return max(stored_version, FIRST_VERSION)
+
+
+def record_checksum(connection: RawConnection, version: int, folder: Path) -> None:
+    """Note in a database of either engine which edit of the migrations it has got.
+
+    The note is a view, so that it belongs to the schema and is never copied with the rows.
+    """
+    connection.execute("DROP VIEW IF EXISTS schema_checksum")
+    columns = f"{version} AS version, {_checksum(version, folder)} AS checksum"
+    connection.execute(f"CREATE VIEW schema_checksum AS SELECT {columns}")
+
+
+def _checksum(version: int, folder: Path) -> int:
+    """Sum both engines' migrations after the first, without comment lines and white space."""
+    words = []
+    for number, path in list_migrations(folder) + list_migrations(folder / "postgresql"):
+        if FIRST_VERSION < number <= version:
+            words += _strip_comments(path.read_text(encoding="utf-8")).split()
+    return zlib.crc32("".join(words).encode())
 
 
 def _apply(connection: sqlite3.Connection, pending: list[tuple[int, Path]]) -> None:
     for version, path in pending:
         for statement in split_statements(path.read_text(encoding="utf-8")):
             connection.execute(statement)
-        if version == 1:
-            connection.execute(f"PRAGMA application_id = {checksum(path)}")
+        record_checksum(connection, version, path.parent)
+        connection.execute(f"PRAGMA application_id = {_APPLICATION_ID}")
         connection.execute(f"PRAGMA user_version = {version}")
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sqlite3
 from collections.abc import Callable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from hashlib import sha256
 from pathlib import Path
 from typing import TypeVar
@@ -12,7 +12,13 @@ from typing import TypeVar
 from bot.features.people.accounts.rules import RemovedAddress
 from storage.database import load_queries
 from storage.files import FileRepository
-from storage.migrate import SchemaError, UnsupportedSchemaError, check_schema
+from storage.migrate import (
+    MIGRATIONS_DIR,
+    UnsupportedSchemaError,
+    check_schema,
+    schema_version,
+    split_statements,
+)
 from storage.people.accounts import AccountRepository
 from storage.sql import EPOCH, RawConnection, Sql
 from storage.store import Store
@@ -47,13 +53,14 @@ def read_database(path: Path, unit: Callable[[Store], T]) -> T:
         return unit(Store(Sql(connection, load_queries())))
 
 
-def has_unsupported_schema(path: Path) -> bool:
-    """Return whether a readable database comes from a different first migration."""
+def find_unsupported_schema(path: Path) -> UnsupportedSchemaError | None:
+    """Return why no migration can upgrade a database; None if one can, or if it is unreadable."""
     try:
-        read_database(path, lambda _store: None)
-    except (SchemaError, sqlite3.Error) as error:
-        return isinstance(error, UnsupportedSchemaError)
-    return False
+        with suppress(sqlite3.Error), connect_read_only(path) as connection:
+            schema_version(connection)
+    except UnsupportedSchemaError as error:
+        return error
+    return None
 
 
 def read_cluster_uid(connection: RawConnection) -> str:
@@ -128,17 +135,14 @@ def count_rows(connection: RawConnection, table: str) -> int:
     return int(connection.execute(f'SELECT COUNT(*) FROM "{table}"').fetchone()[0])  # noqa: S608 - schema names
 
 
-def has_unstored_minutes_of_1_0(connection: RawConnection) -> bool:
-    """Return whether an edition that version 1.0.0 issued lacks its Russian or English file."""
-    tables = list_tables(connection)
-    if "minutes_files" not in tables:
-        return "minutes" in tables and count_rows(connection, "minutes") > 0
-    # The migration that added the files set `printed_until` in the editions that it found.
-    select = """SELECT 1 FROM minutes n WHERE n.printed_until IS NOT NULL AND (
-        SELECT COUNT(*) FROM minutes_files f
-        WHERE f.meeting_id = n.meeting_id AND f.edition = n.edition
-    ) < 2"""
-    return bool(connection.execute(select).fetchall())
+def list_confidential_records(connection: RawConnection) -> list[str]:
+    """Return "name (path of its page)" for each record with a value that upgrading would expose."""
+    select = "SELECT 1 FROM pragma_table_info('organisations') WHERE name = 'share_disclosure'"
+    if not connection.execute(select).fetchall():
+        return []
+    query = (MIGRATIONS_DIR / "confidential_values.sql").read_text(encoding="utf-8")
+    [statement] = split_statements(query)
+    return [row[0] for row in connection.execute(statement).fetchall()]
 
 
 def find_journal_head(connection: RawConnection) -> str:

@@ -56,7 +56,8 @@ from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.sandbox.telegram.persistence import TelegramPersistence
 from bot.sandbox.web_and_email import HostRouter
-from storage.readonly import has_unsupported_schema
+from storage.migrate import ObsoleteSchemaError
+from storage.readonly import find_unsupported_schema
 from storage.store import Store
 
 log = structlog.get_logger(__name__)
@@ -179,13 +180,17 @@ class Sandbox:
             return list_problems(self._app)
         return [STARTING]
 
-    def _has_readable_demo(self) -> bool:
-        """Return whether seeding was finished, and with a schema that this version can open."""
+    def _has_demo_to_keep(self) -> bool:
+        """Return whether seeding was finished, and not with the schema of a development version.
+
+        The demo of a release is kept even if it is too old: opening it then says what to do.
+        """
         is_seeded = (self._data_dir / READY_FILE).exists()
-        return is_seeded and not has_unsupported_schema(self._settings.database_path)
+        error = find_unsupported_schema(self._settings.database_path)
+        return is_seeded and isinstance(error, ObsoleteSchemaError | None)
 
     async def _start_bot(self) -> None:
-        if not (self._has_readable_demo() and self._persistence.load()):
+        if not (self._has_demo_to_keep() and self._persistence.load()):
             await self._seed_database()
         if self._shutdown.is_set():
             return

@@ -9,7 +9,6 @@ from datetime import datetime
 from typing import Any
 
 from bot.features.people.models import (
-    Disclosure,
     Organisation,
     OrganisationDetails,
     OrganisationStatus,
@@ -53,9 +52,6 @@ class OrganisationRepository(Repository):
     def update_details(self, organisation_id: int, details: OrganisationDetails) -> None:
         """Overwrite all details. The caller must check that no other organisation has the INN."""
         self._sql.change("update_organisation_details", id=organisation_id, **_columns(details))
-
-    def update_share_disclosure(self, organisation_id: int, disclosure: Disclosure | None) -> None:
-        self._sql.change("update_share_disclosure", id=organisation_id, disclosure=disclosure)
 
     def update_status(
         self, organisation_id: int, status: OrganisationStatus, reason: str | None = None

@@ -158,7 +158,7 @@ async def open_postgres(
         ClusterOwnedError: If another connection owns the cluster.
         DatabaseUnavailableError: If the server cannot be reached.
         NewerSchemaError: If a newer release wrote the schema.
-        UnsupportedSchemaError: If the schema comes from a different first migration.
+        UnsupportedSchemaError: If no migration can upgrade the schema.
         psycopg.Error: If a migration fails, for example for lack of privileges.
     """
     writer_settings = {

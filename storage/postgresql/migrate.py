@@ -1,30 +1,35 @@
 """Creates and upgrades a cluster's schema in PostgreSQL.
 
-Each migration is translated from SQLite's file, except for its triggers, which are written twice.
-The first one is preceded by `prelude.sql` and followed by `triggers.sql`. A later one is followed
-by the file of the same name in `storage/migrations/postgresql/`, if there is one.
+Each migration is translated from SQLite's file, and followed by the file of the same name in
+`storage/migrations/postgresql/`, if there is one. The first is also preceded by `prelude.sql`.
 
-SQLite changes a constraint by dropping the table and creating it again. Such a migration is not
-translated at all: PostgreSQL's file takes its place.
+Triggers and changes of constraints cannot be translated, and are written twice. In SQLite's file
+they stand between the lines "-- begin SQLite only" and "-- end SQLite only".
 """
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 from storage.migrate import (
+    FIRST_VERSION,
     MIGRATIONS_DIR,
     OlderSchemaError,
     UnsupportedSchemaError,
-    checksum,
-    list_migrations,
+    accept_version,
     list_migrations_after,
+    record_checksum,
 )
 from storage.postgresql.adapter import Adapter
-from storage.postgresql.schema import changes_triggers, rebuilds_table, translate
+from storage.postgresql.schema import translate
 
 _PRELUDE_PATH = Path(__file__).with_name("prelude.sql")
-_TRIGGERS_PATH = Path(__file__).with_name("triggers.sql")
+_SQLITE_ONLY = re.compile(
+    r"^-- begin SQLite only$.*?^-- end SQLite only$", re.MULTILINE | re.DOTALL
+)
+_APPLICATION_ID = 1718274271
+"""Marks the schemas of all releases, in `schema_version.checksum`."""
 
 
 def migrate(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None:
@@ -32,7 +37,7 @@ def migrate(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None:
 
     Raises:
         NewerSchemaError: If a newer release wrote the schema.
-        UnsupportedSchemaError: If the schema comes from a different first migration.
+        UnsupportedSchemaError: If no migration can upgrade the schema.
     """
     with connection.transaction():
         apply_migrations(connection, folder)
@@ -45,8 +50,9 @@ def apply_migrations(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None
             connection.driver.execute(_read_script(version, path).encode(), prepare=False)
             connection.execute(
                 "UPDATE schema_version SET version = :version, checksum = :checksum",
-                {"version": version, "checksum": _first_checksum(folder)},
+                {"version": version, "checksum": _APPLICATION_ID},
             )
+            record_checksum(connection, version, folder)
 
 
 def check_schema(connection: Adapter) -> None:
@@ -59,15 +65,15 @@ def schema_version(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> int:
     """Return the number of the last applied migration; 0 if the cluster has no tables yet.
 
     Raises:
-        UnsupportedSchemaError: If the schema comes from a different first migration.
+        UnsupportedSchemaError: If no migration can upgrade the schema.
     """
     if connection.execute("SELECT to_regclass('schema_version') IS NULL").fetchone()[0]:
         return 0
     # An unsupported schema may have other columns.
     version, *others = connection.execute("SELECT * FROM schema_version").fetchone()
-    if others != [_first_checksum(folder)]:
+    if others != [_APPLICATION_ID]:
         raise UnsupportedSchemaError
-    return int(version)
+    return accept_version(connection, version, folder)
 
 
 def _pending_migrations(connection: Adapter, folder: Path) -> list[tuple[int, Path]]:
@@ -78,23 +84,13 @@ def _read_script(version: int, path: Path) -> str:
     """Return a migration in PostgreSQL's dialect.
 
     Raises:
-        FileNotFoundError: If it changes a trigger or rebuilds a table in SQLite only.
+        FileNotFoundError: If it has a part for SQLite only, and no file for PostgreSQL.
     """
-    sqlite_script = path.read_text(encoding="utf-8")
-    own_path = path.parent / "postgresql" / path.name
-    if rebuilds_table(sqlite_script):
-        return own_path.read_text(encoding="utf-8")
-    parts = [translate(sqlite_script)]
-    if version == 1:
+    shared_script, left_out_count = _SQLITE_ONLY.subn("", path.read_text(encoding="utf-8"))
+    parts = [translate(shared_script)]
+    if version == FIRST_VERSION:
         parts.insert(0, _PRELUDE_PATH.read_text(encoding="utf-8"))
-        parts.append(_TRIGGERS_PATH.read_text(encoding="utf-8"))
-    elif own_path.exists():
+    own_path = path.parent / "postgresql" / path.name
+    if left_out_count or own_path.exists():
         parts.append(own_path.read_text(encoding="utf-8"))
-    elif changes_triggers(sqlite_script):
-        raise FileNotFoundError(f"{path.name} changes a trigger, so it needs {own_path}")
     return "\n".join(parts)
-
-
-def _first_checksum(folder: Path) -> int:
-    _version, first_migration = list_migrations(folder)[0]
-    return checksum(first_migration, _PRELUDE_PATH, _TRIGGERS_PATH)

@@ -1,6 +1,6 @@
 -- What only PostgreSQL needs. It runs before the schema that is derived from SQLite's.
 
--- The last applied migration, and the checksum of the first one. There is exactly one row.
+-- The last applied migration, and a constant that marks the schema as this product's. There is exactly one row.
 CREATE TABLE schema_version (version BIGINT NOT NULL, checksum BIGINT NOT NULL);
 INSERT INTO schema_version VALUES (0, 0);
 

@@ -9,7 +9,6 @@ from storage.migrate import split_statements
 _REFERENCES = r"REFERENCES \w+ \([\w, ]+\)(?: ON DELETE (?:CASCADE|SET NULL))?"
 _TABLE_FOREIGN_KEY = re.compile(rf",\s+FOREIGN KEY \(([\w, ]+)\) ({_REFERENCES})")
 _COLUMN_FOREIGN_KEY = re.compile(rf"(\w+) (?:BIGINT|TEXT)\b[^,]*? ({_REFERENCES})")
-_TRIGGER_STATEMENTS = ("CREATE TRIGGER", "DROP TRIGGER")
 _ID_COUNTER = """
 INSERT INTO last_deleted_ids VALUES ('{table}', 0);
 CREATE TRIGGER record_deleted_ids AFTER DELETE ON {table} REFERENCING OLD TABLE AS deleted
@@ -17,7 +16,7 @@ FOR EACH STATEMENT EXECUTE FUNCTION record_deleted_ids();"""
 
 
 def translate(script: str) -> str:
-    """Return an SQLite script in PostgreSQL's dialect, without its triggers.
+    """Return an SQLite script in PostgreSQL's dialect. It must have no triggers.
 
     Text gets the "C" collation, so that it compares and sorts as in SQLite. Foreign keys and views
     come last, because they may name a later table. Foreign keys are deferrable, so that a backup
@@ -32,21 +31,9 @@ def translate(script: str) -> str:
             postponed += foreign_keys
         elif statement.startswith("CREATE VIEW"):
             postponed.append(statement)
-        elif not statement.startswith(_TRIGGER_STATEMENTS):
+        else:
             statements.append(statement)
     return "\n".join([*statements, *postponed])
-
-
-def changes_triggers(script: str) -> bool:
-    """Return whether an SQLite script creates or drops a trigger, which `translate` leaves out."""
-    return any(statement.startswith(_TRIGGER_STATEMENTS) for statement in split_statements(script))
-
-
-def rebuilds_table(script: str) -> bool:
-    """Return whether an SQLite script drops a table and then creates one of the same name."""
-    return bool(
-        re.search(r"^DROP TABLE (\w+);.*^CREATE TABLE \1\b", script, re.MULTILINE | re.DOTALL)
-    )
 
 
 def _translate_table(table: str, sql: str) -> tuple[str, list[str]]:

@@ -18,10 +18,6 @@ SET inn = :inn, ogrn = :ogrn, kpp = :kpp, full_name = :full_name, short_name = :
     offers = :offers, needs = :needs, partner_contact = :partner_contact, cluster_share = :cluster_share, address = :address
 WHERE id = :id;
 
--- name: update_share_disclosure!
--- Set what was promised about an organisation's share of output.
-UPDATE organisations SET share_disclosure = :disclosure WHERE id = :id;
-
 -- name: update_organisation_status!
 -- Set an organisation's status and the reason for it.
 UPDATE organisations SET status = :status, status_reason = :reason WHERE id = :id;

@@ -7,11 +7,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from bot.app.admin.database_errors import unsupported_schema_message
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.lib.plugins import list_installed
 from storage.plugin_tables import list_plugins_with_data
-from storage.readonly import connect_read_only, has_unstored_minutes_of_1_0
+from storage.readonly import connect_read_only, find_unsupported_schema, list_confidential_records
 from storage.sql import RawConnection
 
 
@@ -24,16 +25,19 @@ def check_data(connection: RawConnection, settings: Settings) -> None:
 
     The database can be of either engine and of any schema version, so any table may be missing.
     """
-    if has_unstored_minutes_of_1_0(connection):
+    if records := list_confidential_records(connection):
         raise RefusedDataError(
-            "the data have minutes of version 1.0.0 whose files are not stored yet: "
-            "run version 1.1.0 (commit df3ee466) on them first"
+            "the data have contracts or shares of output that were given in confidence, which "
+            "this version would print: in version 1.2.0 (commit 59770e862), clear them or have "
+            f"their organisations enter them again, on the cards of {', '.join(records)}"
         )
     _check_plugins(connection, settings)
 
 
 def check_data_file(path: Path, settings: Settings) -> None:
-    """Run `check_data` on an SQLite file."""
+    """Run `check_data` on an SQLite file, after refusing one that no migration can upgrade."""
+    if error := find_unsupported_schema(path):
+        raise RefusedDataError(unsupported_schema_message(str(path), error))
     with connect_read_only(path) as connection:
         check_data(connection, settings)
 

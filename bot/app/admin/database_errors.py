@@ -20,14 +20,19 @@ def describe_database_error(error: Exception, settings: Settings) -> str:
     if isinstance(error, migrate.OlderSchemaError):
         return f"{path} was written by an older version: start the bot to upgrade it"
     if isinstance(error, migrate.UnsupportedSchemaError):
-        return unsupported_schema_message(str(path))
+        return unsupported_schema_message(str(path), error)
     if is_unavailable(error):
         return unwritable_database_message(path, error)
     return _corruption_message(str(error), settings)
 
 
-def unsupported_schema_message(name: str) -> str:
+def unsupported_schema_message(name: str, error: migrate.UnsupportedSchemaError) -> str:
     """Return the refusal of a database or backup that no migration can upgrade."""
+    if isinstance(error, migrate.ObsoleteSchemaError):
+        return (
+            f"{name} is older than version 1.2.0: "
+            "first upgrade the data with that version (commit 59770e862)"
+        )
     return (
         f"{name} was made by a development version whose data this version cannot read: "
         "start a new cluster with an empty data folder and database"

@@ -75,8 +75,8 @@ async def open_database(settings: Settings, *, owner_name: str) -> Database:
         )
     except NewerSchemaError:
         raise FatalError(f"{schema} was written by a newer version: install it") from None
-    except UnsupportedSchemaError:
-        raise FatalError(unsupported_schema_message(schema)) from None
+    except UnsupportedSchemaError as error:
+        raise FatalError(unsupported_schema_message(schema, error)) from None
     except SqlError as error:
         raise FatalError(f"{schema} cannot be set up ({error})") from None
 
@@ -200,8 +200,8 @@ class PostgresEngine:
             problem = f"the {self.name} was written by a newer version: install it"
         except OlderSchemaError:
             problem = f"the {self.name} is from an older version: start the bot to upgrade it"
-        except UnsupportedSchemaError:
-            problem = unsupported_schema_message(f"the {self.name}")
+        except UnsupportedSchemaError as error:
+            problem = unsupported_schema_message(f"the {self.name}", error)
         except (SqlError, transfer.IncompleteCopyError) as error:
             problem = f"the command failed in the {self.name} ({error}); its data are unchanged"
         else:

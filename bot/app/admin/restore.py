@@ -37,7 +37,7 @@ from bot.framework.request import Context
 from bot.runtime.clock import make_clock
 from storage.database import ClusterOwnedError
 from storage.migrate import NewerSchemaError, SchemaError
-from storage.readonly import find_cluster_uid, has_unsupported_schema, list_removed_addresses
+from storage.readonly import find_cluster_uid, find_unsupported_schema, list_removed_addresses
 from storage.sql import EPOCH
 from storage.sqlite import open_database
 from storage.store import Store
@@ -153,8 +153,8 @@ def _unpack_own_backup(engine: Engine, file: Path, folder: Path, *, force: bool)
     try:
         backup = unpack_backup(file, folder)
     finally:  # such a backup may also fail to unpack, with a less helpful message
-        if has_unsupported_schema(folder / DATABASE_NAME):
-            raise FatalError(unsupported_schema_message("the backup")) from None
+        if error := find_unsupported_schema(folder / DATABASE_NAME):
+            raise FatalError(unsupported_schema_message("the backup", error)) from None
     present_uid = engine.find_cluster_uid()
     backup_uid = find_cluster_uid(backup.path)
     if present_uid not in {"", backup_uid} and not force:

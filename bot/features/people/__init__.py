@@ -13,7 +13,6 @@ contact. A row of `organisers` gives them the only staff role.
 * `exports`: spreadsheets to download, with `sheet_columns` and `sheet_labels`.
 * `privacy`: a copy of a person's data, and its erasure.
 * `activity`: the log of these changes, which all members can read.
-* `disclosure`: whether a paper may print a contract or a share of output.
 * `reachability`: the organisations that a message would miss.
 
 `models`, `callbacks`, `policies` and `labels` are shared by these, and `handlers` registers them.

@@ -51,15 +51,6 @@ class OrganisationStatus(StrEnum):
     FORMER = "former"
 
 
-class Disclosure(StrEnum):
-    """What was promised about a contract or a share of output. For the rules, see `disclosure`."""
-
-    CONFIDENTIAL = "confidential"
-    """Only staff and those concerned see it."""
-    PRINTED = "printed"
-    """A paper for the authorities prints it too."""
-
-
 @dataclass(frozen=True, kw_only=True)
 class OrganisationDetails:
     """An organisation's registration details and profile. Only the names are always known.
@@ -100,22 +91,6 @@ class Organisation:
     """Why it has its status. Only staff and the organisation itself see this."""
     merged_into_id: int | None = None
     deleted_at: datetime | None = None
-    share_disclosure: Disclosure | None = None
-    """What was promised about its share of output; None if it never had one."""
-
-    @property
-    def printed_share(self) -> int | None:
-        """Its share of output in per cent, if a paper may print that beside its name."""
-        if self.details.cluster_share and self.share_disclosure is Disclosure.PRINTED:
-            return int(self.details.cluster_share)
-        return None
-
-    @property
-    def confidential_share(self) -> int | None:
-        """Its share of output in per cent, if a paper may only count that in an average."""
-        if self.details.cluster_share and self.share_disclosure is not Disclosure.PRINTED:
-            return int(self.details.cluster_share)
-        return None
 
     @property
     def name(self) -> str:

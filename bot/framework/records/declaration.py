@@ -72,8 +72,7 @@ class Editing(Generic[R]):
     save: Callable[[Request, R, Answers], int | None]
     """Stores an edit. It gets the keys of `RecordType.read_answers`, with the changes applied.
 
-    It also gets the draft's `PRESET_KEY`, if there is one. If the edit ends the record and opens
-    another, it returns the new one's id.
+    If the edit ends the record and opens another, it returns the new one's id.
     """
     describe_effect: Callable[[Context, R, R], Text | None] = lambda _context, _old, _new: None
     """Returns what the editor should know of a saved edit, given the record before and after."""

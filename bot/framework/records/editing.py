@@ -11,7 +11,7 @@ from bot.framework import dates
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirmation
 from bot.framework.forms import engine, pickers, text_keys
-from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, Draft, Form, Tell, Widget
+from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft, Form, Tell, Widget
 from bot.framework.forms.questions import YES, switch, text_question
 from bot.framework.forms.services import open_form_with_defaults, save_and_show_step
 from bot.framework.forms.text_keys import label_key
@@ -193,8 +193,7 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
 
     request.use_daily_quota("edit", f"{subject.key}:{request.actor.id}", MAX_DAILY_CORRECTIONS)
     old_addressees = copies.list_addressees(request, record)
-    answers = engine.merge({**current, **changed}, {PRESET_KEY: draft.answers.get(PRESET_KEY)})
-    successor_id = record_type.editing.save(request, record, answers)
+    successor_id = record_type.editing.save(request, record, {**current, **changed})
     if successor_id:
         successor = Subject(subject.type, successor_id)
         return access.show_card(request, successor).prepend(record_type.replaced_text)

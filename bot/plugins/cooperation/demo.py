@@ -10,7 +10,6 @@ from pathlib import Path
 
 from pydantic import BaseModel
 
-from bot.features.people.models import Disclosure
 from bot.features.people.organisations.services import update_details
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.services import create as create_item
@@ -39,7 +38,6 @@ class DemoContract(BaseModel):
     number: dict[Language, str]
     age_days: int
     """How long before today it was signed."""
-    disclosure: Disclosure = Disclosure.PRINTED
 
 
 class DemoLink(BaseModel):
@@ -94,12 +92,7 @@ async def seed_links(driver: ChatDriver, members: Members) -> None:
                     number=contract.number[driver.language],
                     day=supplier.today - timedelta(days=contract.age_days),
                 )
-                stated = replace(
-                    stated,
-                    has_contract=True,
-                    contract=text,
-                    contract_disclosure=contract.disclosure,
-                )
+                stated = replace(stated, has_contract=True, contract=text)
             link = LINK.get(supplier, services.add_link(supplier, stated))
             created(supplier, LINK, link.id)
             acting_for = ActingFor(customer_id, link.customer_name, is_entered=False)
@@ -112,7 +105,6 @@ async def seed_links(driver: ChatDriver, members: Members) -> None:
             contact = join_filled(", ", contact_parts)
             details = replace(old.details, cluster_share=str(share), partner_contact=contact)
             update_details(request, old, details)
-            store.organisations.update_share_disclosure(organisation_id, Disclosure.PRINTED)
 
     await driver.app.database.transaction(seed)
     await driver.settle()

@@ -6,7 +6,6 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from bot.features.home.views import menu_button
-from bot.features.people import disclosure
 from bot.features.people.callbacks import MergeOrganisations, ShowOrganisation
 from bot.features.people.exports import export_file_screen
 from bot.features.people.models import Organisation
@@ -360,8 +359,6 @@ def show_link(request: Request, link: Link) -> Screen:
 @routes.form(callbacks.NewLink, forms.LINK_FORM, refresh=show_cooperation)
 def submit_link(request: Request, answers: Answers) -> Screen:
     link = forms.link_from_answers(answers)
-    if link.contract:
-        link = replace(link, contract_disclosure=disclosure.of_first_entry(answers))
     services.answer_survey(request, link)
     duplicate = rules.find_duplicate(link, request.store.use(LinkRepository).list_current())
     if duplicate and is_insider(request, duplicate):

@@ -7,8 +7,6 @@ from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
 
-from bot.features.people.models import Disclosure
-
 
 class LinkKind(StrEnum):
     SUPPLY = "supply"
@@ -50,20 +48,11 @@ class Link:
     """The answer to "Is there a signed contract?"; None if it is not stated."""
     contract: str | None = None
     """The contract's number and date, as typed. Members other than the sides never see it."""
-    contract_disclosure: Disclosure | None = None
-    """What was promised about the contract; None if it never had one."""
     state: LinkState = LinkState.PROPOSED
     asked_id: int | None = None
     """The side that is to answer or has answered; None if staff stated it and nobody objects."""
     is_entered: bool = False
     """Whether staff stated the link, or entered the answer."""
-
-    @property
-    def printed_contract(self) -> str | None:
-        """The contract, if the dossier may print more than that there is one."""
-        if self.contract_disclosure is Disclosure.PRINTED:
-            return self.contract
-        return None
 
     @property
     def side_ids(self) -> tuple[int, int]:

@@ -1,11 +1,11 @@
 -- name: insert_link$
 -- Insert a link and return its id.
 INSERT INTO links (
-    supplier_id, customer_id, kind, subject, is_active, contract, contract_disclosure, state, asked_id, is_entered,
+    supplier_id, customer_id, kind, subject, is_active, contract, state, asked_id, is_entered,
     has_contract
 )
 VALUES (
-    :supplier_id, :customer_id, :kind, :subject, CAST(:is_active AS INTEGER), :contract, :contract_disclosure,
+    :supplier_id, :customer_id, :kind, :subject, CAST(:is_active AS INTEGER), :contract,
     :state, :asked_id, CAST(:is_entered AS INTEGER), CAST(:has_contract AS INTEGER)
 )
 RETURNING id;
@@ -14,7 +14,7 @@ RETURNING id;
 -- Overwrite every column of a link.
 UPDATE links
 SET supplier_id = :supplier_id, customer_id = :customer_id, kind = :kind, subject = :subject,
-    is_active = CAST(:is_active AS INTEGER), contract = :contract, contract_disclosure = :contract_disclosure,
+    is_active = CAST(:is_active AS INTEGER), contract = :contract,
     state = :state, asked_id = :asked_id, is_entered = CAST(:is_entered AS INTEGER),
     has_contract = CAST(:has_contract AS INTEGER)
 WHERE id = :id;

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bot.features.people.models import MIN_VALUES_IN_PRINTED_TOTAL, Organisation
+from bot.features.people.models import Organisation
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
 from bot.plugins.cooperation.models import Link, LinkState
@@ -181,31 +181,6 @@ def measure(participants: Sequence[Organisation], links: Sequence[Link]) -> Conn
         below_share_benchmark=below_share_benchmark,
         without_share=without_share,
     )
-
-
-@dataclass(frozen=True)
-class AverageShare:
-    count: int
-    """How many organisations it covers."""
-    percent: int
-
-
-def average_confidential_share(participants: Iterable[Organisation]) -> AverageShare | None:
-    """Return the mean of the shares given in confidence, or None if it would give one away.
-
-    Printed shares are left out of it, because a reader could subtract them. A mean of 0 or 100 is
-    the share of each.
-    """
-    shares = []
-    for participant in participants:
-        if participant.confidential_share is not None:
-            shares.append(participant.confidential_share)
-    if len(shares) < MIN_VALUES_IN_PRINTED_TOTAL:
-        return None
-    percent = int(sum(shares) / len(shares) + 0.5)
-    if percent in {0, 100}:
-        return None
-    return AverageShare(len(shares), percent)
 
 
 def find_neighbours(ids: Iterable[int], links: Iterable[Link]) -> Neighbours:

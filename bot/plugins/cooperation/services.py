@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime, time
 
-from bot.features.people import disclosure
 from bot.features.roadmap import lifecycle
 from bot.features.roadmap.services import mark_reported
 from bot.framework.acting import ActingFor
@@ -62,11 +61,6 @@ def save_link(request: Request, old: Link, answers: Answers) -> None:
     new = forms.link_from_answers(answers, old.id)
     own_ids = request.list_acting_ids()
     new = rules.edit_link(old, new, own_ids, is_staff=request.actor.is_organiser)
-    promise = old.contract_disclosure
-    if new.contract and new.contract != old.contract:
-        is_own = not set(own_ids).isdisjoint(old.side_ids)
-        promise = disclosure.after_entry(promise, answers, is_own=is_own)
-    new = replace(new, contract_disclosure=promise)
     request.store.use(LinkRepository).update(new)
     if (new.state, new.asked_id) != (old.state, old.asked_id):
         request.store.responses.delete_all(Subject.of(old))

@@ -142,10 +142,7 @@ def link_facts(link: Link, *, with_contract: bool) -> Facts:
     has_contract = HAS_CONTRACT_LABELS[link.has_contract] if with_contract else None
     contract: Value = None
     if with_contract and link.contract:
-        key = "link-contract-printed"
-        if link.printed_contract is None:
-            key = "link-contract-confidential"
-        contract = Text.of(key, contract=link.contract)
+        contract = Text.of("link-contract-printed", contract=link.contract)
     return Facts(
         {
             "label-link_supplier": link.supplier_name,

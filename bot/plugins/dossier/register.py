@@ -108,8 +108,8 @@ def _describe(participant: Organisation, translate: Translate) -> dict[str, Cell
     if details.cluster_role:
         role = CLUSTER_ROLE_LABELS[details.cluster_role]
         values["sheet-heading-cluster_role"] = translate(role.key)
-    if participant.printed_share is not None:
-        values["dossier-links-share"] = Decimal(participant.printed_share)
+    if details.cluster_share:
+        values["dossier-links-share"] = Decimal(details.cluster_share)
     return values
 
 

@@ -56,7 +56,6 @@ organisation-offers = Offers
 organisation-needs = Needs
 organisation-share = Share in the cluster
 organisation-share-is = { $share }% of its output. Printed in the dossier for the authorities; other participants do not see this
-organisation-share-confidential = { $share }% of its output. Given in confidence: the dossier only counts it in an average, and other participants do not see it
 organisation-no-profile = Nothing here yet
 organisation-no-profile-body = Add to this card what the organisation offers and looks for, so that partners can find it.
 organisation-participation = In the past year

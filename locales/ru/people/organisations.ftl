@@ -56,7 +56,6 @@ organisation-offers = Предлагает
 organisation-needs = Ищет
 organisation-share = Доля в кластере
 organisation-share-is = { $share } % продукции и услуг. Печатается в досье для органов власти; другим участникам не видна
-organisation-share-confidential = { $share } % продукции и услуг. Сообщена конфиденциально: в досье входит только в среднее, другим участникам не видна
 organisation-no-profile = Здесь пока пусто
 organisation-no-profile-body = Укажите в карточке, что организация предлагает и что ищет: так её найдут партнёры.
 organisation-participation = Участие за год

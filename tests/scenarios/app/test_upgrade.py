@@ -6,12 +6,9 @@ If one of these tests fails, see "Data of released versions" in CONTRIBUTING.md.
 from __future__ import annotations
 
 import asyncio
-import json
 import re
-import sqlite3
 from collections import defaultdict
 from collections.abc import AsyncIterator
-from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 
@@ -27,17 +24,14 @@ from bot.features.assembly.models import FOR, Ballot
 from bot.features.assembly.operations import integrity
 from bot.features.meetings.hall.callbacks import CloseInHall, EnterPaperCount
 from bot.features.minutes.callbacks import SignMinutes
-from bot.features.minutes.content import collect
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import KeepAnswer, PickOption, ResumeForm, SubmitForm
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile, ShowHistory
 from bot.framework.request import Context, Request
-from bot.lib.work_calendar import QUIET_HOURS_END, WorkCalendar
 from bot.runtime.workers.monitor import find_current_problems
 from bot.sandbox.demo import cluster as demo
-from storage.sql import to_micros
 from storage.store import Store
 from tests.support.records.clients import ChatClient, open_chat
 from tests.support.releases.activity import (
@@ -57,7 +51,7 @@ from tests.support.releases.saved import (
 from tests.support.steps.assembly import as_person, load_ballot
 from tests.support.steps.callbacks import dispatch_callbacks
 from tests.support.steps.files import docx_text, last_file
-from tests.support.web_client import WebSite
+from tests.support.web_client import WebSite, telegram_user_browser
 from tests.support.world import World
 
 pytestmark = every_release
@@ -65,17 +59,6 @@ pytestmark = every_release
 MAX_RECORD_ID = 200
 """No type has more records in a saved cluster."""
 QUEUED_TEXT = "Объявление, которое ждёт в очереди."
-CHART_OF_1_0 = {
-    "title": "Карта кластера",
-    "alt_text": "Кто кому поставляет",
-    "bars": [],
-    "marker": None,
-    "grid": [],
-    "is_wide": False,
-    "nodes": [["Луч", "good"], ["Заря", "good"]],
-    "arcs": [[0, 1, False]],
-    "legend": ["Стрелка ведёт к получателю"],
-}
 
 
 @pytest.fixture
@@ -116,50 +99,6 @@ async def test_open_work_is_finished_and_everything_verifies(upgraded: World):
     await assert_nothing_failed(world)
 
 
-@pytest.mark.sqlite_only
-async def test_notices_that_waited_for_the_morning_go_once_and_keep_their_time(
-    release: Path, tmp_path: Path
-):
-    if release.name not in {"1.0.0", "1.1.0"}:
-        pytest.skip("later versions never make a notice wait")
-    settings, facts = install_release(release, tmp_path)
-    calendar = WorkCalendar("RU", settings.time_zone)
-    morning = calendar.next_working_day_at(QUIET_HOURS_END, after=facts.saved_at)
-    with closing(sqlite3.connect(settings.database_path)) as database, database:
-        update = "UPDATE outbox SET due_at = :at, not_before = :at WHERE kind = 'notice'"
-        database.execute(update, {"at": to_micros(morning)})
-        database.execute("UPDATE outbox SET finished_at = due_at WHERE state = 'sent'")
-
-    async with start_cluster(settings, morning - timedelta(hours=2)) as world:
-        for _ in range(3):
-            await deliver_queue(world)
-            world.clock.tick(hours=2)
-            assert sum(QUEUED_TEXT in message["text"] for message in world.messages(CHAIR)) == 1
-
-        def read_notice_time(request: Request) -> object:
-            return collect(request, request.store.meetings.list_unclosed()[0]).notified_at
-
-        assert await as_person(world, SECRETARY, read_notice_time) == morning
-
-
-async def test_queued_message_with_a_chart_of_1_0_is_sent_without_it(upgraded: World):
-    world = upgraded
-    for message_id, body in await world.rows("SELECT id, body FROM outbox WHERE state <> 'sent'"):
-        if QUEUED_TEXT in body:
-            fields = json.loads(body)
-            chart = fields["blocks"][0] | {"kind": "chart", "html": "", "chart": CHART_OF_1_0}
-            fields["blocks"].append(chart)
-            fields["html"] += " Вот карта."
-            update = "UPDATE outbox SET body = :body WHERE id = :id"
-            await world.execute(update, body=json.dumps(fields), id=message_id)
-
-    await deliver_queue(world)
-    assert "Вот карта." in world.screen(CHAIR)
-    assert "sendPhoto" not in world.api_calls()
-    assert_queued_email_arrived(world)
-    await assert_nothing_failed(world)
-
-
 async def test_every_record_opens_with_its_history_and_files(upgraded: World):
     world = upgraded
     await deliver_queue(world)
@@ -179,7 +118,8 @@ async def test_every_record_opens_with_its_history_and_files(upgraded: World):
     await assert_nothing_failed(world)
 
 
-async def test_signed_and_unsigned_minutes_print_what_was_issued(upgraded: World, release: Path):
+@pytest.mark.essential
+async def test_signed_and_unsigned_minutes_print_what_was_issued(upgraded: World):
     world = upgraded
     await deliver_queue(world)
     editions = await world.rows(
@@ -192,10 +132,8 @@ async def test_signed_and_unsigned_minutes_print_what_was_issued(upgraded: World
         text = docx_text(await download(world, button))
         assert "Ставка аренды завышена" in text
         resolutions.append(re.findall(r"(?i)собираться по (\w+)", text))
-    # Since 1.1.0 a signed resolution keeps its words, and the correction stands beside them.
+    # A signed resolution keeps its words, and the correction stands beside them.
     corrected = ["четвергам", "пятницам"]
-    if release.name == "1.0.0":
-        corrected = ["пятницам"]
     assert resolutions == [["четвергам"], corrected, ["четвергам"]]
 
 
@@ -258,6 +196,19 @@ async def test_later_format_commits_to_more_and_leaves_old_commitments_valid(
     new_field[0] = "tampered with"
     mismatches = await world.app.database.read(lambda s: integrity.find_mismatches(s, ballot.id))
     assert mismatches == ["votes"]
+
+
+@pytest.mark.essential
+async def test_demo_is_served_and_verifies_on_either_engine(release: Path, tmp_path: Path):
+    facts = unpack(release / "demo.tar.xz", tmp_path)
+    settings = cluster_settings(tmp_path / "sandbox")
+    if settings.uses_postgres:
+        await asyncio.to_thread(restore_backup, settings, settings.database_path, force=True)
+
+    async with start_cluster(settings, facts.saved_at) as world:
+        await assert_intact(world)
+        browser = await telegram_user_browser(world, SECRETARY)
+        assert "Обь-Имплант" in await browser.opens("/participants")
 
 
 # Checks
@@ -384,7 +335,7 @@ async def submit_drafts(world: World) -> None:
     assert drafts
     for draft in drafts:
         await chat.send(ResumeForm(draft.subject, draft.form))
-        if draft.form == "legal_forms":  # since 1.2.0, that proposal begins with this choice
+        if draft.form == "legal_forms":  # it was left at its first question
             await chat.press(PickOption, option=1)
             await chat.press(PickOption, option=2)
             await chat.press(KeepAnswer)

@@ -34,6 +34,8 @@ from tests.support.world import TOKEN, Clock, World, make_settings
 RELEASES_DIR = FIXTURES / "releases"
 RELEASES = sorted(RELEASES_DIR.iterdir())
 """The folder of each released version."""
+RELEASE = RELEASES_DIR / "1.2.0"
+"""The release whose schema is the first migration."""
 
 SAVED_PLUGINS = set(read_owners().values())
 """The saved data have rows of these plug-ins, and are refused without them."""
@@ -113,9 +115,9 @@ async def start_cluster(settings: Settings, now: datetime) -> AsyncIterator[Worl
 
 
 @asynccontextmanager
-async def start_release(version: str, folder: Path) -> AsyncIterator[World]:
-    """Start on a release's data a minute after they were saved, and send what was queued."""
-    settings, facts = install_release(RELEASES_DIR / version, folder)
+async def start_release(folder: Path) -> AsyncIterator[World]:
+    """Start on the data of RELEASE a minute after they were saved, and send what was queued."""
+    settings, facts = install_release(RELEASE, folder)
     async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as world:
         for _ in range(4):  # queued messages to one chat are sent seconds apart
             await world.settle()

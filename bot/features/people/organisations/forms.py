@@ -10,7 +10,7 @@ from bot.features.people.labels import CLUSTER_ROLE_LABELS, LEGAL_FORM_LABELS
 from bot.features.people.models import Organisation, OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations import rules
 from bot.framework.forms import questions
-from bot.framework.forms.engine import PRESET_KEY, Answers, Form, ParseContext, Question, Widget
+from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Widget
 from bot.framework.screen import Text
 from bot.lib.parsing.requisites import Requisites, extract_requisites
 from bot.lib.parsing.shapes import list_people
@@ -163,7 +163,6 @@ def to_answers(organisation: Organisation) -> Answers:
 def from_answers(answers: Answers) -> OrganisationDetails:
     values = {key.removeprefix(PREFIX): value for key, value in answers.items() if value}
     values.pop(SAME.removeprefix(PREFIX), None)
-    values.pop(PRESET_KEY, None)
     return OrganisationDetails(**{"full_name": values["short_name"], **values})
 
 

@@ -78,8 +78,6 @@ def _describe_loss(context: Context, organisation: Organisation) -> Text | None:
 def _save(request: Request, organisation: Organisation, answers: Answers) -> None:
     details = forms.apply_answers(organisation, answers)
     services.save_details(request, organisation, details)
-    if details.cluster_share and details.cluster_share != organisation.details.cluster_share:
-        services.record_share_disclosure(request, organisation, answers)
 
 
 ORGANISATION = RecordType[Organisation](
@@ -298,15 +296,10 @@ def add_from_answers(request: Request, answers: Answers) -> Screen:
         same = match.organisation
         given = replace(details, full_name=details.short_name)  # it may be a former name
         services.update_details(request, same, rules.fill_missing(same.details, given))
-        if given.cluster_share and not same.details.cluster_share:
-            services.record_share_disclosure(request, same, answers)
         return show_by_id(request, same.id).prepend(Text("organisation-completed"))
 
     status_of_role = rules.default_status(details.cluster_role)
     organisation_id = services.add_organisation(request, details, status_of_role)
-    if details.cluster_share:
-        added = request.store.organisations.get(organisation_id)
-        services.record_share_disclosure(request, added, answers)
     return show_by_id(request, organisation_id).prepend(Text("organisation-added"))
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import asdict, replace
 
-from bot.features.people import activity, disclosure
+from bot.features.people import activity
 from bot.features.people.listings import services as listings
 from bot.features.people.listings.rules import find_main
 from bot.features.people.members import members_have_changed
@@ -18,7 +18,6 @@ from bot.features.people.models import (
 from bot.features.people.organisations import rules
 from bot.features.people.organisations.sameness import OrganisationIndex
 from bot.features.people.organisations.views import people_buttons
-from bot.framework.forms.engine import Answers
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Block, Heading, Text, screen
@@ -93,13 +92,6 @@ def update_details(request: Request, old: Organisation, details: OrganisationDet
     request.audit("organisation edited", organisation=old.id, fields=" ".join(changed))
 
 
-def record_share_disclosure(request: Request, old: Organisation, answers: Answers) -> None:
-    """Record whether a paper may print the share of output that a form has just given."""
-    is_own = request.may_act_for(old.id)
-    promise = disclosure.after_entry(old.share_disclosure, answers, is_own=is_own)
-    request.store.organisations.update_share_disclosure(old.id, promise)
-
-
 def set_status(
     context: Context, organisation: Organisation, status: OrganisationStatus, reason: str = ""
 ) -> None:
@@ -165,8 +157,6 @@ def merge(request: Request, duplicate: Organisation, survivor: Organisation) -> 
         if note := hook(request, duplicate.id, survivor.id):
             notes.append(note)
     update_details(request, survivor, rules.fill_missing(survivor.details, duplicate.details))
-    promise = disclosure.after_merge(duplicate, survivor)
-    store.organisations.update_share_disclosure(survivor.id, promise)
     activity.record(
         request, Act.ORGANISATIONS_MERGED, organisation_id=duplicate.id, other_id=survivor.id
     )

@@ -128,10 +128,7 @@ def profile_blocks(organisation: Organisation, *, is_insider: bool, may_edit: bo
             lines(details.partner_contact),
         ]
     if is_insider and details.cluster_share:
-        key = "organisation-share-is"
-        if organisation.printed_share is None:
-            key = "organisation-share-confidential"
-        facts["organisation-share"] = Text.of(key, share=details.cluster_share)
+        facts["organisation-share"] = Text.of("organisation-share-is", share=details.cluster_share)
         in_chat.append(Folded(Facts({"organisation-share": facts["organisation-share"]})))
     caption = Heading(Text("organisation-profile"))
     if any(facts.values()):

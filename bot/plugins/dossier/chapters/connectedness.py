@@ -1,12 +1,8 @@
-"""The chapter on the links between participants, with their contracts and shares of output.
-
-What was given in confidence is never printed: such a contract is only said to exist, and such
-shares appear only in an average. See `bot.features.people.disclosure`.
-"""
+"""The chapter on the links between participants, with their contracts and shares of output."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 
 from bot.features.people.models import Organisation
 from bot.lib.reports import render_process
@@ -23,7 +19,7 @@ from bot.lib.reports.models import Translate
 from bot.lib.reports.paper import UNKNOWN
 from bot.plugins.cooperation.map_by_roles import map_for_staff
 from bot.plugins.cooperation.models import Link
-from bot.plugins.cooperation.rules import Connectedness, average_confidential_share, count_by_side
+from bot.plugins.cooperation.rules import Connectedness, count_by_side
 from bot.plugins.dossier.contents import AnnexKind, Contents
 from bot.plugins.dossier.models import ClusterType
 from bot.plugins.dossier.paper import Chapters, number_column
@@ -78,11 +74,8 @@ def _add_industrial(chapters: Chapters, contents: Contents) -> None:
     translate = contents.translate
     figures = contents.connectedness
     industrial = sort_by_role(figures.industrial)
-    columns = _list_industrial_columns(figures, industrial, translate)
-    average = _describe_confidential_shares(figures.industrial, translate)
+    columns = _list_industrial_columns(figures, industrial)
     if not columns:
-        if average:
-            chapters.add_prose(average)
         return
 
     sentences = []
@@ -109,11 +102,12 @@ def _add_industrial(chapters: Chapters, contents: Contents) -> None:
     table = RuledTable(tuple(heads), tuple(rows))
     chapters.add_table(translate("dossier-links-industrial"), table)
 
-    chapters.add_remark(*_explain_shares(figures.industrial, translate), average)
+    if UNKNOWN in columns.get("dossier-links-share", ()):
+        chapters.add_remark(translate("dossier-links-share-unknown"))
 
 
 def _list_industrial_columns(
-    figures: Connectedness, industrial: Sequence[Organisation], translate: Translate
+    figures: Connectedness, industrial: Sequence[Organisation]
 ) -> dict[str, list[str]]:
     """Return {key of a heading: a cell for each industrial participant}, except empty columns."""
     links_by_key = {
@@ -127,41 +121,10 @@ def _list_industrial_columns(
         counts = [link_counts[participant.id] for participant in industrial]
         if any(counts):
             columns[key] = [str(count) for count in counts]
-    if _has_printed_share(industrial):
-        shares = [_share_cell(participant, translate) for participant in industrial]
-        columns["dossier-links-share"] = shares
+    shares = [participant.details.cluster_share for participant in industrial]
+    if any(shares):
+        columns["dossier-links-share"] = [share or UNKNOWN for share in shares]
     return columns
-
-
-def _has_printed_share(participants: Iterable[Organisation]) -> bool:
-    return any(participant.printed_share is not None for participant in participants)
-
-
-def _share_cell(participant: Organisation, translate: Translate) -> str:
-    if participant.printed_share is not None:
-        return str(participant.printed_share)
-    if participant.confidential_share is not None:
-        return translate("dossier-links-share-stated")
-    return UNKNOWN
-
-
-def _explain_shares(industrial: Sequence[Organisation], translate: Translate) -> list[str]:
-    """Explain the cells of the column of shares that are not numbers."""
-    if not _has_printed_share(industrial):
-        return []
-    sentences = []
-    if any(not participant.details.cluster_share for participant in industrial):
-        sentences.append(translate("dossier-links-share-unknown"))
-    if any(participant.confidential_share is not None for participant in industrial):
-        sentences.append(translate("dossier-links-share-withheld"))
-    return sentences
-
-
-def _describe_confidential_shares(industrial: Sequence[Organisation], translate: Translate) -> str:
-    average = average_confidential_share(industrial)
-    if average is None:
-        return ""
-    return translate("dossier-links-share-average", count=average.count, percent=average.percent)
 
 
 def _add_links(chapters: Chapters, contents: Contents) -> None:
@@ -201,7 +164,7 @@ def _describe_contract(link: Link, translate: Translate) -> str | None:
     """Return "Contract No. 5 of …". What was typed may begin with such a word itself."""
     if not link.has_contract:
         return None
-    typed = link.printed_contract
+    typed = link.contract
     if typed is None:
         return translate("dossier-links-contract-stated")
     if any(word in typed.casefold() for word in CONTRACT_WORDS):

@@ -8,7 +8,6 @@ from dataclasses import replace
 import pytest
 
 from bot.features.people.models import (
-    Disclosure,
     Organisation,
     OrganisationDetails,
     OrganisationStatus,
@@ -159,21 +158,3 @@ def test_only_an_active_link_with_a_contract_counts_as_contracted():
     assert figures.planned_links == [planned]
     assert figures.planned_count == 1
     assert ids(figures.industrial_with_contract) == [1, 2]
-
-
-@pytest.mark.parametrize(
-    ("shares", "expected"),
-    [
-        ([10, 20, 32], rules.AverageShare(3, 21)),
-        ([10, 20, None], None),
-        ([0, 0, 0], None),
-        ([100, 100, 100], None),
-    ],
-)
-def test_confidential_shares_are_averaged_only_if_that_gives_none_away(
-    shares: list[int | None], expected: rules.AverageShare | None
-):
-    confidential = [party(id_, share=share) for id_, share in enumerate(shares, 1)]
-    printed = replace(party(9, share=90), share_disclosure=Disclosure.PRINTED)
-
-    assert rules.average_confidential_share([*confidential, printed]) == expected

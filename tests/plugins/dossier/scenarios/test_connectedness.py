@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-import pytest
-
-from bot.features.people.models import Disclosure, OrganisationDetails, OrganisationStatus
+from bot.features.people.models import OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations.services import add_organisation
 from bot.framework.i18n import Language
 from bot.framework.request import Request
@@ -22,11 +20,8 @@ from tests.support.steps.files import read_xlsx
 from tests.support.steps.people import as_organiser, register_organisers
 from tests.support.world import World
 
-OLD = Disclosure.CONFIDENTIAL
-NEW = Disclosure.PRINTED
 
-
-async def add_makers(world: World, *shares: tuple[int, Disclosure] | None) -> None:
+async def add_makers(world: World, *shares: str | None) -> None:
     """Add a manufacturer for each share, named "Завод 1" and so on."""
 
     def work(request: Request) -> None:
@@ -35,12 +30,11 @@ async def add_makers(world: World, *shares: tuple[int, Disclosure] | None) -> No
                 full_name=f"Завод {number}",
                 short_name=f"Завод {number}",
                 cluster_role="core_manufacturer",
-                cluster_share=share and str(share[0]),
+                cluster_share=share,
                 address=f"ул. Заводская, {number}",
                 partner_contact="Иван, +7 913 000-00-00",
             )
-            added_id = add_organisation(request, details, OrganisationStatus.VOTES)
-            request.store.organisations.update_share_disclosure(added_id, share and share[1])
+            add_organisation(request, details, OrganisationStatus.VOTES)
 
     await register_organisers(world)
     await as_organiser(world, work)
@@ -91,18 +85,11 @@ def read_row(row: GroupRow | tuple[str | Cell, ...]) -> str:
 
 
 async def test_confirmed_links_of_present_participants_stand_in_three_groups(world: World) -> None:
-    await add_makers(world, (0, NEW), (57, OLD), None, None, None)
-    await add_link(world, 1, 2, has_contract=True, contract="№ 5", contract_disclosure=NEW)
-    await add_link(
-        world,
-        1,
-        3,
-        has_contract=True,
-        contract="договор от 01.02.2025, будет продлён",
-        contract_disclosure=NEW,
-    )
-    await add_link(world, 2, 1, has_contract=True, contract="Тайна", contract_disclosure=OLD)
-    await add_link(world, 2, 3, contract="ещё не решили", contract_disclosure=NEW)
+    await add_makers(world, "0", "57", None, None, None)
+    await add_link(world, 1, 2, has_contract=True, contract="№ 5")
+    await add_link(world, 1, 3, has_contract=True, contract="договор от 01.02.2025, будет продлён")
+    await add_link(world, 2, 1, has_contract=True)
+    await add_link(world, 2, 3, contract="ещё не решили")
     await add_link(world, 3, 4, is_active=False)
     await add_link(world, 4, 1, state=LinkState.PROPOSED)
     await add_link(world, 5, 1)
@@ -119,7 +106,7 @@ async def test_confirmed_links_of_present_participants_stand_in_three_groups(wor
     assert "указан у 3 из 4 промышленных участников" in "".join(lines)
     assert [line for line in lines if line[0].isdigit() and "Детали" not in line][1:] == [
         "1 | Завод 1 | 3 | 3 | 0 | 0",
-        "2 | Завод 2 | 3 | 2 | 0 | указана",
+        "2 | Завод 2 | 3 | 2 | 0 | 57",
         "3 | Завод 3 | 2 | 1 | 1 | —",
         "4 | Завод 4 | 0 | 0 | 1 | —",
     ]
@@ -135,25 +122,8 @@ async def test_confirmed_links_of_present_participants_stand_in_three_groups(wor
     ]
 
 
-@pytest.mark.parametrize(
-    ("older", "average"),
-    [([11, 23], None), ([11, 23, 47], 27), ([0, 0, 0], None), ([100, 100, 100], None)],
-)
-async def test_older_shares_are_averaged_by_themselves_if_that_hides_each(
-    world: World, older: list[int], average: int | None
-) -> None:
-    await add_makers(world, (90, NEW), (80, NEW), *[(share, OLD) for share in older])
-    await add_link(world, 1, 2)
-
-    text = "\n".join(read_chapter(await load(world)))
-
-    assert ("в среднем" in text) is (average is not None)
-    assert average is None or f"в среднем {average} %" in text
-    assert not {"11", "23", "47", "100"} & set(text.split())
-
-
 async def test_nothing_empty_is_printed(world: World) -> None:
-    await add_makers(world, (30, OLD), None)
+    await add_makers(world, None, None)
     assert read_chapter(await load(world)) == []
 
     await add_link(world, 1, 2)
@@ -177,8 +147,8 @@ async def test_decree_is_cited_only_for_an_industrial_cluster_in_russia(world: W
             assert is_cited is (cluster_type is ClusterType.INDUSTRIAL and country == "RU")
 
 
-async def test_register_has_addresses_but_no_contacts_or_older_shares(world: World) -> None:
-    await add_makers(world, (30, NEW), (57, OLD))
+async def test_register_has_addresses_and_shares_but_no_contacts(world: World) -> None:
+    await add_makers(world, "30", None)
 
     dossier = await download_dossier(world)
 

@@ -1,29 +1,20 @@
-"""Contracts, shares and staff's own columns are printed only as far as members were told.
-
-The tests start on the data of 1.0.0, whose questions promised that no outsider would see them.
-"""
+"""Contracts, shares and staff's own columns are printed only as far as members were told."""
 
 from __future__ import annotations
 
-import json
-import sqlite3
 from collections import defaultdict
 from collections.abc import AsyncIterator
-from contextlib import closing
-from datetime import timedelta
 from decimal import Decimal
 from pathlib import Path
 
 import pytest
 
 from bot.features.people.callbacks import DownloadExport
-from bot.features.people.organisations.handlers import ORGANISATION
 from bot.framework.callbacks import Callback
-from bot.framework.forms.callbacks import ResumeForm, SubmitForm
+from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request, Sender
 from bot.lib.address import telegram_address
-from bot.plugins.cooperation.handlers import LINK
 from bot.plugins.dossier.callbacks import DownloadDossier, NewAnnualReport
 from bot.plugins.figures.columns.models import Cell, CellKey, ColumnKind, Printing, RegisterColumn
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
@@ -31,99 +22,39 @@ from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
 from bot.runtime.inbound.reply import Reply
 from bot.sandbox.demo.cluster import REPRESENTATIVE_ID_BASE, load_participants
 from tests.plugins.dossier.steps import download_dossier
-from tests.support.confidential_values import (
-    CUSTOMER,
-    SHARE,
-    check_only_the_organisation_can_make_it_printable,
-    edit,
-    find_organisation_id,
-    read_printed,
-)
 from tests.support.crawl.visits import extract_text, reply_text
 from tests.support.records.clients import ChatClient
 from tests.support.releases.activity import SECRETARY
-from tests.support.releases.saved import RELEASES_DIR, install_release, start_cluster
+from tests.support.releases.saved import start_release
 from tests.support.steps.assembly import as_person
 from tests.support.world import World
 
 pytestmark = pytest.mark.sqlite_only
 
 SUPPLIER = REPRESENTATIVE_ID_BASE + 3
-"""The supplier of link 1. CUSTOMER is the other side of links 1 and 2."""
+"""The supplier of link 1."""
 OTHER_MEMBER = REPRESENTATIVE_ID_BASE + 5
 OBSERVER = next(each.person for each in load_participants() if each.cluster_role == "authority")
 VISITOR = 987_654
-LINK_WITHOUT_CONTRACT = 2
-CONTRACT = "link_contract"
-OLD_SHARE = "7391846"
-NEW_SHARE = "8264157"
-"""No form takes such shares, but no file has these numbers by chance."""
+SHARE = "8264157"
+"""No form takes such a share, but no file has this number by chance."""
 MAX_RECORD_ID = 30
 
 
 @pytest.fixture
 async def world(tmp_path: Path) -> AsyncIterator[World]:
-    """Upgrade a cluster in which link 1 has a contract, and its customer has begun to edit it."""
-    settings, facts = install_release(RELEASES_DIR / "1.0.0", tmp_path)
-    with closing(sqlite3.connect(tmp_path / "veche.db")) as database, database:
-        database.execute(
-            "UPDATE links SET contract = 'OldContract', contract_disclosure = 'confidential'"
-            " WHERE id = 1"
-        )
-        database.execute(
-            "UPDATE organisations SET cluster_share = ?, share_disclosure = 'confidential'"
-            " WHERE id = (SELECT supplier_id FROM links WHERE id = 1)",
-            [OLD_SHARE],
-        )
-        database.execute(
-            """INSERT INTO drafts
-                (person_id, form, subject, step, answers, initial_answers, version, is_open,
-                changed_at)
-            SELECT r.person_id, 'link_edit', l.id, 'review', ?, ?, 1, 0, r.listed_at
-            FROM links l JOIN listings r ON r.organisation_id = l.customer_id
-            WHERE l.id = 4 AND r.ended_at IS NULL""",
-            [
-                json.dumps({"preset": "confidential", CONTRACT: "DraftContract"}),
-                json.dumps({"preset": "confidential", CONTRACT: ""}),
-            ],
-        )
-    async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as upgraded:
-        yield upgraded
+    async with start_release(tmp_path) as started:
+        yield started
 
-
-async def test_only_the_organisation_can_make_an_older_contract_printable(world: World) -> None:
-    await check_only_the_organisation_can_make_it_printable(
-        world, LINK, 1, CONTRACT, "link_subject"
-    )
-
-
-async def test_draft_that_was_begun_under_the_old_question_stays_confidential(world: World) -> None:
-    member = await ChatClient.connect(world, CUSTOMER)
-    await member.send(ResumeForm(4, LINK.edit_form_name))
-
-    assert "DraftContract" in await member.press(SubmitForm)
-    assert await read_printed(world, LINK, 4) is None
-
-
-async def test_what_staff_enter_where_there_was_nothing_is_printed(world: World) -> None:
-    staff = await ChatClient.connect(world, SECRETARY)
-    await edit(staff, LINK, LINK_WITHOUT_CONTRACT, link_contract="№ 7")
-
-    assert await read_printed(world, LINK, LINK_WITHOUT_CONTRACT) == "№ 7"
-
-
-# Every download, as every role
 
 STAFF_EXPORTS_ONLY = {
-    "OldContract": {"links"},
-    OLD_SHARE: {"links"},
     "UnprintedCell": {"participants"},
     "6150273": {"participants"},
     "LimitedCell": {"participants"},
 }
 PRINTED = {
-    "NewContract": {"links", "dossier"},
-    NEW_SHARE: {"links", "dossier", "register"},
+    "PrintedContract": {"links", "dossier"},
+    SHARE: {"links", "dossier", "register"},
     "PrintedCell": {"participants", "dossier", "register"},
 }
 """A marker -> the files that have it. All of them are for staff."""
@@ -180,17 +111,11 @@ def find_markers(text: str) -> list[str]:
 
 
 async def test_each_value_is_only_in_the_files_that_may_have_it(world: World) -> None:
-    customer = await ChatClient.connect(world, CUSTOMER)
-    customer_id = await find_organisation_id(world, CUSTOMER)
-    await edit(
-        customer, LINK, LINK_WITHOUT_CONTRACT, link_has_contract="yes", link_contract="NewContract"
-    )
-    await edit(customer, LINK, 1, link_has_contract="yes")
-    await edit(customer, ORGANISATION, customer_id, **{SHARE: "35"})
+    await world.execute("UPDATE links SET contract = 'PrintedContract' WHERE id = 1")
     await world.execute(
-        "UPDATE organisations SET cluster_share = :share WHERE id = :id",
-        share=NEW_SHARE,
-        id=customer_id,
+        "UPDATE organisations SET cluster_share = :share"
+        " WHERE id = (SELECT supplier_id FROM links WHERE id = 1)",
+        share=SHARE,
     )
     await as_person(world, SECRETARY, add_columns)
     buttons = await as_person(world, SECRETARY, list_downloads)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from importlib.resources import files
-
 import pytest
 
 from bot.features.meetings.attendance.callbacks import Arrivals, CheckInAll
@@ -78,19 +76,6 @@ async def test_debt_follows_the_vote_and_reports_stay(cluster: World) -> None:
     await change_status(cluster, OBSERVER_NAME, OrganisationStatus.OBSERVES)
     await wait(cluster)
     assert await list_debtors(cluster) == [1]
-
-
-async def test_upgrade_releases_observers(cluster: World) -> None:
-    await cluster.execute(
-        "INSERT INTO responses (subject_type, subject_id, organisation_id, due_at)"
-        " VALUES ('action_item', 1, 3, 0)"
-    )
-    [migration] = [
-        file for file in files("storage.migrations").iterdir() if file.name.endswith("_notices.sql")
-    ]
-    script = migration.read_text()
-    await cluster.execute(script[script.index("DELETE FROM responses") :])
-    assert await list_debtors(cluster) == [1, 2]
 
 
 async def test_observer_still_gets_invitations_polls_and_announcements(cluster: World) -> None:

@@ -16,7 +16,7 @@ from bot.config.settings import Settings
 from bot.lib.threads import run_in_thread
 from bot.sandbox.telegram.bot_api import create_bot_api_app
 from bot.sandbox.telegram.fake import FakeTelegram
-from storage.migrate import list_migrations, migrate
+from storage.migrate import FIRST_VERSION, list_migrations, migrate
 from storage.sqlite import open_database
 from tests.support.bot_process import wait_until
 from tests.support.fake_telegram import TOKEN, Clock
@@ -78,13 +78,9 @@ def test_unusable_database_is_reported_with_a_remedy_and_unchanged(
     assert_reported_and_unchanged(settings, remedy)
 
 
-def test_a_pending_migration_is_reported_and_not_applied(
-    settings: Settings, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    with_one_more = [*list_migrations(), (list_migrations()[-1][0] + 1, Path("pending.sql"))]
-    monkeypatch.setattr(
-        f"{list_migrations.__module__}.{list_migrations.__name__}", lambda _folder: with_one_more
-    )
+def test_a_pending_migration_is_reported_and_not_applied(settings: Settings) -> None:
+    with closing(sqlite3.connect(settings.database_path)) as connection:
+        connection.execute(f"PRAGMA user_version = {FIRST_VERSION}")
     assert_reported_and_unchanged(settings, "start the bot")
 
 

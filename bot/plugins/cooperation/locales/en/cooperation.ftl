@@ -62,7 +62,6 @@ question-link_contract = <b>The number and date of the contract</b>
     Both sides and the organisers will see them. They will be printed in the cluster’s dossier, which goes to the authorities. We do not show them to other participants.
 link-contract-offer = You can add the contract’s number and date before you send this.
 link-contract-printed = { $contract } (a signed contract is printed in the dossier for the authorities)
-link-contract-confidential = { $contract } (given in confidence: the dossier says only “contract stated”)
 link-same-sides = The supplier and the customer are the same. Choose another customer.
 link-not-a-side = One side must be an organisation that you represent. Correct the supplier or the customer.
 link-exists = This link has already been added.

@@ -35,10 +35,7 @@ dossier-links-active = Active links
 dossier-links-contracted = Of which with a contract
 dossier-links-planned = Planned links
 dossier-links-share = Output used in the cluster, %
-dossier-links-share-stated = stated
 dossier-links-share-unknown = A dash means that the share is not known.
-dossier-links-share-withheld = “Stated” means that the share was given in confidence and is not shown separately.
-dossier-links-share-average = For the { $count } industrial participants that gave it in confidence, the share of output used in the cluster averages { $percent }%.
 
 dossier-links-table = Cooperation links (the matrix is in annex { $annex })
 dossier-links-subject-and-contract = Subject, contract

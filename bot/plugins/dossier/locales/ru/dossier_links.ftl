@@ -32,13 +32,7 @@ dossier-links-active = Действующих связей
 dossier-links-contracted = Из них с договором
 dossier-links-planned = Планируемых связей
 dossier-links-share = Доля продукции в кластере, %
-dossier-links-share-stated = указана
 dossier-links-share-unknown = Прочерк — сведений нет.
-dossier-links-share-withheld = «Указана» — доля сообщена конфиденциально и отдельно не приводится.
-dossier-links-share-average = У { $count } { $count ->
-        [one] промышленного участника, сообщившего
-       *[other] промышленных участников, сообщивших
-    } долю продукции в кластере конфиденциально, она составляет в среднем { $percent } %.
 
 dossier-links-table = Кооперационные связи (матрица — в приложении { $annex })
 dossier-links-subject-and-contract = Предмет, договор

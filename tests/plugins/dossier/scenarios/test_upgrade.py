@@ -1,4 +1,4 @@
-"""The plug-in goes on with what version 1.1.0 stored."""
+"""The plug-in goes on with what a released version stored."""
 
 from __future__ import annotations
 
@@ -13,7 +13,11 @@ from tests.plugins.dossier.steps import download_dossier
 from tests.support.records.clients import open_chat
 from tests.support.releases.activity import SECRETARY
 from tests.support.releases.saved import (
+    RELEASE,
+    cluster_settings,
+    start_cluster,
     start_release,
+    unpack,
 )
 from tests.support.steps.files import docx_text, last_file
 from tests.support.world import World
@@ -21,7 +25,7 @@ from tests.support.world import World
 
 @pytest.fixture
 async def upgraded(tmp_path: Path) -> AsyncIterator[World]:
-    async with start_release("1.1.0", tmp_path) as world:
+    async with start_release(tmp_path) as world:
         yield world
 
 
@@ -30,8 +34,19 @@ async def test_dossier_and_annual_report_print_the_saved_texts_and_columns(upgra
     assert "Просим дать замечания к досье" in dossier.text
     assert "Подписантов" in dossier.text
     assert "Работники" in dossier.text
+    assert "3-НИР" in dossier.text
+    assert "12-КИ" not in dossier.text  # the demo had marked this contract as confidential
 
     secretary = await open_chat(upgraded, SECRETARY)
     await secretary.send(NewAnnualReport())
     await secretary.press(SubmitForm)
     assert "Главное событие года" in docx_text(last_file(upgraded, SECRETARY))
+
+
+@pytest.mark.sqlite_only
+async def test_dossier_reports_minutes_without_clauses(tmp_path: Path):
+    facts = unpack(RELEASE / "upgraded.tar.xz", tmp_path)
+    async with start_cluster(cluster_settings(tmp_path), facts.saved_at) as world:
+        dossier = await download_dossier(world, SECRETARY)
+
+    assert any("Протокол" in name for name in dossier.annexes)

@@ -1,4 +1,4 @@
--- The triggers of migrations/0001_schema.sql, whose comments explain them, in PostgreSQL's dialect.
+-- The triggers of ../0025_schema.sql, whose comments explain them, in PostgreSQL's dialect.
 
 CREATE FUNCTION journal_is_append_only() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN

@@ -1,4 +1,4 @@
-"""A migration can change a trigger, in a new database and in that of a released version."""
+"""One migration can hold shared statements, a changed trigger and a rebuilt table."""
 
 from __future__ import annotations
 
@@ -12,10 +12,9 @@ import psycopg
 import pytest
 
 from bot.app.admin.engine import select_engine
-from bot.app.admin.restore import restore_backup
-from bot.config.settings import POSTGRES_SCHEMA, Settings
+from bot.config.settings import Settings
 from storage import migrate as sqlite_migrations
-from storage.migrate import MIGRATIONS_DIR, list_migrations
+from storage.migrate import MIGRATIONS_DIR, UnsupportedSchemaError, list_migrations
 from storage.postgresql import migrate as postgres_migrations
 from storage.postgresql.adapter import Adapter, Location, connect
 from storage.postgresql.ownership import ensure_schema
@@ -27,13 +26,22 @@ from tests.support.world import START_TIME
 
 NEW_MESSAGE = "the journal was changed by a migration"
 SQLITE_SCRIPT = f"""
+-- begin SQLite only
+CREATE TABLE old_times AS SELECT * FROM restore_times;
+DROP TABLE restore_times;
+CREATE TABLE restore_times (name TEXT PRIMARY KEY, at BIGINT);
+INSERT INTO restore_times SELECT * FROM old_times;
+DROP TABLE old_times;
 DROP TRIGGER journal_is_never_updated;
 CREATE TRIGGER journal_is_never_updated BEFORE UPDATE ON journal
 BEGIN
     SELECT RAISE(ABORT, '{NEW_MESSAGE}');
 END;
+-- end SQLite only
+ALTER TABLE restore_times ADD COLUMN note TEXT;
 """
 POSTGRES_SCRIPT = f"""
+ALTER TABLE restore_times ALTER COLUMN at DROP NOT NULL;
 CREATE FUNCTION refuse_update() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     RAISE integrity_constraint_violation USING MESSAGE = '{NEW_MESSAGE}';
@@ -58,12 +66,15 @@ def postgres_script(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, server) -> 
     """Give the product one more migration, and return the file of its PostgreSQL part."""
     folder = tmp_path / "migrations"
     shutil.copytree(MIGRATIONS_DIR, folder)
-    name = f"{len(list_migrations()) + 1:04}_trigger.sql"
+    name = f"{list_migrations()[-1][0] + 1:04}_trigger.sql"
     (folder / name).write_text(SQLITE_SCRIPT)
     (folder / "postgresql").mkdir(exist_ok=True)
     (folder / "postgresql" / name).write_text(POSTGRES_SCRIPT)
-    for module in (sqlite_migrations, postgres_migrations):
-        monkeypatch.setattr(module, "list_migrations", lambda _folder=None: list_migrations(folder))
+
+    def list_copied(original: Path = MIGRATIONS_DIR) -> list[tuple[int, Path]]:
+        return list_migrations(folder / "postgresql" if original.name == "postgresql" else folder)
+
+    monkeypatch.setattr(sqlite_migrations, "list_migrations", list_copied)
     monkeypatch.setattr(engines, "current", server)
     return folder / "postgresql" / name
 
@@ -76,14 +87,17 @@ def empty_cluster(server: PostgresEngine, folder: Path) -> Settings:
     return cluster_settings(folder, database_url=server.create_from_dump(b"SELECT"))
 
 
-def assert_has_new_trigger(connection: Adapter) -> None:
+def assert_is_migrated(connection: Adapter) -> None:
+    connection.execute("INSERT INTO restore_times (name, at, note) VALUES ('new', NULL, 'note')")
     with pytest.raises(psycopg.IntegrityError, match=NEW_MESSAGE):
         connection.execute(UPDATE)
     with pytest.raises(psycopg.IntegrityError, match="append-only"):
         connection.execute("DELETE FROM journal")
 
 
-def test_new_database_gets_the_changed_trigger(server, postgres_script: Path, tmp_path: Path):
+def test_new_database_gets_the_changes_and_is_refused_once_they_are_edited(
+    server, postgres_script: Path, tmp_path: Path
+):
     settings = empty_cluster(server, tmp_path)
     with connect_to(settings) as connection:
         ensure_schema(connection, POSTGRES_SCHEMA)
@@ -91,17 +105,21 @@ def test_new_database_gets_the_changed_trigger(server, postgres_script: Path, tm
         connection.execute(
             "INSERT INTO journal (id, entry, previous_hash, hash) VALUES (1, '{}', 'a', 'b')"
         )
-        assert_has_new_trigger(connection)
+        assert_is_migrated(connection)
+
+        postgres_script.write_text(POSTGRES_SCRIPT + "DROP INDEX jobs_failed;")
+        with pytest.raises(UnsupportedSchemaError):
+            postgres_migrations.migrate(connection)
 
 
 @every_release
-def test_upgraded_database_and_its_backup_get_the_changed_trigger(
+def test_upgraded_database_and_its_backup_get_the_changes(
     server, postgres_script: Path, release: Path, tmp_path: Path
 ):
     settings, _facts = install_release(release, tmp_path / "old")
     with connect_to(settings) as connection:
         postgres_migrations.migrate(connection)
-        assert_has_new_trigger(connection)
+        assert_is_migrated(connection)
 
     backup = select_engine(settings).back_up(tmp_path / "backup.zip", START_TIME).path
     shutil.unpack_archive(backup, tmp_path / "unpacked")
@@ -113,16 +131,6 @@ def test_upgraded_database_and_its_backup_get_the_changed_trigger(
 
 
 @every_release
-def test_restored_backup_of_an_older_schema_gets_the_changed_trigger(
-    server, postgres_script: Path, release: Path, tmp_path: Path
-):
-    settings = empty_cluster(server, tmp_path / "new")
-    restore_backup(settings, release / "backup.zip")
-    with connect_to(settings) as connection:
-        assert_has_new_trigger(connection)
-
-
-@every_release
 def test_trigger_that_is_changed_only_for_sqlite_stops_the_upgrade(
     postgres_script: Path, release: Path, tmp_path: Path
 ):
@@ -130,6 +138,6 @@ def test_trigger_that_is_changed_only_for_sqlite_stops_the_upgrade(
     postgres_script.unlink()
     with connect_to(settings) as connection:
         version = postgres_migrations.schema_version(connection)
-        with pytest.raises(FileNotFoundError, match="changes a trigger"):
+        with pytest.raises(FileNotFoundError, match=postgres_script.name):
             postgres_migrations.migrate(connection)
         assert postgres_migrations.schema_version(connection) == version

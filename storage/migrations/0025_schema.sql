@@ -1,6 +1,8 @@
--- The only description of the tables, indexes and views, in SQLite's dialect.
--- PostgreSQL's schema is derived from it by storage/postgresql/schema.py. Triggers are the exception:
--- each one here has a counterpart in storage/postgresql/triggers.sql.
+-- The whole schema of release 1.2.0, by subject: the platform, the cluster's records, and then the plug-ins.
+-- Only its comments may change. Changes of the schema go into the migration after it.
+-- The file's number is the schema version that the databases of that release carry.
+--
+-- It is in SQLite's dialect. storage/postgresql/migrate.py derives PostgreSQL's schema from it.
 --
 -- Conventions:
 --   * One column per line. A view comes after the views that it reads.
@@ -10,6 +12,7 @@
 --   * An enum is stored as its value, without a CHECK that repeats the labels.
 --   * finished_at: when a row reached its final state; NULL while it is pending.
 --   * not_before: the earliest time of the next attempt.
+--   * A comment "plugin NAME: TABLES" says who owns those tables. The core reads it, also when the plug-in is gone.
 --   * Comments stay outside the statements: SQLite stores a statement's text and edits it on ALTER TABLE.
 
 -- =============================================================================
@@ -21,6 +24,7 @@
 --   signed_in_at: when they first signed in and consented.
 --   welcomed_at: when their welcome email was last queued.
 --   merged_into_id: the person whom they proved to be, by the emailed code.
+--   full_name: the name that minutes print for somebody whose own is only a first name or a nickname.
 CREATE TABLE people (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     ref TEXT NOT NULL UNIQUE,
@@ -32,6 +36,7 @@ CREATE TABLE people (
     welcomed_at BIGINT,
     is_shared_mailbox BIGINT NOT NULL DEFAULT 0 CHECK (is_shared_mailbox IN (0, 1)),
     merged_into_id BIGINT REFERENCES people (id),
+    full_name TEXT,
     CHECK (erased_at IS NULL OR name IS NULL)
 );
 CREATE INDEX people_erased ON people (erased_at) WHERE erased_at IS NOT NULL;
@@ -39,6 +44,7 @@ CREATE INDEX people_merged ON people (merged_into_id) WHERE merged_into_id IS NO
 
 -- A person's Telegram account and email address.
 --   verified_at: NULL for an address that others have listed, until its owner enters the emailed code.
+--   command_menu_hash: of the command menu that the bot last set in this Telegram chat; NULL if unknown.
 CREATE TABLE identities (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
@@ -47,6 +53,7 @@ CREATE TABLE identities (
     verified_at BIGINT,
     unreachable_since BIGINT,
     is_stopped BIGINT NOT NULL DEFAULT 0 CHECK (is_stopped = 0 OR unreachable_since IS NOT NULL),
+    command_menu_hash TEXT,
     UNIQUE (channel, address),
     UNIQUE (person_id, channel)
 );
@@ -76,17 +83,11 @@ CREATE TABLE email_stops (
     stopped_at BIGINT NOT NULL
 );
 
+-- The key of those hashes, made with the first stop. It is here so that it moves with a backup.
 CREATE TABLE email_stop_key (
     id INTEGER PRIMARY KEY CHECK (id = 1),
     key TEXT NOT NULL
 );
-
--- Tells this cluster's backups from another's, whatever its name. There is exactly one row.
-CREATE TABLE cluster_identity (
-    id INTEGER PRIMARY KEY CHECK (id = 1),
-    random_value TEXT NOT NULL
-);
-INSERT INTO cluster_identity VALUES (1, CAST(random() AS TEXT));
 
 -- Browser sessions, and the chat's single-use links that start one. Only the hash of a token is stored.
 --   identity_id: NULL until the visitor has consented; their address is then only in the cookie.
@@ -160,6 +161,7 @@ CREATE TABLE pending_replies (
 -- Unfinished forms. Only the open one receives answers.
 --   answers, initial_answers: JSON objects keyed by question.
 --   version: changes with every step, which invalidates earlier buttons.
+--   is_banner_hidden: not used. The next migration drops it.
 CREATE TABLE drafts (
     person_id BIGINT NOT NULL REFERENCES people (id),
     form TEXT NOT NULL,
@@ -170,6 +172,7 @@ CREATE TABLE drafts (
     is_open BIGINT NOT NULL CHECK (is_open IN (0, 1)),
     changed_at BIGINT NOT NULL,
     initial_answers TEXT NOT NULL DEFAULT '{}',
+    is_banner_hidden BIGINT NOT NULL DEFAULT 0 CHECK (is_banner_hidden IN (0, 1)),
     PRIMARY KEY (person_id, form, subject)
 );
 CREATE UNIQUE INDEX drafts_one_open ON drafts (person_id) WHERE is_open = 1;
@@ -220,6 +223,9 @@ CREATE INDEX live_cards_dormant_by_age ON live_cards (opened_at) WHERE is_dorman
 --   held_priority: the original priority of a message put on hold by restoring a backup.
 --   channel, preferred_channel: the channel that was used, and the one to try first.
 --   needs_access: its recipient was in `insiders` when it was queued, and must still be when it is sent.
+--   emailed_title: the title with which a notice went out by email, once an edit has given its body another one.
+--     NULL while the two are the same, and '' once erased.
+--   is_automatic: the bot started it by itself. Only such messages wait for a working morning.
 CREATE TABLE outbox (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
@@ -250,18 +256,24 @@ CREATE TABLE outbox (
     preferred_channel TEXT NOT NULL DEFAULT '',
     is_chat_only BIGINT NOT NULL DEFAULT 0 CHECK (is_chat_only IN (0, 1)),
     needs_access BIGINT NOT NULL DEFAULT 0 CHECK (needs_access IN (0, 1)),
+    emailed_title TEXT,
+    is_automatic BIGINT NOT NULL DEFAULT 0 CHECK (is_automatic IN (0, 1)),
     UNIQUE (kind, key, person_id)
 );
 CREATE INDEX outbox_expiring ON outbox (expires_at) WHERE state = 'ready' AND expires_at IS NOT NULL;
 CREATE INDEX outbox_sending ON outbox (leased_until) WHERE state = 'sending';
-CREATE INDEX outbox_unfinished ON outbox (person_id, id) WHERE state IN ('ready', 'sending');
+-- This index and outbox_by_subject cover the queries for the backlog and the delivery bar. Those run every few seconds
+-- during a broadcast, and would otherwise read thousands of messages with their bodies.
+CREATE INDEX outbox_unfinished ON outbox (person_id, id, state, priority, due_at) WHERE state IN ('ready', 'sending');
 CREATE INDEX outbox_by_person ON outbox (person_id, id);
 CREATE INDEX outbox_by_mentioned ON outbox (mentions_id) WHERE mentions_id IS NOT NULL;
 CREATE INDEX outbox_finished ON outbox (finished_at) WHERE finished_at IS NOT NULL;
-CREATE INDEX outbox_by_subject ON outbox (subject_type, subject_id, kind) WHERE subject_type IS NOT NULL;
+CREATE INDEX outbox_by_subject ON outbox (subject_type, subject_id, kind, id, state, recalled_at, person_id)
+    WHERE subject_type IS NOT NULL;
 CREATE INDEX outbox_given_up ON outbox (finished_at) WHERE state = 'quarantined' OR reason = 'payload';
 CREATE INDEX outbox_ready ON outbox (priority, not_before, id) WHERE state = 'ready';
 CREATE INDEX outbox_sending_by_person ON outbox (person_id) WHERE state = 'sending';
+CREATE INDEX outbox_automatic ON outbox (due_at) WHERE state = 'ready' AND is_automatic = 1;
 
 -- Attempts to send a message, each recorded before the channel is called.
 --   detail: the channel's own error text.
@@ -286,6 +298,7 @@ CREATE TABLE outbox_parts (
 -- Scheduled jobs.
 --   kind, key: the handler, and usually the id of what it works on.
 --   due_at: the scheduled time, which a retry does not change.
+--   is_automatic: no person caused it. The messages that it queues inherit this.
 CREATE TABLE jobs (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     kind TEXT NOT NULL,
@@ -295,6 +308,7 @@ CREATE TABLE jobs (
     state TEXT NOT NULL,
     failed_attempts BIGINT NOT NULL DEFAULT 0,
     finished_at BIGINT,
+    is_automatic BIGINT NOT NULL DEFAULT 0 CHECK (is_automatic IN (0, 1)),
     UNIQUE (kind, key),
     CHECK ((finished_at IS NULL) = (state = 'waiting'))
 );
@@ -360,6 +374,7 @@ CREATE TABLE journal (
 );
 CREATE INDEX journal_by_ballot ON journal (ballot_id) WHERE ballot_id IS NOT NULL;
 
+-- begin SQLite only
 -- This also blocks REPLACE, which would bypass the delete trigger.
 CREATE TRIGGER journal_is_only_continued BEFORE INSERT ON journal
 WHEN NEW.id <> (SELECT COALESCE(MAX(id), 0) + 1 FROM journal)
@@ -377,6 +392,7 @@ CREATE TRIGGER journal_is_never_deleted BEFORE DELETE ON journal
 BEGIN
     SELECT RAISE(ABORT, 'the journal is append-only');
 END;
+-- end SQLite only
 
 -- =============================================================================
 -- Platform: what all records share
@@ -422,54 +438,14 @@ CREATE INDEX responses_given ON responses (organisation_id, due_at) WHERE answer
 CREATE INDEX responses_missing_by_deadline ON responses (due_at) WHERE answered_at IS NULL;
 CREATE INDEX responses_by_person ON responses (answered_by) WHERE answered_by IS NOT NULL;
 
--- Telegram groups and channels. Each has a row in people, so that the outbox can write to it.
--- For the columns, see bot/groups/models.py.
-CREATE TABLE group_chats (
-    id BIGINT PRIMARY KEY REFERENCES people (id),
-    title TEXT NOT NULL,
-    body_id BIGINT NOT NULL,
-    topic_id BIGINT,
-    is_connected BIGINT NOT NULL CHECK (is_connected IN (0, 1)),
-    problem TEXT
-);
-
--- =============================================================================
--- Announcements
--- =============================================================================
-
--- For the columns, see bot/announcements/models.py.
-CREATE TABLE announcements (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    html TEXT NOT NULL,
-    files TEXT NOT NULL DEFAULT '',
-    body_id BIGINT REFERENCES bodies (id),
-    send_at BIGINT NOT NULL,
-    is_sent BIGINT NOT NULL DEFAULT 0 CHECK (is_sent IN (0, 1)),
-    asks_acknowledgement BIGINT NOT NULL DEFAULT 0 CHECK (asks_acknowledgement IN (0, 1)),
-    acknowledge_by BIGINT,
-    corrected_at BIGINT,
-    cancel_reason TEXT
-);
-CREATE INDEX announcements_by_time ON announcements (is_sent, send_at);
-
-CREATE TABLE announcement_organisations (
-    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
-    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
-    PRIMARY KEY (announcement_id, organisation_id)
-);
-
-CREATE TABLE announcement_groups (
-    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
-    group_chat_id BIGINT NOT NULL REFERENCES group_chats (id),
-    PRIMARY KEY (announcement_id, group_chat_id)
-);
-
 -- =============================================================================
 -- Settings and staff
 -- =============================================================================
 
 -- What organisers change under /settings. There is exactly one row, which the first start fills from the settings.
 --   logo: the reference of a file, or ''.
+--   front_text, shows_figures: what a visitor who is not signed in reads, and whether the cluster's figures stand beside it.
+--   addressee, about, proposals, signer_post, signer_name: the secretary's texts for the dossier.
 CREATE TABLE cluster_settings (
     id INTEGER PRIMARY KEY CHECK (id = 1),
     name TEXT NOT NULL DEFAULT '',
@@ -484,9 +460,23 @@ CREATE TABLE cluster_settings (
     cluster_type TEXT,
     specialisation TEXT,
     specialised_organisation TEXT,
-    registration_number TEXT
+    registration_number TEXT,
+    front_text TEXT NOT NULL DEFAULT '',
+    shows_figures BIGINT NOT NULL DEFAULT 0 CHECK (shows_figures IN (0, 1)),
+    addressee TEXT,
+    about TEXT,
+    proposals TEXT,
+    signer_post TEXT,
+    signer_name TEXT
 );
 INSERT INTO cluster_settings (id) VALUES (1);
+
+-- Tells this cluster's backups from another's, whatever its name. There is exactly one row.
+CREATE TABLE cluster_identity (
+    id INTEGER PRIMARY KEY CHECK (id = 1),
+    random_value TEXT NOT NULL
+);
+INSERT INTO cluster_identity VALUES (1, CAST(random() AS TEXT));
 
 -- Current and former organisers.
 --   used_code: that of the link by which the term began; it is of no further use.
@@ -507,6 +497,7 @@ CREATE INDEX organisers_ever_held ON organisers (person_id);
 -- Present and former participants. A merged or deleted one keeps its row, as a former one.
 --   inn, ogrn, kpp: Russian taxpayer, state registration and tax registration numbers.
 --   folded_name: the name normalised for sorting.
+--   share_disclosure: whether papers may print cluster_share. The next migration drops it.
 CREATE TABLE organisations (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     inn TEXT UNIQUE CHECK (length(inn) IN (10, 12)),
@@ -527,6 +518,7 @@ CREATE TABLE organisations (
     status_reason TEXT,
     merged_into_id BIGINT REFERENCES organisations (id),
     deleted_at BIGINT,
+    share_disclosure TEXT CHECK (share_disclosure IN ('confidential', 'printed')),
     CHECK (status = 'former' OR (merged_into_id IS NULL AND deleted_at IS NULL))
 );
 CREATE INDEX organisations_by_name ON organisations (folded_name);
@@ -584,7 +576,9 @@ CREATE TABLE invitations (
 );
 CREATE INDEX invitations_by_listing ON invitations (listing_id);
 
--- The activity log that members read. For the columns, see `Activity` in bot/people/models.py.
+-- The activity log that members read. For the columns, see `Activity` in bot/features/people/models.py.
+--   body_id: the body that the act concerns, from which its list on an earlier day is worked out. It is no foreign key,
+--     because the log outlasts a deleted body.
 CREATE TABLE activity (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     at BIGINT NOT NULL,
@@ -595,7 +589,8 @@ CREATE TABLE activity (
     other_id BIGINT REFERENCES organisations (id),
     person_id BIGINT REFERENCES people (id),
     listing_id BIGINT REFERENCES listings (id),
-    value TEXT
+    value TEXT,
+    body_id BIGINT
 );
 CREATE INDEX activity_by_organisation ON activity (organisation_id, at);
 
@@ -621,27 +616,6 @@ CREATE INDEX applications_pending ON applications (id) WHERE status = 'pending';
 CREATE INDEX applications_by_person ON applications (person_id, id);
 CREATE INDEX applications_to_erase ON applications (closed_at) WHERE answers <> '{}';
 
--- A list of participants that awaits its sender's decision. The row is deleted once it is made.
---   file, messages: the reference to a file, or else the parts of a pasted text as a JSON array.
---   layout: the sheet, header row and columns that the sender chose, as JSON.
---   parsed: what was read, as JSON; NULL while the file waits to be read.
---   shared_mailboxes: a JSON object that says, by address, whether it is shared or one person's.
-CREATE TABLE imports (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    sent_by BIGINT NOT NULL UNIQUE REFERENCES people (id),
-    sent_at BIGINT NOT NULL,
-    file TEXT NOT NULL,
-    messages TEXT NOT NULL,
-    layout TEXT NOT NULL DEFAULT '{}',
-    parsed TEXT,
-    shared_mailboxes TEXT NOT NULL DEFAULT '{}',
-    revision BIGINT NOT NULL DEFAULT 0
-);
-
--- =============================================================================
--- Access
--- =============================================================================
-
 -- Who may receive the cluster's internal messages: people of current participants, staff and group chats.
 CREATE VIEW insiders AS
 SELECT p.id AS person_id FROM people p
@@ -653,13 +627,12 @@ WHERE EXISTS (
     OR EXISTS (SELECT 1 FROM group_chats c WHERE c.id = p.id);
 
 -- =============================================================================
--- Bodies and meetings
+-- Bodies
 -- =============================================================================
 
 -- The general assembly has the id 1, no name until staff give it one, and no rows in body_members.
 --   base: what the majority is a share of.
 --   notice_days: calendar days; min_ballot_days: working days.
---   election_id: the ballot that filled it; NULL once staff have edited its list.
 CREATE TABLE bodies (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     name TEXT,
@@ -669,14 +642,16 @@ CREATE TABLE bodies (
     legal_force TEXT NOT NULL DEFAULT 'advisory',
     notice_days BIGINT NOT NULL DEFAULT 14 CHECK (notice_days >= 0),
     min_ballot_days BIGINT NOT NULL DEFAULT 2 CHECK (min_ballot_days >= 1),
-    election_id BIGINT REFERENCES ballots (id),
     cancel_reason TEXT
 );
 INSERT INTO bodies (name) VALUES (NULL);
 
+-- The list of each body other than the general assembly.
+--   election_id: the round of an election or by-election that seated the member; NULL if staff added it.
 CREATE TABLE body_members (
     body_id BIGINT NOT NULL REFERENCES bodies (id),
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    election_id BIGINT REFERENCES ballots (id),
     PRIMARY KEY (body_id, organisation_id)
 );
 CREATE INDEX body_members_by_organisation ON body_members (organisation_id);
@@ -689,33 +664,19 @@ UNION ALL
 SELECT m.body_id, o.id, o.short_name, 1
 FROM body_members m JOIN organisations o ON o.id = m.organisation_id WHERE o.status <> 'former';
 
--- Informal questions to a body.
---   options: a JSON array of [key, title]. last_key: the greatest key ever given, so that none is used again.
-CREATE TABLE polls (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    body_id BIGINT NOT NULL REFERENCES bodies (id),
-    question TEXT NOT NULL,
-    options TEXT NOT NULL,
-    last_key BIGINT NOT NULL,
-    allows_several BIGINT NOT NULL CHECK (allows_several IN (0, 1)),
-    closes_at BIGINT NOT NULL,
-    cancel_reason TEXT
-);
-
--- One row for each organisation that was asked. Who answered, and when, is in responses.
---   marks: the keys of the chosen options, separated by spaces; '' until it answers.
-CREATE TABLE poll_answers (
-    poll_id BIGINT NOT NULL REFERENCES polls (id),
-    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
-    marks TEXT NOT NULL DEFAULT '',
-    PRIMARY KEY (poll_id, organisation_id)
-);
+-- =============================================================================
+-- Meetings
+-- =============================================================================
 
 -- Meetings, and absentee votes (is_remote), which open at starts_at and close at ends_at.
 --   ref: random; the UID of the calendar event.
 --   called_at: when the notice was sent; NULL before, and for a meeting that was recorded after the event.
---   closed_at: when its roll was fixed. quorum is the body's rule at that time, and NULL before.
+--   closed_at: when its roll was fixed.
+--   quorum: the body's rule, once it is fixed for this meeting; NULL before.
 --   down_minutes, is_extended, announced_result: only for an absentee vote; see AbsenteeVote.
+--   began_at, ended_at: when a meeting in a hall really began and ended; NULL if unknown. starts_at and ends_at are the plan.
+--   last_business_at: when it last took a note, went on to an item, or opened or counted a ballot.
+--   covering_text: the words with which its invitation or notice opens.
 CREATE TABLE meetings (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     ref TEXT NOT NULL UNIQUE,
@@ -737,6 +698,10 @@ CREATE TABLE meetings (
     down_minutes BIGINT NOT NULL DEFAULT 0,
     is_extended BIGINT NOT NULL DEFAULT 0 CHECK (is_extended IN (0, 1)),
     announced_result TEXT,
+    began_at BIGINT,
+    ended_at BIGINT,
+    last_business_at BIGINT,
+    covering_text TEXT NOT NULL DEFAULT '',
     CHECK (starts_at < ends_at)
 );
 CREATE INDEX meetings_by_start ON meetings (is_remote, starts_at, id);
@@ -745,11 +710,15 @@ CREATE INDEX meetings_by_chair ON meetings (chair_id);
 CREATE INDEX meetings_by_secretary ON meetings (secretary_id);
 
 -- People who are invited to one meeting.
+--   rsvp, rsvp_at, is_rsvp_entered: the guest's answer, when it was given, and whether staff entered it.
 CREATE TABLE meeting_guests (
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
     person_id BIGINT NOT NULL REFERENCES people (id),
     listed_at BIGINT NOT NULL,
     is_present BIGINT NOT NULL DEFAULT 0 CHECK (is_present IN (0, 1)),
+    rsvp TEXT CHECK (rsvp IN ('coming', 'online', 'not_coming')),
+    rsvp_at BIGINT,
+    is_rsvp_entered BIGINT NOT NULL DEFAULT 0 CHECK (is_rsvp_entered IN (0, 1)),
     PRIMARY KEY (meeting_id, person_id)
 );
 CREATE INDEX meeting_guests_by_person ON meeting_guests (person_id);
@@ -796,17 +765,50 @@ CREATE INDEX seats_by_rsvp_author ON seats (rsvp_by);
 CREATE INDEX seats_by_attendee ON seats (attendee_id);
 
 -- =============================================================================
--- Ballots, decisions and minutes
+-- Polls
+-- =============================================================================
+
+-- Informal questions to a body.
+--   options: a JSON array of [key, title]. last_key: the greatest key ever given, so that none is used again.
+CREATE TABLE polls (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    body_id BIGINT NOT NULL REFERENCES bodies (id),
+    question TEXT NOT NULL,
+    options TEXT NOT NULL,
+    last_key BIGINT NOT NULL,
+    allows_several BIGINT NOT NULL CHECK (allows_several IN (0, 1)),
+    closes_at BIGINT NOT NULL,
+    cancel_reason TEXT
+);
+
+-- One row for each organisation that was asked. Who answered, and when, is in responses.
+--   marks: the keys of the chosen options, separated by spaces; '' until it answers.
+--   dropped: the answer before an edit of the options took marks from it, so that undoing the edit brings it back.
+--     A JSON object with the fields of DroppedAnswer; NULL once the organisation has answered again.
+CREATE TABLE poll_answers (
+    poll_id BIGINT NOT NULL REFERENCES polls (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    marks TEXT NOT NULL DEFAULT '',
+    dropped TEXT,
+    PRIMARY KEY (poll_id, organisation_id)
+);
+
+-- =============================================================================
+-- Ballots
 -- =============================================================================
 
 -- Ballots. The id is the public number.
---   options: a JSON array of [key, title] pairs. left_out_ids: a JSON array of organisations.
+--   options: a JSON array of [key, title, hint, resolution]. The last two are [ru, en], null or absent.
+--   left_out_ids: a JSON array of organisations.
 --   quorum, threshold, base, legal_force: fixed when it opens.
 --   is_pressed: a representative has pressed a vote, so its words never change.
 --   paper_count: the JSON object {issued, invalid, totals}.
 --   subject_kind, subject_id: what it decides outside the meeting, such as the version of a document.
 --   file_sha256: of the ballot file, set with final_at.
 --   milestone_id: the action item that its decision completes. It may have been deleted since.
+--   resolution: what a choice resolves, with "___" in the place of the winners; NULL if it is worded from its question.
+--   subject_resolution: the same for an election, as the JSON array [ru, en]. The product words it at the opening.
+--   decided_line_count: how many lines its agenda item had under "Decided" when it opened. Minutes print those first.
 CREATE TABLE ballots (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
@@ -838,6 +840,9 @@ CREATE TABLE ballots (
     final_at BIGINT,
     file_sha256 TEXT,
     cancel_reason TEXT,
+    resolution TEXT,
+    subject_resolution TEXT,
+    decided_line_count BIGINT NOT NULL DEFAULT 0,
     CHECK (closed_at IS NULL OR opened_at IS NOT NULL),
     CHECK ((verdict IS NULL) = (closed_at IS NULL)),
     CHECK (final_at IS NULL OR (verdict IS NOT NULL AND cancel_reason IS NULL)),
@@ -889,36 +894,60 @@ CREATE TABLE secret_votes (
     choices TEXT NOT NULL
 );
 
--- Dissents, one for each organisation and ballot.
+-- =============================================================================
+-- Decisions and minutes
+-- =============================================================================
+
+-- An organisation's dissent, either to a ballot or to what was typed as decided under an agenda item.
 --   is_entered: staff entered it for the organisation.
 CREATE TABLE dissents (
-    ballot_id BIGINT NOT NULL,
+    ballot_id BIGINT,
     organisation_id BIGINT NOT NULL,
     text TEXT NOT NULL CHECK (text <> ''),
     author_id BIGINT NOT NULL REFERENCES people (id),
     is_entered BIGINT NOT NULL CHECK (is_entered IN (0, 1)),
     at BIGINT NOT NULL,
-    PRIMARY KEY (ballot_id, organisation_id),
+    agenda_item_id BIGINT REFERENCES agenda_items (id) CHECK ((agenda_item_id IS NULL) = (ballot_id IS NOT NULL)),
+    UNIQUE (ballot_id, organisation_id),
     FOREIGN KEY (ballot_id, organisation_id) REFERENCES ballot_rolls (ballot_id, organisation_id)
 );
 CREATE INDEX dissents_by_author ON dissents (author_id);
+CREATE UNIQUE INDEX dissents_by_item ON dissents (agenda_item_id, organisation_id);
 
--- The register of final decisions. Their words are those of the ballot.
+-- The register of final decisions. One was either voted on (ballot_id) and has the words of its ballot, or was typed
+-- under an agenda item and signed (agenda_item_id).
 --   winners: the titles of the options that won, one on each line; '' for a motion.
+--   text: the words of a typed one, as they were signed.
+--   correction: the editorial correction that stood beside its words when it became final, or in the last signed edition.
+--   clause, minutes_day: where the latest edition of the minutes has it; NULL until they are issued. The clause is a
+--     number such as '2.1' or, in an edition without clauses, only that of the agenda item.
 CREATE TABLE decisions (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     year BIGINT NOT NULL,
     number BIGINT NOT NULL,
-    ballot_id BIGINT NOT NULL UNIQUE REFERENCES ballots (id),
+    ballot_id BIGINT UNIQUE REFERENCES ballots (id),
     decided_on TEXT NOT NULL,
     winners TEXT NOT NULL,
     repealed_by_id BIGINT REFERENCES decisions (id),
+    agenda_item_id BIGINT REFERENCES agenda_items (id) CHECK ((agenda_item_id IS NULL) = (ballot_id IS NOT NULL)),
+    text TEXT CHECK ((text IS NULL) = (ballot_id IS NOT NULL)),
+    correction TEXT,
+    clause TEXT,
+    minutes_day TEXT,
     UNIQUE (year, number)
 );
+CREATE UNIQUE INDEX decisions_by_item ON decisions (agenda_item_id, clause);
 
-CREATE VIEW worded_decisions AS
-SELECT d.*, b.question, b.correction, b.meeting_id, m.body_id
-FROM decisions d JOIN ballots b ON b.id = d.ballot_id JOIN meetings m ON m.id = b.meeting_id;
+-- Decisions with what a citation needs: the body, the meeting and the number of its minutes.
+CREATE VIEW cited_decisions AS
+SELECT d.id, d.year, d.number, d.ballot_id, i.id AS agenda_item_id, i.meeting_id, m.body_id, y.name AS body, d.decided_on,
+    d.winners, d.text, d.correction, d.repealed_by_id, d.clause, d.minutes_day,
+    (SELECT n.number FROM minutes n WHERE n.meeting_id = m.id AND n.edition = 1) AS minutes_number
+FROM decisions d
+LEFT JOIN ballots b ON b.id = d.ballot_id
+JOIN agenda_items i ON i.id = COALESCE(b.agenda_item_id, d.agenda_item_id)
+JOIN meetings m ON m.id = i.meeting_id
+JOIN bodies y ON y.id = m.body_id;
 
 -- The editions of minutes. All those of a meeting have the same number.
 --   content: the frozen text and numbers, as JSON. plain_text: its agenda and notes, for search.
@@ -926,6 +955,8 @@ FROM decisions d JOIN ballots b ON b.id = d.ballot_id JOIN meetings m ON m.id = 
 --   signer_ids: who could sign at the issue, as a JSON array.
 --   signed_by: NULL if only the paper was signed. signer_name and scanner_name outlast an erasure, as a signature does.
 --   scan: the references of the signed paper's files, separated by spaces.
+--   awaited_scan, awaited_scan_by: a scan whose files are still being downloaded, and who sent it. It is no signature yet.
+--   printed_until: not used. The next migration drops it.
 CREATE TABLE minutes (
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
     edition BIGINT NOT NULL CHECK (edition > 0),
@@ -946,11 +977,26 @@ CREATE TABLE minutes (
     scan TEXT NOT NULL DEFAULT '',
     scanned_by BIGINT REFERENCES people (id),
     scanner_name TEXT,
+    awaited_scan TEXT,
+    awaited_scan_by BIGINT REFERENCES people (id),
+    printed_until BIGINT,
     PRIMARY KEY (meeting_id, edition),
     UNIQUE (body_id, year, number, edition),
     CHECK ((signed_at IS NULL) = (signed_by IS NULL AND scanned_by IS NULL)),
     CHECK (signed_by <> issued_by)
 );
+CREATE INDEX minutes_by_scan_sender ON minutes (awaited_scan_by);
+
+-- The Word file of an edition of minutes in one language. A row is written once and never changed.
+CREATE TABLE minutes_files (
+    meeting_id BIGINT NOT NULL,
+    edition BIGINT NOT NULL,
+    language TEXT NOT NULL,
+    file TEXT NOT NULL REFERENCES files (reference),
+    PRIMARY KEY (meeting_id, edition, language),
+    FOREIGN KEY (meeting_id, edition) REFERENCES minutes (meeting_id, edition)
+);
+CREATE INDEX minutes_files_by_file ON minutes_files (file);
 
 -- The edition of each meeting's minutes that is in force, without its content.
 CREATE VIEW latest_minutes AS
@@ -960,11 +1006,178 @@ FROM minutes n
 WHERE NOT EXISTS (SELECT 1 FROM minutes later WHERE later.meeting_id = n.meeting_id AND later.edition > n.edition);
 
 -- =============================================================================
--- Cooperation
+-- Road map
 -- =============================================================================
+
+-- Action items for an organisation, a person (assignee_id), everybody or else the staff. A milestone has a phase or a project.
+--   code: the entry of the template from which it was made, or another domain's name for it.
+--   has_owner_left_project: its organisation was in the project and no longer is. One that never was can own it too.
+--   published_on: NULL until the minutes of its meeting are issued.
+--   is_assignee_notified, notified_stage, notified_due: what people last heard of it.
+--   result, achieved_result: what was expected of a milestone, and what staff entered as its outcome.
+--   is_unassigned: it has no owner yet, and is not the staff's either.
+CREATE TABLE action_items (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    text TEXT NOT NULL CHECK (text <> ''),
+    due TEXT NOT NULL,
+    result TEXT,
+    organisation_id BIGINT REFERENCES organisations (id),
+    assignee_id BIGINT REFERENCES people (id),
+    is_for_everybody BIGINT NOT NULL DEFAULT 0 CHECK (is_for_everybody IN (0, 1)),
+    phase TEXT,
+    project_id BIGINT REFERENCES projects (id),
+    has_owner_left_project BIGINT NOT NULL DEFAULT 0 CHECK (has_owner_left_project IN (0, 1)),
+    agenda_item_id BIGINT REFERENCES agenda_items (id) ON DELETE SET NULL,
+    code TEXT,
+    state TEXT NOT NULL DEFAULT 'open',
+    done_on TEXT,
+    decision_id BIGINT REFERENCES decisions (id),
+    published_on TEXT,
+    is_assignee_notified BIGINT NOT NULL DEFAULT 0 CHECK (is_assignee_notified IN (0, 1)),
+    notified_stage TEXT,
+    notified_due TEXT,
+    changed_by BIGINT REFERENCES people (id),
+    achieved_result TEXT,
+    is_unassigned INTEGER NOT NULL DEFAULT 0 CHECK (is_unassigned IN (0, 1)),
+    CHECK ((done_on IS NOT NULL) = (state = 'done'))
+);
+CREATE INDEX action_items_open ON action_items (due, id) WHERE state = 'open';
+CREATE INDEX action_items_by_item ON action_items (agenda_item_id);
+CREATE INDEX action_items_by_project ON action_items (project_id);
+CREATE INDEX action_items_by_organisation ON action_items (organisation_id);
+CREATE INDEX action_items_by_person ON action_items (assignee_id);
+CREATE INDEX action_items_by_editor ON action_items (changed_by);
+
+-- Action items with their assignees. If the person has left, the organisation keeps the item.
+CREATE VIEW action_items_with_assignees AS
+SELECT a.*, i.meeting_id, i.number AS item_number, m.body_id, o.short_name AS organisation, p.name AS person, j.title AS project,
+CASE WHEN a.organisation_id IS NULL THEN a.assignee_id ELSE (
+    SELECT r.person_id FROM listings r
+    WHERE r.organisation_id = a.organisation_id AND r.person_id = a.assignee_id
+        AND r.role <> 'contact' AND r.ended_at IS NULL
+) END AS person_id,
+CASE WHEN o.status = 'former' THEN 1 ELSE a.has_owner_left_project END AS has_owner_left,
+CASE WHEN o.status = 'observes' THEN 1 ELSE 0 END AS is_for_observer,
+COALESCE((
+    SELECT min(CASE WHEN s.answered_at IS NULL THEN 0 ELSE 1 END)
+    FROM responses s JOIN organisations asked ON asked.id = s.organisation_id AND asked.status <> 'former'
+    WHERE s.subject_type = 'action_item' AND s.subject_id = a.id
+), 0) AS is_reported
+FROM action_items a
+LEFT JOIN agenda_items i ON i.id = a.agenda_item_id
+LEFT JOIN meetings m ON m.id = i.meeting_id
+LEFT JOIN organisations o ON o.id = a.organisation_id
+LEFT JOIN people p ON p.id = a.assignee_id
+LEFT JOIN projects j ON j.id = a.project_id;
+
+-- What organisations have reported on action items.
+--   files: references, separated by spaces.
+CREATE TABLE reports (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    action_item_id BIGINT NOT NULL REFERENCES action_items (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    html TEXT NOT NULL,
+    files TEXT NOT NULL,
+    is_entered BIGINT NOT NULL CHECK (is_entered IN (0, 1)),
+    at BIGINT NOT NULL
+);
+CREATE INDEX reports_by_item ON reports (action_item_id);
+CREATE INDEX reports_by_organisation ON reports (organisation_id);
+
+-- =============================================================================
+-- Groups and announcements
+-- =============================================================================
+
+-- Telegram groups and channels. Each has a row in people, so that the outbox can write to it.
+-- For the columns, see bot/features/groups/models.py.
+CREATE TABLE group_chats (
+    id BIGINT PRIMARY KEY REFERENCES people (id),
+    title TEXT NOT NULL,
+    body_id BIGINT NOT NULL,
+    topic_id BIGINT,
+    is_connected BIGINT NOT NULL CHECK (is_connected IN (0, 1)),
+    problem TEXT
+);
+
+-- News for all participants, a body or chosen organisations. For the columns, see bot/features/announcements/models.py.
+--   subject: as staff typed it. If it is empty, the subject is taken from the text.
+CREATE TABLE announcements (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    html TEXT NOT NULL,
+    files TEXT NOT NULL DEFAULT '',
+    body_id BIGINT REFERENCES bodies (id),
+    send_at BIGINT NOT NULL,
+    is_sent BIGINT NOT NULL DEFAULT 0 CHECK (is_sent IN (0, 1)),
+    asks_acknowledgement BIGINT NOT NULL DEFAULT 0 CHECK (asks_acknowledgement IN (0, 1)),
+    acknowledge_by BIGINT,
+    corrected_at BIGINT,
+    cancel_reason TEXT,
+    subject TEXT NOT NULL DEFAULT ''
+);
+CREATE INDEX announcements_by_time ON announcements (is_sent, send_at);
+
+-- The organisations that were chosen as an announcement's recipients.
+CREATE TABLE announcement_organisations (
+    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    PRIMARY KEY (announcement_id, organisation_id)
+);
+
+-- The groups in which an announcement is posted.
+CREATE TABLE announcement_groups (
+    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
+    group_chat_id BIGINT NOT NULL REFERENCES group_chats (id),
+    PRIMARY KEY (announcement_id, group_chat_id)
+);
+
+-- =============================================================================
+-- The inbox
+-- =============================================================================
+
+-- Messages to the organisers. For the columns, see bot/features/inbox/models.py.
+CREATE TABLE inbox_items (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    organisation TEXT NOT NULL,
+    state TEXT NOT NULL CHECK (state IN ('held', 'open', 'closed')),
+    html TEXT NOT NULL DEFAULT '',
+    files TEXT NOT NULL DEFAULT '',
+    message_count BIGINT NOT NULL DEFAULT 0,
+    written_at BIGINT NOT NULL,
+    changed_at BIGINT NOT NULL,
+    subject_type TEXT,
+    subject_id BIGINT,
+    quoted TEXT NOT NULL DEFAULT '',
+    email_ids TEXT NOT NULL DEFAULT '',
+    email_subject TEXT NOT NULL DEFAULT '',
+    is_unverified BIGINT NOT NULL DEFAULT 0 CHECK (is_unverified IN (0, 1)),
+    filings TEXT NOT NULL DEFAULT '{}'
+);
+CREATE INDEX inbox_items_by_person ON inbox_items (person_id, changed_at);
+CREATE INDEX inbox_items_by_state ON inbox_items (state, id);
+
+-- What staff answered to an item.
+CREATE TABLE inbox_answers (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    item_id BIGINT NOT NULL REFERENCES inbox_items (id) ON DELETE CASCADE,
+    author_id BIGINT NOT NULL REFERENCES people (id),
+    html TEXT NOT NULL,
+    files TEXT NOT NULL,
+    sent_at BIGINT NOT NULL
+);
+CREATE INDEX inbox_answers_by_item ON inbox_answers (item_id);
+CREATE INDEX inbox_answers_by_author ON inbox_answers (author_id);
+
+-- =============================================================================
+-- Plug-in: cooperation
+-- =============================================================================
+
+-- plugin cooperation: links, projects, project_participants
 
 -- One organisation supplies something to another.
 --   asked_id: the side that is to answer or has answered; NULL if staff stated the link and nobody objects.
+--   contract_disclosure: whether papers may print the contract. The next migration drops it.
+--   has_contract: the answer to "Is there a signed contract?". NULL until somebody answers, whatever is in contract.
 CREATE TABLE links (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     supplier_id BIGINT NOT NULL REFERENCES organisations (id),
@@ -976,6 +1189,8 @@ CREATE TABLE links (
     state TEXT NOT NULL,
     asked_id BIGINT CHECK (asked_id IN (supplier_id, customer_id)),
     is_entered BIGINT NOT NULL CHECK (is_entered IN (0, 1)),
+    contract_disclosure TEXT CHECK (contract_disclosure IN ('confidential', 'printed')),
+    has_contract INTEGER CHECK (has_contract IN (0, 1)),
     CHECK (supplier_id <> customer_id),
     CHECK (asked_id IS NOT NULL OR is_entered = 1)
 );
@@ -1010,82 +1225,31 @@ CREATE TABLE project_participants (
 CREATE INDEX project_participants_by_organisation ON project_participants (organisation_id);
 
 -- =============================================================================
--- Road map
+-- Plug-in: discussion
 -- =============================================================================
 
--- Action items for an organisation, a person (assignee_id), everybody or else the staff. A milestone has a phase or a project.
---   code: the entry of the template from which it was made, or another domain's name for it.
---   has_owner_left_project: its organisation was in the project and no longer is. One that never was can own it too.
---   published_on: NULL until the minutes of its meeting are issued.
---   is_assignee_notified, notified_stage, notified_due: what people last heard of it.
-CREATE TABLE action_items (
+-- plugin discussion: ballot_comments
+
+-- The comments under a remote ballot.
+--   organisation_names: those for which the author acted, as they were called then; NULL for staff who acted for none.
+--   text: NULL once staff have removed the comment.
+CREATE TABLE ballot_comments (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
-    text TEXT NOT NULL CHECK (text <> ''),
-    due TEXT NOT NULL,
-    result TEXT,
-    organisation_id BIGINT REFERENCES organisations (id),
-    assignee_id BIGINT REFERENCES people (id),
-    is_for_everybody BIGINT NOT NULL DEFAULT 0 CHECK (is_for_everybody IN (0, 1)),
-    phase TEXT,
-    project_id BIGINT REFERENCES projects (id),
-    has_owner_left_project BIGINT NOT NULL DEFAULT 0 CHECK (has_owner_left_project IN (0, 1)),
-    agenda_item_id BIGINT REFERENCES agenda_items (id) ON DELETE SET NULL,
-    code TEXT,
-    state TEXT NOT NULL DEFAULT 'open',
-    done_on TEXT,
-    decision_id BIGINT REFERENCES decisions (id),
-    published_on TEXT,
-    is_assignee_notified BIGINT NOT NULL DEFAULT 0 CHECK (is_assignee_notified IN (0, 1)),
-    notified_stage TEXT,
-    notified_due TEXT,
-    changed_by BIGINT REFERENCES people (id),
-    CHECK ((done_on IS NOT NULL) = (state = 'done'))
+    ballot_id BIGINT NOT NULL REFERENCES ballots (id),
+    author_id BIGINT NOT NULL REFERENCES people (id),
+    organisation_names TEXT,
+    text TEXT,
+    written_at BIGINT NOT NULL,
+    edited_at BIGINT
 );
-CREATE INDEX action_items_open ON action_items (due, id) WHERE state = 'open';
-CREATE INDEX action_items_by_item ON action_items (agenda_item_id);
-CREATE INDEX action_items_by_project ON action_items (project_id);
-CREATE INDEX action_items_by_organisation ON action_items (organisation_id);
-CREATE INDEX action_items_by_person ON action_items (assignee_id);
-CREATE INDEX action_items_by_editor ON action_items (changed_by);
-
--- Action items with their assignees. If the person has left, the organisation keeps the item.
-CREATE VIEW action_items_with_assignees AS
-SELECT a.*, i.meeting_id, i.number AS item_number, m.body_id, o.short_name AS organisation, p.name AS person, j.title AS project,
-CASE WHEN a.organisation_id IS NULL THEN a.assignee_id ELSE (
-    SELECT r.person_id FROM listings r
-    WHERE r.organisation_id = a.organisation_id AND r.person_id = a.assignee_id
-        AND r.role <> 'contact' AND r.ended_at IS NULL
-) END AS person_id,
-CASE WHEN o.status = 'former' THEN 1 ELSE a.has_owner_left_project END AS has_owner_left,
-COALESCE((
-    SELECT min(CASE WHEN s.answered_at IS NULL THEN 0 ELSE 1 END)
-    FROM responses s JOIN organisations asked ON asked.id = s.organisation_id AND asked.status <> 'former'
-    WHERE s.subject_type = 'action_item' AND s.subject_id = a.id
-), 0) AS is_reported
-FROM action_items a
-LEFT JOIN agenda_items i ON i.id = a.agenda_item_id
-LEFT JOIN meetings m ON m.id = i.meeting_id
-LEFT JOIN organisations o ON o.id = a.organisation_id
-LEFT JOIN people p ON p.id = a.assignee_id
-LEFT JOIN projects j ON j.id = a.project_id;
-
--- What organisations have reported on action items.
---   files: references, separated by spaces.
-CREATE TABLE reports (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    action_item_id BIGINT NOT NULL REFERENCES action_items (id),
-    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
-    html TEXT NOT NULL,
-    files TEXT NOT NULL,
-    is_entered BIGINT NOT NULL CHECK (is_entered IN (0, 1)),
-    at BIGINT NOT NULL
-);
-CREATE INDEX reports_by_item ON reports (action_item_id);
-CREATE INDEX reports_by_organisation ON reports (organisation_id);
+CREATE INDEX ballot_comments_by_ballot ON ballot_comments (ballot_id, id);
+CREATE INDEX ballot_comments_by_author ON ballot_comments (author_id);
 
 -- =============================================================================
--- Documents
+-- Plug-in: documents
 -- =============================================================================
+
+-- plugin documents: documents, document_versions, document_reviews, review_comments
 
 -- Documents, such as the charter.
 --   drafter_id: NULL for the staff.
@@ -1195,44 +1359,112 @@ JOIN documents d ON d.id = v.document_id
 LEFT JOIN organisations o ON o.id = d.drafter_id
 LEFT JOIN document_reviews r ON r.version_id = v.id AND r.cancel_reason IS NULL;
 
+-- Comments with their organisation's name.
+--   is_only_source: it has no words of its own, only a file whose remarks are separate rows.
 CREATE VIEW named_review_comments AS
 SELECT c.*, o.short_name AS organisation,
     CASE WHEN c.html = '' AND EXISTS (SELECT 1 FROM review_comments k WHERE k.source_id = c.id) THEN 1 ELSE 0 END AS is_only_source
 FROM review_comments c JOIN organisations o ON o.id = c.organisation_id;
 
 -- =============================================================================
--- The inbox
+-- Plug-in: dossier
 -- =============================================================================
 
--- For the columns, see bot/inbox/models.py.
-CREATE TABLE inbox_items (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    person_id BIGINT NOT NULL REFERENCES people (id),
-    organisation TEXT NOT NULL,
-    state TEXT NOT NULL CHECK (state IN ('held', 'open', 'closed')),
-    html TEXT NOT NULL DEFAULT '',
-    files TEXT NOT NULL DEFAULT '',
-    message_count BIGINT NOT NULL DEFAULT 0,
-    written_at BIGINT NOT NULL,
-    changed_at BIGINT NOT NULL,
-    subject_type TEXT,
-    subject_id BIGINT,
-    quoted TEXT NOT NULL DEFAULT '',
-    email_ids TEXT NOT NULL DEFAULT '',
-    email_subject TEXT NOT NULL DEFAULT '',
-    is_unverified BIGINT NOT NULL DEFAULT 0 CHECK (is_unverified IN (0, 1)),
-    filings TEXT NOT NULL DEFAULT '{}'
-);
-CREATE INDEX inbox_items_by_person ON inbox_items (person_id, changed_at);
-CREATE INDEX inbox_items_by_state ON inbox_items (state, id);
+-- plugin dossier: annual_report_texts
 
-CREATE TABLE inbox_answers (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    item_id BIGINT NOT NULL REFERENCES inbox_items (id) ON DELETE CASCADE,
-    author_id BIGINT NOT NULL REFERENCES people (id),
-    html TEXT NOT NULL,
-    files TEXT NOT NULL,
-    sent_at BIGINT NOT NULL
+-- What staff write for the report on each year. For the fields, see the plug-in's annual_report/models.py.
+CREATE TABLE annual_report_texts (
+    year BIGINT NOT NULL PRIMARY KEY,
+    results TEXT NOT NULL,
+    plans TEXT NOT NULL
 );
-CREATE INDEX inbox_answers_by_item ON inbox_answers (item_id);
-CREATE INDEX inbox_answers_by_author ON inbox_answers (author_id);
+
+-- =============================================================================
+-- Plug-in: figures
+-- =============================================================================
+
+-- plugin figures: register_columns, register_cells, figure_requests
+
+-- The columns that staff add to the register. For the fields, see the plug-in's columns/models.py.
+--   is_summed: staff have said that its numbers are added up.
+CREATE TABLE register_columns (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    name TEXT NOT NULL CHECK (name <> ''),
+    kind TEXT NOT NULL CHECK (kind IN ('number', 'yes_no', 'text')),
+    unit TEXT,
+    is_yearly BIGINT NOT NULL CHECK (is_yearly IN (0, 1)),
+    printing TEXT NOT NULL CHECK (printing IN ('not_printed', 'total_only', 'by_organisation')),
+    is_summed BIGINT NOT NULL DEFAULT 1 CHECK (is_summed IN (0, 1))
+);
+
+-- What those columns hold. An unknown value has no row, or a NULL.
+--   year: 0 in a column that is not by year.
+--   value: a decimal number such as '1250.5', 'yes' or 'no', or a text. NULL once it has been cleared.
+--   printing_limit: how openly the organisation was told that its answer would be printed; NULL if it gave none.
+CREATE TABLE register_cells (
+    column_id BIGINT NOT NULL REFERENCES register_columns (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    year BIGINT NOT NULL,
+    value TEXT,
+    printing_limit TEXT CHECK (printing_limit IN ('not_printed', 'total_only', 'by_organisation')),
+    PRIMARY KEY (column_id, year, organisation_id)
+);
+CREATE INDEX register_cells_by_organisation ON register_cells (organisation_id);
+
+-- Requests to fill in some of the register's own columns. For the fields, see the plug-in's requests/models.py.
+-- The organisations that a request asks are its rows in `responses`.
+--   column_ids: a JSON array of ids in register_columns. One that has been deleted is ignored.
+--   promises: a JSON object of how the request says that each column is printed, by the column's id.
+CREATE TABLE figure_requests (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    column_ids TEXT NOT NULL,
+    promises TEXT NOT NULL,
+    year BIGINT NOT NULL,
+    is_for_everybody BIGINT NOT NULL CHECK (is_for_everybody IN (0, 1)),
+    due_at BIGINT NOT NULL,
+    text TEXT,
+    has_earlier_answers BIGINT NOT NULL CHECK (has_earlier_answers IN (0, 1)),
+    cancel_reason TEXT
+);
+CREATE INDEX figure_requests_by_deadline ON figure_requests (due_at);
+
+-- =============================================================================
+-- Plug-in: spreadsheet_import
+-- =============================================================================
+
+-- plugin spreadsheet_import: imports, import_tasks
+
+-- A list of participants that awaits its sender's decision. The row is deleted once it is made.
+--   file, messages: the reference to a file, or else the parts of a pasted text as a JSON array.
+--   layout: the sheet, header row and columns that the sender chose, as JSON.
+--   parsed: what was read, as JSON; NULL while the file waits to be read.
+--   shared_mailboxes: a JSON object that says, by address, whether it is shared or one person's.
+--   same_organisations: the answers to "the same organisation?", as JSON.
+CREATE TABLE imports (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    sent_by BIGINT NOT NULL UNIQUE REFERENCES people (id),
+    sent_at BIGINT NOT NULL,
+    file TEXT NOT NULL,
+    messages TEXT NOT NULL,
+    layout TEXT NOT NULL DEFAULT '{}',
+    parsed TEXT,
+    shared_mailboxes TEXT NOT NULL DEFAULT '{}',
+    revision BIGINT NOT NULL DEFAULT 0,
+    same_organisations TEXT NOT NULL DEFAULT '{}'
+);
+
+-- What an import left for staff to do: a value or a row that could not be read, or a possible duplicate.
+--   organisation_id: NULL for a row that was left out.
+--   person_id: whose telephone or email it is, if the row listed somebody.
+--   other_id: the organisation of which this one may be a duplicate.
+--   note: what was not read and why, as JSON.
+CREATE TABLE import_tasks (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    organisation_id BIGINT REFERENCES organisations (id),
+    person_id BIGINT REFERENCES people (id),
+    other_id BIGINT REFERENCES organisations (id),
+    row_number BIGINT NOT NULL,
+    note TEXT NOT NULL,
+    created_at BIGINT NOT NULL
+);
+CREATE INDEX import_tasks_by_person ON import_tasks (person_id);

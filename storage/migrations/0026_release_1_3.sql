@@ -1,0 +1,41 @@
+-- All changes of release 1.3, by subject. Edit this file until that release; see "Changing the schema" in CONTRIBUTING.md.
+
+-- =============================================================================
+-- Papers print every contract and share of output
+-- =============================================================================
+
+-- A form that was begun under a promise of confidence, or on a record that had one, may hold such a value.
+DELETE FROM drafts
+WHERE (answers LIKE '%"confidential"%' AND form IN ('link', 'link_edit', 'organisation', 'organisation_edit'))
+    OR (form = 'link_edit' AND subject IN (SELECT id FROM links WHERE contract_disclosure = 'confidential'))
+    OR (form = 'organisation_edit' AND subject IN (SELECT id FROM organisations WHERE share_disclosure = 'confidential'));
+
+-- confidential_values.sql has let only two kinds of confidential contracts through: those of ended links, and the
+-- demo's. They move to the link's history, which no paper prints. The dossier still says that there is a contract.
+-- The entry takes the time of the link's last one, because the annual report reads from the history when a link changed.
+INSERT INTO changes (subject_type, subject_id, action, field, old_value, new_value, at)
+SELECT 'link', id, 'edited', 'link_contract', contract, '',
+    (SELECT COALESCE(MAX(c.at), 0) FROM changes c WHERE c.subject_type = 'link' AND c.subject_id = links.id)
+FROM links WHERE contract <> '' AND contract_disclosure = 'confidential' ORDER BY id;
+UPDATE links SET contract = NULL WHERE contract_disclosure = 'confidential';
+
+ALTER TABLE links DROP COLUMN contract_disclosure;
+ALTER TABLE organisations DROP COLUMN share_disclosure;
+
+-- =============================================================================
+-- Columns that nothing reads
+-- =============================================================================
+
+ALTER TABLE drafts DROP COLUMN is_banner_hidden;
+ALTER TABLE minutes DROP COLUMN printed_until;
+
+-- =============================================================================
+-- Schema version 24, which differs from 25 only in that these indexes are narrower
+-- =============================================================================
+
+DROP INDEX outbox_unfinished;
+CREATE INDEX outbox_unfinished ON outbox (person_id, id, state, priority, due_at) WHERE state IN ('ready', 'sending');
+
+DROP INDEX outbox_by_subject;
+CREATE INDEX outbox_by_subject ON outbox (subject_type, subject_id, kind, id, state, recalled_at, person_id)
+    WHERE subject_type IS NOT NULL;
