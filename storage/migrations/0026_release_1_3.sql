@@ -23,6 +23,13 @@ ALTER TABLE links DROP COLUMN contract_disclosure;
 ALTER TABLE organisations DROP COLUMN share_disclosure;
 
 -- =============================================================================
+-- The inbox
+-- =============================================================================
+
+-- An organiser's unsent answer to an item. Its "Send" would now put it into the inbox instead.
+DELETE FROM inbox_items WHERE state = 'held' AND subject_type = 'inbox_item';
+
+-- =============================================================================
 -- Columns that nothing reads
 -- =============================================================================
 
