@@ -12,7 +12,7 @@ import psycopg
 import pytest
 
 from bot.app.admin.engine import select_engine
-from bot.config.settings import Settings
+from bot.config.settings import POSTGRES_SCHEMA, Settings
 from storage import migrate as sqlite_migrations
 from storage.migrate import MIGRATIONS_DIR, UnsupportedSchemaError, list_migrations
 from storage.postgresql import migrate as postgres_migrations
