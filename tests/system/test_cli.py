@@ -323,7 +323,7 @@ def test_unknown_fail_point_exits_with_2(console):
 
 
 def make_development_database(folder: Path) -> Path:
-    """Create a database from before 1.0.0: it has a higher schema version and no checksum."""
+    """Create a database with an unsupported schema version and no checksum."""
     folder.mkdir(parents=True)
     migrate(folder / "veche.db")
     with closing(sqlite3.connect(folder / "veche.db")) as connection:
