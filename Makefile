@@ -3,7 +3,7 @@
 #   make run           start the bot; ARGS="sandbox --port 8081" is passed to python -m bot
 #   make quick         the tests of one area, such as AREA=meetings
 #   make test          the unit tests and the scenarios marked `essential`: run it for every commit
-#   make test-all      every unit and scenario test; with either, ARGS=tests/unit/features runs just those
+#   make test-all      the unit tests and all scenarios but the `nightly`; with either, ARGS=tests/unit runs just those
 #   make test-system   route crawl, browser, subprocess and fuzz tests; CONTRIBUTING.md lists what they need
 #   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
 #   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
@@ -53,16 +53,17 @@ quick: .venv/.test
 
 test: .venv/.test
 	@$(PYTEST) $(or $(ARGS),-m essential $(FAST_TESTS))
-	@echo 'To run every unit and scenario test, use "make test-all".'
+	@echo 'To run the other scenarios too, use "make test-all".'
 
 test-all: .venv/.test
-	@$(PYTEST) $(or $(ARGS),$(FAST_TESTS))
+	@$(PYTEST) $(or $(ARGS),-m 'not nightly' $(FAST_TESTS))
 
 # A few system tests take minutes each, so a worker that is done takes over tests from another.
 test-system: .venv/.dev
 	@$(PYTEST) --dist=worksteal $(or $(ARGS),-m 'not nightly' $(SYSTEM_TESTS))
 
 test-nightly: .venv/.dev
+	@$(PYTEST) -m nightly $(SCENARIOS)
 	@$(PYTEST) --dist=worksteal -m nightly $(SYSTEM_TESTS)
 
 test-postgres: .venv/.dev

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
+
 from storage.migrate import list_migrations
 from tests.support.paths import ROOT
 from tests.support.project_copy import assert_passes, copy_project
@@ -23,6 +25,7 @@ def add_example(project: Path) -> None:
                 file.write(content)
 
 
+@pytest.mark.nightly
 def test_the_example_is_a_working_plugin(tmp_path: Path):
     copy_project(tmp_path)
     add_example(tmp_path)

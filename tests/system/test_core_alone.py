@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
+
 from tests.support import handler_errors
 from tests.support.chat_flows import MEMBER, STAFF, ChatFlows
 from tests.support.demo import open_demo
@@ -48,6 +50,7 @@ async def test_no_link_is_dead(tmp_path: Path):
     assert not handler_errors.tracebacks
 
 
+@pytest.mark.nightly
 def test_the_same_with_their_folders_deleted(tmp_path: Path):
     copy_project(tmp_path, without=INSTALLED)
     assert_passes(tmp_path, "pytest -q tests/system/test_core_alone.py -k four_jobs")

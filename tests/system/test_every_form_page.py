@@ -103,6 +103,7 @@ async def complete(page: WebClient) -> bool:
     return False
 
 
+@pytest.mark.nightly
 async def test_every_form_is_completed_on_its_page(tmp_path: Path) -> None:
     opened, completed = set(), set()
     async with Cluster.build(tmp_path, is_imported=False) as cluster:

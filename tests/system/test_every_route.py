@@ -14,16 +14,18 @@ from bot.features.home.my_tasks import list_tasks
 from bot.framework.feature import Task
 from bot.framework.request import Request
 from tests.support.crawl.chat import ChatCrawler
+from tests.support.crawl.roles import Role
 from tests.support.crawl.run import Channel, assert_crawl_finds_nothing
 
 
-@pytest.mark.parametrize(
-    ("cluster", "channel"),
-    [
-        ("complete", "chat"),
-        pytest.param("imported", "web", marks=pytest.mark.nightly),
-    ],
-)
+async def test_every_route_as_staff_a_member_and_an_outsider(tmp_path: Path) -> None:
+    """The member is not of the organisation that owns most private records."""
+    roles = (Role.ORGANISER, Role.EMAIL_MEMBER, Role.OUTSIDER)
+    await assert_crawl_finds_nothing(tmp_path, "chat", is_imported=False, chat_roles=roles)
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize(("cluster", "channel"), [("complete", "chat"), ("imported", "web")])
 async def test_every_route_as_every_role(tmp_path: Path, channel: Channel, cluster: str) -> None:
     await assert_crawl_finds_nothing(tmp_path, channel, is_imported=cluster == "imported")
 

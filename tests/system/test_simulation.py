@@ -1,6 +1,6 @@
 """Twenty thousand steps of the simulation, in parts that can run side by side.
 
-Every change gets the first part, and the nightly run the others.
+They run nightly. Every change gets the short run in tests/scenarios/features/assembly.
 """
 
 from __future__ import annotations
@@ -41,7 +41,8 @@ MUST_BE_REACHED = (
 )
 
 
-@pytest.mark.parametrize("part", [1, *NIGHTLY_PARTS])
+@pytest.mark.parametrize("part", range(1, PARTS + 1))
+@pytest.mark.nightly
 def test_rules_hold_in_a_long_simulation(part: int):
     counters = simulate(STEPS // PARTS, first_seed=part)
     # The rarest states come only two or three times in a part, and any change of the code

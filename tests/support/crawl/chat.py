@@ -101,8 +101,14 @@ class ChatCrawler:
     """Produces visits, without judging them, on the cluster's in-memory copy of its database."""
 
     def __init__(
-        self, cluster: Cluster, growth: GrowthCheck | None = None, layout: LayoutCheck | None = None
+        self,
+        cluster: Cluster,
+        growth: GrowthCheck | None = None,
+        layout: LayoutCheck | None = None,
+        *,
+        roles: Sequence[Role] = CRAWLED_ROLES,
     ) -> None:
+        self._roles = roles
         self._layout = layout or LayoutCheck()
         self._growth = growth
         self._cluster, self._app, self._now = cluster, cluster.app.context, cluster.clock.now()
@@ -124,12 +130,12 @@ class ChatCrawler:
 
     def crawl(self, routes: Sequence[Route] = ALL_FEATURES.routes) -> Iterator[Visit]:
         """Open the routes, and the forms that they lead to, as every role."""
-        for route, role in product(routes, CRAWLED_ROLES):
+        for route, role in product(routes, self._roles):
             yield from self._open_route(route, role)
         for route in routes:
             if route_name(route) not in self._accepted_routes:
                 yield from self._press_real_button(route)
-        for name, role in product(self._app.forms, CRAWLED_ROLES):
+        for name, role in product(self._app.forms, self._roles):
             yield from self._forge_form(name, role)
 
     def crawl_states(self) -> Iterator[Visit]:
@@ -138,9 +144,9 @@ class ChatCrawler:
             self._drafts.clear()
             self._completed.clear()
             with self.enter(state) as buttons:
-                for button, role in product(buttons, CRAWLED_ROLES):
+                for button, role in product(buttons, self._roles):
                     yield from self._attempt(role, button)
-                for name, role in product(self._drafts, CRAWLED_ROLES):
+                for name, role in product(self._drafts, self._roles):
                     yield from self._forge_form(name, role)
 
     def crawl_searches(self, readers: Mapping[str, set[Role]]) -> Iterator[Visit]:
@@ -148,7 +154,7 @@ class ChatCrawler:
 
         A word is typed without its last letter, so that only a result or a correction shows it.
         """
-        for role in CRAWLED_ROLES:
+        for role in self._roles:
             words = [word[:-1] for word in readers if word.isalpha() and role not in readers[word]]
             for start in range(0, len(words), _WORDS_PER_SEARCH):
                 text = " ".join(words[start : start + _WORDS_PER_SEARCH])
@@ -277,7 +283,7 @@ class ChatCrawler:
         with self._rolled_back():
             for step in history:
                 self._send(step.role, step.request, step.route)
-            return [visit for role in CRAWLED_ROLES for visit in self._attempt(role, callback)]
+            return [visit for role in self._roles for visit in self._attempt(role, callback)]
 
     def _forge_form(self, name: str, role: Role) -> Iterator[Visit]:
         """Name the subjects of other people's forms, first without a draft and then with one."""

@@ -18,7 +18,7 @@ Of this package it may import `assembly`, `cluster`, `rights`, `roles` and `step
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Sequence
 from itertools import chain
 from pathlib import Path
 from typing import Literal
@@ -28,7 +28,7 @@ from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.expectations import READERS, Checker
 from tests.support.crawl.growth import GrowthCheck
 from tests.support.crawl.layout import LayoutCheck
-from tests.support.crawl.roles import CRAWLED_ROLES
+from tests.support.crawl.roles import CRAWLED_ROLES, Role
 from tests.support.crawl.visits import Visit
 from tests.support.crawl.web import WebCrawler
 from tests.support.page_checks import PageSamples
@@ -38,6 +38,7 @@ Channel = Literal["chat", "web"]
 
 _MAX_SHARE_UNSEEN_SECRETS = {"chat": 0, "web": 0.1}
 """The web crawl opens at most two objects per route and role."""
+_MIN_SHARE_ACCEPTED_ROUTES = 0.8
 _MIN_SHARE_POSTED_FORMS = 0.5
 """The other forms need a file, a confirmation or an earlier step."""
 
@@ -48,13 +49,15 @@ async def crawl(
     growth: GrowthCheck,
     samples: PageSamples | None = None,
     layout: LayoutCheck | None = None,
+    *,
+    chat_roles: Sequence[Role] = CRAWLED_ROLES,
 ) -> AsyncIterator[Visit]:
     """Yield the visits of every role to every route."""
     if channel == "web":
         async for visit in WebCrawler(cluster, samples).crawl():
             yield visit
     else:
-        crawler = ChatCrawler(cluster, growth, layout)
+        crawler = ChatCrawler(cluster, growth, layout, roles=chat_roles)
         for visit in chain(
             crawler.crawl(), crawler.crawl_states(), crawler.crawl_searches(READERS)
         ):
@@ -62,11 +65,17 @@ async def crawl(
 
 
 async def assert_crawl_finds_nothing(
-    folder: Path, channel: Channel, *, is_imported: bool, samples: PageSamples | None = None
+    folder: Path,
+    channel: Channel,
+    *,
+    is_imported: bool,
+    samples: PageSamples | None = None,
+    chat_roles: Sequence[Role] = CRAWLED_ROLES,
 ) -> None:
     """Fail on any finding, and if the crawl reached too little for that to mean anything.
 
-    `samples` gets the pages that the web crawl sees.
+    `samples` gets the pages that the web crawl sees. With only some `chat_roles`, not every route
+    is accepted and not every secret is seen, so the crawl need only reach most routes.
     """
     routes = {route_name(route) for route in ALL_FEATURES.routes}
     routes |= {f"form {route.form.name}" for route in ALL_FEATURES.forms}
@@ -74,7 +83,7 @@ async def assert_crawl_finds_nothing(
     async with Cluster.build(folder, is_imported=is_imported) as cluster:
         findings, checker = list(Checker(cluster).check_setup()), Checker(cluster)
         growth = GrowthCheck(cluster)
-        async for visit in crawl(cluster, channel, growth, samples, layout):
+        async for visit in crawl(cluster, channel, growth, samples, layout, chat_roles=chat_roles):
             findings += checker.check(visit)
             changed_tables.update(change.table for change in visit.changes)
             is_form = visit.route.startswith("form ")
@@ -89,6 +98,10 @@ async def assert_crawl_finds_nothing(
     faults = list(examples.values())
     faults += [f"{name} grows with the cluster: {sql}" for name, sql in growth.findings.items()]
     faults += [f"{name} does not fit a phone: {fault}" for name, fault in layout.findings.items()]
+    if chat_roles != CRAWLED_ROLES:
+        assert not faults, "\n".join(faults)
+        assert len(accepted) >= _MIN_SHARE_ACCEPTED_ROUTES * len(routes)
+        return
     readable = {secret for secret, readers in READERS.items() if readers & {*CRAWLED_ROLES}}
     unseen, refused = readable - checker.seen_secrets, routes - accepted
     if len(unseen) > _MAX_SHARE_UNSEEN_SECRETS[channel] * len(READERS):

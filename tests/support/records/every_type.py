@@ -50,15 +50,29 @@ every_type = pytest.mark.parametrize(
     "record_type",
     [pytest.param(record_type, id=name) for name, record_type in ALL_FEATURES.record_types.items()],
 )
-every_field = pytest.mark.parametrize(
-    ("record_type", "question"),
-    [
-        pytest.param(record_type, question, id=f"{name}-{question.key}")
-        for name, record_type in ALL_FEATURES.record_types.items()
-        for question in record_type.editing.form.questions
-        if question.key not in REPLACING_FIELDS | ELECTION_FIELDS | LATER_FIELDS
-    ],
-)
+
+
+def _parametrise_by_field(*, is_sampled: bool) -> pytest.MarkDecorator:
+    params = []
+    seen_kinds = set()
+    for name, record_type in ALL_FEATURES.record_types.items():
+        for position, question in enumerate(record_type.editing.form.questions):
+            if question.key in REPLACING_FIELDS | ELECTION_FIELDS | LATER_FIELDS:
+                continue
+            kind = (question.widget, question.input_kind, question.is_picker)
+            marks = []
+            if is_sampled and position > 0 and kind in seen_kinds:
+                marks.append(pytest.mark.nightly)
+            seen_kinds.add(kind)
+            params.append(
+                pytest.param(record_type, question, id=f"{name}-{question.key}", marks=marks)
+            )
+    return pytest.mark.parametrize(("record_type", "question"), params)
+
+
+every_field = _parametrise_by_field(is_sampled=False)
+every_kind_of_field = _parametrise_by_field(is_sampled=True)
+"""The first field of each type of record and of each kind of input. The others are `nightly`."""
 
 
 async def create_with(

@@ -26,6 +26,7 @@ MEASURE_JS = """(message) => ({
 
 
 @pytest.mark.parametrize("language", Language)
+@pytest.mark.nightly
 async def test_each_screen_is_in_view_as_a_whole_with_every_label(
     language: Language, tmp_path: Path, demo: SandboxHarness, visit: Visit
 ) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
 from playwright.async_api import Browser
 
 from bot.channels.email.rendering import render_email
@@ -33,6 +34,7 @@ def build_email_of_long_words() -> str:
     return render_email(RenderedScreen("", blocks=blocks, actions=(button, button)), frame).html
 
 
+@pytest.mark.nightly
 async def test_no_email_scrolls_sideways_or_lacks_contrast(
     browser: Browser, tmp_path: Path
 ) -> None:

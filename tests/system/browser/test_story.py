@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 from playwright.async_api import Browser
 
 from bot.framework.i18n import Language
@@ -14,6 +15,7 @@ from tests.support.story.steps import play
 pytestmark = USES_BROWSER_LOOP
 
 
+@pytest.mark.nightly
 async def test_an_empty_cluster_gets_as_far_as_its_dossier(browser: Browser, tmp_path: Path):
     async with open_story(browser, tmp_path, Language.RU, Camera()) as story:
         await play(story)

@@ -71,6 +71,7 @@ def vote_cases() -> Iterator[tuple[int, int, dict[str, int]]]:
 
 
 @pytest.mark.parametrize("threshold", Threshold)
+@pytest.mark.nightly
 def test_for_against_verdict_matches_the_oracle_for_every_split(threshold):
     is_enough = cache(counting_oracle.MEETS_THRESHOLD[threshold])
     matching_terms = cycle(terms for terms in TERMS if terms.threshold is threshold)

@@ -19,6 +19,7 @@ from tests.support.steps.replay_of_2016 import create_cluster
 from tests.support.world import World
 
 
+@pytest.mark.nightly
 async def test_libreoffice_opens_every_office_file_of_the_dossier_of_2016(tmp_path: Path):
     cluster = await create_cluster(tmp_path)
     try:

@@ -27,7 +27,9 @@ def list_changed_keys(before: dict[str, str], after: dict[str, str]) -> set[str]
 
 
 @every_field
-@pytest.mark.parametrize("is_full", [False, True], ids=["defaults", "full"])
+@pytest.mark.parametrize(
+    "is_full", [pytest.param(False, marks=pytest.mark.nightly), True], ids=["defaults", "full"]
+)
 async def test_field_of_the_create_form_can_be_edited(
     world: World,
     create: Create,

@@ -10,7 +10,7 @@ from tests.support.records.every_type import (
     REPLACING_FIELDS,
     Connect,
     Create,
-    every_field,
+    every_kind_of_field,
     in_words,
     list_other_answers,
     plan_change,
@@ -18,7 +18,7 @@ from tests.support.records.every_type import (
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 
 
-@every_field
+@every_kind_of_field
 async def test_edits_of_different_fields_both_survive(
     create: Create, connect: Connect, record_type: RecordType, question: Question
 ) -> None:
@@ -46,7 +46,7 @@ async def test_edits_of_different_fields_both_survive(
     assert {key: after[key] for key in expected} == expected
 
 
-@every_field
+@every_kind_of_field
 async def test_field_that_somebody_changed_meanwhile_is_asked_again(
     create: Create, connect: Connect, record_type: RecordType, question: Question
 ) -> None:
