@@ -24,7 +24,7 @@ NOTICE = RenderedScreen(
         RenderedBlock("text", "Saved."),
         RenderedBlock("heading", "R&amp;D meeting"),
         RenderedBlock("facts", rows=(RenderedRow(("Place", "Hall")),)),
-        RenderedBlock("table", "Agenda", (ITEM,), ("Item", "Time", "Speaker"), 1, is_numbered=True),
+        RenderedBlock("table", "Agenda", (ITEM,), ("Item", "Time", "Speaker"), is_numbered=True),
     ),
     actions=(
         RenderedButton("Ask", "ask"),
