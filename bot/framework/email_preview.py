@@ -12,7 +12,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, TypeVar
 
 from bot.framework import dates
 from bot.framework.callbacks import Callback, CallbackCodec
@@ -40,6 +40,8 @@ from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:
     from storage.emails import NewDelivery
+
+T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -90,7 +92,7 @@ def show_email(
     Raises:
         Refusal: If `send` refuses, or writes to nobody.
     """
-    with _rolled_back(request):
+    with rolled_back(request):
         deliveries = _list_deliveries(request, preview, send)
         if not deliveries:
             raise Refusal(preview.no_email_key)
@@ -103,10 +105,24 @@ class _RollBackError(Exception):
 
 
 @contextmanager
-def _rolled_back(request: Request) -> Iterator[None]:
+def rolled_back(request: Request) -> Iterator[None]:
+    """Undo all that the block writes, whether or not it raises."""
     with suppress(_RollBackError), request.savepoint():
         yield
         raise _RollBackError
+
+
+def run_with_job(request: Request, job_kind: str, send: Callable[[], T]) -> T:
+    """Call `send`, then the jobs of this kind that it schedules. Only for use in `rolled_back`."""
+    store = request.store
+    store.jobs.cancel_all(job_kind, request.now)  # those of other records must not run below
+    result = send()
+    for job in store.jobs.list_waiting(job_kind):
+        context = JobContext(
+            job.due_at, store, request.app, job.key, job.due_at, rehearsed=request.rehearsed
+        )
+        request.app.features.jobs[job.kind].handler(context)
+    return result
 
 
 def _list_deliveries(
@@ -118,11 +134,7 @@ def _list_deliveries(
     """
     store = request.store
     last_id = store.emails.find_last_delivery_id()
-    store.jobs.cancel_all(preview.job, request.now)  # those of other records must not run below
-    send()
-    for job in store.jobs.list_waiting(preview.job):
-        context = JobContext(job.due_at, store, request.app, job.key, job.due_at)
-        request.app.features.jobs[job.kind].handler(context)
+    run_with_job(request, preview.job, send)
 
     deliveries = []
     for delivery in store.emails.list_deliveries_after(last_id):

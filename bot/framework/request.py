@@ -125,6 +125,8 @@ class Context:
     """What all requests share, such as the cluster's name, time zone and channels."""
     is_automatic: bool = field(default=False, kw_only=True)
     """Whether no person caused this, so that its messages may wait for a working morning."""
+    rehearsed: list[Notification] | None = field(default=None, kw_only=True)
+    """While a review rehearses its form, the list that takes messages in place of the outbox."""
 
     @property
     def actor_ref(self) -> str:
@@ -206,6 +208,9 @@ class Context:
 
     def notify_each(self, notifications: Iterable[Notification]) -> None:
         """Queue messages in order with one statement, rendering a screen once per language."""
+        if self.rehearsed is not None:
+            self.rehearsed.extend(notifications)
+            return
         bodies: dict[tuple[int, str], str] = {}
         messages = []
         # The list keeps every screen alive, so that Python cannot give its id to another one.

@@ -25,6 +25,18 @@ form-step = { $form } · step { $number } of { $total }
 form-review = Is everything right?
 form-what-to-change = <b>What should change?</b>
 form-review-question = <b>{ $question }</b>
+form-correct-rest = Edit the rest
+review-card = What they will get
+review-answers = <b>Their answers:</b> { $answers }
+review-audience = <b>{ $name }</b> { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    }, { $when }.
+review-at-once = at once
+review-unreached = ⚠️ <b>{ $count ->
+        [1] Will not get it:
+       *[other] { $count } will not get it:
+    }</b> { $names }
 form-write-again = To correct what you wrote, send the new text.
 form-may-attach = You can still send files here.
 form-original = Original text

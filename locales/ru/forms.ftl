@@ -25,6 +25,19 @@ form-step = { $form } · шаг { $number } из { $total }
 form-review = Всё верно?
 form-what-to-change = <b>Что изменить?</b>
 form-review-question = <b>{ $question }</b>
+form-correct-rest = Изменить другое
+review-card = Что они получат
+review-answers = <b>Кнопки ответа:</b> { $answers }
+review-audience = <b>{ $name }</b> { $count ->
+        [one] { $count } организация
+        [few] { $count } организации
+       *[other] { $count } организаций
+    }, { $when }.
+review-at-once = сразу
+review-unreached = ⚠️ <b>{ $count ->
+        [1] Не получит:
+       *[other] Не получат ({ $count }):
+    }</b> { $names }
 form-write-again = Чтобы исправить написанное, пришлите новый текст.
 form-may-attach = Файлы можно прислать сюда.
 form-original = Исходный текст

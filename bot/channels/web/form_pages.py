@@ -16,7 +16,7 @@ from starlette.responses import Response
 from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
 from bot.channels.web.files import can_send_as_photo
-from bot.channels.web.form_view import load_form_view
+from bot.channels.web.form_view import load_form_view, render_last_step
 from bot.channels.web.navigation import basic_viewer, load_viewer
 from bot.channels.web.security_headers import redirect
 from bot.channels.web.sessions import (
@@ -75,6 +75,10 @@ class FormPages:
         view = await self.pages.read_as(visitor, load)
         if "edit" in request.query_params or errors:
             view = replace(view, last_step=None)
+        elif view.last_step:
+            show_review = partial(render_last_step, draft=draft)
+            review = await self.pages.dispatcher.rehearse_as(visitor.sender, show_review)
+            view = replace(view, last_step=review)
         subject_data = view.subject.source if view.subject else ""
         viewer = await self.pages.read_as(visitor, partial(load_viewer, callback_data=subject_data))
         return self.pages.render_in_layout(

@@ -105,7 +105,7 @@ def load_form_view(
         background=background,
         is_editable_later=draft.form in record_forms and not route.needs_confirmation,
         has_email_preview=not route.needs_confirmation and email_preview.is_offered(request, draft),
-        last_step=_render_last_step(request, draft),
+        last_step=render_last_step(request, draft),
     )
 
 
@@ -217,7 +217,8 @@ def _find_allowing_answers(
     return allowing
 
 
-def _render_last_step(request: Request, draft: Draft) -> RenderedScreen | None:
+def render_last_step(request: Request, draft: Draft) -> RenderedScreen | None:
+    """Return the review that a page shows in place of the fields; None if it is not due."""
     route = services.load_route(request, draft)
     question = engine.current_question(route.form, draft)
     is_ready = draft.has_changes or not route.form.needs_changes

@@ -15,7 +15,7 @@ from bot.features.assembly.models import (
 )
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Tell
-from bot.framework.forms.questions import in_user_language, picked_ids, to_picked
+from bot.framework.forms.questions import YES, in_user_language, picked_ids, to_picked, yes_or_no
 from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.parsing.text import name_parser
@@ -34,6 +34,7 @@ BASE = "body_base"
 NOTICE_DAYS = "body_notice_days"
 BALLOT_DAYS = "body_ballot_days"
 LEGAL_FORCE = "body_legal_force"
+_HAS_OTHER_BODIES = "has_other_bodies"
 
 
 def list_body_names(context: Context) -> dict[int, str]:
@@ -55,6 +56,45 @@ def pick_body(key: str, *, tell: Tell = Tell.ON_REQUEST) -> Question:
     """
     picker = questions.pick(key, options=list_active_bodies, labels=list_body_names, tell=tell)
     return replace(picker, default=str(ASSEMBLY_ID))
+
+
+def ask_body(key: str, *, counts_voters: bool, tell: Tell = Tell.ON_REQUEST) -> Question:
+    """Build "Who meets?" or "Who votes?"; read its answer with `picked_body_id`.
+
+    It is the assembly while no other body has members. After that it is asked, with no answer
+    chosen beforehand (product rules 5 and 10).
+
+    Args:
+        counts_voters: Whether the number beside each name leaves out the observers.
+    """
+
+    def list_options(context: Context) -> dict[int, str]:
+        bodies = context.store.bodies
+        list_ids = bodies.list_voter_ids if counts_voters else bodies.list_member_ids
+        names = list_body_names(context)
+        options = {ASSEMBLY_ID: f"{names[ASSEMBLY_ID]} · {len(list_ids(ASSEMBLY_ID))}"}
+        for body in _list_other_bodies(context):
+            options[body.id] = f"{body.name} · {len(list_ids(body.id))}"
+        return options
+
+    picker = questions.pick(
+        key,
+        options=list_options,
+        labels=list_body_names,
+        when=lambda answers: answers.get(_HAS_OTHER_BODIES) == YES,
+        tell=tell,
+    )
+    return replace(
+        picker,
+        look_up=lambda context: {_HAS_OTHER_BODIES: yes_or_no(_list_other_bodies(context))},
+        is_always_submitted=True,
+    )
+
+
+def _list_other_bodies(context: Context) -> list[Body]:
+    """Return the councils and groups that have members and are not dissolved."""
+    bodies = context.store.bodies.list_all()
+    return [body for body in bodies if body.name and body.member_ids and not body.cancel_reason]
 
 
 def picked_body_id(answers: Answers, key: str) -> int:

@@ -3,12 +3,52 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from datetime import datetime
 
+from bot.framework import dates
+from bot.framework.phones import phone_text
 from bot.framework.request import Context
-from bot.framework.screen import Text, by_channel
+from bot.framework.screen import Text, Value, by_channel, joined, lines
+from bot.lib.address import TELEGRAM
 
 MAX_NAMES = 12
 MAX_NAMES_CHARS_IN_CHAT = 80
+
+
+def describe_audience(context: Context, name: Value, count: int, at: datetime) -> Text:
+    """Return a review's line such as "To all participants: 24 organisations, at once".
+
+    Args:
+        name: The bold beginning, with its colon or full stop.
+        at: When the message goes.
+    """
+    when = Text("review-at-once")
+    if at > context.now:
+        when = Text.of("as-is", text=dates.weekday_and_time(context, at))
+    line = Text.of("review-audience", name=name, count=count, when=when)
+    if context.app.calendar.is_quiet(at) and TELEGRAM in context.app.channels:
+        return Text.of("sending-silently", line=line)
+    return line
+
+
+def warn_of_unreached(context: Context, organisation_ids: Collection[int]) -> list[Text]:
+    """Return a review's warning that names those who get no messages, with their telephones."""
+    unreachable = context.store.organisations.list_unreachable(context.app.channels)
+    return warn_of_missed(context, unreachable.keys() & organisation_ids)
+
+
+def warn_of_missed(context: Context, organisation_ids: Collection[int]) -> list[Text]:
+    """Return "Will not get it:" with these organisations and their telephones; [] for none."""
+    contacts = context.store.responses.list_contacts(organisation_ids)
+    if not contacts:
+        return []
+    named: list[Value] = []
+    for contact in contacts[:MAX_NAMES]:
+        phone = phone_text(contact.phone) if contact.phone else None
+        named.append(joined(contact.organisation, phone))
+    if more := len(contacts[MAX_NAMES:]):
+        named.append(Text.of("pending-more", count=more))
+    return [Text.of("review-unreached", count=len(contacts), names=lines(*named))]
 
 
 def count_reached(

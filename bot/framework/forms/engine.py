@@ -8,7 +8,7 @@ from datetime import date, datetime
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
-from bot.framework.screen import Text
+from bot.framework.screen import Text, Value
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.lib.refusal import Refusal
 
@@ -280,6 +280,12 @@ class Form:
     """Replaces the message `form-name-<name>` as the title."""
     short_title: Text | None = None
     """Replaces the title before the number of a step in a chat."""
+    echo: Callable[[Request, Draft], Value] | None = None
+    """Returns what has been understood so far, which a chat shows above each question.
+
+    It replaces "Meeting · step 2 of 4", which suits only a form of fixed length. Answers may be
+    missing from the draft.
+    """
     summary: Text | None = None
     """A sentence under the title of its page."""
     submit_label: Text | None = None

@@ -19,7 +19,7 @@ from bot.framework.forms.engine import (
     applicable_questions,
 )
 from bot.framework.forms.questions import picked_ids, to_picked
-from bot.framework.request import Context
+from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Closing, Row, Screen, Table, Text, lines, screen
 from bot.lib.parsing.text_folding import contains_words, fold_case
 from bot.lib.refusal import Refusal
@@ -195,13 +195,13 @@ def _find_options(options: Mapping[int, str], name: str) -> list[int]:
 
 
 def picker_screen(
-    context: Context, form: Form, draft: Draft, question: Question, only_ids: Sequence[int]
+    request: Request, form: Form, draft: Draft, question: Question, only_ids: Sequence[int]
 ) -> Screen:
     """List a picker's options, or only those that fit a typed text.
 
     Its height is the same with and without ticks, so that ticking moves no option to another page.
     """
-    options = list_offered(context, question, draft)
+    options = list_offered(request, question, draft)
     answer = draft.answers.get(question.key, "")
     ticked_ids = picked_ids(answer)
     takes_many = question.widget is Widget.CHECKBOXES
@@ -218,7 +218,7 @@ def picker_screen(
     if takes_many:
         notes.append(Text.of("pick-count", count=len(ticked_ids)))
     elif ticked_ids:
-        names = in_words(context, question, answer, draft.subject)
+        names = in_words(request, question, answer, draft.subject)
         notes.append(Text.of("pick-chosen", names=names))
     if only_ids:
         notes.append(Text.of("pick-fitting", count=len(only_ids)))
@@ -226,7 +226,7 @@ def picker_screen(
     elif len(options) > MAX_ITEMS_PER_PAGE:
         notes.append(Text("pick-several-hint") if takes_many else Text("pick-hint"))
     return screen(
-        views.prompt_block(form, draft, question),
+        views.prompt_block(request, form, draft, question),
         Table(only_ids[:MAX_FITTING_SHOWN] or list(options), to_row),
         Closing(lines(*notes)),
         buttons=buttons,
@@ -251,14 +251,16 @@ def _done_button(draft: Draft) -> Button:
     return Button(Text("form-complete"), callbacks.KeepAnswer(draft.version)).as_primary()
 
 
-def file_list_screen(context: Context, form: Form, draft: Draft, question: Question) -> Screen:
+def file_list_screen(request: Request, form: Form, draft: Draft, question: Question) -> Screen:
     """Ask for more files, with a button to take out each of those that are attached."""
     rows = []
-    for file in context.store.files.list_by_reference(draft.answers.get(question.key, "").split()):
+    for file in request.store.files.list_by_reference(draft.answers.get(question.key, "").split()):
         remove = callbacks.PickOption(draft.version, file.id, is_ticked=0)
         rows.append(Row(file.name, buttons=[Button(Text("files-remove"), remove)]))
     listing = Table(rows, lambda row: row) if rows else Text("files-none")
-    return screen(views.prompt_block(form, draft, question), listing, buttons=[_done_button(draft)])
+    return screen(
+        views.prompt_block(request, form, draft, question), listing, buttons=[_done_button(draft)]
+    )
 
 
 def without_file(context: Context, question: Question, draft: Draft, file_id: int) -> Draft:

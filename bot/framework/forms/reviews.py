@@ -2,20 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
 from bot.framework.forms import callbacks, engine, pickers, text_keys, views
 from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
 from bot.framework.forms.questions import YES
+from bot.framework.forms.rehearsal import Card, CardChooser
 from bot.framework.i18n import restore_links
 from bot.framework.request import Request
 from bot.framework.screen import (
     Block,
     Button,
+    Callout,
     ChatOnly,
     Closing,
+    Markup,
     NotInChat,
     Quoted,
     Row,
@@ -24,11 +27,13 @@ from bot.framework.screen import (
     Text,
     Unfolded,
     Value,
+    joined,
     lines,
     screen,
 )
 from bot.lib.parsing.text import shorten_line
 
+FIRST_EDIT_ROW = 3
 _MAX_LISTED_CHARS = 45
 """How much of an answer the list of answers shows."""
 
@@ -41,22 +46,40 @@ class Review:
     """Such as "Call the meeting?". It is set in bold."""
     summary: Value = None
     """Who gets the thing, and when."""
+    cards: CardChooser | None = None
+    """Chooses the recipients' cards to quote, with their answers: usually `commonest_notice`.
+
+    A form that tells anybody of anything needs it. If there turns out to be no card, as in a
+    cluster without participants, the review lists all the answers.
+    """
+    under_answers: Value = None
+    """A line right under the cards' answers, such as what the minutes will say."""
+    edits: Sequence[Mapping[str, Text]] = ()
+    """Rows of a chat's buttons that ask a question again, each {question key: label}."""
     quotation: Sequence[Block | None] = ()
     """The thing as its reader will see it in a chat. A page lists the answers instead."""
     quoted_keys: Collection[str] = ()
-    """The questions that the summary and the quotation cover. A chat lists the other answers."""
+    """The questions that the summary and the cards cover. Other answers are listed."""
     warnings: Sequence[Text] = ()
     """They stand last, and are never folded."""
     hint: Text | None = None
     """Replaces a chat's usual line under the quotation, "You can still send files here"."""
     buttons: Callable[[Draft], Sequence[Button]] = lambda _draft: ()
-    """Returns other ways to submit, in the row of the blue button."""
+    """Returns further buttons, in the row of the blue one unless they have their own.
+
+    Row 2 is free, and the rows of `edits` are numbered from `FIRST_EDIT_ROW`.
+    """
     refused_key: str = ""
     """A question whose answer would be refused, as a warning says. Its button replaces "Send"."""
 
 
 def review_screen(
-    form: Form, draft: Draft, in_words: Answers, preview: Review | Text, buttons: Sequence[Button]
+    form: Form,
+    draft: Draft,
+    in_words: Answers,
+    preview: Review | Text,
+    buttons: Sequence[Button],
+    cards: Sequence[Card],
 ) -> Screen:
     """Show what submitting will do, and the answers as they were understood.
 
@@ -65,42 +88,85 @@ def review_screen(
         preview: A text is the opening as it stands. That of a form with one question should quote
             the answer, which is not listed.
         buttons: The one that submits, then any others.
+        cards: What the recipients will get.
     """
     if isinstance(preview, Review):
         review = preview
-        opening = lines(Text.of("form-review-question", question=review.question), review.summary)
+        question = Text.of("form-review-question", question=review.question)
+        opening = lines(question, review.summary)
     else:
         review = Review(preview)
-        opening = preview
+        question = opening = preview
     questions = engine.applicable_questions(form, draft.answers)
     listed = [question for question in questions if _is_worth_listing(form, draft, question)]
     unquoted = [question for question in listed if question.key not in review.quoted_keys]
 
+    if cards:
+        quoted = [block for card in cards for block in _quote_card(card)]
+        if review.under_answers:
+            quoted[-1] = lines(_list_answers(cards[-1]), review.under_answers)
+        body = [
+            Unfolded(question, *quoted),
+            Unfolded(lines(review.summary), views.answer_facts(unquoted, in_words)),
+        ]
+    else:
+        facts: Block = views.answer_facts(listed if review.cards else unquoted, in_words)
+        if review.quotation:
+            facts = Unfolded(facts)
+        body = [Unfolded(opening), ChatOnly(Quoted(*review.quotation, facts))]
+        if listed:
+            body.append(NotInChat(views.answer_facts(listed, in_words)))
+    hint = review.hint or _find_hint(form, questions, review)
+    return screen(
+        *body,
+        Closing(ChatOnly(hint), *_list_notes(questions, in_words), *review.warnings),
+        buttons=_list_buttons(form, draft, review, buttons),
+    )
+
+
+def _quote_card(card: Card) -> list[Block]:
+    """Return the card for a chat and for a page, and last the line of its answers."""
+    text = Text.of("as-is", text=Markup(card.html))
+    on_page = Callout("neutral", Text("review-card"), text=text)
+    return [ChatOnly(Quoted(text)), NotInChat(on_page), lines(_list_answers(card))]
+
+
+def _list_answers(card: Card) -> Text | None:
+    if not card.answers:
+        return None
+    return Text.of("review-answers", answers=joined(*card.answers))
+
+
+def _list_buttons(
+    form: Form, draft: Draft, review: Review, buttons: Sequence[Button]
+) -> list[Button]:
     if review.refused_key:
         label = Text.of("form-mend", label=Text(text_keys.label_key(review.refused_key)))
         mend = Button(label, callbacks.EditAnswer(draft.version, review.refused_key))
         buttons = [mend.as_primary().chat_only()]
     submit, *others = buttons
-    keyboard = [button.in_row(1) for button in (submit, *review.buttons(draft))]
-    keyboard += [button.in_row(2) for button in others]
+    keyboard = [submit.in_row(1), *(button.in_row(2) for button in others)]
+    keyboard += _list_edit_buttons(form, draft, review)
+    keyboard += [button.in_row(button.row or 1) for button in review.buttons(draft)]
     if not form.has_single_question:
-        edit = Button(Text("form-correct"), callbacks.ShowAnswers(draft.version))
+        label = Text("form-correct-rest") if review.edits else Text("form-correct")
+        edit = Button(label, callbacks.ShowAnswers(draft.version))
         keyboard.append(edit.as_fallback().chat_only())
     keyboard.append(views.leave_button(form, draft).chat_only())
-    facts: Block = views.answer_facts(unquoted, in_words)
-    if review.quotation:
-        facts = Unfolded(facts)
-    return screen(
-        Unfolded(opening),
-        ChatOnly(Quoted(*review.quotation, facts)),
-        NotInChat(views.answer_facts(listed, in_words)) if listed else None,
-        Closing(
-            ChatOnly(review.hint or _find_hint(form, questions)),
-            *_list_notes(questions, in_words),
-            *review.warnings,
-        ),
-        buttons=keyboard,
-    )
+    return keyboard
+
+
+def _list_edit_buttons(form: Form, draft: Draft, review: Review) -> list[Button]:
+    """Return the named buttons of those questions that apply. A switch that is on is green."""
+    questions = {each.key: each for each in engine.applicable_questions(form, draft.answers)}
+    buttons = []
+    for row, labels in enumerate(review.edits, FIRST_EDIT_ROW):
+        for key, label in labels.items():
+            if key in questions:
+                is_on = questions[key].widget is Widget.SWITCH and draft.answers.get(key) == YES
+                edit = callbacks.EditAnswer(draft.version, key)
+                buttons.append(Button(label, edit, is_chosen=is_on, row=row).chat_only())
+    return buttons
 
 
 def _is_worth_listing(form: Form, draft: Draft, question: Question) -> bool:
@@ -111,10 +177,10 @@ def _is_worth_listing(form: Form, draft: Draft, question: Question) -> bool:
     return answer not in {None, "", question.default} or form.build_for is not None
 
 
-def _find_hint(form: Form, questions: Sequence[Question]) -> Text | None:
+def _find_hint(form: Form, questions: Sequence[Question], review: Review) -> Text | None:
     if form.has_single_question and not form.questions[0].is_picker:
         return Text("form-write-again")
-    if any(question.is_file_list for question in questions):
+    if not review.edits and any(question.is_file_list for question in questions):
         return Text("form-may-attach")
     return None
 

@@ -10,6 +10,7 @@ from bot.framework.feature import FormRoute
 from bot.framework.forms import engine, pickers, reviews, text_keys, views
 from bot.framework.forms.callbacks import ResumeForm, SubmitForm
 from bot.framework.forms.engine import Draft, Form, Question, Widget
+from bot.framework.forms.rehearsal import rehearse
 from bot.framework.i18n import match_label, refusal_text
 from bot.framework.policies import authorise_form
 from bot.framework.request import Request
@@ -228,7 +229,7 @@ def show_step(
         unusable = form.find_unusable_choices(request, draft)
         choices = [choice for choice in question.choices if (question.key, choice) not in unusable]
         question = replace(question, choices=tuple(choices))
-        step = views.question_screen(form, draft, question, refusal=refusal)
+        step = views.question_screen(request, form, draft, question, refusal=refusal)
         step = step.append(*_attached_files(request, form, draft, question))
     if form.build_for:  # the summary says whose questions these are
         step = step.append(Closing(form.summary))
@@ -247,7 +248,10 @@ def show_confirmation(request: Request, draft: Draft) -> Screen:
         preview = route.warning(request, draft)
     in_words = pickers.answers_in_words(request, route.form, draft.answers, draft.subject)
     buttons = _submit_buttons(request, draft)
-    return reviews.review_screen(route.form, draft, in_words, preview, buttons)
+    cards = []
+    if isinstance(preview, reviews.Review) and preview.cards:
+        cards = rehearse(request, route, draft, preview.cards)
+    return reviews.review_screen(route.form, draft, in_words, preview, buttons, cards)
 
 
 def _submit_buttons(request: Request, draft: Draft) -> list[Button]:

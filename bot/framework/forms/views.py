@@ -9,6 +9,7 @@ from bot.framework.forms import callbacks, engine, text_keys
 from bot.framework.forms.engine import Draft, Form, Question
 from bot.framework.i18n import refusal_text
 from bot.framework.phones import spell_out_extension
+from bot.framework.request import Request
 from bot.framework.screen import (
     Block,
     Button,
@@ -28,10 +29,15 @@ from bot.lib.refusal import Refusal
 
 
 def question_screen(
-    form: Form, draft: Draft, question: Question, *, refusal: Refusal | None = None
+    request: Request,
+    form: Form,
+    draft: Draft,
+    question: Question,
+    *,
+    refusal: Refusal | None = None,
 ) -> Screen:
     """Show a question with its current answer and buttons, including what `refusal` suggests."""
-    paragraphs: list[Block] = [prompt_block(form, draft, question)]
+    paragraphs: list[Block] = [prompt_block(request, form, draft, question)]
     if draft.answers.get(question.key):
         paragraphs.append(current_answer_text(question, draft.answers[question.key]))
         paragraphs += question.notes(draft.answers)
@@ -40,9 +46,11 @@ def question_screen(
     return screen(*paragraphs, buttons=_question_buttons(form, draft, question, refusal))
 
 
-def prompt_block(form: Form, draft: Draft, question: Question) -> Block:
-    """Return the form's name and the step, above the question and its hint."""
+def prompt_block(request: Request, form: Form, draft: Draft, question: Question) -> Block:
+    """Return the form's echo, or its name and the step, above the question and its hint."""
     prompt = text_keys.prompt_of(form, question, draft.answers)
+    if form.echo:
+        return Unfolded(lines(form.echo(request, draft), prompt))
     return Unfolded(lines(_step_position(form, draft), prompt))
 
 

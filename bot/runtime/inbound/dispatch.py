@@ -276,6 +276,18 @@ class Dispatcher:
             lambda store: unit(self._build_request(store, sender, self._now()))
         )
 
+    async def rehearse_as(self, sender: Sender, unit: Callable[[Request], T]) -> T:
+        """Like `read_as`, for a unit that shows a review, and so writes what it then rolls back.
+
+        If the database cannot be written to, the review is shown without its card.
+        """
+        try:
+            return await self._database.transaction(
+                lambda store: unit(self._build_request(store, sender, self._now())), is_quiet=True
+            )
+        except DatabaseUnavailableError:
+            return await self.read_as(sender, unit)
+
     async def handle_read_only(
         self, incoming: IncomingUpdate, preface: Text | None = None
     ) -> Reply | None:

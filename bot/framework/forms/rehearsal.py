@@ -1,0 +1,87 @@
+"""Finds out what a form would send, so that its review can quote the recipient's real card.
+
+The form's own submit handler runs inside a savepoint, its messages are collected instead of being
+queued, and all is rolled back. So a review cannot differ from what is sent (product rule 10).
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from itertools import chain
+
+from bot.framework.email_preview import rolled_back, run_with_job
+from bot.framework.feature import FormRoute
+from bot.framework.forms import engine
+from bot.framework.forms.engine import Draft
+from bot.framework.rendering import Viewport
+from bot.framework.request import Notification, Request
+from bot.framework.screen import ButtonKind, Screen
+from bot.lib.refusal import Refusal
+
+_QUOTATION_TAG = re.compile(r"(\n?)</?blockquote[^>]*>(\n?)")
+
+
+@dataclass(frozen=True)
+class Rehearsal:
+    """A submitted form, before it is rolled back."""
+
+    request: Request
+    """Its store has all that the form has saved."""
+    reply: Screen
+    """What the submit handler returned. Its `source` names the record that it created."""
+    notifications: Sequence[Notification]
+    """The messages that would have been queued, in order."""
+
+
+CardChooser = Callable[[Rehearsal], Sequence[Screen]]
+"""Returns the cards that a review quotes. It may build them from the records just saved."""
+
+
+@dataclass(frozen=True)
+class Card:
+    """A message as its recipient will see it in a chat, in the language of the review."""
+
+    html: str
+    """Its text. Folds and quotations are plain paragraphs, since Telegram nests none."""
+    answers: Sequence[str]
+    """The labels of the buttons that answer it."""
+
+
+def commonest_notice(rehearsal: Rehearsal) -> list[Screen]:
+    """Return the message that most people get; [] if nobody gets one. The usual `CardChooser`."""
+    counts = Counter(id(notification.screen) for notification in rehearsal.notifications)
+    screens = [notification.screen for notification in rehearsal.notifications]
+    screens.sort(key=lambda screen: counts[id(screen)], reverse=True)
+    return screens[:1]
+
+
+def rehearse(request: Request, route: FormRoute, draft: Draft, choose: CardChooser) -> list[Card]:
+    """Return the cards of a complete draft, and change nothing.
+
+    There are none if submitting would be refused or ask another question, which the user learns
+    on pressing the button, or if the request may only read.
+    """
+    if request.store.sql.read_only:
+        return []
+    notifications: list[Notification] = []
+    collecting = replace(request, rehearsed=notifications, receipt_ids=[])
+    submission = replace(draft, answers=engine.answers_to_submit(route.form, draft.answers))
+    job = route.email_preview.job if route.email_preview else ""
+    try:
+        with rolled_back(collecting):
+            reply = run_with_job(collecting, job, lambda: route.submit(collecting, submission))
+            screens = choose(Rehearsal(collecting, reply, notifications))
+            cards = [_render_card(collecting, screen) for screen in screens]
+    except (Refusal, engine.QuestionNeededError):
+        return []
+    return cards
+
+
+def _render_card(request: Request, screen: Screen) -> Card:
+    rendered = request.render_for_chat(screen, request.language, Viewport(is_notice=True))
+    buttons = chain.from_iterable(rendered.buttons)
+    answers = [button.label for button in buttons if button.kind == ButtonKind.OPTION]
+    return Card(_QUOTATION_TAG.sub(r"\1\1\2\2", rendered.html).strip(), answers)
