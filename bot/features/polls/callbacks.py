@@ -1,8 +1,16 @@
-"""The buttons of polls that no other subpackage shows."""
+"""The buttons of polls. Those that features below this one show are in `assembly.callbacks`."""
 
 from __future__ import annotations
 
 from bot.framework.callbacks import Callback
+
+
+class NewDatePoll(Callback, tag="polldate"):
+    """Open the form of a poll that finds a date."""
+
+
+class NewOpinionPoll(Callback, tag="pollask"):
+    """Open the form of a poll that asks an opinion."""
 
 
 class ShowPollFor(Callback, tag="pollfor"):

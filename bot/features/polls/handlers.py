@@ -10,6 +10,8 @@ from bot.features.polls import cards, forms, rules, services, views
 from bot.features.polls.callbacks import (
     AnswerPoll,
     ClosePoll,
+    NewDatePoll,
+    NewOpinionPoll,
     ShowPollAnswers,
     ShowPollFor,
 )
@@ -194,6 +196,12 @@ def describe_sending(request: Request, answers: Answers) -> Review:
 )
 def submit_poll(request: Request, answers: Answers) -> Screen:
     return created(request, POLL, services.add(request, _read_answers(request, answers)))
+
+
+@routes.button(NewDatePoll, permission=Permission.MANAGE, refresh=show_polls)
+@routes.button(NewOpinionPoll, permission=Permission.MANAGE, refresh=show_polls)
+def start_of_kind(request: Request) -> Screen:
+    return open_form_with_defaults(request, forms.POLL_FORM)
 
 
 @routes.command("poll", place=CommandPlace(61), permission=Permission.MANAGE, refresh=show_polls)
