@@ -458,6 +458,8 @@ def _declare(record_type: RecordType[Any]) -> Feature:
         submit=partial(editing.save_edit, record_type),
         initial=partial(editing.initial_answers, record_type),
         checks=conflict_checks,
+        warning=partial(editing.review_edit, record_type),
+        is_reviewed_on_page=False,
         email_preview=email_previews.for_edit(record_type),
     )
     forms = [edit]

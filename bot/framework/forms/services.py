@@ -216,6 +216,8 @@ def show_step(
     question = engine.current_question(form, draft)
     if question is None and form.is_edit:
         step = reviews.answers_screen(request, form, draft)
+        if route.warning and isinstance(review := route.warning(request, draft), reviews.Review):
+            step = step.append(Closing(*review.warnings))
         step = step.append_buttons(
             *_submit_buttons(request, draft), views.leave_button(form, draft)
         )

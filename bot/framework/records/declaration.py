@@ -74,6 +74,11 @@ class Editing(Generic[R]):
 
     If the edit ends the record and opens another, it returns the new one's id.
     """
+    warn_of_edit: Callable[[Request, R, Answers], Sequence[Text]] = lambda *_: ()
+    """Returns what the review of an edit says last: what it will erase, take away or outdate.
+
+    It gets the record as it still is, and the answers that `save` would get. It must not write.
+    """
     describe_effect: Callable[[Context, R, R], Text | None] = lambda _context, _old, _new: None
     """Returns what the editor should know of a saved edit, given the record before and after."""
     describe_parts: Callable[[Context, R], Callable[[Change], Text | None]] = (

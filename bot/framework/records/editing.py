@@ -13,6 +13,7 @@ from bot.framework.confirmation import Confirmation
 from bot.framework.forms import engine, pickers, text_keys
 from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft, Form, Tell, Widget
 from bot.framework.forms.questions import YES, switch, text_question
+from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults, save_and_show_step
 from bot.framework.forms.text_keys import label_key
 from bot.framework.policies import authorise_callback
@@ -175,6 +176,24 @@ def ask_again(
     return save_and_show_step(request, draft, refusal=refusal)
 
 
+def _find_changes(request: Request, record: Record, draft: Draft) -> Answers:
+    """Return the answers that the user has changed, and that the record does not have already."""
+    editable = type_of(request, record).list_editable(request, record)
+    changed = {}
+    for key, answer in draft.answers.items():
+        if key in editable and answer not in {editable[key], draft.initial_answers.get(key, "")}:
+            changed[key] = answer
+    return changed
+
+
+def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> Review:
+    """Word the review of an edit, with the warnings of the record's type."""
+    record = record_type.get(request, draft.subject)
+    answers = {**record_type.read_answers(request, record), **_find_changes(request, record, draft)}
+    warnings = record_type.editing.warn_of_edit(request, record, answers)
+    return Review(Text("form-review"), warnings=warnings)
+
+
 def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:
     """Save the answers that the user changed, record them, and correct the copies that were sent.
 
@@ -183,11 +202,7 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     record = record_type.get(request, draft.subject)
     subject = Subject.of(record)
     current = record_type.read_answers(request, record)
-    editable = record_type.list_editable(request, record)
-    changed = {}
-    for key, answer in draft.answers.items():
-        if key in editable and answer not in {current[key], draft.initial_answers.get(key, "")}:
-            changed[key] = answer
+    changed = _find_changes(request, record, draft)
     if not changed:
         return access.show_card(request, record).prepend(Text("form-unchanged"))
 
