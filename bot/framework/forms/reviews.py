@@ -101,6 +101,7 @@ def review_screen(
     listed = [question for question in questions if _is_worth_listing(form, draft, question)]
     unquoted = [question for question in listed if question.key not in review.quoted_keys]
 
+    body: list[Block]
     if cards:
         quoted = [block for card in cards for block in _quote_card(card)]
         if review.under_answers:

@@ -155,7 +155,11 @@ def describe_draft(_request: Context, answers: Answers) -> Review:
     return Review(
         Text("application-review"),
         Text("application-review-who"),
-        [Heading(answers[models.ORGANISATION_KEY]), company, _describe_applicant(answers)],
+        quotation=[
+            Heading(answers[models.ORGANISATION_KEY]),
+            company,
+            _describe_applicant(answers),
+        ],
         quoted_keys=answers.keys(),
     )
 
