@@ -38,12 +38,13 @@ class DraftRepository(Repository):
         )
 
     def save(self, person_id: int, draft: Draft, now: datetime, *, is_open: bool) -> None:
-        """Insert or replace a draft.
+        """Insert or replace a draft, and delete any that the person has discarded.
 
         Args:
             is_open: True opens it; call `close_open` first. False leaves a saved draft open or
                 closed, as it was.
         """
+        self._sql.change("delete_discarded_drafts", person_id=person_id)
         self._sql.change(
             "upsert_draft",
             person_id=person_id,
@@ -65,6 +66,14 @@ class DraftRepository(Repository):
     def leave(self, person_id: int, draft: Draft) -> None:
         """Close a draft, keeping its answers."""
         self._sql.change("leave_draft", person_id=person_id, **_key_params(draft))
+
+    def discard(self, person_id: int, draft: Draft, now: datetime) -> None:
+        """Hide a draft. `restore` brings it back for a day, or until another one is saved."""
+        self._sql.change("discard_draft", person_id=person_id, **_key_params(draft), now=now)
+
+    def restore(self, person_id: int, version: int) -> None:
+        """Bring back the discarded draft with this version, if it is still there."""
+        self._sql.change("restore_draft", person_id=person_id, version=version)
 
     def delete_expired_unchanged(self, now: datetime) -> None:
         self._sql.change("delete_unchanged_drafts", before=now - UNCHANGED_DRAFT_TTL)

@@ -48,7 +48,11 @@ form-line-empty = <b>{ $label }:</b> not provided
 form-no-answer = not provided
 form-file-attached = file attached
 
-form-left-empty = Closed: there were no answers to save.
+form-discarded = The draft is discarded
+form-left-as-it-was = Left as it was
+form-nothing-sent = { $form }. Nothing was sent.
+form-restore = Bring it back
+form-close = Close
 form-draft-found = You have a draft
 form-draft-changed-at = { $form }, { $at }. Continue where you left off?
 form-resume = Continue
@@ -56,10 +60,7 @@ form-start-over = Start over
 form-start-over-sure = Start over?
 form-yes-start-over = Yes, start over
 form-delete = Delete draft
-form-delete-sure = Delete the draft?
 form-answers-will-go = All the answers in this draft will be deleted.
-form-yes-delete = Delete
-form-deleted = The draft has been deleted.
 
 form-review-takes-buttons = All the questions are answered. Send the answers or change them with the buttons below.
 form-not-optional = This question is required. Answer it now or come back later: your draft is saved.

@@ -49,7 +49,11 @@ form-line-empty = <b>{ $label }:</b> нет
 form-no-answer = не указано
 form-file-attached = файл приложен
 
-form-left-empty = Закрыто: ответов ещё не было, сохранять нечего.
+form-discarded = Черновик удалён
+form-left-as-it-was = Оставили как было
+form-nothing-sent = { $form }. Никому ничего не ушло.
+form-restore = Вернуть
+form-close = Закрыть
 form-draft-found = Остался черновик
 form-draft-changed-at = { $form }, { $at }. Продолжить с того же места?
 form-resume = Продолжить
@@ -57,10 +61,7 @@ form-start-over = Начать заново
 form-start-over-sure = Начать заново?
 form-yes-start-over = Да, заново
 form-delete = Удалить черновик
-form-delete-sure = Удалить черновик?
 form-answers-will-go = Все ответы этого черновика будут удалены.
-form-yes-delete = Удалить
-form-deleted = Черновик удалён.
 
 form-review-takes-buttons = Все ответы уже есть. Отправьте их или измените: кнопки ниже.
 form-not-optional = Этот вопрос пропустить нельзя. Ответьте на него сейчас или вернитесь к нему позже: черновик сохранится.

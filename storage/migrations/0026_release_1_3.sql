@@ -1,14 +1,18 @@
 -- All changes of release 1.3, by subject. Edit this file until that release; see "Changing the schema" in CONTRIBUTING.md.
 
 -- =============================================================================
--- Papers print every contract and share of output
+-- Forms
 -- =============================================================================
 
--- A form that was begun under a promise of confidence, or on a record that had one, may hold such a value.
-DELETE FROM drafts
-WHERE (answers LIKE '%"confidential"%' AND form IN ('link', 'link_edit', 'organisation', 'organisation_edit'))
-    OR (form = 'link_edit' AND subject IN (SELECT id FROM links WHERE contract_disclosure = 'confidential'))
-    OR (form = 'organisation_edit' AND subject IN (SELECT id FROM organisations WHERE share_disclosure = 'confidential'));
+-- The forms ask other questions now, and an old draft could answer a deciding one unseen.
+DELETE FROM drafts;
+
+-- is_discarded: its form was cancelled. It is kept only for "Bring it back".
+ALTER TABLE drafts ADD COLUMN is_discarded BIGINT NOT NULL DEFAULT 0 CHECK (is_discarded IN (0, 1));
+
+-- =============================================================================
+-- Papers print every contract and share of output
+-- =============================================================================
 
 -- confidential_values.sql has let only two kinds of confidential contracts through: those of ended links, and the
 -- demo's. They move to the link's history, which no paper prints. The dossier still says that there is a contract.

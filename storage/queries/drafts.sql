@@ -5,12 +5,12 @@ SELECT form, subject, step, answers, version, initial_answers, changed_at FROM d
 -- name: find_draft^
 -- Find a person's draft of a form, whether it is open or closed.
 SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts
-WHERE person_id = :person_id AND form = :form AND subject = :subject;
+WHERE person_id = :person_id AND form = :form AND subject = :subject AND is_discarded = 0;
 
 -- name: find_draft_by_version^
 -- Find the draft with the version that a button carries; no row if it has changed since.
 SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts
-WHERE person_id = :person_id AND version = :version;
+WHERE person_id = :person_id AND version = :version AND is_discarded = 0;
 
 -- name: upsert_draft!
 -- Insert or overwrite a draft. To open it, run close_open_draft first: a person can have only one open draft.
@@ -29,10 +29,23 @@ UPDATE drafts SET is_open = 0 WHERE person_id = :person_id AND is_open = 1 AND N
 UPDATE drafts SET is_open = 0
 WHERE person_id = :person_id AND form = :form AND subject = :subject;
 
+-- name: discard_draft!
+-- Hide a draft from all other queries.
+UPDATE drafts SET is_open = 0, is_discarded = 1, changed_at = :now
+WHERE person_id = :person_id AND form = :form AND subject = :subject;
+
+-- name: restore_draft!
+-- Undo discard_draft for the version that a button carries.
+UPDATE drafts SET is_discarded = 0 WHERE person_id = :person_id AND version = :version;
+
+-- name: delete_discarded_drafts!
+-- Delete what a person could still have brought back.
+DELETE FROM drafts WHERE person_id = :person_id AND is_discarded = 1;
+
 -- name: delete_unchanged_drafts!
--- Delete closed drafts that still have only their initial answers.
+-- Delete closed drafts that are discarded, or still have only their initial answers.
 -- Full scan: hourly; a few drafts for each person.
-DELETE FROM drafts WHERE changed_at <= :before AND is_open = 0 AND answers = initial_answers;
+DELETE FROM drafts WHERE changed_at <= :before AND is_open = 0 AND (is_discarded = 1 OR answers = initial_answers);
 
 -- name: delete_form_draft!
 -- Delete a draft in any state.
@@ -40,7 +53,8 @@ DELETE FROM drafts WHERE person_id = :person_id AND form = :form AND subject = :
 
 -- name: list_drafts_for_person
 -- List a person's drafts: the open draft, then the most recently changed first.
-SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts WHERE person_id = :person_id
+SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts
+WHERE person_id = :person_id AND is_discarded = 0
 ORDER BY is_open DESC, changed_at DESC, form, subject;
 
 -- name: find_text_target$

@@ -8,9 +8,7 @@ from operator import attrgetter, itemgetter
 
 from bot.features.home import callbacks, dashboard_sections, my_tasks, standing, views
 from bot.framework.feature import RARE_POSITION, MenuEntry, MenuSection, Task
-from bot.framework.forms.engine import Draft
 from bot.framework.forms.services import find_unfinished_draft
-from bot.framework.forms.views import resume_draft_button
 from bot.framework.menu import SECTION_LABELS, group_tabs, list_entries
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -48,15 +46,10 @@ _NEWCOMER_LABELS = {_SIGN_IN_ENTRY: Text("newcomer-sign-in"), "menu-apply": Text
 
 def menu_screen(request: Request) -> Screen:
     entries = [entry for entry in list_entries(request) if not entry.is_setting]
-    draft = find_unfinished_draft(request)
     if request.has_permission(Permission.READ):
-        menu = _member_menu(request, entries, draft)
-    elif standing.is_newcomer(request):
-        menu = _newcomer_menu(request, entries)
+        menu = _member_menu(request, entries)
     else:
-        menu = screen(_heading(request), buttons=_list_outsider_buttons(entries))
-    if draft is not None:
-        menu = menu.append(views.draft_callout(request, draft))
+        menu = _outsider_menu(request, entries)
     return replace(menu, source=callbacks.ShowMenu())
 
 
@@ -74,6 +67,17 @@ def offer_tasks(request: Request, menu: Screen) -> Screen:
 
 def _heading(request: Request) -> Heading:
     return Heading(request.app.cluster_name, summary=standing.describe(request))
+
+
+def _outsider_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
+    """Return the menu of somebody who has no "My tasks", and so finds a draft here."""
+    if standing.is_newcomer(request):
+        menu = _newcomer_menu(request, entries)
+    else:
+        menu = screen(_heading(request), buttons=_list_outsider_buttons(entries))
+    if draft := find_unfinished_draft(request):
+        return menu.append(views.draft_callout(request, draft))
+    return menu
 
 
 def _newcomer_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
@@ -105,7 +109,7 @@ def _list_outsider_buttons(entries: Sequence[MenuEntry]) -> list[Button]:
     return buttons
 
 
-def _member_menu(request: Request, entries: Sequence[MenuEntry], draft: Draft | None) -> Screen:
+def _member_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
     """Return the menu of a member or an organiser. Setting up the cluster precedes all tasks."""
     tasks = my_tasks.sort_tasks(my_tasks.list_tasks(request))
     show_tasks = Button(Text("menu-tasks"), callbacks.ShowTasks(), count=len(tasks), row=_TASKS_ROW)
@@ -115,7 +119,7 @@ def _member_menu(request: Request, entries: Sequence[MenuEntry], draft: Draft | 
         blocks = [Quoted(*urgent.blocks)]
         buttons = [urgent.primary_button.in_row(_TASKS_ROW), show_tasks]
     elif tasks:
-        blocks = _preview_tasks(request, tasks, draft)
+        blocks = _preview_tasks(request, tasks)
         buttons = [show_tasks.as_primary()]
     else:
         blocks = [Text("menu-no-tasks"), *_preview_events(request)]
@@ -124,15 +128,11 @@ def _member_menu(request: Request, entries: Sequence[MenuEntry], draft: Draft | 
     return screen(_heading(request), *blocks, buttons=buttons)
 
 
-def _preview_tasks(request: Request, tasks: Sequence[Task], draft: Draft | None) -> list[Text]:
-    """Name the first tasks, and count the rest. A draft is shown apart, in the place of one."""
-    count = MAX_PREVIEWS
-    if draft is not None:
-        tasks = [task for task in tasks if task.button != resume_draft_button(draft)]
-        count -= 1
-    previews = [_preview(my_tasks.chat_row(request, task)) for task in tasks[:count]]
-    if len(tasks) > count:
-        previews.append(Text.of("task-more", count=len(tasks) - count))
+def _preview_tasks(request: Request, tasks: Sequence[Task]) -> list[Text]:
+    """Name the first tasks, and count the rest."""
+    previews = [_preview(my_tasks.chat_row(request, task)) for task in tasks[:MAX_PREVIEWS]]
+    if len(tasks) > MAX_PREVIEWS:
+        previews.append(Text.of("task-more", count=len(tasks) - MAX_PREVIEWS))
     return previews
 
 

@@ -47,7 +47,7 @@ class KeepAnswer(StepCallback, tag="fk"):
 
 
 class LeaveForm(StepCallback, tag="fl"):
-    """Close the form without submitting it."""
+    """Close the form, and discard its draft."""
 
 
 class ShowAnswers(StepCallback, tag="fe"):
@@ -78,5 +78,5 @@ class RestartForm(StepCallback, tag="fx"):
     """Delete the draft and start the form again."""
 
 
-class DeleteDraft(StepCallback, tag="fz"):
-    """Delete a draft that was saved for later."""
+class RestoreDraft(StepCallback, tag="fu"):
+    """Bring back a draft that has just been discarded."""

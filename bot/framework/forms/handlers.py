@@ -14,7 +14,7 @@ from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_form
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Capitalised, Heading, Screen, Text
+from bot.framework.screen import Button, Heading, Screen, Text
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.USE_OWN_DATA)
@@ -94,7 +94,6 @@ def keep_answer(request: Request, callback: callbacks.KeepAnswer) -> Screen:
 
 @routes.button(callbacks.LeaveForm, refresh=services.show_open_form)
 def leave_form(request: Request, callback: callbacks.LeaveForm) -> Screen:
-    """Close the form without submitting it; a multi-question draft with changes is saved."""
     return services.leave_draft(request, _get_draft(request, callback))
 
 
@@ -111,7 +110,8 @@ def list_answers(request: Request, callback: callbacks.ShowAnswers) -> Screen:
     draft = _get_draft(request, callback)
     route = services.load_route(request, draft)
     done = Button(Text("form-complete"), callbacks.ResumeForm(draft.subject, draft.form))
-    listing = reviews.answers_screen(request, route.form, draft).append_buttons(done.as_primary())
+    listing = reviews.answers_screen(request, route.form, draft)
+    listing = listing.append_buttons(done.as_primary(), *services.list_previews(request, draft))
     return replace(listing, source=callback, marker=route.marker(request))
 
 
@@ -199,18 +199,11 @@ def restart_form(request: Request, callback: callbacks.RestartForm) -> Screen:
     return services.open_form_with_defaults(request, form, draft.subject)
 
 
-def _confirm_deletion(request: Request, callback: callbacks.DeleteDraft) -> Confirmation:
-    title = request.app.forms[_get_draft(request, callback).form].form.title
-    heading = Heading(Text("form-delete-sure"), summary=Capitalised(title))
-    return Confirmation(
-        [heading, Text("form-answers-will-go")], Text("form-yes-delete"), no=Text("confirm-keep")
-    )
-
-
-@routes.button(callbacks.DeleteDraft, refresh=show_draft, confirm=_confirm_deletion)
-def delete_draft(request: Request, callback: callbacks.DeleteDraft) -> Screen:
-    request.store.drafts.delete(request.actor.id, _get_draft(request, callback))
-    return request.app.show_home(request, None).prepend(Text("form-deleted"))
+@routes.button(callbacks.RestoreDraft, refresh=services.show_open_form)
+def restore_draft(request: Request, callback: callbacks.RestoreDraft) -> Screen:
+    """Undo "Cancel", unless another form has begun since."""
+    request.store.drafts.restore(request.actor.id, callback.version)
+    return services.save_and_show_step(request, _get_draft(request, callback))
 
 
 FEATURE = routes.feature()

@@ -6,6 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from bot.framework.chat_layout.keyboard import MAX_OPTION_ROWS
 from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
 from bot.framework.forms import callbacks, views
 from bot.framework.forms.engine import (
@@ -225,12 +226,18 @@ def picker_screen(
         buttons.append(Button(Text("pick-all"), callbacks.ShowOptions(draft.version)))
     elif len(options) > MAX_ITEMS_PER_PAGE:
         notes.append(Text("pick-several-hint") if takes_many else Text("pick-hint"))
-    return screen(
-        views.prompt_block(request, form, draft, question),
-        Table(only_ids[:MAX_FITTING_SHOWN] or list(options), to_row),
-        Closing(lines(*notes)),
-        buttons=buttons,
-    )
+    prompt = views.prompt_block(request, form, draft, question)
+    listing = Table(only_ids[:MAX_FITTING_SHOWN] or list(options), to_row)
+    if takes_many or len(options) > MAX_OPTION_ROWS:
+        return screen(prompt, listing, Closing(lines(*notes)), buttons=buttons)
+    answers = [_as_button(to_row(option_id)) for option_id in listing.items]
+    return screen(prompt, Closing(lines(*notes)), buttons=answers + buttons)
+
+
+def _as_button(row: Row) -> Button:
+    """Return an option with its name on the button. If one is too long, all become numbers."""
+    button = Button(Text.of("as-is", text=row.title), row.link)
+    return button.as_option(is_chosen=bool(row.is_chosen))
 
 
 def _navigation_buttons(
@@ -242,9 +249,7 @@ def _navigation_buttons(
         buttons.append(_done_button(draft))
     elif question.optional:
         buttons.append(Button(Text("pick-none"), callbacks.SkipQuestion(draft.version)))
-    if views.can_step_back(form, draft):
-        buttons.append(views.back_button(draft))
-    return [*buttons, views.leave_button(form, draft)]
+    return buttons + views.list_exits(form, draft)
 
 
 def _done_button(draft: Draft) -> Button:

@@ -146,6 +146,8 @@ def _list_buttons(
         mend = Button(label, callbacks.EditAnswer(draft.version, review.refused_key))
         buttons = [mend.as_primary().chat_only()]
     submit, *others = buttons
+    if not form.has_single_question:  # a chat has them with the list of answers
+        others = [button.not_in_chat() for button in others]
     keyboard = [submit.in_row(1), *(button.in_row(2) for button in others)]
     keyboard += _list_edit_buttons(form, draft, review)
     keyboard += [button.in_row(button.row or 1) for button in review.buttons(draft)]

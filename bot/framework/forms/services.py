@@ -257,11 +257,15 @@ def show_confirmation(request: Request, draft: Draft) -> Screen:
 
 
 def _submit_buttons(request: Request, draft: Draft) -> list[Button]:
-    buttons = [submit_button(request, draft)]
-    if email_preview.is_offered(request, draft):
-        submit = SubmitForm(draft.version, draft.subject, draft.form)
-        buttons.append(email_preview.preview_button(request.app.renderer.codec, submit))
-    return buttons
+    return [submit_button(request, draft), *list_previews(request, draft)]
+
+
+def list_previews(request: Request, draft: Draft) -> list[Button]:
+    """Return the button "Preview the email", if the user may see one of this form."""
+    if not email_preview.is_offered(request, draft):
+        return []
+    submit = SubmitForm(draft.version, draft.subject, draft.form)
+    return [email_preview.preview_button(request.app.renderer.codec, submit)]
 
 
 def submit_button(request: Request, draft: Draft) -> Button:
@@ -523,19 +527,14 @@ def show_open_form(request: Request) -> Screen:
 
 
 def leave_draft(request: Request, draft: Draft) -> Screen:
-    """Close a form without submitting it.
+    """Discard a draft, and offer to bring it back.
 
-    A single-question draft is deleted and its subject is shown. For other forms the home screen is
-    shown, and the draft is saved for later if it has changes.
+    If it has at most one answer to lose, its subject is shown instead.
     """
     route = load_route(request, draft)
-    if route.form.has_single_question or (route.form.has_defaults and not draft.has_changes):
+    if route.form.has_single_question or not draft.has_changes:
         request.store.drafts.delete(request.actor.id, draft)
         return _show_subject(request, draft)
-    if draft.has_changes:
-        request.store.drafts.leave(request.actor.id, draft)
-        status = Text("form-saved")
-    else:
-        request.store.drafts.delete(request.actor.id, draft)
-        status = Text("form-left-empty")
-    return request.app.show_home(request, None).prepend(status)
+    request.store.drafts.discard(request.actor.id, draft, request.now)
+    discarded = views.discarded_screen(route.form, draft, _show_subject(request, draft).source)
+    return discarded.marked(route.marker(request))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from bot.framework.callbacks import Callback
 from bot.framework.forms import callbacks, engine, text_keys
 from bot.framework.forms.engine import Draft, Form, Question
 from bot.framework.i18n import refusal_text
@@ -131,8 +132,18 @@ def saved_draft_screen(form: Form, draft: Draft) -> Screen:
     return screen(Heading(Text("form-draft-found"), summary=summary), buttons=buttons)
 
 
+def discarded_screen(form: Form, draft: Draft, subject: Callback | None) -> Screen:
+    """Answer "Cancel". `subject` is the page from which the form was opened."""
+    title = Text("form-left-as-it-was") if form.is_edit else Text("form-discarded")
+    summary = Text.of("form-nothing-sent", form=Capitalised(form.title))
+    buttons = [Button(Text("form-restore"), callbacks.RestoreDraft(draft.version))]
+    if subject:
+        buttons.append(Button(Text("form-close"), subject).as_back())
+    return screen(Heading(title, summary=summary), buttons=buttons)
+
+
 def delete_draft_button(draft: Draft) -> Button:
-    return Button(Text("form-delete"), callbacks.DeleteDraft(draft.version))
+    return Button(Text("form-delete"), callbacks.LeaveForm(draft.version))
 
 
 def resume_draft_button(draft: Draft) -> Button:
@@ -178,9 +189,7 @@ def _question_buttons(
             label = text_keys.choice_label(question, choice)
             button = _answer_button(draft, label, choice)
             buttons.append(replace(button, hint=question.choice_hints.get(choice)))
-    if draft.answers.get(draft.step):
-        return buttons + _navigation_with_answer(form, draft, question)
-    return buttons + _navigation_without_answer(form, draft, question)
+    return buttons + _list_navigation(form, draft, question)
 
 
 def _answer_button(draft: Draft, label: Text, value: str) -> Button:
@@ -193,30 +202,29 @@ def suggestion_labels(question: Question, draft: Draft) -> list[tuple[str, Text]
     return [(f"#{index}", label) for index, (label, _) in enumerate(answers)]
 
 
-def _navigation_without_answer(form: Form, draft: Draft, question: Question) -> list[Button]:
-    """Return "Back", "Skip" and "Cancel", as far as they apply."""
+def _list_navigation(form: Form, draft: Draft, question: Question) -> list[Button]:
+    """Return the buttons that keep, remove or skip the answer, and those that lead away."""
+    has_answer = bool(draft.answers.get(draft.step))
     buttons = []
-    if can_step_back(form, draft):
-        buttons.append(back_button(draft))
-    # The text of a message is skipped by sending a file instead.
-    if question.optional and question.input_kind is not engine.InputKind.FORMATTED:
-        buttons.append(Button(Text("form-skip"), callbacks.SkipQuestion(draft.version)))
-    buttons.append(leave_button(form, draft))
-    return buttons
+    if has_answer and not engine.is_reopened(form, draft):
+        buttons.append(Button(Text("form-keep"), callbacks.KeepAnswer(draft.version)))
+    skip = callbacks.SkipQuestion(draft.version)
+    if question.optional and has_answer:
+        buttons.append(Button(Text("form-remove"), skip))
+    elif question.optional and question.input_kind is not engine.InputKind.FORMATTED:
+        # The text of a message is skipped by sending a file instead.
+        buttons.append(Button(Text("form-skip"), skip))
+    return buttons + list_exits(form, draft)
 
 
-def _navigation_with_answer(form: Form, draft: Draft, question: Question) -> list[Button]:
-    """Return the buttons that keep or remove the present answer, and those that lead away."""
-    if form.has_single_question:
-        buttons = [Button(Text("form-keep"), callbacks.LeaveForm(draft.version))]
-    else:
-        buttons = [Button(Text("form-keep"), callbacks.KeepAnswer(draft.version))]
-    if question.optional:
-        buttons.append(Button(Text("form-remove"), callbacks.SkipQuestion(draft.version)))
-    if form.has_single_question:
-        return buttons
+def list_exits(form: Form, draft: Draft) -> list[Button]:
+    """Return "Back" and "Cancel", as far as they apply.
 
-    if can_step_back(form, draft) and not engine.is_complete(form, draft):
-        buttons.append(back_button(draft))
-    buttons.append(leave_button(form, draft))
-    return buttons
+    A question that was reopened from the review has only "Back": there, "Cancel" would be read as
+    cancelling the correction, and would discard everything.
+    """
+    if not can_step_back(form, draft):
+        return [leave_button(form, draft)]
+    if engine.is_reopened(form, draft):
+        return [back_button(draft)]
+    return [back_button(draft), leave_button(form, draft)]

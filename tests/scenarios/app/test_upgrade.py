@@ -26,14 +26,15 @@ from bot.features.meetings.hall.callbacks import CloseInHall, EnterPaperCount
 from bot.features.minutes.callbacks import SignMinutes
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
-from bot.framework.forms.callbacks import KeepAnswer, PickOption, ResumeForm, SubmitForm
+from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile, ShowHistory
 from bot.framework.request import Context, Request
 from bot.runtime.workers.monitor import find_current_problems
 from bot.sandbox.demo import cluster as demo
 from storage.store import Store
-from tests.support.records.clients import ChatClient, open_chat
+from tests.support.labels import ru
+from tests.support.records.clients import open_chat
 from tests.support.releases.activity import (
     CHAIR,
     SECOND_SECRETARY,
@@ -80,7 +81,7 @@ async def test_open_work_is_finished_and_everything_verifies(upgraded: World):
     assert QUEUED_TEXT in world.screen(CHAIR)
     assert_queued_email_arrived(world)
 
-    await submit_drafts(world)
+    await press_send_under_old_draft(world)
     await sign_waiting_minutes(world)
     for ballot in open_ballots:
         await vote(world, ballot)
@@ -321,33 +322,15 @@ def count_documents(world: World) -> int:
     return sum(bool(message.get("document")) for message in world.messages(SECRETARY))
 
 
-async def submit_drafts(world: World) -> None:
-    """Press "Send" under the open draft as the old version showed it; then resume the others."""
+async def press_send_under_old_draft(world: World) -> None:
+    """The forms have changed, so the upgrade drops the drafts, and their buttons send nothing."""
     codec = world.app.context.renderer.codec
     old_buttons = map(codec.find, list_old_buttons(world, SECOND_SECRETARY))
     [submit] = [button for button in old_buttons if isinstance(button, SubmitForm)]
     await world.all_trigger({SECOND_SECRETARY: submit})
     await deliver_queue(world)
-    assert any("начатый до обновления" in each["text"] for each in world.messages(CHAIR))
-
-    chat = await open_chat(world, SECOND_SECRETARY)
-    drafts = await chat.read(lambda r: r.store.drafts.list_for_person(r.actor.id))
-    assert drafts
-    for draft in drafts:
-        await chat.send(ResumeForm(draft.subject, draft.form))
-        if draft.form == "legal_forms":  # it was left at its first question
-            await chat.press(PickOption, option=1)
-            await chat.press(PickOption, option=2)
-            await chat.press(KeepAnswer)
-        await chat.press(SubmitForm)
-    assert await chat.read(lambda r: r.store.drafts.list_for_person(r.actor.id)) == []
-
-    [applicant] = [each.person for each in demo.load_participants() if each.status == "draft"]
-    await world.says(applicant, "Анна Демидова, директор", "+7 913 123-45-67")
-    chat = ChatClient(world, applicant)
-    await chat._read_chat()
-    await chat.press(SubmitForm)
-    assert await chat.find_draft() is None
+    assert world.alert(SECOND_SECRETARY) == ru("form-out-of-date")
+    assert not any("начатый до обновления" in each["text"] for each in world.messages(CHAIR))
 
 
 async def sign_waiting_minutes(world: World) -> None:

@@ -122,8 +122,7 @@ async def test_primary_and_destructive_buttons_are_coloured(world: World) -> Non
     await add_voters(world, 1, 2)
     await compose_vote(world)
     assert styles(world, ORGANISER) == {ru("form-send-absentee_vote"): "primary"}
-    await world.says(ORGANISER, "/menu")
-    await world.presses(ORGANISER, ru("form-delete"))
+    await world.presses(ORGANISER, ru("form-send-absentee_vote"), ru("record-delete"))
     assert list(styles(world, ORGANISER).values()) == ["danger"]
 
 

@@ -124,7 +124,7 @@ async def test_every_registration_step_is_idempotent(
     for step in steps:
         await _assert_redelivery_has_no_effect(world, step)
     await world.says(APPLICANT, "/menu")
-    await world.presses(APPLICANT, ru("newcomer-apply"), ru("form-delete"), ru("form-yes-delete"))
+    await world.presses(APPLICANT, ru("newcomer-apply"), ru("form-delete"))
     await world.says(APPLICANT, "/menu")
     await fill_application(world)
     world.clock.tick(minutes=1)  # stay within the limit of actions per minute

@@ -196,7 +196,7 @@ async def test_reinstated_organiser_can_resume_the_draft(world: World) -> None:
     await remove_organiser(world, ORGANISER)
     await world.presses(ORGANISER, ru("form-send-action_item"))
     await add_organiser(world, ORGANISER)
-    await world.says(ORGANISER, "/menu")
+    await world.says(ORGANISER, "/desk")
     assert "Каталог участников" in await world.presses(ORGANISER, ru("form-resume"))
     await world.presses(ORGANISER, ru("form-send-action_item"))
     assert await world.rows("SELECT COUNT(*) FROM action_items") == [(1,)]

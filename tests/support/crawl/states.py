@@ -118,8 +118,9 @@ STATES = (
         sql="""INSERT INTO jobs (id, kind, key, due_at, not_before, state, finished_at)
             VALUES (9000, 'update poll members', '999', 0, 0, 'failed', 0)""",
     ),
-    State([forms.RestartForm, forms.DeleteDraft], _FIND_DRAFT),
+    State([forms.RestartForm], _FIND_DRAFT),
+    State([forms.RestoreDraft], [*_FIND_DRAFT, forms.LeaveForm]),
     State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
-    State([Confirm], [*_FIND_DRAFT, forms.DeleteDraft]),
+    State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
     *collect_items("crawl", "STATES"),
 )

@@ -20,7 +20,7 @@ from structlog.testing import capture_logs
 
 from bot.framework.callbacks import Callback, ShowPage
 from bot.framework.confirmation import Confirm
-from bot.framework.forms.callbacks import DeleteDraft, ResumeForm, StepCallback, SubmitForm
+from bot.framework.forms.callbacks import LeaveForm, ResumeForm, StepCallback, SubmitForm
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Sender
 from bot.lib.address import TELEGRAM, Address, telegram_address
@@ -212,7 +212,7 @@ class Cluster:
             assert submit, f"{form.form_name} asks for more: {reply.rendered.html}"
             reply = self.press(user, submit)
         if self._find_form(reply):
-            self.press(user, DeleteDraft(self.find_button(reply, StepCallback).version))
+            self.press(user, LeaveForm(self.find_button(reply, StepCallback).version))
         return reply
 
     def _find_form(self, reply: Reply) -> ResumeForm | None:

@@ -185,7 +185,7 @@ async def test_a_comment_that_was_never_sent_stops_taking_messages_and_is_kept(c
     assert "Взнос велик" not in await cluster.says(FIRST, "Опаздываю на полчаса")
     assert ru("inbox-send") in cluster.labels(FIRST)
 
-    await cluster.says(FIRST, "/menu")
+    await cluster.says(FIRST, "/desk")
     card = await cluster.presses(FIRST, ru("form-resume"), ru("form-send-comment"))
     assert "И срок мал" in card
     assert "Опаздываю" not in card

@@ -163,7 +163,7 @@ async def test_form_offers_only_majorities_that_are_stricter(cluster: World):
     await compose_vote(cluster)
     await cluster.presses_keys(ORGANISER, "label-ballot_majority")
 
-    keys = ("ballot-majority-body", "ballot-majority-unanimous", "form-keep", "form-cancel")
+    keys = ("ballot-majority-body", "ballot-majority-unanimous", "form-back")
     assert cluster.labels(ORGANISER) == [ru(key) for key in keys]
 
 

@@ -50,7 +50,7 @@ async def test_draft_can_be_deleted_from_tasks(world: World) -> None:
     await world.says(users.ORGANISER, "Совет кластера")
     assert "черновик\nСозыв собрания" in await world.says(users.ORGANISER, "/desk")
     assert world.keyboard(users.ORGANISER)[1] == ["2. Продолжить", "2. Удалить"]
-    await world.presses(users.ORGANISER, ru("task-delete"), ru("form-yes-delete"))
+    await world.presses(users.ORGANISER, ru("task-delete"))
     assert "черновик" not in await world.says(users.ORGANISER, "/desk")
 
 

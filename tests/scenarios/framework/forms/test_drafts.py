@@ -37,15 +37,35 @@ async def test_draft_can_be_resumed_after_any_command(world: World, command: str
 
 
 @pytest.mark.essential
-async def test_cancel_saves_the_draft(world: World) -> None:
+async def test_cancel_discards_the_draft_and_offers_it_back(world: World) -> None:
+    prompt = await fill_application_until(world, "name")
+    assert ru("form-discarded") in await world.presses(APPLICANT, ru("form-cancel"))
+    assert "никому не ушло" in await world.says(APPLICANT, "Анна Демидова")
+    assert ru("task-draft") not in await world.says(APPLICANT, "/menu")
+    await world.presses(APPLICANT, ru("form-restore"))
+    assert prompt in [message["text"] for message in world.messages(APPLICANT)]
+    assert "телефон" in await world.says(APPLICANT, "Анна Демидова")
+
+
+async def test_a_discarded_draft_is_gone_once_another_form_begins(world: World) -> None:
     await fill_application_until(world, "name")
-    assert "Отменено" in await world.says(APPLICANT, "/cancel")
-    assert ru("task-draft") in world.screen(APPLICANT)
-    prompt = await world.presses(APPLICANT, ru("form-resume"))
-    assert "Как вас зовут" in prompt
-    reply = await world.presses(APPLICANT, ru("form-cancel"))
-    assert "ответы сохранены в черновике" in reply
-    assert await world.presses(APPLICANT, ru("form-resume")) == prompt
+    await world.presses(APPLICANT, ru("form-cancel"))
+    answer = world.messages(APPLICANT)[-1]
+    await world.says(APPLICANT, "/menu")
+    assert "Какой ИНН" in await world.presses(APPLICANT, ru("newcomer-apply"))
+    world.telegram.press(APPLICANT, answer["message_id"], answer["buttons"][0][0]["data"])
+    await world.settle()
+    assert "Эта кнопка устарела" in world.alert(APPLICANT)
+    assert await world.rows("SELECT answers = initial_answers FROM drafts") == [(1,)]
+
+
+async def test_a_members_draft_is_a_task_and_never_the_menus_blue_button(world: World) -> None:
+    await register_organisers(world)
+    prompt = await start_meeting_form(world)
+    await world.says(users.ORGANISER, "/menu")
+    assert ru("form-resume") not in await world.all_labels(users.ORGANISER)
+    await world.says(users.ORGANISER, "/desk")
+    assert await world.presses(users.ORGANISER, ru("form-resume")) == prompt
 
 
 async def test_draft_in_english(world: World) -> None:
@@ -146,7 +166,9 @@ async def test_revisited_answer_can_be_left_unchanged(world: World) -> None:
         APPLICANT, ru("cluster-role-supplier"), "Анна Демидова", "+7 383 000-00-02"
     )
     assert "+7 383 000-00-02" in await world.presses(APPLICANT, ru("label-applicant_phone"))
-    assert review.endswith(await world.says(APPLICANT, ru("form-keep")))
+    assert world.labels(APPLICANT)[-1] == ru("form-back")
+    assert ru("form-cancel") not in world.labels(APPLICANT)
+    assert review.endswith(await world.says(APPLICANT, ru("form-back")))
 
 
 async def test_form_without_answers_leaves_no_draft(world: World) -> None:
@@ -192,7 +214,7 @@ async def test_several_fields_can_be_edited_at_review(world: World) -> None:
     ):
         assert line in review
     assert await world.presses(APPLICANT, ru("label-applicant_inn")) != review
-    assert await world.presses(APPLICANT, ru("form-keep")) == review
+    assert await world.presses(APPLICANT, ru("form-back")) == review
     assert "№ 1" in await world.presses(APPLICANT, ru("form-send-application"))
 
 
@@ -242,7 +264,7 @@ async def test_two_drafts_of_one_person_are_independent(world: World) -> None:
     assert ru("application-status-refused") in await world.presses(
         users.ORGANISER, ru("form-send-application_refusal")
     )
-    await world.says(users.ORGANISER, "/menu")
+    await world.says(users.ORGANISER, "/desk")
     assert await world.presses(users.ORGANISER, ru("form-resume")) == own_prompt
 
 
@@ -273,9 +295,9 @@ async def test_saved_draft_can_be_deleted(world: World) -> None:
     await start_and_consent(world, APPLICANT)
     await world.presses(APPLICANT, ru("newcomer-apply"))
     await world.says(APPLICANT, users.participant(3).inn)
-    assert "ответы сохранены в черновике" in await world.says(APPLICANT, ru("form-cancel").lower())
-    assert "Удалить черновик?\nЗаявка" in await world.presses(APPLICANT, ru("form-delete"))
-    assert "Черновик удалён" in await world.presses(APPLICANT, ru("form-yes-delete"))
+    await world.says(APPLICANT, "/menu")
+    assert "Черновик удалён\nЗаявка" in await world.presses(APPLICANT, ru("form-delete"))
+    await world.says(APPLICANT, "/menu")
     assert ru("form-resume") not in await world.all_labels(APPLICANT)
 
 

@@ -48,7 +48,7 @@ async def test_review_can_be_submitted_after_opening_another_screen(world: World
         await restarted.app.close()
 
 
-async def test_older_form_is_in_the_menu_when_the_newer_one_ends(
+async def test_older_form_is_a_task_when_the_newer_one_ends(
     world: World,
 ) -> None:
     await interrupt_organiser_form(world)
@@ -57,7 +57,7 @@ async def test_older_form_is_in_the_menu_when_the_newer_one_ends(
     assert ru("application-status-refused") in await world.presses(
         ORGANISER, ru("form-send-application_refusal")
     )
-    await world.says(ORGANISER, "/menu")
+    await world.says(ORGANISER, "/desk")
     await world.presses(ORGANISER, ru("form-resume"))
     assert PLACE_PROMPT in await world.says(ORGANISER, "02.04.2026 10:00")
 

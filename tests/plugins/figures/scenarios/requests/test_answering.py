@@ -133,7 +133,7 @@ async def test_a_number_is_asked_again_if_its_unit_changes_meanwhile(cluster: Wo
     assert await read_values(cluster) == {}
 
     await press(cluster, FIRST, GiveFigures(1, 0))
-    await cluster.presses(FIRST, ru("form-resume"), ru("form-keep"))
+    await cluster.presses(FIRST, ru("form-resume"), ru("form-back"))
     await cluster.execute("UPDATE register_columns SET unit = 'тыс. руб.' WHERE id = 1")
     assert "Выручка за 2025 год, тыс. руб." in await cluster.presses(FIRST, SEND)
     assert await read_values(cluster) == {}
