@@ -50,6 +50,8 @@ class EmailPreview:
 
     job: str = ""
     """The kind of job that sends the message, if the handler may leave that for later."""
+    further_job: str = ""
+    """The kind of a second such job."""
     when: Callable[[Request, Draft], bool] = lambda _request, _draft: True
     """Whether a form sends anything. A page without a review asks before it has the answers."""
     no_email_key: str = "email-preview-nobody"
@@ -112,12 +114,14 @@ def rolled_back(request: Request) -> Iterator[None]:
         raise _RollBackError
 
 
-def run_with_job(request: Request, job_kind: str, send: Callable[[], T]) -> T:
-    """Call `send`, then the jobs of this kind that it schedules. Only for use in `rolled_back`."""
+def run_with_jobs(request: Request, preview: EmailPreview, send: Callable[[], T]) -> T:
+    """Call `send`, then those of the preview's jobs that it schedules. Only for `rolled_back`."""
     store = request.store
-    store.jobs.cancel_all(job_kind, request.now)  # those of other records must not run below
+    # Those of other records must not run below.
+    store.jobs.cancel_all(preview.job, request.now)
+    store.jobs.cancel_all(preview.further_job, request.now)
     result = send()
-    for job in store.jobs.list_waiting(job_kind):
+    for job in store.jobs.list_waiting(preview.job) + store.jobs.list_waiting(preview.further_job):
         context = JobContext(
             job.due_at, store, request.app, job.key, job.due_at, rehearsed=request.rehearsed
         )
@@ -134,7 +138,7 @@ def _list_deliveries(
     """
     store = request.store
     last_id = store.emails.find_last_delivery_id()
-    run_with_job(request, preview.job, send)
+    run_with_jobs(request, preview, send)
 
     deliveries = []
     for delivery in store.emails.list_deliveries_after(last_id):

@@ -235,8 +235,8 @@ class FormRoute:
     """
     subject: Callable[[int], ObjectIds] = lambda _subject: {}
     """Unpacks `Draft.subject` into ids, whose policies apply at every step."""
-    warning: Callable[[Request, Draft], Review | Text] | None = None
-    """Returns the wording of the review screen: what submitting will do, and to whom."""
+    warning: Callable[[Request, Draft], Review | Text | Screen] | None = None
+    """Returns the review's wording (what submitting will do, and to whom), or its whole screen."""
     is_reviewed_on_page: bool = True
     """False if `warning` is only for the chat, and a page submits at once."""
     marker: Callable[[Request], Marker | None] = lambda _request: None

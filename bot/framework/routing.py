@@ -39,6 +39,7 @@ from bot.framework.forms.subjects import pack_callback, unpack_callback
 from bot.framework.permissions import Permission
 from bot.framework.policies import keep_id, object_ids
 from bot.framework.records import access, editing, email_previews
+from bot.framework.records import reviews as record_reviews
 from bot.framework.records.declaration import RecordType, marker_of
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
@@ -458,8 +459,7 @@ def _declare(record_type: RecordType[Any]) -> Feature:
         submit=partial(editing.save_edit, record_type),
         initial=partial(editing.initial_answers, record_type),
         checks=conflict_checks,
-        warning=partial(editing.review_edit, record_type),
-        is_reviewed_on_page=False,
+        warning=partial(record_reviews.review_edit, record_type),
         email_preview=email_previews.for_edit(record_type),
     )
     forms = [edit]
@@ -467,7 +467,7 @@ def _declare(record_type: RecordType[Any]) -> Feature:
         cancel = form_route(
             editing.cancel_form(record_type),
             submit=partial(editing.submit_cancellation, record_type),
-            warning=partial(editing.describe_cancellation, record_type),
+            warning=partial(record_reviews.review_cancellation, record_type),
             email_preview=email_previews.for_cancellation(record_type),
         )
         forms.append(cancel)

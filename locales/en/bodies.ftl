@@ -136,7 +136,7 @@ body-cancelling = Dissolving a body
 question-body_reason = <b>Why is the body being dissolved?</b>
 
     Its meetings and minutes stay, and all participants can see the reason.
-body-cancel-sure = <b>Dissolve “{ $title }”?</b>
+body-cancel-sure = Dissolve “{ $title }”?
 body-cancel-yes = Yes, dissolve
 body-cancelled = The body is dissolved.
 body-cancelled-by = Dissolved { $at }, { $name }

@@ -29,12 +29,27 @@ record-editing = { $kind }: editing
 record-save = Save
 record-saved = Saved.
 record-saved-to-tell = Saved. Recipients will get one message about all your changes, 10 minutes after the last of them.
-label-record_tell = Notify
-question-record_tell = <b>Tell recipients of this change</b>
-
-    Otherwise chat messages are corrected silently, and emails stay as they were. If the files change, the message is sent again in any case.
+record-edit-sure = <b>{ $title }: save the change?</b>
+record-change = <b>{ $label }</b>
+    It was: <s>{ $old }</s>
+    It will be: { $new }
+record-goes = { $count ->
+        [one] { $count } person
+       *[other] { $count } people
+    } will get this message:
+record-correction-goes = The correction goes to { $count ->
+        [one] { $count } person
+       *[other] { $count } people
+    }, in 10 minutes:
+record-tell-of-notice = <b>Tell them of the correction?</b> The text changes at once in their chats. Unless we tell them, those on email keep the old one.
+record-tell-of-card = <b>Tell them of the correction?</b> Unless we tell them, only those who open the card will see it. Those on email keep the old text.
+record-save-and-tell = Correct it and tell them
+record-save-silently = Correct it without telling
+record-outdated-emails = ⚠️ { $count ->
+        [one] { $count } recipient has
+       *[other] { $count } recipients have
+    } the old text by email: the correction was not sent.
 record-changes-told-at = The message about the changes goes at { $time }.
-record-always-told = Recipients are told in any case, 10 minutes after you change any of: { $fields }.
 record-changed-meanwhile = <b>Somebody else has just changed “{ $label }”.</b> Keep the new value or answer again. Your version: { $yours }
 record-fixed-meanwhile = <b>“{ $label }” can no longer be changed,</b> so your version was not taken: { $yours }
 record-changed = Changed: { $title }
@@ -82,8 +97,8 @@ record-cancel = Withdraw
 record-cancelling = { $kind }: withdrawal
 question-record_reason = <b>Why are you withdrawing it?</b>
 
-    Somebody has already responded, so it stays on record, and recipients will see the reason.
-record-cancel-sure = <b>Withdraw “{ $title }”?</b>
+    It stays on record, and recipients will see the reason.
+record-cancel-sure = Withdraw “{ $title }”?
 record-cancel-yes = Yes, withdraw
 record-reason = Reason: { $reason }
 record-cancelled = Withdrawn.

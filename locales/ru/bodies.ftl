@@ -138,7 +138,7 @@ body-cancelling = Роспуск органа
 question-body_reason = <b>Почему орган распускается?</b>
 
     Его собрания и протоколы останутся, а причину увидят все участники.
-body-cancel-sure = <b>Распустить «{ $title }»?</b>
+body-cancel-sure = Распустить «{ $title }»?
 body-cancel-yes = Да, распустить
 body-cancelled = Орган распущен.
 body-cancelled-by = Распущен { $at }, { $name }

@@ -29,12 +29,29 @@ record-editing = { $kind }: правка
 record-save = Сохранить
 record-saved = Сохранено.
 record-saved-to-tell = Сохранено. Получателям придёт одно сообщение обо всех правках, через 10 минут после последней.
-label-record_tell = Уведомить
-question-record_tell = <b>Сообщить получателям о правке</b>
-
-    Иначе текст в чатах исправится без уведомления, а письма останутся прежними. Если изменить файлы, сообщение в любом случае придёт заново.
+record-edit-sure = <b>{ $title }: сохранить правку?</b>
+record-change = <b>{ $label }</b>
+    Было: <s>{ $old }</s>
+    Станет: { $new }
+record-goes = Это сообщение { $count ->
+        [one] получит { $count } человек
+        [few] получат { $count } человека
+       *[other] получат { $count } человек
+    }:
+record-correction-goes = Сообщение о правке { $count ->
+        [one] получит { $count } человек
+        [few] получат { $count } человека
+       *[other] получат { $count } человек
+    }, через 10 минут:
+record-tell-of-notice = <b>Сообщить о правке?</b> В чатах текст изменится сразу. Без сообщения у тех, кто получил письмо, останется прежний текст.
+record-tell-of-card = <b>Сообщить о правке?</b> Без сообщения её увидит только тот, кто откроет карточку. В письмах останется прежний текст.
+record-save-and-tell = Исправить и сообщить
+record-save-silently = Исправить без сообщения
+record-outdated-emails = ⚠️ У { $count } { $count ->
+        [one] получателя
+       *[other] получателей
+    } в письме остался прежний текст: о правке не сообщали.
 record-changes-told-at = Сообщение о правках уйдёт в { $time }.
-record-always-told = Получатели в любом случае узнают через 10 минут, если изменить одно из полей: { $fields }.
 record-changed-meanwhile = <b>Поле «{ $label }» только что изменил кто-то другой.</b> Оставьте новое значение или ответьте ещё раз. Ваш вариант: { $yours }
 record-fixed-meanwhile = <b>Поле «{ $label }» уже нельзя изменить,</b> поэтому ваш вариант не учтён: { $yours }
 record-changed = Исправлено: { $title }
@@ -82,8 +99,8 @@ record-cancel = Отозвать
 record-cancelling = { $kind }: отзыв
 question-record_reason = <b>Почему отзываете?</b>
 
-    Уже есть ответы, поэтому запись останется, а причину увидят получатели.
-record-cancel-sure = <b>Отозвать «{ $title }»?</b>
+    Запись останется, а причину увидят получатели.
+record-cancel-sure = Отозвать «{ $title }»?
 record-cancel-yes = Да, отозвать
 record-reason = Причина: { $reason }
 record-cancelled = Отозвано.

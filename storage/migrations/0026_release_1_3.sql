@@ -27,6 +27,13 @@ ALTER TABLE links DROP COLUMN contract_disclosure;
 ALTER TABLE organisations DROP COLUMN share_disclosure;
 
 -- =============================================================================
+-- Corrections
+-- =============================================================================
+
+-- An edit that was saved without telling the recipients, so that their emails keep the old value.
+ALTER TABLE changes ADD COLUMN is_untold BIGINT NOT NULL DEFAULT 0 CHECK (is_untold IN (0, 1));
+
+-- =============================================================================
 -- The inbox
 -- =============================================================================
 

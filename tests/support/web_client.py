@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 
     from bot.channels.email.rendering import OutgoingEmail
     from bot.lib.address import Address
+from tests.support.labels import SAVE_KEYS, ru
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import World
 
@@ -163,6 +164,14 @@ class WebClient:
         """Change these fields of the page's form and submit it."""
         assert values.keys() <= self.input_form.inputs.keys()
         return await self.submits(self.input_form, **values)
+
+    async def saves(self, **values: str) -> str:
+        """Change these fields of an edit, and confirm its review, telling as few as it allows."""
+        await self.fills(**values)
+        for key in SAVE_KEYS:
+            if any(form.label == ru(key) for form in self.forms):
+                return await self.presses(ru(key))
+        return self.text
 
     async def attaches(self, *names: str, content: bytes = b"%PDF-1.7", **values: str) -> str:
         """Submit files with these names, all with the same content, in the first file field."""

@@ -33,7 +33,7 @@ from storage.database import Database
 from storage.store import Store
 from tests.support import engines
 from tests.support.extended_telegram import ExtendedTelegram
-from tests.support.labels import has_text
+from tests.support.labels import SAVE_KEYS, has_text
 
 TOKEN = "4200000000:AAtest-token-of-the-stand-in-opens-nothing"
 TELEGRAM_STATE_ATTRIBUTES = ("data", "log", "accepted_messages", "faults", "rate_limits")
@@ -245,6 +245,14 @@ class World(ChatDriver):
         """Return those of `messages` with this text in the world's language; see `has_text`."""
         messages = self.messages(user_id)
         return [each for each in messages if has_text(each["text"], key, self.language, **values)]
+
+    async def _find_button(self, user_id: int, label: str) -> tuple[int, str]:
+        """Let "Save" stand for the button of an edit's review that tells as few as it allows."""
+        if label == button_label(self, "record-save"):
+            offered = set(self.labels(user_id))
+            labels = (button_label(self, key) for key in SAVE_KEYS)
+            label = next((each for each in labels if each in offered), label)
+        return await super()._find_button(user_id, label)
 
     def find_message_with_button(self, user_id: int, label: str) -> int:
         """Return the id of the newest message that shows a button containing `label`."""

@@ -219,8 +219,8 @@ class WebActions:
         screens = self.pages.screens
         path = form_path(draft.form, draft.subject)
         access = (await self.pages.read_as(visitor, basic_viewer)).access
-        reply = await self.pages.read_as(
-            visitor, partial(without_chat_step, draft=draft, reply=reply)
+        reply = await self.pages.dispatcher.rehearse_as(
+            visitor.sender, partial(without_chat_step, draft=draft, reply=reply)
         )
         if not origin and (previous := screens.find(visitor.session_key, access, path)):
             origin = previous.origin

@@ -67,6 +67,13 @@ class SubmitForm(StepCallback, tag="fd"):
     form_name: Annotated[str, 28]
 
 
+class SubmitSilently(StepCallback, tag="fn"):
+    """Like `SubmitForm`, for an edit of which the recipients are not to be told."""
+
+    form_subject: int
+    form_name: Annotated[str, 28]
+
+
 class ResumeForm(Callback, tag="fr"):
     """Show a draft's current step. It has no version, and so works as long as the draft exists."""
 

@@ -21,6 +21,9 @@ HIDDEN_KEY = "hidden"
 PRESET_KEY = "preset"
 """The entry of `Draft.answers` that only code fills in, and that is submitted with the answers."""
 
+SILENT_KEY = "silent"
+"""The entry of `Draft.answers` of an edit that is submitted by "Correct it without telling"."""
+
 REVIEW_STEP = "review"
 """The step after the last question, where the user checks the answers before submitting."""
 

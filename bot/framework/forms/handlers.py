@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import FormRoute
@@ -129,7 +130,9 @@ def edit_answer(request: Request, callback: callbacks.EditAnswer) -> Screen:
     return services.continue_form(request, draft)
 
 
-def show_draft_or_subject(request: Request, callback: callbacks.SubmitForm) -> Screen:
+def show_draft_or_subject(
+    request: Request, callback: callbacks.SubmitForm | callbacks.SubmitSilently
+) -> Screen:
     """Answer an outdated submit button: show the draft if it still exists, else its subject."""
     route = authorise_form(request, callback.form_name, callback.form_subject)
     draft = request.store.drafts.find(request.actor.id, callback.form_name, callback.form_subject)
@@ -144,6 +147,11 @@ def submit_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
     return _finish_form(request, callback, services.submit_draft)
 
 
+@routes.button(callbacks.SubmitSilently, refresh=show_draft_or_subject)
+def submit_silently(request: Request, callback: callbacks.SubmitSilently) -> Screen:
+    return _finish_form(request, callback, partial(services.submit_draft, is_silent=True))
+
+
 def preview_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
     """Show the email that this button would send."""
     return _finish_form(request, callback, previews.preview_draft)
@@ -151,7 +159,7 @@ def preview_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
 
 def _finish_form(
     request: Request,
-    callback: callbacks.SubmitForm,
+    callback: callbacks.StepCallback,
     finish: Callable[[Request, FormRoute, Draft], Screen],
 ) -> Screen:
     """Call `finish`, or ask again for an answer that is no longer valid, such as a past time."""

@@ -24,6 +24,8 @@ def preview_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
     submission = replace(draft, answers=engine.answers_to_submit(route.form, draft.answers))
     back = Button(Text("form-back"), ResumeForm(draft.subject, draft.form)).as_back()
     buttons = [services.submit_button(request, draft), back]
+    if route.form.is_edit:  # its "Save" would not say that this email goes
+        buttons[0] = Button(Text("record-save-and-tell"), buttons[0].callback)
     submit = partial(route.submit, request, submission)
     try:
         return show_email(request, route.email_preview, submit, buttons)

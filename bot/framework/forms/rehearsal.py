@@ -12,7 +12,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from itertools import chain
 
-from bot.framework.email_preview import rolled_back, run_with_job
+from bot.framework.email_preview import EmailPreview, rolled_back, run_with_jobs
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine
 from bot.framework.forms.engine import Draft
@@ -69,10 +69,10 @@ def rehearse(request: Request, route: FormRoute, draft: Draft, choose: CardChoos
     notifications: list[Notification] = []
     collecting = replace(request, rehearsed=notifications, receipt_ids=[])
     submission = replace(draft, answers=engine.answers_to_submit(route.form, draft.answers))
-    job = route.email_preview.job if route.email_preview else ""
+    preview = route.email_preview or EmailPreview()
     try:
         with rolled_back(collecting):
-            reply = run_with_job(collecting, job, lambda: route.submit(collecting, submission))
+            reply = run_with_jobs(collecting, preview, lambda: route.submit(collecting, submission))
             screens = choose(Rehearsal(collecting, reply, notifications))
             cards = [_render_card(collecting, screen) for screen in screens]
     except (Refusal, engine.QuestionNeededError):

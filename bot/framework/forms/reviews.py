@@ -103,7 +103,7 @@ def review_screen(
 
     body: list[Block]
     if cards:
-        quoted = [block for card in cards for block in _quote_card(card)]
+        quoted = [block for card in cards for block in quote_card(card)]
         if review.under_answers:
             quoted[-1] = lines(_list_answers(cards[-1]), review.under_answers)
         body = [
@@ -120,12 +120,12 @@ def review_screen(
     hint = review.hint or _find_hint(form, questions, review)
     return screen(
         *body,
-        Closing(ChatOnly(hint), *_list_notes(questions, in_words), *review.warnings),
+        Closing(ChatOnly(hint), *list_notes(questions, in_words), *review.warnings),
         buttons=_list_buttons(form, draft, review, buttons),
     )
 
 
-def _quote_card(card: Card) -> list[Block]:
+def quote_card(card: Card) -> list[Block]:
     """Return the card for a chat and for a page, and last the line of its answers."""
     text = Text.of("as-is", text=Markup(card.html))
     on_page = Callout("neutral", Text("review-card"), text=text)
@@ -188,7 +188,7 @@ def _find_hint(form: Form, questions: Sequence[Question], review: Review) -> Tex
     return None
 
 
-def _list_notes(questions: Sequence[Question], in_words: Answers) -> list[Text]:
+def list_notes(questions: Sequence[Question], in_words: Answers) -> list[Text]:
     notes: list[Text] = []
     for question in questions:
         notes += question.notes(in_words)
@@ -198,7 +198,7 @@ def _list_notes(questions: Sequence[Question], in_words: Answers) -> list[Text]:
 def answers_screen(request: Request, form: Form, draft: Draft) -> Screen:
     """List all the answers by number, each leading to its question.
 
-    For a saved record this is the review too, so a changed answer that was cut is quoted in full.
+    For an edit this may be the review too, so a changed answer that was cut is quoted in full.
     """
     in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
     translator = request.app.renderer.translator.for_chat(request.today)
@@ -225,7 +225,7 @@ def answers_screen(request: Request, form: Form, draft: Draft) -> Screen:
     if not form.is_edit:
         return listing
     changes = Quoted(views.answer_facts(cut_changes, in_words))
-    return listing.append(changes, *_list_notes(questions, in_words))
+    return listing.append(changes, *list_notes(questions, in_words))
 
 
 def _is_rarely_changed(question: Question) -> bool:

@@ -10,6 +10,7 @@ from bot.framework.feature import FormRoute
 from bot.framework.forms import engine, pickers, reviews, text_keys, views
 from bot.framework.forms.callbacks import ResumeForm, SubmitForm
 from bot.framework.forms.engine import Draft, Form, Question, Widget
+from bot.framework.forms.questions import YES
 from bot.framework.forms.rehearsal import rehearse
 from bot.framework.i18n import match_label, refusal_text
 from bot.framework.policies import authorise_form
@@ -214,10 +215,9 @@ def show_step(
     route = load_route(request, draft)
     form = route.form
     question = engine.current_question(form, draft)
-    if question is None and form.is_edit:
+    has_review = route.warning is not None and draft.has_changes
+    if question is None and form.is_edit and not has_review:
         step = reviews.answers_screen(request, form, draft)
-        if route.warning and isinstance(review := route.warning(request, draft), reviews.Review):
-            step = step.append(Closing(*review.warnings))
         step = step.append_buttons(
             *_submit_buttons(request, draft), views.leave_button(form, draft)
         )
@@ -245,9 +245,11 @@ def show_step(
 def show_confirmation(request: Request, draft: Draft) -> Screen:
     """Return the answers of a complete draft in words, with the button that submits them."""
     route = load_route(request, draft)
-    preview: reviews.Review | Text = reviews.Review(Text("form-review"))
+    preview: reviews.Review | Text | Screen = reviews.Review(Text("form-review"))
     if route.warning:
         preview = route.warning(request, draft)
+    if isinstance(preview, Screen):
+        return preview
     in_words = pickers.answers_in_words(request, route.form, draft.answers, draft.subject)
     buttons = _submit_buttons(request, draft)
     cards = []
@@ -411,14 +413,19 @@ def continue_form(request: Request, draft: Draft) -> Screen:
     return save_and_show_step(request, draft)
 
 
-def submit_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
+def submit_draft(
+    request: Request, route: FormRoute, draft: Draft, *, is_silent: bool = False
+) -> Screen:
     """Run the form's submit handler, delete the draft and return the handler's screen.
 
     Nothing is submitted if a check returns a screen, which is shown instead.
     """
     if obstacle := check_complete_draft(request, route, draft):
         return obstacle
-    submission = replace(draft, answers=engine.answers_to_submit(route.form, draft.answers))
+    answers = engine.answers_to_submit(route.form, draft.answers)
+    if is_silent:
+        answers[engine.SILENT_KEY] = YES
+    submission = replace(draft, answers=answers)
     try:
         with request.store.savepoint():
             result = route.submit(request, submission)

@@ -5,12 +5,13 @@ below without writing it. The tests in tests/scenarios/framework/records/ run ov
 
 **Editing** uses the form that created the record. Only changed answers are checked and saved, and a
 field that somebody else has changed meanwhile is asked again. Recipients are told of a change to a
-question marked `Tell.ALWAYS`, and of other changes only if the editor says so. Corrections within
-ten minutes make one message, which also has the facts and the answer buttons of the notice.
+question marked `Tell.ALWAYS`, and of other changes only if the editor says so, which the review
+asks. Corrections within ten minutes make one message, which also has the facts and the answer
+buttons of the notice.
 
-**Deleting** is possible while nobody has relied on the record. After that it can only be cancelled,
-with a reason, and once it `is_permanent` it can be neither. Ids are never reused and the history
-outlives the record, so its old buttons can say what happened to it.
+**Deleting** is possible while nobody has relied on the record. **Cancelling**, with a reason, is
+offered once it has been sent or relied on. Once it `is_permanent`, neither is. Ids are never reused
+and the history outlives the record, so its old buttons can say what happened to it.
 
 **Recall.** After each change, `copies.update_copies` compares the outbox rows about the record with
 what they should be now. It edits a chat message in place, deletes and resends one whose files
@@ -36,6 +37,7 @@ The modules:
 * `access`: applies a type's policy to the shared buttons.
 * `cards`: builds a record's card.
 * `editing`, `history`, `copies`, `responses`: the behaviour described above.
+* `reviews`: the last screen of an edit and of a cancellation.
 * `email_previews`: when staff may see the email of an edit or a cancellation first.
 * `corrections`, `recalls`: word the messages about an edit and a recall.
 * `reminder_text`, `answered`: repeat a notice under a first line, and with its reader's answer.

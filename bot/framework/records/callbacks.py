@@ -50,6 +50,10 @@ class RemoveRecord(RecordCallback, tag="del"):
     """Delete the record or, if somebody has relied on it, ask why it is cancelled."""
 
 
+class CancelRecord(RecordCallback, tag="cancel"):
+    """Ask why a record is cancelled, although it could still be deleted."""
+
+
 class ShowHistory(RecordCallback, tag="hist"):
     """Show who changed what in the record."""
 

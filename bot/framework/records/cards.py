@@ -58,7 +58,7 @@ def card(  # noqa: PLR0913 - keywords for the parts that a type can shape
     all_buttons = [*buttons, *content.buttons]  # that of the call list, if there is one
     is_editable = access.may_edit(request, record) and not access.is_cancelled(request, record)
     if is_editable:
-        content = content.append(Unfolded(*_describe_waiting_correction(request, record)))
+        content = content.append(Unfolded(*_describe_corrections(request, record)))
         edit = Button(
             Text("record-edit"),
             callbacks.EditRecord.of(record),
@@ -73,32 +73,41 @@ def card(  # noqa: PLR0913 - keywords for the parts that a type can shape
         history = Button(Text("record-history"), callbacks.ShowHistory.of(record))
         all_buttons.append(history.as_rare())
     if is_editable:
-        all_buttons.append(_remove_button(request, record))
+        all_buttons += _remove_buttons(request, record)
     all_buttons.append(Button(Text("form-back"), record_type.back_from(record)).as_back())
 
     live = source if is_live else None
     return screen(*content.blocks, buttons=all_buttons, source=source, live=live)
 
 
-def _describe_waiting_correction(request: Request, record: Record) -> list[Text]:
-    at = sending_time.find_for_job(request, TELL_CHANGES_JOB, Subject.of(record).key)
-    if at is None:
-        return []
-    return [Text.of("record-changes-told-at", time=dates.clock_time(request, at))]
+def _describe_corrections(request: Request, record: Record) -> list[Text]:
+    """Say when recipients will be told of an edit, and how many have an email without one."""
+    subject = Subject.of(record)
+    notes = []
+    if at := sending_time.find_for_job(request, TELL_CHANGES_JOB, subject.key):
+        notes.append(Text.of("record-changes-told-at", time=dates.clock_time(request, at)))
+    if count := request.store.copies.count_outdated_emails(subject):
+        notes.append(Text.of("record-outdated-emails", count=count))
+    return notes
 
 
-def _remove_button(request: Request, record: Record) -> Button | None:
-    """Return "Delete" or "Cancel" for an editor of the record; None if neither is possible."""
+def _remove_buttons(request: Request, record: Record) -> list[Button]:
+    """Offer "Cancel" once the record has been sent, and "Delete" until it is relied on."""
     record_type = type_of(request, record)
     removal = record_type.removal
-    if not request.has_permission(record_type.remove_permission):
-        return None
-    if removal.is_permanent(request, record):
-        return None
-    if not removal.is_relied_on(request, record):
-        label = Text("record-delete")
-    elif removal.cancel:
-        label = Text(removal.cancel_text_key(CancelText.BUTTON))
-    else:
-        return None
-    return Button(label, callbacks.RemoveRecord.of(record)).as_destructive()
+    may_remove = request.has_permission(record_type.remove_permission)
+    if not may_remove or removal.is_permanent(request, record):
+        return []
+    cancel_label = Text(removal.cancel_text_key(CancelText.BUTTON))
+    remove = callbacks.RemoveRecord.of(record)
+    if removal.is_relied_on(request, record):
+        return [Button(cancel_label, remove).as_destructive()] if removal.cancel else []
+    buttons = [Button(Text("record-delete"), remove).as_destructive()]
+    if removal.cancel and _is_sent(request, record):
+        buttons.insert(0, Button(cancel_label, callbacks.CancelRecord.of(record)).as_destructive())
+    return buttons
+
+
+def _is_sent(request: Request, record: Record) -> bool:
+    messages = type_of(request, record).messages
+    return bool(messages.notice and messages.audience(request, record).organisation_ids)

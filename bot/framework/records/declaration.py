@@ -152,6 +152,12 @@ class Messages(Generic[R]):
 
     A chat shows the whole notice under those lines, so wrap what repeats it in `NotInChat`.
     """
+    news_job: str = ""
+    """The kind of job with which the feature itself tells of changes, so that reviews quote it."""
+    offer_to_tell_more: Callable[[Context, R, Answers], Text | None] = lambda *_: None
+    """Given the changed answers, returns a question to the editor if `tell_more` would act."""
+    tell_more: Callable[[Request, R, Answers], None] = lambda *_: None
+    """Tells people beyond its audience of the changed answers, if the editor chose to tell."""
     cancellation_notice: Callable[[Context, R], Screen] | None = None
     """Builds the message that it was cancelled, in place of the general recall with the reason."""
     amend_recall: Callable[[Context, R, Screen], Screen] = lambda _context, _record, message: (

@@ -11,11 +11,9 @@ from bot.framework import dates
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirmation
 from bot.framework.forms import engine, pickers, text_keys
-from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft, Form, Tell, Widget
-from bot.framework.forms.questions import YES, switch, text_question
-from bot.framework.forms.reviews import Review
+from bot.framework.forms.engine import HIDDEN_KEY, SILENT_KEY, Answers, Draft, Form, Tell, Widget
+from bot.framework.forms.questions import YES, text_question
 from bot.framework.forms.services import open_form_with_defaults, save_and_show_step
-from bot.framework.forms.text_keys import label_key
 from bot.framework.policies import authorise_callback
 from bot.framework.records import access, callbacks, copies, history, responses
 from bot.framework.records.answered import ReadersAnswers
@@ -31,29 +29,21 @@ from bot.framework.records.models import (
     Subject,
 )
 from bot.framework.request import Context, JobContext, Notification, Request
-from bot.framework.screen import Button, Heading, Screen, Text, joined, screen
+from bot.framework.screen import Button, Heading, Screen, Text, screen
 from bot.lib.parsing.text import reason_parser
 from bot.lib.refusal import Refusal
 
 MAX_REASON_CHARS = 500
-TELL_KEY = "record_tell"
-"""The key of the switch with which an editor asks to tell the recipients of a change."""
 REASON_KEY = "record_reason"
 """The key of the question why a record is cancelled."""
 TELL_CHANGES_JOB = "notify of changes"
 
 
 def edit_form(record_type: RecordType[Any]) -> Form:
-    """Build the form that edits a record: its own questions, and whether to tell recipients."""
-    questions = record_type.editing.form.questions
-    tell = switch(TELL_KEY, default=False)
-    labels = [Text(label_key(each.key)) for each in questions if each.tell is Tell.ALWAYS]
-    if labels:
-        note = Text.of("record-always-told", fields=joined(*labels))
-        tell = replace(tell, notes=lambda _answers: [note])
+    """Build the form that edits a record, from the questions of the one that creates it."""
     return Form(
         record_type.edit_form_name,
-        (*questions, tell),
+        record_type.editing.form.questions,
         is_edit=True,
         custom_title=Text.of("record-editing", kind=record_type.label),
         submit_label=Text("record-save"),
@@ -130,8 +120,6 @@ def initial_answers(record_type: RecordType[Any], request: Request, record_id: i
             hidden_keys.append(question.key)
         elif editable[question.key] or question.optional:
             answers[question.key] = editable[question.key]
-    if not copies.list_addressees(request, record):
-        hidden_keys.append(TELL_KEY)
     answers[HIDDEN_KEY] = " ".join(hidden_keys)
     return answers
 
@@ -176,7 +164,7 @@ def ask_again(
     return save_and_show_step(request, draft, refusal=refusal)
 
 
-def _find_changes(request: Request, record: Record, draft: Draft) -> Answers:
+def find_changes(request: Request, record: Record, draft: Draft) -> Answers:
     """Return the answers that the user has changed, and that the record does not have already."""
     editable = type_of(request, record).list_editable(request, record)
     changed = {}
@@ -186,36 +174,37 @@ def _find_changes(request: Request, record: Record, draft: Draft) -> Answers:
     return changed
 
 
-def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> Review:
-    """Word the review of an edit, with the warnings of the record's type."""
-    record = record_type.get(request, draft.subject)
-    answers = {**record_type.read_answers(request, record), **_find_changes(request, record, draft)}
-    warnings = record_type.editing.warn_of_edit(request, record, answers)
-    return Review(Text("form-review"), warnings=warnings)
+def has_readers(context: Context, record: Record) -> bool:
+    """Return whether anybody but the user has the record, and so can be told of a correction."""
+    return bool(copies.list_addressees(context, record).keys() - {context.actor_id})
 
 
 def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:
     """Save the answers that the user changed, record them, and correct the copies that were sent.
 
+    Recipients are told, unless the draft has `SILENT_KEY` and the changed questions allow that.
     Returns the record's card or, if a file was taken out of a sent record, its history.
     """
     record = record_type.get(request, draft.subject)
     subject = Subject.of(record)
     current = record_type.read_answers(request, record)
-    changed = _find_changes(request, record, draft)
+    changed = find_changes(request, record, draft)
     if not changed:
         return access.show_card(request, record).prepend(Text("form-unchanged"))
 
     request.use_daily_quota("edit", f"{subject.key}:{request.actor.id}", MAX_DAILY_CORRECTIONS)
     old_addressees = copies.list_addressees(request, record)
+    was_read = has_readers(request, record)
     successor_id = record_type.editing.save(request, record, {**current, **changed})
     if successor_id:
         successor = Subject(subject.type, successor_id)
         return access.show_card(request, successor).prepend(record_type.replaced_text)
 
     keys_to_tell: set[str] = set()
-    if old_addressees:
+    if was_read:
         keys_to_tell = list_keys_to_tell(record_type.editing.form, draft) & changed.keys()
+    if SILENT_KEY not in draft.answers:
+        record_type.messages.tell_more(request, record, changed)
     _add_to_history(request, subject, old=current, changed=changed, keys_to_tell=keys_to_tell)
     _audit(request, subject, Action.EDITED, changed)
     if keys_to_tell:
@@ -248,7 +237,7 @@ def _with_whom_to_call(request: Request, saved: Record, response: Screen) -> Scr
 
 def list_keys_to_tell(form: Form, draft: Draft) -> set[str]:
     """Return the keys of the questions whose change, in this edit, recipients would hear of."""
-    is_requested = draft.answers.get(TELL_KEY) == YES
+    is_requested = SILENT_KEY not in draft.answers
     keys = set()
     for question in form.questions:
         if question.tell is Tell.ALWAYS or (question.tell is Tell.ON_REQUEST and is_requested):
@@ -276,14 +265,15 @@ def _add_to_history(
                 old_value=pickers.in_words(request, question, old[question.key]),
                 new_value=pickers.in_words(request, question, changed[question.key]),
                 needs_notice=question.key in keys_to_tell,
+                is_untold=question.key not in keys_to_tell and question.tell is not Tell.NEVER,
             )
 
 
 def edit_record(request: Request, record: Record, answers: Answers) -> None:
-    """Save checked answers as Edit would, for a change in a table's row. The caller authorises."""
+    """Save checked answers as "Correct it without telling" would. The caller authorises."""
     record_type = type_of(request, record)
     get_uncancelled(record_type, request, record.id)
-    draft = Draft(record_type.editing.form.name, record.id, answers=answers)
+    draft = Draft(record_type.editing.form.name, record.id, answers={**answers, SILENT_KEY: YES})
     save_edit(record_type, request, draft)
 
 
@@ -434,7 +424,7 @@ def warn_of_deletion(request: Request, callback: callbacks.RemoveRecord) -> Conf
     kind = record_type.removal.kind(record) or record_type.name
     heading = Heading(Text.of("record-delete-sure", type=kind), summary=record_type.title(record))
     own_loss = record_type.removal.describe_loss(request, record)
-    lines = (*_describe_loss(request, record), *responses.whom_to_call(request, record))
+    lines = (*describe_loss(request, record), *responses.whom_to_call(request, record))
     return Confirmation(
         [heading, own_loss, *lines],
         Text("record-delete-yes"),
@@ -443,7 +433,7 @@ def warn_of_deletion(request: Request, callback: callbacks.RemoveRecord) -> Conf
     )
 
 
-def _describe_loss(request: Request, record: Record) -> list[Text]:
+def describe_loss(request: Request, record: Record) -> list[Text]:
     """Say which files go with a record, and whether its messages will be recalled."""
     record_type = type_of(request, record)
     lines = []
@@ -463,14 +453,21 @@ def remove(request: Request, callback: callbacks.RemoveRecord) -> Screen:
     record_type = type_of(request, subject)
     record = _get_removable(record_type, request, subject.id)
     if record_type.removal.is_relied_on(request, record):
-        if record_type.removal.cancel is None:
-            raise Refusal("record-is-relied-on")
-        form = request.app.forms[record_type.cancel_form_name].form
-        return open_form_with_defaults(request, form, subject.id)
+        return start_cancelling(request, callback)
     delete_record(request, record)
     if record_type.messages.notice:  # the history shows the recall
         return history.history_screen(request, subject).prepend(Text("record-deleted"))
     return _show_if_allowed(request, record_type.back_from(record)).prepend(Text("record-deleted"))
+
+
+def start_cancelling(request: Request, callback: callbacks.RecordCallback) -> Screen:
+    """Ask why a record is cancelled."""
+    record_type = type_of(request, callback.subject)
+    record = _get_removable(record_type, request, callback.record_id)
+    if record_type.removal.cancel is None:
+        raise Refusal("record-is-relied-on")
+    form = request.app.forms[record_type.cancel_form_name].form
+    return open_form_with_defaults(request, form, record.id)
 
 
 def delete_record(request: Request, record: Record) -> None:
@@ -493,18 +490,6 @@ def _show_if_allowed(request: Request, callback: Callback) -> Screen:
     except Refusal:
         return screen()
     return request.app.routes[type(callback)].handler(request, callback)
-
-
-def describe_cancellation(record_type: RecordType[Any], request: Request, draft: Draft) -> Text:
-    """Return the warning on the review of a cancellation: the reason, and what will be lost."""
-    record = record_type.get(request, draft.subject)
-    warning_key = record_type.removal.cancel_text_key(CancelText.WARNING)
-    lines = (
-        Text.of(warning_key, title=record_type.title(record)),
-        Text.of("record-reason", reason=draft.answers[REASON_KEY]),
-        *_describe_loss(request, record),
-    )
-    return Text.of("lines", lines=lines)
 
 
 def submit_cancellation(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:

@@ -16,13 +16,16 @@ from bot.framework.request import Request
 def for_edit(record_type: RecordType[Any]) -> EmailPreview:
     return EmailPreview(
         job=editing.TELL_CHANGES_JOB,
+        further_job=record_type.messages.news_job,
         when=partial(_may_be_told, record_type),
         no_email_key="email-preview-silent-edit",
     )
 
 
 def for_cancellation(record_type: RecordType[Any]) -> EmailPreview:
-    return EmailPreview(when=partial(_has_reached_several, record_type))
+    return EmailPreview(
+        job=record_type.messages.news_job, when=partial(_has_reached_several, record_type)
+    )
 
 
 def _has_reached_several(record_type: RecordType[Any], request: Request, draft: Draft) -> bool:
@@ -31,13 +34,8 @@ def _has_reached_several(record_type: RecordType[Any], request: Request, draft: 
 
 
 def _may_be_told(record_type: RecordType[Any], request: Request, draft: Draft) -> bool:
-    """Return whether recipients will hear of this edit or, on a page, might.
-
-    A page has its buttons before anything is changed.
-    """
+    """Return whether recipients will hear of this edit, if the editor says so."""
     if not _has_reached_several(record_type, request, draft):
         return False
-    if request.sender.session:
-        return True
     keys = editing.list_keys_to_tell(record_type.editing.form, draft)
     return any(draft.answers.get(key) != draft.initial_answers.get(key) for key in keys)

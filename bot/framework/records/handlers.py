@@ -52,6 +52,9 @@ routes.button(
     confirm=editing.warn_of_deletion,
     authorise=_on_subject(access.check_may_remove),
 )(editing.remove)
+routes.button(
+    callbacks.CancelRecord, refresh=_show_card, authorise=_on_subject(access.check_may_remove)
+)(editing.start_cancelling)
 routes.page(callbacks.ShowHistory, authorise=_on_subject(access.check_may_see_history))(
     history.show_history
 )

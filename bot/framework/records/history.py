@@ -132,14 +132,14 @@ def _describe_edit(question: Question, change: Change) -> Text:
 def _was_and_now(question: Question, old: str, new: str) -> Text:
     label = Text(text_keys.label_key(question.key))
     if question.input_kind is InputKind.FORMATTED:
-        old, new = _differing_parts(strip_html(old), strip_html(new))
+        old, new = differing_parts(strip_html(old), strip_html(new))
         return Text.of("history-was-now", label=label, old=old, new=new)
     return Text.of(
         "history-was-now", label=label, old=display(question, old), new=display(question, new)
     )
 
 
-def _differing_parts(old: str, new: str) -> tuple[str, str]:
+def differing_parts(old: str, new: str) -> tuple[str, str]:
     """Cut two versions of a long text down to where they differ, with some context."""
     prefix_length = _common_prefix_length(old, new)
     old_rest = old[prefix_length:]

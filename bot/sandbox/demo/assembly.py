@@ -133,7 +133,7 @@ class AssemblyScript:
         for material in content.item_materials:
             await self._open(EditRecord.of(items[material.item_number - 1]))
             await self._send_spreadsheet(material.title, material.table[0], material.table[1:])
-            await self._press("record-save")
+            await self._press("record-save-silently")
         await self._open(callbacks.NewMotion(items[2].id))
         await self._say(content.agenda_motion)
 

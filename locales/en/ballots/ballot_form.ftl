@@ -119,7 +119,7 @@ ballot-cancelling = Cancelling a ballot
 question-ballot_reason = <b>Why is the ballot being cancelled?</b>
 
     Participants will see the reason.
-ballot-cancel-sure = <b>Cancel the ballot “{ $title }”?</b>
+ballot-cancel-sure = Cancel the ballot “{ $title }”?
 ballot-cancel-yes = Yes, cancel it
 ballot-cancelled = Cancelled.
 ballot-cancelled-by = Cancelled { $at }, { $name }

@@ -177,7 +177,7 @@ meeting-cancelling = Cancelling a meeting
 question-meeting_reason = <b>Why is the meeting being cancelled?</b>
 
     Everybody who was invited will see the reason. To postpone it, edit its date instead.
-meeting-cancel-sure = <b>Cancel the meeting “{ $title }” with all its ballots?</b>
+meeting-cancel-sure = Cancel the meeting “{ $title }” with all its ballots?
 meeting-cancel-yes = Yes, cancel it
 meeting-cancelled = The meeting has been cancelled.
 meeting-cancelled-by = Cancelled { $at }, { $name }

@@ -119,7 +119,7 @@ ballot-cancelling = Отмена голосования
 question-ballot_reason = <b>Почему голосование отменяется?</b>
 
     Причину увидят участники.
-ballot-cancel-sure = <b>Отменить голосование «{ $title }»?</b>
+ballot-cancel-sure = Отменить голосование «{ $title }»?
 ballot-cancel-yes = Да, отменить
 ballot-cancelled = Отменено.
 ballot-cancelled-by = Отменено { $at }, { $name }

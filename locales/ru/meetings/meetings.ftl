@@ -186,7 +186,7 @@ meeting-cancelling = Отмена собрания
 question-meeting_reason = <b>Почему собрание отменяется?</b>
 
     Причину увидят все приглашённые. Чтобы перенести собрание, не отменяйте его, а измените дату.
-meeting-cancel-sure = <b>Отменить собрание «{ $title }» со всеми его голосованиями?</b>
+meeting-cancel-sure = Отменить собрание «{ $title }» со всеми его голосованиями?
 meeting-cancel-yes = Да, отменить
 meeting-cancelled = Собрание отменено.
 meeting-cancelled-by = Отменено { $at }, { $name }

@@ -52,7 +52,7 @@ async def test_correction_and_recall_are_threaded_under_the_announcement(
     assert first["List-Unsubscribe"] == f"<{PUBLIC_URL}{email_links(first)[ru('email-stop')]}>"
     assert ANNOUNCEMENT_TEXT in email_text(first)
     assert ru("inbox-write") in email_links(first)
-    await correct_announcement(cluster, "Собрание в четверг.", ru("label-record_tell"))
+    await correct_announcement(cluster, "Собрание в четверг.", ru("record-save-and-tell"))
     await advance_time(cluster, minutes=11)
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     _, corrected, recalled = cluster.mail.emails_to(ANNA_EMAIL)

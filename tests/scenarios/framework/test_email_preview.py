@@ -14,9 +14,7 @@ from bot.features.polls.callbacks import ClosePoll
 from bot.features.roadmap import forms as action_item
 from bot.features.roadmap.callbacks import NewRoadmapItem
 from bot.framework.email_preview import PreviewEmail
-from bot.framework.forms.questions import YES
 from bot.framework.records.callbacks import RemindByHand, ShowCallList
-from bot.framework.records.editing import TELL_KEY
 from tests.support.labels import ru
 from tests.support.plugins import ALL_FEATURES, collect_entries
 from tests.support.records.clients import ChatClient
@@ -198,14 +196,11 @@ async def test_a_reminder_is_previewed(secretary):
     await secretary.assert_sent_as_previewed()
 
 
-async def test_a_correction_is_previewed_only_if_it_will_be_told(cluster):
-    secretary = InChat(cluster, ORGANISER)
+async def test_a_correction_is_previewed(secretary):
     record_id = await secretary.create(TYPES["announcement"])
-    await secretary.edit(TYPES["announcement"], record_id, {announcement.TEXT: answer("Опечатка")})
-    assert not secretary.preview_text
 
-    told = {announcement.TEXT: answer("Новый текст"), TELL_KEY: answer(YES)}
-    await secretary.edit(TYPES["announcement"], record_id, told)
+    new_text = {announcement.TEXT: answer("Новый текст")}
+    await secretary.edit(TYPES["announcement"], record_id, new_text, tell=True)
 
     await secretary.assert_sent_as_previewed(hours=1)
 

@@ -319,7 +319,7 @@ async def test_secretary_sees_when_a_move_is_told_and_that_its_notice_is_short(c
     await wait_until(cluster, FRIDAY_NIGHT)
     await open_meeting(cluster, ORGANISER, ru("record-edit"), ru("label-meeting_start"))
     review = await cluster.says(ORGANISER, "16.03.2026 10:00")
-    assert has_text(review, "record-always-told", fields=...)
+    assert "через 10 минут" in review
     assert ru("meeting-short-notice", days=3, required=14) in await cluster.presses(
         ORGANISER, ru("record-save")
     )

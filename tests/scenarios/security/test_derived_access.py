@@ -96,7 +96,7 @@ async def test_a_former_member_gets_no_new_text(cluster: World, ending: str) -> 
     cluster.clock.tick(hours=11)
     await cluster.says(ORGANISER, "/menu")
     await cluster.presses(ORGANISER, ru("menu-messages"), "Старый пароль")
-    await announcements.correct_announcement(cluster, "Секрет новый", ru("label-record_tell"))
+    await announcements.correct_announcement(cluster, "Секрет новый", ru("record-save-and-tell"))
     cluster.clock.tick(minutes=11)
     replies = await dispatch_callbacks(cluster, ANNA, ["no:1", "no:2"])
     await cluster.settle()

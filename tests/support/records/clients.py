@@ -72,8 +72,10 @@ class Client(ABC):
     async def fill(self, answers: Samples) -> None:
         """Enter these answers in the open form, without submitting it."""
 
-    async def submit(self) -> str:
+    async def submit(self, *, tell: bool = False) -> str:
         """Submit the open form, through its review if it has one; return `text`."""
+        if self.find(forms.SubmitSilently) and not tell:
+            return await self.press(forms.SubmitSilently)
         return await self.press(forms.SubmitForm) if self.find(forms.SubmitForm) else self.text
 
     def find(self, callback_type: type[C], **values: object) -> list[C]:
@@ -148,10 +150,12 @@ class Client(ABC):
         await self.send(record_type.show(record_id))
         await self.press(EditRecord)
 
-    async def edit(self, record_type: RecordType, record_id: int, answers: Samples) -> str:
+    async def edit(
+        self, record_type: RecordType, record_id: int, answers: Samples, *, tell: bool = False
+    ) -> str:
         await self.start_editing(record_type, record_id)
         await self.fill(answers)
-        return await self.submit()
+        return await self.submit(tell=tell)
 
     async def delete(self, record_type: RecordType, record_id: int) -> str:
         await self.send(record_type.show(record_id))
@@ -305,7 +309,7 @@ class PageClient(Client):
     async def fill(self, answers: Samples) -> None:
         self._entered = answers
 
-    async def submit(self) -> str:
+    async def submit(self, *, tell: bool = False) -> str:
         for link in (each for each in self.page.links if each.action.endswith("?edit")):
             await self.page.opens(link.action)  # a form with all defaults opens at its review
         draft, html_form = await self.find_draft(), self.page.input_form
@@ -327,7 +331,7 @@ class PageClient(Client):
                 values[key] = sample.entered
         self.page._load(await self.page.client.post(html_form.action, data=values, files=files))
         await self._read_page()
-        return await super().submit()
+        return await super().submit(tell=tell)
 
 
 async def open_chat(world: World, account: int) -> ChatClient:

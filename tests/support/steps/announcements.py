@@ -51,8 +51,15 @@ async def schedule_announcement(world: World, when: str, text: str = ANNOUNCEMEN
     return await world.presses(ORGANISER, ru("form-send-announcement"))
 
 
+def ending_with_save(labels: tuple[str, ...]) -> list[str]:
+    """Put "Correct it and tell them" last if it is among the labels, and otherwise add "Save"."""
+    tell = ru("record-save-and-tell")
+    last = tell if tell in labels else ru("record-save")
+    return [*(label for label in labels if label != tell), last]
+
+
 async def correct_announcement(world: World, text: str, *labels: str) -> str:
     """From its card, replace an announcement's text, press `labels`, save and return the card."""
     await world.presses(ORGANISER, ru("record-edit"), ru("label-announcement_text"))
     await world.says(ORGANISER, text)
-    return await world.presses(ORGANISER, *labels, ru("record-save"))
+    return await world.presses(ORGANISER, *ending_with_save(labels))

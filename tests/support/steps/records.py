@@ -12,7 +12,7 @@ from bot.lib.address import telegram_address
 from bot.sandbox.telegram.models import Upload
 from bot.sandbox.telegram.text import plain_spaces
 from tests.support.labels import ru
-from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, ORGANISER
+from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, ORGANISER, ending_with_save
 from tests.support.steps.people import as_organiser
 from tests.support.world import World
 
@@ -84,7 +84,7 @@ async def edit(world: World, *labels: str, text: str = "", person: int = ORGANIS
     if text:
         await world.presses(person, ru("label-announcement_text"))
         await world.says(person, text)
-    reply = await world.presses(person, *labels, ru("record-save"))
+    reply = await world.presses(person, *ending_with_save(labels))
     await wait(world)
     return reply
 

@@ -211,7 +211,7 @@ async def test_an_organisation_that_heard_of_an_entry_hears_of_its_undoing(asked
 
 async def test_a_told_correction_shows_the_answer_and_can_be_answered(asked: World) -> None:
     await asked.presses(ANNA, ru("announcement-acknowledge"))
-    await edit(asked, ru("label-record_tell"), text="Собрание в субботу")
+    await edit(asked, ru("record-save-and-tell"), text="Собрание в субботу")
     await wait(asked, minutes=10)
     assert asked.screen(ANNA).startswith(ru("announcement-corrected-news"))
     assert asked.screen(ANNA).endswith(ru("announcement-confirmed"))

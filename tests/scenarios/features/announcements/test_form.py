@@ -108,7 +108,7 @@ async def test_the_longest_text_passes_every_screen(cluster: World) -> None:
     await wait(cluster, minutes=1)
     assert cluster.screen(ANNA).startswith("ж" * 3800)
 
-    await edit(cluster, ru("label-record_tell"), text="щ" * 3800)
+    await edit(cluster, ru("record-save-and-tell"), text="щ" * 3800)
     await wait(cluster, minutes=10)
     assert len(texts(cluster, ANNA, "щ" * 3800)) == 2, "the notice and the correction"
 

@@ -210,7 +210,7 @@ async def test_an_announcement_is_posted_acknowledged_corrected_and_taken_out(
     assert "Прочтение отмечено" in await press_in_group(
         cluster, group, ANNA, ru("announcement-acknowledge")
     )
-    await edit(cluster, ru("label-record_tell"), text="Собрание в субботу.")
+    await edit(cluster, ru("record-save-and-tell"), text="Собрание в субботу.")
     await wait(cluster, minutes=10)
     [post] = list_posts(cluster, group)
     assert post.startswith("Собрание в субботу.")

@@ -10,7 +10,7 @@ import pytest
 from bot.features.assembly.callbacks import ShowBodies
 from bot.features.assembly.models import MEETING_START_KEY, Meeting
 from bot.framework.records.callbacks import EditRecord
-from tests.support.labels import has_text, ru
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
@@ -213,9 +213,9 @@ async def test_a_meeting_is_called_and_moved_on_the_page(cluster: World) -> None
         meeting_agenda="Отчёт\nСмета",
     )
     assert "Смета" in await page.presses(ru("form-send-meeting"))
-    assert has_text(await page.presses(ru("record-edit")), "record-always-told", fields=...)
+    await page.presses(ru("record-edit"))
     await page.fills(meeting_start="2026-03-19T10:00")
-    assert "19 марта, 10:00–16:00" in await page.fills()
+    assert "19 марта, 10:00–16:00" in await page.saves()
 
 
 # Editing

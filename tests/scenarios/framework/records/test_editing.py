@@ -64,9 +64,7 @@ async def test_a_correction_changes_the_notice_silently(cluster: World) -> None:
 
 async def test_an_edit_without_changes_touches_nothing(cluster: World) -> None:
     await announce(cluster)
-    assert "Вы ничего не изменили" in await edit(
-        cluster, ru("label-record_tell"), text=ANNOUNCEMENT_TEXT
-    )
+    assert "Вы ничего не изменили" in await edit(cluster, text=ANNOUNCEMENT_TEXT)
     await wait(cluster, hours=1)
     assert cluster.screen(ANNA) == NOTICE
 
@@ -74,7 +72,7 @@ async def test_an_edit_without_changes_touches_nothing(cluster: World) -> None:
 async def test_a_queued_copy_goes_out_corrected(cluster: World) -> None:
     cluster.telegram.faults.add(Fault("429", method="sendmessage", chat_id=BORIS, retry_after=900))
     await announce(cluster)
-    await edit(cluster, ru("label-record_tell"), text=NEW_TEXT)
+    await edit(cluster, ru("record-save-and-tell"), text=NEW_TEXT)
     await wait(cluster, minutes=10)
     await wait(cluster, minutes=10)
     [notice] = [a.text for a in cluster.telegram.accepted_messages if a.chat_id == BORIS][-1:]
@@ -158,7 +156,7 @@ async def test_at_night_a_notice_with_other_files_is_replaced_at_once(cluster: W
 
 async def test_narrowing_recalls_everything_from_those_taken_off(cluster: World) -> None:
     await announce(cluster, files=("agenda.pdf",))
-    await edit(cluster, ru("label-record_tell"), text=NEW_TEXT)
+    await edit(cluster, ru("record-save-and-tell"), text=NEW_TEXT)
     await wait(cluster, minutes=10)
     await open_card(cluster, "agenda.pdf", person=BORIS)
     annas_chat = cluster.messages(ANNA)
@@ -175,7 +173,7 @@ async def test_widening_sends_only_the_notice_and_only_to_those_added(cluster: W
         cluster,
         ru("label-announcement_audience"),
         ru("announcement-audience-everybody"),
-        ru("label-record_tell"),
+        ru("record-save-and-tell"),
         text=NEW_TEXT,
     )
     await wait(cluster, minutes=10)
@@ -192,7 +190,7 @@ async def test_widening_sends_the_notice_to_some_and_its_correction_to_others(
         cluster,
         ru("label-announcement_audience"),
         ru("announcement-audience-everybody"),
-        ru("label-record_tell"),
+        ru("record-save-and-tell"),
         text=NEW_TEXT,
     )
     await wait(cluster, minutes=10)
@@ -228,10 +226,10 @@ async def test_the_only_option_is_saved_when_an_edit_makes_it_apply(cluster: Wor
 async def test_corrections_within_ten_minutes_make_one_message(cluster: World) -> None:
     await announce(cluster)
     assert "одно сообщение обо всех правках" in await edit(
-        cluster, ru("label-record_tell"), text="Черновик"
+        cluster, ru("record-save-and-tell"), text="Черновик"
     )
     await wait(cluster, minutes=8)
-    await edit(cluster, ru("label-record_tell"), ru("label-announcement_confirm"), text=NEW_TEXT)
+    await edit(cluster, ru("record-save-and-tell"), ru("label-announcement_confirm"), text=NEW_TEXT)
     await wait(cluster, minutes=8)
     assert not texts(cluster, ANNA, CHANGED)
     await wait(cluster, minutes=3)
@@ -245,7 +243,7 @@ async def test_corrections_within_ten_minutes_make_one_message(cluster: World) -
 
 async def test_a_change_that_is_reverted_makes_no_message(cluster: World) -> None:
     await announce(cluster)
-    await edit(cluster, ru("label-record_tell"), text=NEW_TEXT)
+    await edit(cluster, ru("record-save-and-tell"), text=NEW_TEXT)
     await edit(cluster, text=ANNOUNCEMENT_TEXT)
     await wait(cluster, hours=1)
     assert not texts(cluster, ANNA, CHANGED)
@@ -254,20 +252,23 @@ async def test_a_change_that_is_reverted_makes_no_message(cluster: World) -> Non
 async def test_an_editor_is_told_only_of_what_another_changed(cluster: World) -> None:
     await list_person(cluster, SECOND_ORGANISER, ANNAS_ORGANISATION)
     await announce(cluster)
-    await edit(cluster, ru("label-record_tell"), text="Черновик", person=SECOND_ORGANISER)
+    await edit(cluster, ru("record-save-and-tell"), text="Черновик", person=SECOND_ORGANISER)
     await wait(cluster, minutes=10)
     assert not texts(cluster, SECOND_ORGANISER, CHANGED)
     await edit(
-        cluster, ru("label-record_tell"), ru("label-announcement_confirm"), person=SECOND_ORGANISER
+        cluster,
+        ru("record-save-and-tell"),
+        ru("label-announcement_confirm"),
+        person=SECOND_ORGANISER,
     )
-    await edit(cluster, ru("label-record_tell"), text=NEW_TEXT)
+    await edit(cluster, ru("record-save-and-tell"), text=NEW_TEXT)
     await wait(cluster, minutes=10)
     assert len(texts(cluster, SECOND_ORGANISER, CHANGED)) == 1
 
 
 async def test_a_correction_is_not_told_once_the_record_is_deleted(cluster: World) -> None:
     await announce(cluster)
-    await edit(cluster, ru("label-record_tell"), text=NEW_TEXT)
+    await edit(cluster, ru("record-save-and-tell"), text=NEW_TEXT)
     await delete(cluster)
     await wait(cluster, hours=1)
     assert not texts(cluster, ANNA, NEW_TEXT)
@@ -301,7 +302,7 @@ async def test_a_resent_notice_is_not_followed_by_a_message_about_the_change(
         ru("label-announcement_files"),
         ru("files-remove", name="payroll.pdf"),
         ru("form-complete"),
-        ru("label-record_tell"),
+        ru("record-save-and-tell"),
     )
     await wait(cluster, minutes=10)
     assert cluster.screen(ANNA).startswith(ANNOUNCEMENT_TEXT)
@@ -309,7 +310,7 @@ async def test_a_resent_notice_is_not_followed_by_a_message_about_the_change(
 
 async def test_erasing_old_values_takes_back_the_messages_that_quote_them(cluster: World) -> None:
     await announce(cluster)
-    await edit(cluster, ru("label-record_tell"), text="Пароль 1234")
+    await edit(cluster, ru("record-save-and-tell"), text="Пароль 1234")
     await wait(cluster, minutes=10)
     await edit(cluster, text=NEW_TEXT)
     assert texts(cluster, ANNA, "1234")

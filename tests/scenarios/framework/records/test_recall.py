@@ -78,7 +78,7 @@ async def test_deleting_removes_copies_and_tells_who_had_one(cluster: World) -> 
 
 async def test_corrections_and_reminders_go_with_the_record(cluster: World) -> None:
     await announce(cluster, ru("label-announcement_confirm"))
-    await edit(cluster, ru("label-record_tell"), text="Пароль 1234")
+    await edit(cluster, ru("record-save-and-tell"), text="Пароль 1234")
     await wait(cluster, minutes=10)
     await open_card(cluster, ru("call-list-button"), ru("reminder-button"))
     assert len(texts(cluster, ANNA, "Пароль 1234")) == 3
@@ -284,7 +284,7 @@ async def test_what_was_acknowledged_is_cancelled_with_a_reason(cluster: World) 
     await announce(
         cluster, ru("label-announcement_confirm"), text="Черновик", files=("payroll.pdf",)
     )
-    await edit(cluster, ru("label-record_tell"), text=ANNOUNCEMENT_TEXT)
+    await edit(cluster, ru("record-save-and-tell"), text=ANNOUNCEMENT_TEXT)
     await wait(cluster, minutes=10)
     await cluster.presses(ANNA, ru("announcement-acknowledge"))
     await open_card(

@@ -97,7 +97,7 @@ link-cancelling = Ending a link
 question-link_reason = <b>Why does the link end?</b>
 
     The other side and the organisers will see the reason.
-link-cancel-sure = <b>End the link “{ $title }”?</b>
+link-cancel-sure = End the link “{ $title }”?
 link-cancel-yes = Yes, end it
 link-cancelled = The link has ended and no longer counts.
 link-cancelled-by = Ended on { $at }, { $name }

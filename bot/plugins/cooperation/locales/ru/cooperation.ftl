@@ -98,7 +98,7 @@ link-cancelling = Прекращение связи
 question-link_reason = <b>Почему связь прекращается?</b>
 
     Причину увидят другая сторона и организаторы.
-link-cancel-sure = <b>Прекратить связь «{ $title }»?</b>
+link-cancel-sure = Прекратить связь «{ $title }»?
 link-cancel-yes = Да, прекратить
 link-cancelled = Связь прекращена и больше не учитывается.
 link-cancelled-by = Прекращена { $at }, { $name }

@@ -5,9 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.framework.forms.engine import Draft
-from bot.framework.forms.questions import YES
 from bot.framework.records.declaration import RecordType
-from bot.framework.records.editing import TELL_KEY, save_edit
+from bot.framework.records.editing import save_edit
 from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import ButtonKind
 from bot.lib.parsing.rich_text import strip_html
@@ -72,9 +71,7 @@ async def test_correction_names_the_record_and_has_its_facts_and_answers(
     answers = await author.read_answers(record_type, record_id)
     question = find_text_question(record_type, answers)
     [new, *_] = await list_other_answers(author, question, answers)
-    edit = Draft(
-        record_type.edit_form_name, record_id, answers={question.key: new.value, TELL_KEY: YES}
-    )
+    edit = Draft(record_type.edit_form_name, record_id, answers={question.key: new.value})
     await as_organiser(world, lambda request: save_edit(record_type, request, edit))
     await wait(world, minutes=11)
 

@@ -1,0 +1,137 @@
+"""The reviews of an edit and of a cancellation, which quote the messages that will be sent."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from bot.framework.forms import engine, pickers, text_keys, views
+from bot.framework.forms.callbacks import ShowAnswers, SubmitForm, SubmitSilently
+from bot.framework.forms.engine import Answers, Draft, InputKind, Question, Tell
+from bot.framework.forms.rehearsal import Rehearsal, commonest_notice, rehearse
+from bot.framework.forms.reviews import Review, list_notes, quote_card
+from bot.framework.forms.services import list_previews
+from bot.framework.records import copies, editing, history
+from bot.framework.records.declaration import CancelText, RecordType, type_of
+from bot.framework.records.models import Record
+from bot.framework.request import Notification, Request
+from bot.framework.screen import Block, Button, Closing, Screen, Text, Unfolded, lines, screen
+from bot.lib.parsing.rich_text import strip_html
+
+
+def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:
+    """Name the record, its old and new values and what follows, and ask whether to tell of it."""
+    record = record_type.get(request, draft.subject)
+    form = request.app.forms[draft.form].form
+    current = record_type.read_answers(request, record)
+    changed = editing.find_changes(request, record, draft)
+    applicable = engine.applicable_questions(form, draft.answers)
+    questions = [question for question in applicable if question.key in changed]
+    old = pickers.answers_in_words(request, form, current, draft.subject)
+    new = pickers.answers_in_words(request, form, draft.answers, draft.subject)
+
+    messages = _quote_messages(request, draft)
+    changes = [_describe_change(each, old, new, is_quoted=bool(messages)) for each in questions]
+    prompt, buttons = _ask_whether_to_tell(request, record, draft, questions, changed)
+    warnings = record_type.editing.warn_of_edit(request, record, {**current, **changed})
+
+    buttons += [preview.not_in_chat() for preview in list_previews(request, draft)]
+    more = Button(Text("form-correct-rest"), ShowAnswers(draft.version))
+    return screen(
+        Unfolded(Text.of("record-edit-sure", title=record_type.title(record)), *changes),
+        Unfolded(*messages),
+        Closing(*list_notes(applicable, new), *warnings, prompt),
+        buttons=[
+            *buttons,
+            more.as_fallback().chat_only(),
+            views.leave_button(form, draft).chat_only(),
+        ],
+    )
+
+
+def _describe_change(question: Question, old: Answers, new: Answers, *, is_quoted: bool) -> Text:
+    """Return the old and new value. A long text stands in full once: here, or in a message."""
+    was: object = views.display_answer(question, old)
+    will_be: object = views.display_answer(question, new)
+    if question.input_kind is InputKind.FORMATTED:
+        old_text = strip_html(old.get(question.key, ""))
+        was, excerpt = history.differing_parts(old_text, strip_html(new[question.key]))
+        if is_quoted:
+            will_be = excerpt
+    return Text.of("record-change", label=text_keys.label_of(question), old=was, new=will_be)
+
+
+def _ask_whether_to_tell(
+    request: Request, record: Record, draft: Draft, questions: Sequence[Question], changed: Answers
+) -> tuple[Text | None, list[Button]]:
+    """Return the last question about the changes to these answers, and the buttons that save."""
+    submit = SubmitForm(draft.version, draft.subject, draft.form)
+    tell = Button(Text("record-save-and-tell"), submit).in_row(1)
+    submit_silently = SubmitSilently(draft.version, draft.subject, draft.form)
+    choices = [tell, Button(Text("record-save-silently"), submit_silently).in_row(2)]
+
+    messages = type_of(request, record).messages
+    if offer := messages.offer_to_tell_more(request, record, changed):
+        return offer, choices
+    told = [question for question in questions if question.tell is not Tell.NEVER]
+    if not told or not editing.has_readers(request, record):
+        return None, [Button(Text("record-save"), submit).as_primary().in_row(1)]
+    # Telegram cannot change the files of a message, so the notice is sent again.
+    is_resent = messages.notice and any(question.accepts_files for question in told)
+    if is_resent or any(question.tell is Tell.ALWAYS for question in told):
+        return None, [tell.as_primary()]
+    return Text("record-tell-of-notice" if messages.notice else "record-tell-of-card"), choices
+
+
+def _quote_messages(request: Request, draft: Draft) -> list[Block]:
+    """Quote each kind of message that saving and telling would send, and say how many get it."""
+    captions = []
+
+    def choose(rehearsal: Rehearsal) -> list[Screen]:
+        screens = []
+        for group in _group_new_messages(rehearsal):
+            key = "record-correction-goes" if group[0].kind is copies.CHANGED else "record-goes"
+            captions.append(Text.of(key, count=len(group)))
+            screens += commonest_notice(replace(rehearsal, notifications=group))
+        return screens
+
+    cards = rehearse(request, request.app.forms[draft.form], draft, choose)
+    blocks: list[Block] = []
+    for caption, card in zip(captions, cards, strict=False):
+        blocks += [caption, *quote_card(card)]
+    return blocks
+
+
+def _group_new_messages(rehearsal: Rehearsal) -> list[list[Notification]]:
+    """Return the messages to people by kind, without the edits and deletions of earlier ones.
+
+    Nobody is listed twice for a kind: a rehearsal queues nothing, so its jobs may repeat a message.
+    """
+    by_kind: dict[str, dict[int, Notification]] = defaultdict(dict)
+    for notification in rehearsal.notifications:
+        person_id = notification.recipient.person_id
+        is_group_chat = person_id < 0
+        if not (notification.replaces_message_id or is_group_chat):
+            by_kind[notification.kind.name].setdefault(person_id, notification)
+    return [list(by_person.values()) for by_person in by_kind.values()]
+
+
+def _choose_cancellation_notice(rehearsal: Rehearsal) -> list[Screen]:
+    largest = max(_group_new_messages(rehearsal), key=len, default=[])
+    return commonest_notice(replace(rehearsal, notifications=largest))
+
+
+def review_cancellation(record_type: RecordType[Any], request: Request, draft: Draft) -> Review:
+    """Quote the notice of a cancellation, and say what will be lost."""
+    record = record_type.get(request, draft.subject)
+    question_key = record_type.removal.cancel_text_key(CancelText.WARNING)
+    summary = editing.describe_loss(request, record)
+    if not editing.has_readers(request, record):  # otherwise their notice has the reason
+        summary.insert(0, Text.of("record-reason", reason=draft.answers[editing.REASON_KEY]))
+    return Review(
+        Text.of(question_key, title=record_type.title(record)),
+        summary=lines(*summary),
+        cards=_choose_cancellation_notice,
+    )
