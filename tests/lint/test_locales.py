@@ -49,6 +49,7 @@ ALTERNATIVE_PROMPT_KEYS = {
     "question-applicant_organisation",
     "field-applicant_organisation",
     "question-listing_email_without_mail",
+    "question-minutes_remote_chair",
     "question-paper_rankings",
 }
 """What a `Question.prompt_key` selects only after certain answers, which this test cannot guess."""

@@ -205,6 +205,7 @@ class ChatFlows:
         await self._world.presses_keys(STAFF, "hall-mark-hands")
         await self._press_at("hands-marking", STAFF, 0)
         await self._press_at("hands-result", STAFF, -2)
+        await self._press_at("minutes-chair", STAFF, 0)
         await self._press_at("minutes-review", STAFF, 0)
         await self._press("minutes-issued", STAFF, "form-send-minutes_issue")
         self._keep_notice("sign", CHAIR, "minutes-please-sign", number=...)

@@ -13,7 +13,7 @@ a charter nothing is final at once, so staff always issue its minutes.
 * `content`: collects the content from the records as they stand.
 * `state`: compares the latest edition with the records, and finds what prevents an issue.
 * `signers`: who may issue, who may sign, and whom to propose as the signer.
-* `chairs`: whom the issue form offers and proposes as the chair.
+* `chairs`: whom the issue form offers as the chair and the secretary.
 * `wording`: the sentences that state a decision and its numbers, for screens and files alike.
 * `document`, `voting_part`, `appendices`, `phrases`: the layout of the Word files.
 * `files`: an edition's stored file, drafts and extracts.
@@ -24,5 +24,6 @@ a charter nothing is final at once, so staff always issue its minutes.
 * `services`, `signing`: issuing and signing. `messages`, `notices`: what is said of both, to whom.
 * `page`: the screen of one meeting's minutes. `views`: their list, files and shared parts.
 * `coming`: the signatures that staff are waiting for, on their start page.
-* `forms`, `handlers`: questions and routes.
+* `forms`, `answers`, `reviews`: the questions, what follows from each answer, and the last screen.
+* `handlers`: routes and tasks.
 """

@@ -21,6 +21,12 @@ class CloseWithoutMinutes(Callback, tag="minnone"):
     minutes_id: int
 
 
+class CorrectMinutes(Callback, tag="minfix"):
+    """Ask whether to replace words, or to include the records that have changed."""
+
+    minutes_id: int
+
+
 class FixMinutesTypo(Callback, tag="mintypo"):
     minutes_id: int
 

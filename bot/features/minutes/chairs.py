@@ -1,4 +1,4 @@
-"""Whom the issue form offers and proposes as the chair.
+"""Whom the issue form offers as the chair and the secretary.
 
 A meeting's chair may sign its minutes. So the form offers only those who could sign anyway, and to
 staff also people whom they could name on the meeting's card. The chair of an absentee vote is only
@@ -7,12 +7,9 @@ a name in the minutes, and gains no right.
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.features.assembly.models import Meeting
 from bot.features.minutes import signers
 from bot.features.minutes.models import Content
-from bot.features.minutes.state import MinutesState
 from bot.framework.request import Context
 
 
@@ -54,40 +51,14 @@ def _list_present_ids(content: Content) -> set[int | None]:
     return ids
 
 
-def propose(context: Context, state: MinutesState, content: Content) -> int | None:
-    """Return the id of the chair with whom the form opens.
-
-    Without a named chair, that is whoever the body's signed minutes named last, if they can still
-    be chosen and, at a meeting, were there. Nobody is proposed once an issuer has left the blank.
-    """
-    meeting = state.meeting
-    if meeting.chair_id:
-        return meeting.chair_id
-    if state.edition and state.edition.issued_by:
-        return None
-    chair_id = _find_last_chair_id(context, meeting.body_id)
-    if chair_id not in list_candidates(context, meeting, content):
-        return None
-    if meeting.is_remote or chair_id in _list_present_ids(content):
-        return chair_id
-    return None
-
-
-def _find_last_chair_id(context: Context, body_id: int) -> int | None:
-    for edition, content in reversed(context.store.minutes.list_valid()):
-        if edition.body_id == body_id and edition.is_signed and content.chair:
-            return content.chair.person_id
-    return None
-
-
-def save(context: Context, meeting: Meeting, chair_id: int | None) -> Meeting:
-    """Store the chair whom the issuer has chosen, and return the meeting with them."""
-    if chair_id == meeting.chair_id:
-        return meeting
-    meeting = replace(meeting, chair_id=chair_id)
+def save_officers(context: Context, old: Meeting, meeting: Meeting) -> None:
+    """Store the chair and the secretary whom the issuer has chosen."""
     context.store.meetings.update(meeting)
-    if chair_id:
-        context.audit("chair named", meeting=meeting.id, person=chair_id)
+    if meeting.secretary_id != old.secretary_id:
+        context.audit("secretary named", meeting=meeting.id, person=meeting.secretary_id)
+    if meeting.chair_id == old.chair_id:
+        return
+    if meeting.chair_id:
+        context.audit("chair named", meeting=meeting.id, person=meeting.chair_id)
     else:
         context.audit("chair removed", meeting=meeting.id)
-    return meeting

@@ -12,8 +12,6 @@ from dataclasses import dataclass
 from functools import partial
 from hashlib import sha256
 
-from bot.features.assembly.models import Meeting
-from bot.features.minutes.content import collect
 from bot.features.minutes.document import MinutesDocument
 from bot.features.minutes.models import FORMAT, Content, Edition
 from bot.framework.i18n import Language
@@ -87,8 +85,7 @@ def _read_stored(
     return None
 
 
-def draft_file(context: Context, meeting: Meeting, language: Language) -> LazyFile:
-    content = collect(context, meeting)
+def draft_file(context: Context, content: Content, language: Language) -> LazyFile:
     name = _translate_name(context, "minutes-file-draft", content, None, language)
     return LazyFile(name, MinutesDocument(content, None, language).render_minutes)
 

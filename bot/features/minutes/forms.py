@@ -1,4 +1,4 @@
-"""The forms that issue minutes, mend a typo in them and take their signed scan."""
+"""The forms that issue minutes, replace words in them and take their signed scan."""
 
 from __future__ import annotations
 
@@ -9,12 +9,23 @@ from datetime import UTC, datetime, timedelta
 from typing import cast
 from zoneinfo import ZoneInfo
 
-from bot.features.minutes import chairs, signers
-from bot.features.minutes.content import collect
+from bot.features.assembly.ballot_words import show_question
+from bot.features.assembly.models import Meeting
+from bot.features.minutes import chairs, signers, views
+from bot.features.minutes.content import collect, minutes_date
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Suggestions, Widget
-from bot.framework.request import Context
-from bot.framework.screen import Text
+from bot.framework.forms.engine import (
+    Answers,
+    Draft,
+    Form,
+    ParseContext,
+    Question,
+    Suggestions,
+    Widget,
+    list_hidden_keys,
+)
+from bot.framework.request import Context, Request
+from bot.framework.screen import Button, Text
 from bot.lib.parsing.datetimes import parse_period
 from bot.lib.parsing.person_names import is_full_name
 from bot.lib.parsing.text import line_parser, name_parser
@@ -27,9 +38,13 @@ MAX_LINE_CHARS = 300
 
 CHAIR = "minutes_chair"
 SIGNER = "minutes_signer"
+"""The ids of two people, or `signers.NOBODY`: a blank for the name, and a signature on paper."""
 SIGNER_FITS_CHAIR = "minutes_signer_fits_chair"
 """Not a question: the answer to CHAIR for which the signer was proposed."""
+SECRETARY = "minutes_secretary"
 COUNTERS = "minutes_counters"
+IS_NEWS = "minutes_is_news"
+"""Not a question: whether the edition must go to everybody; "" while that is not known."""
 TELL = "minutes_tell"
 """Whether to send a new edition to everybody, although its results and attendance are the same."""
 
@@ -43,9 +58,7 @@ CHAIR_NAME = "minutes_chair_name"
 SECRETARY_NAME = "minutes_secretary_name"
 SIGNER_NAME = "minutes_signer_name"
 """The full names of officers. Each is asked only if no full name of that person is known."""
-NAMED_CHAIR = "minutes_named_chair"
-NAMED_SIGNER = "minutes_named_signer"
-"""Not questions: the ids of the people whose names CHAIR_NAME and SIGNER_NAME ask for."""
+NAME_KEYS = (CHAIR_NAME, SIGNER_NAME, SECRETARY_NAME)
 
 WRONG = "minutes_wrong"
 RIGHT = "minutes_right"
@@ -55,14 +68,67 @@ PAGES = "minutes_pages"
 """The further files of a scan that has more than one."""
 
 
+def read_person_id(answers: Answers, key: str) -> int | None:
+    """Return who was chosen; None for nobody, or if the question has no answer."""
+    return questions.picked_id(answers.get(key)) or None
+
+
+def with_officers(meeting: Meeting, answers: Answers) -> Meeting:
+    """Return the meeting with the chair and the secretary whom the answers name."""
+    if CHAIR in answers:
+        meeting = replace(meeting, chair_id=read_person_id(answers, CHAIR))
+    return replace(meeting, secretary_id=read_person_id(answers, SECRETARY) or meeting.secretary_id)
+
+
+def find_issue_answers(context: Context, meeting_id: int) -> Answers:
+    """Return what the user has answered so far in the issue form of these minutes."""
+    draft = context.store.drafts.find(context.actor_id, ISSUE_FORM.name, meeting_id)
+    return draft.answers if draft else {}
+
+
 def _list_signers(context: Context, meeting_id: int) -> dict[int, str]:
+    """Offer those who could sign under the chair whom the issuer has just chosen, and paper."""
     meeting = context.store.meetings.get(meeting_id)
-    return signers.list_candidates(context, meeting, collect(context, meeting))
+    return _list_signers_of(
+        context, with_officers(meeting, find_issue_answers(context, meeting_id))
+    )
+
+
+def _list_signers_of(context: Context, meeting: Meeting) -> dict[int, str]:
+    labels = signers.list_candidates(context, meeting, collect(context, meeting))
+    labels[signers.NOBODY] = questions.in_user_language(context, Text("minutes-on-paper"))
+    return labels
+
+
+def _list_present_signers(context: Context, meeting_id: int) -> dict[int, str]:
+    return _list_signers_of(context, context.store.meetings.get(meeting_id))
+
+
+def _list_officers(context: Context, meeting_id: int) -> dict[int, str]:
+    meeting = context.store.meetings.get(meeting_id)
+    return chairs.list_candidates(context, meeting, collect(context, meeting))
 
 
 def _list_chairs(context: Context, meeting_id: int) -> dict[int, str]:
-    meeting = context.store.meetings.get(meeting_id)
-    return chairs.list_candidates(context, meeting, collect(context, meeting))
+    blank = questions.in_user_language(context, Text("minutes-blank-chair"))
+    return {**_list_officers(context, meeting_id), signers.NOBODY: blank}
+
+
+def _choose_chair_prompt(answers: Answers) -> str:
+    is_remote = BEGAN in list_hidden_keys(answers)
+    return "minutes_remote_chair" if is_remote else CHAIR
+
+
+def named_person_key(question_key: str) -> str:
+    """Return the entry of the answers with the id of the person whose name a question asks."""
+    return f"{question_key}_person"
+
+
+def list_typed_names(answers: Answers) -> dict[str, str]:
+    """Return the full names by the id of their person; "" if the question was skipped."""
+    return {
+        answers.get(named_person_key(key), ""): answers[key] for key in NAME_KEYS if key in answers
+    }
 
 
 def known_name_key(question_key: str) -> str:
@@ -84,31 +150,30 @@ def _name_question(key: str, *, optional: bool) -> Question:
         return Suggestions()
 
     question = questions.text_question(key, _parse_full_name, optional=optional)
-    return replace(question, suggest=quote_known_name)
-
-
-def _is_signer_being_named(answers: Answers) -> bool:
-    """Return False once another signer is chosen, who must not get the name of the first."""
-    return bool(answers.get(SIGNER)) and answers.get(NAMED_SIGNER) == answers.get(SIGNER)
-
-
-def _is_chair_being_named(answers: Answers) -> bool:
-    return bool(answers.get(CHAIR)) and answers.get(NAMED_CHAIR) == answers.get(CHAIR)
+    return replace(
+        question, suggest=quote_known_name, when=lambda answers: named_person_key(key) in answers
+    )
 
 
 def _pick_person(key: str, options: Callable[[Context, int], dict[int, str]]) -> Question:
     """Build a picker whose answer the review shows with the full name that has just been typed."""
 
     def find_typed_name(answers: Answers) -> str | None:
-        person_id = answers.get(key)
-        if _is_chair_being_named(answers) and person_id == answers[CHAIR]:
-            return answers.get(CHAIR_NAME)
-        if _is_signer_being_named(answers) and person_id == answers[SIGNER]:
-            return answers.get(SIGNER_NAME)
-        return None
+        return list_typed_names(answers).get(answers.get(key, ""))
 
-    question = questions.pick(key, subject_options=options, optional=True)
-    return replace(question, find_new_label=find_typed_name)
+    return replace(questions.pick(key, subject_options=options), find_new_label=find_typed_name)
+
+
+def _name_meeting(request: Request, draft: Draft) -> Text:
+    meeting = request.store.meetings.get(draft.subject)
+    day = minutes_date(meeting, request.app.zone)
+    return Text.of("minutes-comma", first=show_question(meeting.title), second=day)
+
+
+def _offer_draft(request: Request, draft: Draft) -> list[Button]:
+    if request.store.minutes.find_latest(draft.subject):
+        return []
+    return [views.draft_button(draft.subject, request.language)]
 
 
 def read_time(answers: Answers, key: str) -> datetime | None:
@@ -145,15 +210,17 @@ def _apply_began(text: str, context: ParseContext) -> dict[str, str]:
     return answers
 
 
-def _parse_ended(text: str, context: ParseContext) -> str:
+def _apply_ended(text: str, context: ParseContext) -> dict[str, str]:
+    """Return the answers for a typed end. A period gives both times here too."""
     began_at = read_time(context.answers, BEGAN) or read_time(context.answers, HELD_AT)
-    first, second = _parse_times(text, context, began_at)
-    ended_at = second or first
+    ended_at, end_of_period = _parse_times(text, context, began_at)
+    if end_of_period:
+        return _apply_began(text, context)
     if began_at and ended_at < began_at:
         next_day = ended_at + timedelta(days=1)
         if began_at < next_day <= began_at + MAX_NIGHT_MEETING:
             ended_at = next_day
-    return _store_time(ended_at, context)
+    return {ENDED: _store_time(ended_at, context)}
 
 
 _BEGAN_QUESTION = Question(
@@ -165,36 +232,58 @@ _BEGAN_QUESTION = Question(
     optional=True,
     default="",
 )
-_ENDED_QUESTION = replace(_BEGAN_QUESTION, key=ENDED, parse=_parse_ended, parse_many=None)
+_ENDED_QUESTION = replace(
+    _BEGAN_QUESTION,
+    key=ENDED,
+    parse=lambda text, context: _apply_ended(text, context)[ENDED],
+    parse_many=_apply_ended,
+    default=None,
+)
 
 _parse_line = line_parser(MAX_LINE_CHARS)
-_SIGNER_QUESTION = _pick_person(SIGNER, _list_signers)
-_TELL_QUESTION = questions.switch(TELL, default=False)
+_TELL_QUESTION = questions.choice_question(
+    TELL, (questions.YES, questions.NO), when=lambda answers: answers.get(IS_NEWS) == questions.NO
+)
 
 ISSUE_FORM = Form(
     "minutes_issue",
     (
+        replace(
+            _pick_person(CHAIR, _list_chairs), prompt_key=_choose_chair_prompt, buttons=_offer_draft
+        ),
+        replace(
+            _pick_person(SIGNER, _list_signers),
+            when=lambda answers: bool(answers.get(SIGNER_FITS_CHAIR)),
+        ),
+        _name_question(CHAIR_NAME, optional=True),
+        _name_question(SIGNER_NAME, optional=True),
         _name_question(SECRETARY_NAME, optional=False),
-        _pick_person(CHAIR, _list_chairs),
-        replace(_name_question(CHAIR_NAME, optional=True), when=_is_chair_being_named),
-        _SIGNER_QUESTION,
-        replace(_name_question(SIGNER_NAME, optional=True), when=_is_signer_being_named),
+        _TELL_QUESTION,
         _BEGAN_QUESTION,
         _ENDED_QUESTION,
+        replace(
+            questions.pick(SECRETARY, subject_options=_list_officers, optional=True),
+            empty_text_key="minutes-same-secretary",
+        ),
         questions.optional_text(COUNTERS, _parse_line),
-        _TELL_QUESTION,
     ),
     is_irreversible=True,
+    echo=_name_meeting,
 )
 TYPO_FORM = Form(
     "minutes_typo",
     (
         questions.text_question(WRONG, _parse_line),
         questions.text_question(RIGHT, _parse_line),
-        _SIGNER_QUESTION,
+        questions.pick(
+            SIGNER,
+            subject_options=_list_present_signers,
+            when=lambda answers: bool(answers.get(IS_NEWS)),
+        ),
         _TELL_QUESTION,
     ),
     is_irreversible=True,
+    echo=_name_meeting,
 )
 SCAN_FORM = Form(
     "minutes_scan",

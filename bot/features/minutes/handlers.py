@@ -4,17 +4,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 from enum import Enum, auto
-from zlib import crc32
-from zoneinfo import ZoneInfo
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballot_words import show_question, with_correction
+from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.models import Meeting
-from bot.features.assembly.operations import times
-from bot.features.assembly.operations.meetings import check_may_be_dated
 from bot.features.assembly.policies import MINUTES_POLICY, runs_meeting
-from bot.features.ballots.status_and_terms import mark_if_procedural, short_question
-from bot.features.decisions.typed import has_stray_resolution
 from bot.features.minutes import (
     chairs,
     coming,
@@ -22,15 +16,27 @@ from bot.features.minutes import (
     forms,
     officers,
     page,
+    reviews,
     services,
     signers,
     signing,
     typos,
     views,
 )
+from bot.features.minutes.answers import (
+    apply_to_meeting,
+    check_times,
+    check_typo,
+    collect_as_answered,
+    describe_state,
+    follow_officer,
+    open_issue,
+    open_typo,
+)
 from bot.features.minutes.callbacks import (
     AddMinutesScan,
     CloseWithoutMinutes,
+    CorrectMinutes,
     FixMinutesTypo,
     GetMinutesScan,
     ShowAllMinutes,
@@ -39,18 +45,14 @@ from bot.features.minutes.callbacks import (
 )
 from bot.features.minutes.content import collect, minutes_date, name_person
 from bot.features.minutes.models import Content, Edition
-from bot.features.minutes.state import MinutesState, load_state, needs_signature
-from bot.features.minutes.summary import excerpt
-from bot.features.minutes.wording import hours_text, is_printed_corrected
+from bot.features.minutes.state import MinutesState, load_state
 from bot.framework.callbacks import Callback
 from bot.framework.dates import short_day
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
-from bot.framework.forms import engine
-from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, Draft
-from bot.framework.forms.questions import YES, picked_id, to_picked_id
-from bot.framework.forms.services import save_and_show_step
-from bot.framework.i18n import Language, Translator
+from bot.framework.forms.engine import PRESET_KEY, Answers
+from bot.framework.forms.questions import YES
+from bot.framework.i18n import Language
 from bot.framework.permissions import Permission
 from bot.framework.records import access
 from bot.framework.records.editing import cancel_record
@@ -69,9 +71,6 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.refusal import Refusal
-
-MAX_PREVIEWED_PLACES = 10
-"""How many of the places with a typo the review quotes."""
 
 routes = Routes(Permission.SEE_MEETINGS, section=ShowAllMinutes, marker=Marker.DOCUMENT)
 routes.tab(MenuSection.DECISIONS, ShowAllMinutes(), "minutes-all", 2, permission=Permission.READ)
@@ -110,11 +109,22 @@ def show_files(request: Request, minutes: Meeting) -> Screen:
     raise Refusal("minutes-line-not-issued")
 
 
+def _collect_draft(request: Request, meeting: Meeting) -> Content:
+    """Return the minutes with what the user has answered in the issue form, if it is open."""
+    answers = forms.find_issue_answers(request, meeting.id)
+    if not answers:
+        return collect(request, meeting)
+    content = collect_as_answered(request, load_state(request, meeting), answers)
+    chair = officers.with_typed_name(content.chair, answers)
+    secretary = officers.with_typed_name(content.secretary, answers)
+    return replace(content, chair=chair, secretary=secretary)
+
+
 @routes.page(callbacks.GetMinutesFile, allows_email_link=True)
 def get_file(request: Request, minutes: Meeting, number: int, language: Language) -> Screen:
     """Send an edition's Word file or, before the issue, a draft to those who run the meeting."""
     if runs_meeting(request, minutes) and not request.store.minutes.find_latest(minutes.id):
-        return _file_screen(files.draft_file(request, minutes, language))
+        return _file_screen(files.draft_file(request, _collect_draft(request, minutes), language))
     edition = _get_edition(request, minutes.id, number)
     return _file_screen(files.minutes_file(request, edition, language))
 
@@ -141,176 +151,12 @@ def get_scan(request: Request, minutes: Meeting, number: int) -> Screen:
 # Issuing
 
 
-def default_answers(request: Request, minutes: Meeting) -> Answers:
-    """Propose the officers, and ask only for missing names; refuse if nothing can be issued."""
-    state = load_state(request, minutes)
-    services.check_may_issue(request, state)
-    chair_id = chairs.propose(request, state, collect(request, minutes, state.content))
-    return _propose_answers(request, state, chair_id)
-
-
-def _propose_answers(request: Request, state: MinutesState, chair_id: int | None) -> Answers:
-    minutes = replace(state.meeting, chair_id=chair_id)
-    content = collect(request, minutes, state.content)
-    signer_id = signers.propose(request, state, content)
-    unnamed = officers.list_unnamed(request, content, signer_id)
-    hidden = []
-    if forms.SECRETARY_NAME not in unnamed:
-        hidden.append(forms.SECRETARY_NAME)
-    if minutes.is_remote:
-        hidden += [forms.BEGAN, forms.ENDED]
-    if not content.results:
-        hidden.append(forms.COUNTERS)
-    if state.is_news(content):
-        hidden.append(forms.TELL)  # everybody is told anyway
-    return {
-        forms.CHAIR: to_picked_id(chair_id),
-        forms.SIGNER: to_picked_id(signer_id),
-        forms.SIGNER_FITS_CHAIR: to_picked_id(chair_id),
-        forms.COUNTERS: content.counters or "",
-        forms.HELD_AT: minutes.held_at.isoformat(),
-        **officers.describe_unnamed(unnamed),
-        HIDDEN_KEY: " ".join(hidden),
-        PRESET_KEY: _describe_state(state),
-    }
-
-
-def _describe_state(state: MinutesState) -> str:
-    """Return what changes with each edition, result and officer, to notice a change meanwhile."""
-    edition_number = state.edition.edition if state.edition else 0
-    results = [(result.ballot.file_sha256, result.ballot.is_procedural) for result in state.results]
-    officer_ids = f"{state.meeting.chair_id} {state.meeting.secretary_id}"
-    return f"{edition_number} {crc32(repr(results).encode())} {officer_ids}"
-
-
-def _with_times(request: Request, meeting: Meeting, answers: Answers) -> Meeting:
-    """Return the meeting with the times that the minutes will state."""
-    return times.as_issued(
-        meeting,
-        request.now,
-        began_at=forms.read_time(answers, forms.BEGAN),
-        ended_at=forms.read_time(answers, forms.ENDED),
-    )
-
-
-def check_times(request: Request, draft: Draft, answer: str) -> None:
-    """Refuse an end before the beginning, and another day for minutes that have been signed."""
-    if not answer:
-        return
-    meeting = _with_times(request, request.store.meetings.get(draft.subject), draft.answers)
-    if meeting.began_at is None:
-        return
-    check_may_be_dated(request, meeting, meeting.began_at)
-    if meeting.ended_at and meeting.ended_at < meeting.began_at.replace(second=0, microsecond=0):
-        raise Refusal("date-end-early")
-
-
-def _read_chair_id(meeting: Meeting, answers: Answers) -> int | None:
-    if forms.CHAIR not in answers:  # there was nobody to choose from
-        return meeting.chair_id
-    return picked_id(answers[forms.CHAIR])
-
-
-def propose_chair_as_signer(request: Request, draft: Draft, chair: str) -> Screen | None:
-    """Put a newly chosen chair in place of the proposed signer. The issuer's own choice stays."""
-    earlier_chair = draft.answers.get(forms.SIGNER_FITS_CHAIR)
-    if earlier_chair is None or chair in {"", earlier_chair}:  # it is None at the submission
-        return None
-    signer = draft.answers.get(forms.SIGNER)
-    if not signer or signer not in {draft.initial_answers.get(forms.SIGNER), earlier_chair}:
-        return None
-    meeting = request.store.meetings.get(draft.subject)
-    if int(chair) not in signers.list_candidates(request, meeting, collect(request, meeting)):
-        return None
-    answers = {**draft.answers, forms.SIGNER: chair, forms.SIGNER_FITS_CHAIR: chair}
-    draft = engine.advance(forms.ISSUE_FORM, replace(draft, answers=answers))
-    return save_and_show_step(request, draft)
-
-
-def _describe_times(request: Request, content: Content) -> Text:
-    """Say which times the minutes will state, and how to supply one that is not known."""
-    translator = Translator(ZoneInfo(content.time_zone))
-    hours = hours_text(content, translator, request.language)
-    if hours is None:
-        return Text.of("minutes-will-state-no-times", day=content.day)
-    line = Text.of("minutes-will-state-times", day=content.day, hours=hours)
-    if content.began_at is None:
-        return Text.of("minutes-beginning-unknown", line=line)
-    if content.ended_at is None:
-        return Text.of("minutes-end-unknown", line=line)
-    return line
-
-
-def describe_issue(request: Request, minutes: Meeting, answers: Answers) -> Text:
-    """Say what the issue will do, and name the gaps that the signer would notice."""
-    state = load_state(request, minutes)
-    minutes = replace(minutes, chair_id=_read_chair_id(minutes, answers))
-    content = collect(request, _with_times(request, minutes, answers), state.content)
-    lines = _describe_effects(request, state, content)
-
-    if not minutes.is_remote:
-        lines.append(_describe_times(request, content))
-        lines.append(Text.of("minutes-turnout", count=content.voter_count, of=len(content.voters)))
-    if minutes.chair_id is None:
-        lines.append(Text("minutes-no-chair"))
-    for ballot in state.ballots:
-        if ballot.awaits_signature:
-            question = mark_if_procedural(ballot, short_question(ballot))
-            lines.append(Text.of("minutes-will-cover", question=question))
-
-    lines += _describe_typed(content)
-
-    skipped = [
-        str(section.item.number) for section in content.sections if not section.was_considered
-    ]
-    if skipped:
-        lines.append(Text.of("minutes-skipped", numbers=", ".join(skipped), count=len(skipped)))
-    if needs_signature(request, state, content) and not answers.get(forms.SIGNER):
-        can_choose = signers.list_candidates(request, state.meeting, content)
-        lines.append(Text("minutes-nobody-asked") if can_choose else Text("minutes-nobody-to-ask"))
-    return Text.of("lines", lines=tuple(lines))
-
-
-def _describe_typed(content: Content) -> list[Text]:
-    """Quote the typed resolutions as they will be numbered, and warn of what will not be one."""
-    lines = []
-    for resolution in content.resolutions:
-        if resolution.is_typed:
-            text = excerpt(resolution.text)
-            line = Text.of("minutes-will-resolve", clause=resolution.clause, text=text)
-            lines.append(with_correction(line, excerpt(resolution.correction or "")))
-    if not content.has_quorum and any(section.item.decided for section in content.sections):
-        lines.append(Text("minutes-will-not-resolve"))
-    for section in content.sections:
-        if has_stray_resolution(section.item):
-            lines.append(Text.of("minutes-stray-resolution", number=section.item.number))
-    return lines
-
-
-def _describe_effects(request: Request, state: MinutesState, content: Content) -> list[Text]:
-    """Say which number the minutes get, and whether the meeting closes and everybody is told."""
-    if state.edition:
-        lines = [_describe_reissue(state.edition)]
-    else:
-        number = request.store.minutes.find_next_number(state.meeting.body_id, content.day.year)
-        lines = [Text.of("minutes-will-issue", number=str(number))]
-        if not state.meeting.closed_at:
-            lines.append(Text("minutes-will-close"))
-    if state.is_news(content):
-        lines.append(Text("minutes-will-be-sent"))
-    return lines
-
-
-def _describe_reissue(latest: Edition) -> Text:
-    return Text.of("minutes-will-reissue", number=str(latest.number), edition=latest.edition + 1)
-
-
 def _show_if_changed(request: Request, meeting: Meeting, answers: Answers) -> Screen | None:
     """Show the minutes again if a result or the edition has changed since the form was opened.
 
     The issuer vouches for the results, so nothing may be issued that they have not seen.
     """
-    if answers[PRESET_KEY] == _describe_state(load_state(request, meeting)):
+    if answers[PRESET_KEY] == describe_state(load_state(request, meeting)):
         return None
     return show_minutes(request, meeting).prepend(Text("minutes-changed-meanwhile"))
 
@@ -321,7 +167,7 @@ def _issue(
     services.issue(
         request,
         meeting,
-        asked_id=picked_id(answers.get(forms.SIGNER)),
+        asked_id=forms.read_person_id(answers, forms.SIGNER),
         counters=counters,
         tells_everybody=answers.get(forms.TELL) == YES,
         typo=typo,
@@ -335,62 +181,35 @@ def _issue(
     forms.ISSUE_FORM,
     permission=Permission.RUN_MEETING,
     refresh=show_minutes,
-    initial=default_answers,
-    preview=describe_issue,
+    initial=open_issue,
+    preview=reviews.review_issue,
     email_preview=EmailPreview(),
     checks={
         forms.BEGAN: check_times,
         forms.ENDED: check_times,
-        forms.CHAIR: propose_chair_as_signer,
+        forms.CHAIR: follow_officer,
+        forms.SIGNER: follow_officer,
+        forms.SECRETARY: follow_officer,
     },
 )
 def submit_issue(request: Request, minutes: Meeting, answers: Answers) -> Screen:
     if changed := _show_if_changed(request, minutes, answers):
         return changed
-    minutes = chairs.save(request, minutes, _read_chair_id(minutes, answers))
-    content = collect(request, minutes, load_state(request, minutes).content)
-    officers.save_names(request, content, picked_id(answers.get(forms.SIGNER)), answers)
-    meeting = _with_times(request, minutes, answers)
+    content = collect_as_answered(request, load_state(request, minutes), answers)
+    officers.save_names(request, content, answers)
+    meeting = apply_to_meeting(request, minutes, answers)
+    chairs.save_officers(request, minutes, meeting)
     request.store.meetings.save_real_times(meeting)
-    counters = answers.get(forms.COUNTERS) or None
-    return _issue(request, meeting, answers, counters=counters, typo=None)
+    return _issue(request, meeting, answers, counters=content.counters, typo=None)
 
 
-def default_typo_answers(request: Request, minutes: Meeting) -> Answers:
-    _get_edition(request, minutes.id)  # refuses minutes that have not been issued
+@routes.page(CorrectMinutes, permission=Permission.RUN_MEETING)
+def offer_corrections(request: Request, minutes: Meeting) -> Screen:
     state = load_state(request, minutes)
+    if not (state.edition and state.content):
+        raise Refusal("minutes-line-not-issued")
     services.check_may_issue(request, state)
-    answers = _propose_answers(request, state, minutes.chair_id)
-    return {key: answers[key] for key in (forms.SIGNER, HIDDEN_KEY, PRESET_KEY)}
-
-
-def check_typo_exists(request: Request, draft: Draft, wrong: str) -> Screen | None:
-    """Ask for the wrong words again if nothing that the minutes print has them."""
-    if typos.list_matches(request, request.store.meetings.get(draft.subject), wrong):
-        return None
-    draft = replace(draft, answers=engine.merge(draft.answers, {forms.WRONG: None}))
-    draft = engine.jump_to_question(forms.TYPO_FORM, draft, forms.WRONG)
-    return save_and_show_step(request, draft, refusal=Refusal("minutes-typo-not-found", text=wrong))
-
-
-def describe_typo(request: Request, minutes: Meeting, answers: Answers) -> Text:
-    """Quote the places as they will read, and say how a ballot's correction will be printed."""
-    wrong = answers[forms.WRONG]
-    right = answers[forms.RIGHT]
-    places = typos.list_matches(request, minutes, wrong, right)
-    quotes = tuple(Text.of("minutes-place", text=place) for place in places[:MAX_PREVIEWED_PLACES])
-    lines = [
-        _describe_reissue(_get_edition(request, minutes.id)),
-        Text.of("minutes-will-read", count=len(places), lines=quotes),
-    ]
-
-    mended = typos.list_mended_ballots(request, minutes, wrong, right)
-    corrected = [ballot for ballot in mended if ballot.correction]
-    if any(is_printed_corrected(ballot) for ballot in corrected):
-        lines.append(Text("minutes-will-note"))
-    if any(not is_printed_corrected(ballot) for ballot in corrected):
-        lines.append(Text("minutes-will-stand-beside"))
-    return Text.of("lines", lines=tuple(lines))
+    return views.correction_screen(state, state.edition, state.content)
 
 
 @routes.form(
@@ -398,9 +217,9 @@ def describe_typo(request: Request, minutes: Meeting, answers: Answers) -> Text:
     forms.TYPO_FORM,
     permission=Permission.RUN_MEETING,
     refresh=show_minutes,
-    initial=default_typo_answers,
-    preview=describe_typo,
-    checks={forms.WRONG: check_typo_exists},
+    initial=open_typo,
+    preview=reviews.review_typo,
+    checks={forms.WRONG: check_typo, forms.RIGHT: check_typo},
 )
 def submit_typo(request: Request, minutes: Meeting, answers: Answers) -> Screen:
     if changed := _show_if_changed(request, minutes, answers):
@@ -437,17 +256,13 @@ def check_takes_scan(request: Request, minutes: Meeting, number: int) -> Answers
     return {}
 
 
-def describe_scan(request: Request, answers: Answers) -> Text:
-    return Text.of("minutes-will-scan", name=request.store.files.get_name(answers[forms.SCAN]))
-
-
 @routes.form(
     AddMinutesScan,
     forms.SCAN_FORM,
     permission=Permission.RUN_MEETING,
     refresh=show_minutes,
     initial=check_takes_scan,
-    preview=describe_scan,
+    preview=reviews.review_scan,
     email_preview=EmailPreview(),
 )
 def submit_scan(request: Request, minutes: Meeting, number: int, answers: Answers) -> Screen:

@@ -96,7 +96,7 @@ def _prepare_notices(
             if organisation_id in voter_ids and not listing.is_contact:
                 may_dissent = True
         is_asked = person_id == edition.asked_id and not edition.is_signed
-        if is_asked:
+        if person_id in {edition.asked_id, edition.signed_by}:
             paragraphs += [fold_assignments(content), *describe_attendance(content)]
         elif edition.awaits_signature:
             paragraphs = [awaited, *paragraphs]

@@ -17,7 +17,7 @@ from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import show_meeting
 from bot.features.decisions.views import item_dissent_buttons, withdraw_label
 from bot.features.minutes import signers, views
-from bot.features.minutes.callbacks import AddMinutesScan, FixMinutesTypo, ShowMinutesFiles
+from bot.features.minutes.callbacks import AddMinutesScan, CorrectMinutes, ShowMinutesFiles
 from bot.features.minutes.content import collect, list_dissents
 from bot.features.minutes.models import FORMAT, Content, Edition
 from bot.features.minutes.state import MinutesState, load_state
@@ -78,7 +78,7 @@ def _draft_screen(request: Request, state: MinutesState) -> Screen:
     if runs_meeting(request, meeting):
         title = Text("minutes-draft")
         explanation = Text("minutes-draft-hint")
-        buttons.append(views.file_button(meeting.id, request.language, "minutes-get-draft"))
+        buttons.append(views.draft_button(meeting.id, request.language))
     else:
         content = _without_typed(content)
     buttons.append(Button(Text("form-back"), show_meeting(meeting)).as_back())
@@ -236,13 +236,12 @@ def _list_other_buttons(
 ) -> list[Button]:
     """Return what else the user can do with issued minutes. A callout may have some already."""
     meeting = state.meeting
-    may_issue = views.may_issue_now(request, state)
     buttons = []
-    if may_issue:
+    if views.may_issue_now(request, state):
         buttons.append(
             Button(
-                Text("minutes-fix-typo"),
-                FixMinutesTypo(meeting.id),
+                Text("minutes-correct"),
+                CorrectMinutes(meeting.id),
                 long_job=LongJob.MINUTES,
                 row=3,
             )
@@ -252,8 +251,6 @@ def _list_other_buttons(
     buttons += _dissent_buttons(request, edition, content)
     buttons += _withdraw_buttons(request, meeting.id, content)
     buttons.append(Section(Text("minutes-files"), ShowMinutesFiles(meeting.id)).button)
-    if may_issue:
-        buttons.append(views.issue_button(state))
     buttons.append(Button(Text("form-back"), show_meeting(meeting)).as_back())
     return buttons
 

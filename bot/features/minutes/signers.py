@@ -14,6 +14,9 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import Text
 from bot.lib.parsing.text import join_filled
 
+NOBODY = 0
+"""Stands for a person's id in the answer that names no chair, or asks nobody to sign."""
+
 
 def may_issue(request: Request, meeting: Meeting) -> bool:
     """Return whether the user is staff or, until minutes are signed, the meeting's secretary.
@@ -130,35 +133,35 @@ def label_representatives(
 
 
 def label(name: str | None, organisation: str | None) -> str:
-    return join_filled(", ", (name, organisation))
+    return join_filled(" · ", (name, organisation))
 
 
 def propose(context: Context, state: MinutesState, content: Content) -> int | None:
-    """Return the id of the person whom the form proposes as the signer.
+    """Return who is asked to sign, or NOBODY; None if the issuer must choose.
 
     That is the first of these who can be asked: a new chair, whoever signed or was asked last time,
-    the chair, an attendee, any other candidate. If the minutes need no signature, it is only
-    whoever was asked last time. It returns None if nobody fits, or if the last issuer chose to ask
-    nobody.
+    the chair. If the minutes need no signature, it is only whoever was asked last time. It is
+    NOBODY if the last issuer chose paper.
     """
     candidates = list_candidates(context, state.meeting, content)
     earlier_ids = []
     if state.edition:
         earlier_ids = [state.edition.signed_by, state.edition.asked_id]
         if state.edition.issued_by and not any(earlier_ids):
-            return None
+            return NOBODY
 
     chair_id = content.chair_id
     preferred_ids = earlier_ids
-    if needs_signature(context, state, content):
+    is_needed = needs_signature(context, state, content)
+    if is_needed:
         if state.content and chair_id == state.content.chair_id:
             preferred_ids = [*earlier_ids, chair_id]
         else:
             preferred_ids = [chair_id, *earlier_ids]
-        preferred_ids += [voter.attendee.person_id for voter in content.voters if voter.attendee]
-        preferred_ids += candidates
 
     for person_id in preferred_ids:
         if person_id in candidates:
             return person_id
-    return None
+    if is_needed and candidates:
+        return None
+    return NOBODY

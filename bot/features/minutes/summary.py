@@ -94,15 +94,18 @@ def _chat_clause(section: Section, resolution: Resolution) -> Text:
     note = None
     if resolution.ballot_id is not None:
         result = section.get_result(resolution.ballot_id)
-        verdict = _short_verdict(result)
+        verdict = _short_verdict(result, section)
         note = wording.correction_note(result.ballot)
     caption = Text.of("minutes-clause-caption", clause=resolution.clause, verdict=verdict)
     words = with_correction(wording.clause_text(section, resolution), resolution.correction)
     return lines(caption, words, note)
 
 
-def _short_verdict(result: Result) -> Text:
+def _short_verdict(result: Result, section: Section) -> Text:
     outcome = result.outcome
+    if unfilled := wording.count_unfilled_seats(result, section):
+        elected = len(result.earlier_winners) + len(outcome.winners)
+        return Text.of("minutes-elected", count=elected, of=elected + unfilled, unfilled=unfilled)
     if result.ballot.is_secret:
         return Text("minutes-carried-secretly")
     if result.ballot.has_selection:  # several winners have no one number

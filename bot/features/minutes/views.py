@@ -14,6 +14,8 @@ from bot.features.assembly.views import body_name
 from bot.features.home.views import menu_button
 from bot.features.minutes import signers
 from bot.features.minutes.callbacks import (
+    CorrectMinutes,
+    FixMinutesTypo,
     GetMinutesScan,
     ShowAllMinutes,
     ShowMinutesFiles,
@@ -108,9 +110,13 @@ def typo_line(edition: Edition) -> Text | None:
     return Text.of("minutes-edition-typo", typo=edition.typo)
 
 
-def file_button(meeting_id: int, language: Language, label: str = "minutes-get-file") -> Button:
-    """Return the button of the latest edition's Word file. `label` is a locale key."""
-    return Button(Text(label), callbacks.GetMinutesFile(meeting_id, 0, language))
+def file_button(meeting_id: int, language: Language) -> Button:
+    """Return the button of the latest edition's Word file."""
+    return Button(Text("minutes-get-file"), callbacks.GetMinutesFile(meeting_id, 0, language))
+
+
+def draft_button(meeting_id: int, language: Language) -> Button:
+    return replace(file_button(meeting_id, language), label=Text("minutes-get-draft"))
 
 
 def open_button(meeting_id: int, label: str = "minutes-open") -> Button:
@@ -250,6 +256,19 @@ def _unissued_card_part(request: Request, state: MinutesState) -> Screen:
         callout = Callout("neutral", Text("minutes-not-issued"), text=Text("minutes-come-later"))
         return screen(callout, buttons=buttons)
     return screen(buttons=buttons)
+
+
+def correction_screen(state: MinutesState, edition: Edition, content: Content) -> Screen:
+    """Offer the two ways to a new edition."""
+    meeting_id = edition.meeting_id
+    replace_words = Button(Text("minutes-fix-typo"), FixMinutesTypo(meeting_id))
+    return screen(
+        Heading(Text("minutes-correct"), summary=title(edition, content.day)),
+        Callout("neutral", None, text=Text("minutes-fix-typo-hint"), buttons=[replace_words]),
+        Callout("neutral", None, text=Text("minutes-reissue-hint"), buttons=[issue_button(state)]),
+        buttons=[open_button(meeting_id, "form-back").as_back()],
+        source=CorrectMinutes(meeting_id),
+    )
 
 
 def list_screen(request: Request) -> Screen:

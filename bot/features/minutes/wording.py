@@ -241,6 +241,15 @@ def count_empty_seats(result: Result) -> int:
     return 0
 
 
+def count_unfilled_seats(result: Result, section: Section) -> int:
+    """Return the seats that an election left empty, and that no later round was held for."""
+    ballot = result.ballot
+    winners = result.outcome.winners
+    if not (ballot.has_selection and winners) or has_next_round(result, section.results):
+        return 0
+    return ballot.seats - len(winners)
+
+
 def is_majority_in_doubt(result: Result) -> bool:
     """Return whether a reader needs to be told how many votes it took.
 

@@ -8,7 +8,7 @@ from datetime import date, datetime
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
-from bot.framework.screen import Text, Value
+from bot.framework.screen import Button, Text, Value
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.lib.refusal import Refusal
 
@@ -193,6 +193,8 @@ class Question:
     """Chooses the `question-<name>` prompt from earlier answers; by default the name is `key`."""
     chat_prompt: Callable[[Answers], Text | None] = lambda _answers: None
     """Returns a chat's own prompt, such as one that names the form's subject."""
+    buttons: Callable[[Request, Draft], Sequence[Button]] = lambda _request, _draft: ()
+    """Returns further buttons of its step in a chat, which leave the form open."""
     stand_in_key: str = ""
     """A later question that can be answered in place of this first one. "Back" then leads to it."""
     default: str | None = None

@@ -233,6 +233,8 @@ def show_step(
         question = replace(question, choices=tuple(choices))
         step = views.question_screen(request, form, draft, question, refusal=refusal)
         step = step.append(*_attached_files(request, form, draft, question))
+    if question:
+        step = step.append_buttons(*question.buttons(request, draft))
     if form.build_for:  # the summary says whose questions these are
         step = step.append(Closing(form.summary))
     source = ResumeForm(draft.subject, draft.form)

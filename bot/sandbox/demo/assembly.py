@@ -204,7 +204,7 @@ class AssemblyScript:
     async def _hold_meeting(
         self, meeting_id: int, meeting: DemoMeeting, present: Sequence[str]
     ) -> None:
-        """Go through the agenda and issue the minutes. The first of those present signs them."""
+        """Go through the agenda and issue the minutes. The first of those present chairs it."""
         await self._open(TickAttendance(meeting_id))
         await self._say("\n".join(self._names(present)))
         await self._press("form-complete")
@@ -216,6 +216,10 @@ class AssemblyScript:
             await self._take_item(item, script)
             self.clock.advance(timedelta(minutes=script.minutes))
         await self._open(callbacks.IssueMinutes(meeting_id))
+        await self._say(self.representatives[present[0]])
+        if button_label(self.driver, "form-skip") in self.driver.labels(self.secretary):
+            ended_at = self.clock.now().astimezone(self.driver.app.context.zone)
+            await self._say(f"{ended_at:%H:%M}")
         await self._press("form-send-minutes_issue")
         await self.driver.presses_keys(self._user_ids(present)[0], "minutes-sign")
 

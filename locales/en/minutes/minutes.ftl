@@ -30,6 +30,10 @@ minutes-carried-unanimously = Carried unanimously
 minutes-carried-secretly = Carried by secret ballot
 minutes-carried-openly = Carried by open ballot
 minutes-carried-without-vote = Adopted without a vote
+minutes-elected = { $count } of { $of } elected, { $unfilled ->
+        [one] one seat is
+       *[other] { $unfilled } seats are
+    } unfilled
 minutes-without-quorum = Noted, but not a decision: there was no quorum
 minutes-assignments = Assigned
 minutes-assignment = { $assignee }, by { $due }
@@ -64,17 +68,20 @@ minutes-signer-is-organiser = organiser
 minutes-signer-is-guest = guest of the meeting
 minutes-line-scanned = Scan uploaded by { $name } · { $at }
 minutes-line-cancelled = Reason for the cancellation: { $reason }.
-minutes-line-edited = Reissue the minutes to include the changes.
+minutes-line-edited = Only a new edition brings the changes into the minutes.
 
 minutes-open = Minutes
 minutes-issue = Issue the minutes
-minutes-reissue = Reissue
-minutes-fix-typo = Fix a typo
+minutes-correct = Correct the minutes
+minutes-reissue = Include changed records
+minutes-fix-typo = Replace words
+minutes-fix-typo-hint = If words are wrong, say which to replace, and with what.
+minutes-reissue-hint = If the attendance, notes or names are wrong, correct them first, and then include them. There you can also change the chair, the times and the signer.
 minutes-sign = Sign
 minutes-add-scan = Upload the signed scan
 minutes-get-file = Download the minutes
 minutes-download = Download
-minutes-get-draft = Download the draft
+minutes-get-draft = Download the Word draft
 minutes-get-scan = Download the scan
 minutes-files = Extracts and editions
 minutes-to-ballot = Go to the ballot
@@ -85,7 +92,7 @@ minutes-extracts = Extracts by item
 minutes-editions = The whole minutes
 minutes-edition = Edition { $edition }
 minutes-edition-scan = Scan of edition { $edition }
-minutes-edition-typo = Typo fixed: { $typo }
+minutes-edition-typo = Words replaced: { $typo }
 minutes-file-name = Minutes No. { $number } of { $day }{ $edition ->
         [1] {""}
        *[other] {" "}(edition { $edition })
@@ -94,19 +101,25 @@ minutes-file-draft = Draft minutes of { $day }
 minutes-file-extract = Extract from Minutes No. { $number } of { $day }, item { $item }
 
 form-name-minutes_issue = issue of minutes
-form-send-minutes_issue = Issue
-question-minutes_chair = <b>Who is the chair?</b>
-
-    If you choose nobody, the minutes leave a blank.
+form-send-minutes_issue = Issue and send
+question-minutes_chair = <b>Who chaired the meeting?</b>
+question-minutes_remote_chair = <b>Whom should the minutes name as the chair?</b>
 label-minutes_chair = Chair
-question-minutes_signer = <b>Who should be asked to sign?</b>
+question-minutes_signer = <b>Who will sign?</b>
 
-    The chair of a meeting, or a representative of an organisation that took part. Choose nobody if they will be signed on paper.
+    The chair of a meeting, or a representative of an organisation that took part, if they have joined. Whoever issues the minutes cannot sign them.
 label-minutes_signer = Signer
+minutes-on-paper = On paper
+minutes-blank-chair = Leave the name blank
+question-minutes_secretary = <b>Who was the secretary?</b>
+label-minutes_secretary = Secretary
+minutes-same-secretary = unchanged
+minutes-secretary-is = The secretary is { $name }.
+minutes-further-question = Your answers are saved, and there is one more question.
 question-minutes_secretary_name = <b>How should the minutes name the secretary?</b>
 
     Enter the full name. We will remember it.
-label-minutes_secretary_name = Secretary
+label-minutes_secretary_name = Secretary’s name
 question-minutes_chair_name = <b>How should the minutes name the chair?</b>
 
     Enter the full name. We will remember it. Without an answer, the minutes leave a blank.
@@ -117,16 +130,15 @@ question-minutes_signer_name = <b>How should the minutes name the person who sig
 label-minutes_signer_name = Signer’s name
 minutes-name-known = Known so far as { $name }.
 minutes-name-not-full = Enter at least the first name and the surname, with capital letters. For example: Olga Orlova.
-minutes-signer-needs-name = The signer’s full name is not known yet.
-question-minutes_began = <b>When did the meeting really begin?</b>
+question-minutes_began = <b>When did the meeting really begin and end?</b>
 
-    For example: 10:05, or with the end: 10:05–11:40.
+    For example: 10:05–11:40, or only the beginning: 10:05.
 field-minutes_began = <b>Beginning</b> If empty, the time that was recorded during the meeting stays. You will see it at the next step.
 label-minutes_began = Beginning
 question-minutes_ended = <b>When did the meeting really end?</b>
 
-    For example: 11:40.
-field-minutes_ended = <b>End</b> If empty, the time that was recorded during the meeting stays.
+    For example: 11:40, or with the beginning: 10:05–11:40.
+field-minutes_ended = <b>End</b> If empty, the time that was recorded during the meeting stays. If there is none, the minutes leave it out.
 label-minutes_ended = End
 minutes-time-in-future = That time is still to come: { $at }. Enter the time again.
 minutes-date-is-signed = The minutes were signed with the date { $day }, by which their decisions are cited. The time can still be corrected, but not the day.
@@ -138,43 +150,51 @@ question-minutes_counters = <b>Who counted the votes, if not the secretary?</b>
 
     For example: A. Orlova, D. Kim
 label-minutes_counters = Counted by
-question-minutes_tell = <b>Send the new edition to everybody?</b>
+question-minutes_tell = <b>Tell the members of the new edition?</b>
 
-    Otherwise only the signer gets it.
-label-minutes_tell = Send to everybody
-minutes-will-issue = <b>Issue Minutes No. { $number }?</b>
-minutes-will-reissue = <b>Issue edition { $edition } of Minutes No. { $number }?</b> The earlier one stays readable.
-minutes-will-close = This closes the meeting.
-minutes-will-be-sent = All members will get the minutes.
-minutes-turnout = { $count ->
-        [0] Nobody is checked in.
-        [one] { $count } of { $of } was present.
-       *[other] { $count } of { $of } were present.
-    }
-minutes-no-chair = No chair is named. Choose one, or the minutes will leave a blank.
-minutes-skipped = <b>{ $count ->
+    Its resolutions and attendance are the same. The signer gets it either way.
+label-minutes_tell = Members
+minutes-tell-yes = Correct it and tell them
+minutes-tell-no = Correct it without telling
+minutes-edit-times = Times
+minutes-will-issue = Issue minutes No. { $number }?
+minutes-will-reissue = Issue edition { $edition } of minutes No. { $number }?
+minutes-will-sign = <b>{ $chair ->
+        [1] { $name }, the chair,
+       *[0] { $name }
+    } will sign minutes No. { $number }.</b>
+minutes-will-be-on-paper = <b>The minutes will be signed on paper.</b> Upload the scan afterwards.
+minutes-will-need-no-signature = <b>No signature is needed.</b>
+minutes-to-all = They go to:
+minutes-members-not-told = The members will not be told.
+minutes-only-new-edition = Only a new edition can correct them.
+minutes-earlier-stays = The earlier edition stays readable.
+minutes-will-leave-seats = ⚠️ Clause { $clause }: { $count ->
+        [one] one seat is
+       *[other] { $count } seats are
+    } unfilled.
+minutes-will-close = ⚠️ The meeting will be finished.
+minutes-no-chair = ⚠️ No chair is named: the minutes will leave a blank.
+minutes-skipped = ⚠️ { $count ->
         [1] Item { $numbers } will be minuted as not considered.
        *[other] Items { $numbers } will be minuted as not considered.
-    }</b>
-minutes-nobody-asked = Nobody is asked to sign. Choose a signer, or upload the signed scan later.
-minutes-nobody-to-ask = Nobody who could sign has joined yet. Have the minutes signed on paper, and upload the scan.
+    }
 minutes-issued = The minutes are issued.
 minutes-nothing-decided = nothing was decided, and no minutes are needed
 minutes-changed-meanwhile = While the form was open, the minutes were issued or a result changed. Check them again.
-minutes-will-resolve = Without a vote, clause { $clause }: { $text }
-minutes-stray-resolution = The notes of item { $number } say that something was decided, but it will not be a decision. To make it one, open the item, press “Edit” and move those words to “Resolved”.
-minutes-will-not-resolve = There is no quorum, so what was typed under “Resolved” will not be a decision. If more came, enter them first.
-minutes-will-cover = The minutes will cover the ballot “{ $question }”.
+minutes-will-resolve = ⚠️ Clause { $clause } was adopted without a vote.
+minutes-stray-resolution = ⚠️ The notes of item { $number } say that something was decided, but it will not be a decision. To make it one, open the item, press “Edit” and move those words to “Resolved”.
+minutes-will-not-resolve = ⚠️ There is no quorum, so nothing typed under “Resolved” will be a decision. If more came, first press “Who has come?”.
 
-form-name-minutes_typo = typo in the minutes
-form-send-minutes_typo = Fix and reissue
-question-minutes_wrong = <b>What is mistyped?</b>
+form-name-minutes_typo = replacing words in the minutes
+form-send-minutes_typo = Issue the new edition
+question-minutes_wrong = <b>Which words should be replaced?</b>
 
     Type the word or words exactly as the minutes have them.
 label-minutes_wrong = It says
 question-minutes_right = <b>What should it say?</b>
 label-minutes_right = It should say
-minutes-typo-not-found = “{ $text }” is not in the title, venue, agenda, notes or decisions. Check the spelling, and use whole words. Correct a person’s or an organisation’s name, or a vote, on its own card and then reissue the minutes.
+minutes-typo-not-found = “{ $text }” is not in the title, venue, agenda, notes or decisions. Check the spelling, and use whole words. Correct a person’s or an organisation’s name, or a vote, on its own card, and then open the minutes and press “Correct the minutes” and “Include changed records”.
 minutes-will-read = { $count ->
         [one] One place will be corrected.
        *[other] { $count } places will be corrected.
@@ -194,7 +214,8 @@ question-minutes_pages = <b>Are there more pages?</b>
 
     Attach them if they are separate files.
 label-minutes_pages = Other pages
-minutes-will-scan = <b>Take “{ $name }” as the signed minutes?</b> The results become final. All members get the scan with your name, and it cannot be deleted.
+minutes-will-scan = Take the scan as the signed minutes No. { $number }?
+minutes-scan-is-final = ⚠️ The results become final, and the scan cannot be deleted.
 minutes-scan-by = This is the scan of the signed minutes, uploaded by { $name }.
 
 minutes-final-when-signed = The results are final once the minutes are signed.
@@ -233,14 +254,14 @@ minutes-entered-vote = • { $question } — { $choice }
 minutes-entered-no-vote = • { $question } — did not vote
 minutes-signed = { $title } are signed
 
-minutes-not-issuer = Minutes are issued by an organiser or the secretary. Once they are signed, only an organiser can reissue them.
+minutes-not-issuer = Minutes are issued by an organiser or the secretary. Once they are signed, only an organiser can correct them.
 minutes-too-early = The minutes can be issued once the meeting has begun.
 minutes-voting-runs = The minutes can be issued once the voting is over.
 minutes-ballot-is-open = First count or cancel the ballot “{ $question }”.
 minutes-are-replaced = There is a newer edition of the minutes, so this one was not signed.
-minutes-are-outdated = The results or resolutions have changed since the minutes were issued. They must be reissued and signed again.
+minutes-are-outdated = The results or resolutions have changed since the minutes were issued. They must be corrected and signed again.
 minutes-are-signed = The minutes are already signed.
-minutes-have-scan = This edition already has a scan. To add another, reissue the minutes.
+minutes-have-scan = This edition already has a scan. Another needs a new edition: open the minutes and press “Correct the minutes” and “Include changed records”.
 minutes-scan-failed = One of the scan’s files could not be received. Attach it again, as a PDF or a photo.
 minutes-not-signer = The chair of a meeting may sign, or a representative of an organisation that took part who was listed before the issue. Whoever issued the minutes may not.
 minutes-have-new-dissent = These minutes contain something that you have not been shown yet. Read the resolutions and dissents, and press “Sign” again.
@@ -250,8 +271,8 @@ minutes-coming = The minutes await a signature
 minutes-coming-signer = to be signed by { $name }
 task-minutes-issue = It is time to issue the minutes
 task-minutes-issue-button = Issue the minutes
-task-minutes-reissue = The results have changed, so the minutes must be reissued
-task-minutes-reissue-button = Reissue the minutes
+task-minutes-reissue = The results have changed, so the minutes must be corrected
+task-minutes-reissue-button = Correct the minutes
 task-minutes-scan = The scan of the signed minutes is missing
 task-minutes-scan-button = Upload the scan
 task-minutes-call = The minutes are still unsigned

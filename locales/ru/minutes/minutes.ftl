@@ -33,6 +33,15 @@ minutes-carried-unanimously = Принято единогласно
 minutes-carried-secretly = Принято тайным голосованием
 minutes-carried-openly = Принято открытым голосованием
 minutes-carried-without-vote = Принято без голосования
+minutes-elected = { $count ->
+        [one] Избран
+       *[other] Избраны
+    } { $count } из { $of }, { $unfilled ->
+        [1] одно место не занято
+        [one] { $unfilled } место не занято
+        [few] { $unfilled } места не заняты
+       *[other] { $unfilled } мест не заняты
+    }
 minutes-without-quorum = Записано, но решением не стало: кворума не было
 minutes-assignments = Поручили
 minutes-assignment = { $assignee }, до { $due }
@@ -67,17 +76,20 @@ minutes-signer-is-organiser = организатор
 minutes-signer-is-guest = гость собрания
 minutes-line-scanned = Отправитель скана — { $name } · { $at }
 minutes-line-cancelled = Причина отмены — { $reason }.
-minutes-line-edited = Чтобы изменения попали в протокол, переиздайте его.
+minutes-line-edited = В протокол они попадут только с новой редакцией.
 
 minutes-open = Протокол
 minutes-issue = Оформить протокол
-minutes-reissue = Переиздать
-minutes-fix-typo = Исправить опечатку
+minutes-correct = Исправить протокол
+minutes-reissue = Учесть изменения в записях
+minutes-fix-typo = Заменить слова
+minutes-fix-typo-hint = Если ошибка в словах, напишите, какие заменить и на что.
+minutes-reissue-hint = Если неверны явка, записи или имена, сначала исправьте их, а затем учтите в протоколе. Там же можно сменить председателя, время и того, кто подпишет.
 minutes-sign = Подписать
 minutes-add-scan = Загрузить скан с подписью
 minutes-get-file = Скачать протокол
 minutes-download = Скачать протокол
-minutes-get-draft = Скачать проект
+minutes-get-draft = Скачать проект в Word
 minutes-get-scan = Скачать скан
 minutes-files = Выписки и редакции
 minutes-to-ballot = К голосованию
@@ -88,7 +100,7 @@ minutes-extracts = Выписки по вопросам
 minutes-editions = Протокол целиком
 minutes-edition = Редакция { $edition }
 minutes-edition-scan = Скан редакции { $edition }
-minutes-edition-typo = Исправлена опечатка: { $typo }
+minutes-edition-typo = Заменены слова: { $typo }
 minutes-file-name = Протокол № { $number } от { $day }{ $edition ->
         [1] {""}
        *[other] {" "}(редакция { $edition })
@@ -97,19 +109,25 @@ minutes-file-draft = Проект протокола от { $day }
 minutes-file-extract = Выписка из протокола № { $number } от { $day }, вопрос { $item }
 
 form-name-minutes_issue = оформление протокола
-form-send-minutes_issue = Оформить
-question-minutes_chair = <b>Кто председатель?</b>
-
-    Если никого не выбрать, в протоколе останется место для имени.
+form-send-minutes_issue = Оформить и разослать
+question-minutes_chair = <b>Кто председательствовал?</b>
+question-minutes_remote_chair = <b>Кого указать председателем?</b>
 label-minutes_chair = Председатель
-question-minutes_signer = <b>Кого попросить подписать?</b>
+question-minutes_signer = <b>Кто подпишет?</b>
 
-    Председателя собрания или представителя организации, которая участвовала. Если подпишете на бумаге, не выбирайте никого.
+    Председатель собрания или представитель участвовавшей организации, если он уже подключился. Тот, кто оформляет протокол, подписать его не может.
 label-minutes_signer = Кто подпишет
+minutes-on-paper = На бумаге
+minutes-blank-chair = Оставить место для имени
+question-minutes_secretary = <b>Кто был секретарём?</b>
+label-minutes_secretary = Секретарь
+minutes-same-secretary = без изменений
+minutes-secretary-is = Секретарь — { $name }.
+minutes-further-question = Ответы сохранены, и появился ещё один вопрос.
 question-minutes_secretary_name = <b>Как записать секретаря в протоколе?</b>
 
     Напишите фамилию, имя и отчество, если оно есть. Мы запомним ответ.
-label-minutes_secretary_name = Секретарь
+label-minutes_secretary_name = Имя секретаря
 question-minutes_chair_name = <b>Как записать председателя в протоколе?</b>
 
     Напишите фамилию, имя и отчество, если оно есть. Мы запомним ответ. Без ответа в протоколе останется место для имени.
@@ -120,16 +138,15 @@ question-minutes_signer_name = <b>Как записать в протоколе 
 label-minutes_signer_name = Имя подписывающего
 minutes-name-known = Сейчас записано «{ $name }».
 minutes-name-not-full = Нужны хотя бы имя и фамилия, с заглавной буквы. Например: Орлова Ольга Петровна.
-minutes-signer-needs-name = Полное имя того, кто подпишет, ещё не записано.
-question-minutes_began = <b>Когда собрание началось на самом деле?</b>
+question-minutes_began = <b>Когда собрание началось и закончилось на самом деле?</b>
 
-    Например: 10:05, или сразу с окончанием: 10:05–11:40.
+    Например: 10:05–11:40, или только начало: 10:05.
 field-minutes_began = <b>Начало</b> Если не указать, останется время, записанное в ходе собрания. Вы увидите его на следующем шаге.
 label-minutes_began = Начало
 question-minutes_ended = <b>Когда собрание закончилось на самом деле?</b>
 
-    Например: 11:40.
-field-minutes_ended = <b>Окончание</b> Если не указать, останется время, записанное в ходе собрания.
+    Например: 11:40, или вместе с началом: 10:05–11:40.
+field-minutes_ended = <b>Окончание</b> Если не указать, останется время, записанное в ходе собрания. Если его нет, не будет и в протоколе.
 label-minutes_ended = Окончание
 minutes-time-in-future = Это время ещё не наступило: { $at }. Напишите время ещё раз.
 minutes-date-is-signed = Протокол подписан с датой { $day }, и по ней ссылаются на его решения. Теперь можно исправить время, но не день.
@@ -141,43 +158,52 @@ question-minutes_counters = <b>Кто считал голоса, если не �
 
     Например: Орлова А. В., Ким Д. С.
 label-minutes_counters = Кто считал голоса
-question-minutes_tell = <b>Разослать новую редакцию всем?</b>
+question-minutes_tell = <b>Сообщить участникам о новой редакции?</b>
 
-    Иначе её получит только тот, кто подписывает.
-label-minutes_tell = Разослать всем
-minutes-will-issue = <b>Оформить протокол № { $number }?</b>
-minutes-will-reissue = <b>Выпустить редакцию { $edition } протокола № { $number }?</b> Прежняя останется доступной.
-minutes-will-close = Собрание будет завершено.
-minutes-will-be-sent = Протокол получат все участники.
-minutes-turnout = { $count ->
-        [0] Никто не отмечен как пришедший.
-        [one] Присутствовала { $count } из { $of }.
-       *[other] Присутствовали { $count } из { $of }.
-    }
-minutes-no-chair = Председатель не указан: выберите его, иначе в протоколе останется место для имени.
-minutes-skipped = <b>{ $count ->
+    Решения и явка в ней прежние. Тот, кто подписывает, получит её в любом случае.
+label-minutes_tell = Участникам
+minutes-tell-yes = Исправить и сообщить
+minutes-tell-no = Исправить без сообщения
+minutes-edit-times = Время
+minutes-will-issue = Оформить протокол № { $number }?
+minutes-will-reissue = Выпустить редакцию { $edition } протокола № { $number }?
+minutes-will-sign = <b>{ $chair ->
+        [1] Председатель { $name }
+       *[0] { $name }
+    } подпишет протокол № { $number }.</b>
+minutes-will-be-on-paper = <b>Протокол подпишут на бумаге.</b> Потом загрузите его скан.
+minutes-will-need-no-signature = <b>Подпись не нужна.</b>
+minutes-to-all = Протокол получат:
+minutes-members-not-told = Участникам не сообщим.
+minutes-only-new-edition = Исправить его можно будет только новой редакцией.
+minutes-earlier-stays = Прежняя редакция останется доступной.
+minutes-will-leave-seats = ⚠️ Пункт { $clause }: { $count ->
+        [one] { $count } место не занято
+        [few] { $count } места не заняты
+       *[other] { $count } мест не заняты
+    }.
+minutes-will-close = ⚠️ Собрание будет завершено.
+minutes-no-chair = ⚠️ Председатель не назван: в протоколе останется место для имени.
+minutes-skipped = ⚠️ { $count ->
         [1] Вопрос № { $numbers } будет записан как нерассмотренный.
        *[other] Вопросы № { $numbers } будут записаны как нерассмотренные.
-    }</b>
-minutes-nobody-asked = Подписывающий не выбран: выберите его или загрузите потом скан с подписью.
-minutes-nobody-to-ask = Никто из тех, кто может подписать, ещё не подключился. Получите подпись на бумаге и загрузите скан.
+    }
 minutes-issued = Протокол оформлен.
 minutes-nothing-decided = решение не состоялось, протокол не оформляется
 minutes-changed-meanwhile = Тем временем протокол уже оформили или изменились итоги голосований. Проверьте его ещё раз.
-minutes-will-resolve = Без голосования, п. { $clause }: { $text }
-minutes-stray-resolution = В записях к вопросу { $number } сказано, что что-то решили, но решением это не станет. Чтобы стало, откройте вопрос, нажмите «Изменить» и перенесите эти слова в «Решили».
-minutes-will-not-resolve = Кворума нет, поэтому записанное в «Решили» не станет решением. Если отмечены не все, сначала отметьте, кто пришёл.
-minutes-will-cover = В протокол войдёт голосование «{ $question }».
+minutes-will-resolve = ⚠️ Пункт { $clause } принят без голосования.
+minutes-stray-resolution = ⚠️ В записях к вопросу { $number } сказано, что что-то решили, но решением это не станет. Чтобы стало, откройте вопрос, нажмите «Изменить» и перенесите эти слова в «Решили».
+minutes-will-not-resolve = ⚠️ Кворума нет, поэтому записанное в «Решили» не станет решением. Если отмечены не все, сначала нажмите «Кто пришёл?».
 
-form-name-minutes_typo = опечатка в протоколе
-form-send-minutes_typo = Исправить и переиздать
-question-minutes_wrong = <b>Что написано с ошибкой?</b>
+form-name-minutes_typo = замена слов в протоколе
+form-send-minutes_typo = Выпустить новую редакцию
+question-minutes_wrong = <b>Какие слова заменить?</b>
 
     Напишите слово или несколько слов точно так, как в протоколе.
 label-minutes_wrong = Написано
 question-minutes_right = <b>Как должно быть?</b>
 label-minutes_right = Должно быть
-minutes-typo-not-found = Не нашлось «{ $text }» в названии, месте, повестке, записях и решениях. Проверьте написание: нужны целые слова. Имя, название организации или голос исправьте в их карточке, а затем переиздайте протокол.
+minutes-typo-not-found = Не нашлось «{ $text }» в названии, месте, повестке, записях и решениях. Проверьте написание: нужны целые слова. Имя, название организации или голос исправьте в их карточке, а затем откройте протокол и нажмите «Исправить протокол» и «Учесть изменения в записях».
 minutes-will-read = { $count ->
         [one] Исправим { $count } место.
         [few] Исправим { $count } места.
@@ -198,7 +224,8 @@ question-minutes_pages = <b>Есть ли ещё страницы?</b>
 
     Приложите их, если они в отдельных файлах.
 label-minutes_pages = Остальные страницы
-minutes-will-scan = <b>Принять «{ $name }» как подписанный протокол?</b> Итоги станут окончательными. Скан с вашим именем получат все участники, удалить его будет нельзя.
+minutes-will-scan = Принять скан как подписанный протокол № { $number }?
+minutes-scan-is-final = ⚠️ Итоги станут окончательными, а скан нельзя будет удалить.
 minutes-scan-by = Это скан подписанного протокола. Отправитель — { $name }.
 
 minutes-final-when-signed = Решения окончательны, когда протокол подписан.
@@ -238,14 +265,14 @@ minutes-entered-vote = • { $question } — { $choice }
 minutes-entered-no-vote = • { $question } — не голосовала
 minutes-signed = { $title } подписан
 
-minutes-not-issuer = Протокол оформляет организатор или секретарь. Переиздать подписанный может только организатор.
+minutes-not-issuer = Протокол оформляет организатор или секретарь. Исправить подписанный может только организатор.
 minutes-too-early = Протокол можно оформить, когда собрание начнётся.
 minutes-voting-runs = Протокол можно оформить, когда голосование закончится.
 minutes-ballot-is-open = Сначала подведите итог голосования «{ $question }» или отмените его.
 minutes-are-replaced = Вышла новая редакция протокола, поэтому прежняя не подписана.
-minutes-are-outdated = После оформления протокола изменились итоги или решения. Его нужно переиздать и подписать заново.
+minutes-are-outdated = После оформления протокола изменились итоги или решения. Его нужно исправить и подписать заново.
 minutes-are-signed = Протокол уже подписан.
-minutes-have-scan = У этой редакции уже есть скан. Чтобы приложить другой, переиздайте протокол.
+minutes-have-scan = У этой редакции уже есть скан. Другой можно приложить к новой: откройте протокол и нажмите «Исправить протокол» и «Учесть изменения в записях».
 minutes-scan-failed = Один из файлов скана не удалось получить. Приложите его ещё раз: PDF или фото.
 minutes-not-signer = Подписать может председатель собрания или представитель участвовавшей организации, записанный до оформления протокола, но не тот, кто его оформил.
 minutes-have-new-dissent = В протоколе есть то, чего мы вам ещё не показывали. Прочитайте решения и особые мнения и нажмите «Подписать» ещё раз.
@@ -255,8 +282,8 @@ minutes-coming = Протокол ждёт подписи
 minutes-coming-signer = подписывает { $name }
 task-minutes-issue = Пора оформить протокол
 task-minutes-issue-button = Оформить протокол
-task-minutes-reissue = Итоги изменились, и нужно переиздать протокол
-task-minutes-reissue-button = Переиздать протокол
+task-minutes-reissue = Итоги изменились, и нужно исправить протокол
+task-minutes-reissue-button = Исправить протокол
 task-minutes-scan = Нужен скан подписанного протокола
 task-minutes-scan-button = Загрузить скан
 task-minutes-call = Протокол до сих пор не подписан

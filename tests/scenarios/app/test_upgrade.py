@@ -52,6 +52,7 @@ from tests.support.releases.saved import (
 from tests.support.steps.assembly import as_person, load_ballot
 from tests.support.steps.callbacks import dispatch_callbacks
 from tests.support.steps.files import docx_text, last_file
+from tests.support.steps.minutes import answer_questions
 from tests.support.web_client import WebSite, telegram_user_browser
 from tests.support.world import World
 
@@ -373,5 +374,8 @@ async def finish_running_meeting(world: World, open_ballots: list[Ballot]) -> No
             if secretary.find(Confirm):
                 await secretary.press(Confirm)
     await secretary.send(callbacks.IssueMinutes(meeting_id))
+    await secretary.press(PickOption)  # the chair
+    await answer_questions(world, SECRETARY)
+    await secretary._read_chat()
     await secretary.press(SubmitForm)
     await sign_waiting_minutes(world)

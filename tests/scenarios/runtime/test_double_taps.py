@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.assembly.callbacks import IssueMinutes
 from bot.features.assembly.models import Meeting
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import absentee, agenda, assembly, meetings, minutes
-from tests.support.steps.callbacks import press
 from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
 from tests.support.steps.records import texts, wait
 from tests.support.steps.roadmap import add_item, open_item
@@ -231,7 +229,7 @@ async def test_minutes_are_issued_and_signed_once(cluster: World) -> None:
     await agenda.move(cluster, "Утвердить план")
     await double_tap(cluster, ru("hall-unanimously"), ORGANISER)
     for organiser in (ORGANISER, SECOND_ORGANISER):
-        await press(cluster, organiser, IssueMinutes(meeting.id))
+        await minutes.review_minutes(cluster, meeting, organiser)
     await double_tap(cluster, ru("form-send-minutes_issue"), ORGANISER, SECOND_ORGANISER)
     assert await cluster.rows("SELECT number, edition FROM minutes") == [(1, 1)]
     assert count_messages(cluster, VERA, "Протокол № 1") == 1

@@ -38,11 +38,12 @@ from bot.features.meetings.handlers import MEETING
 from bot.features.minutes.callbacks import AddMinutesScan
 from bot.features.polls.callbacks import AnswerPoll, ClosePoll
 from bot.framework.confirmation import Confirm
-from bot.framework.forms.callbacks import SubmitForm
+from bot.framework.forms.callbacks import PickOption, SubmitForm
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.editing import created
 from bot.framework.request import Request
 from tests.support.crawl.roles import NEIGHBOUR, OWN, THIRD, UNREPRESENTED, Role
+from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.records.samples import Sample
 from tests.support.steps import assembly as steps
@@ -170,7 +171,9 @@ async def _add_past_meetings(cluster: Cluster) -> None:
         dissent = callbacks.AddDissent(await cluster.last_id("ballots"), OWN)
         await cluster.act(Role.MAIN, dissent, f"{prefix}Dissent")
         await act(callbacks.ShowAgendaItem(first_item(id_)), f"Решили: {prefix}Minute")
-        await act(callbacks.IssueMinutes(id_), SubmitForm)
+        # The first option is the named chair or, once the name is left blank, a signer.
+        answers_about_chair = [] if meeting.chair_id else [ru("minutes-blank-chair")]
+        await act(callbacks.IssueMinutes(id_), *answers_about_chair, PickOption, SubmitForm)
         item_dissent = callbacks.AddItemDissent(first_item(id_), OWN)
         await cluster.act(Role.MAIN, item_dissent, f"{prefix}Dissent")
         await cluster.settle()

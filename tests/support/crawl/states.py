@@ -89,6 +89,7 @@ STATES = (
         [SignMinutes],
         [
             assembly.IssueMinutes(PHONED_VOTE),
+            forms.PickOption,
             forms.SubmitForm,
             Role.MAIN,
             assembly.ShowMinutes(PHONED_VOTE),

@@ -41,6 +41,7 @@ from storage.store import Store
 from tests.support.plugins import collect
 from tests.support.records.clients import ChatClient
 from tests.support.steps.assembly import as_person
+from tests.support.steps.minutes import issue_minutes
 from tests.support.world import World
 
 T = TypeVar("T")
@@ -229,15 +230,18 @@ class Activity:
 
         await self.press(callbacks.ShowAgendaItem(second_item))
         await self.world.says(SECRETARY, "Решили: собираться по четвергам")
-        await self.submit(callbacks.IssueMinutes(meeting.id), {})
+        await issue_minutes(self.world, meeting, SECRETARY)
+        await self.settle()
         await self.press(callbacks.AddItemDissent(second_item, 0), DISSENTER)
         await self.world.says(DISSENTER, "Этот день нам не подходит.")
         return meeting
 
     async def _sign_and_reissue(self, meeting: Meeting) -> None:
         await self._sign(meeting)
-        typo = {"minutes_wrong": "четвергам", "minutes_right": "пятницам"}
-        await self.submit(FixMinutesTypo(meeting.id), typo)
+        await self.press(FixMinutesTypo(meeting.id))
+        await self.world.says(SECRETARY, "четвергам", "пятницам")
+        await self.submit_open_form({})
+        await self.settle()
         await self._sign(meeting)
 
     async def _sign(self, meeting: Meeting) -> None:

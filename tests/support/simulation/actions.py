@@ -509,9 +509,9 @@ class Actions:
     def issue(self, user: int, meeting: Meeting) -> None:
         offices = ("secretary", "chair", "signer")  # «Человек 7» is not a full name
         names = {f"minutes_{office}_name": "Анна Орлова" for office in offices}
-        reply = self.cluster.fill_in(user, callbacks.IssueMinutes(meeting.id), names)
-        if meeting.chair is None and not meeting.is_remote:
-            meeting.chair = self._find_proposed_chair(meeting)
+        chair_id = self.cluster.value("SELECT chair_id FROM meetings WHERE id = ?", meeting.id)
+        answers = {**names, "minutes_chair": str(chair_id or 0), "minutes_tell": "no"}
+        reply = self.cluster.fill_in(user, callbacks.IssueMinutes(meeting.id), answers)
         if not self._agree(reply, self.model.issue(user, meeting)):
             return
         query = "SELECT asked_id FROM latest_minutes WHERE meeting_id = ?"
@@ -522,14 +522,6 @@ class Actions:
         if asked_id not in {None, *map(self.person_id, signers)}:
             raise DisagreementError(f"person {asked_id} is asked to sign, and cannot")
         meeting.editions[-1].needs_signature |= asked_id is not None
-
-    def _find_proposed_chair(self, meeting: Meeting) -> int | None:
-        """Return the chair of another meeting whom the issue form has named for this one too."""
-        chair_id = self.cluster.value("SELECT chair_id FROM meetings WHERE id = ?", meeting.id)
-        for other in self.model.meetings:
-            if other.chair and self.person_id(other.chair) == chair_id:
-                return other.chair
-        return None
 
     def sign(self, user: int, meeting: Meeting, number: int) -> None:
         """Whoever can sign reads the minutes first, and finds the button under them."""

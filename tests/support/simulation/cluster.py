@@ -10,6 +10,7 @@ import asyncio
 import sqlite3
 from collections.abc import Mapping
 from contextlib import ExitStack
+from dataclasses import replace
 from datetime import datetime
 from itertools import count
 from pathlib import Path
@@ -20,7 +21,13 @@ from structlog.testing import capture_logs
 
 from bot.framework.callbacks import Callback, ShowPage
 from bot.framework.confirmation import Confirm
-from bot.framework.forms.callbacks import LeaveForm, ResumeForm, StepCallback, SubmitForm
+from bot.framework.forms.callbacks import (
+    LeaveForm,
+    PickOption,
+    ResumeForm,
+    StepCallback,
+    SubmitForm,
+)
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Sender
 from bot.lib.address import TELEGRAM, Address, telegram_address
@@ -204,7 +211,7 @@ class Cluster:
         if isinstance(answers, Mapping) and answers:
             version = self.find_button(reply, StepCallback).version
             post = FormPost(form.form_name, form.form_subject, version, answers, {}, (), False)
-            reply = self.send(user, post)
+            reply = self._answer_further_questions(user, post, self.send(user, post))
         elif answers:
             reply = (self.say if isinstance(answers, str) else self.send)(user, answers)
         if not (reply.refused or reply.field_errors) and self._find_form(reply):
@@ -213,6 +220,19 @@ class Cluster:
             reply = self.press(user, submit)
         if self._find_form(reply):
             self.press(user, LeaveForm(self.find_button(reply, StepCallback).version))
+        return reply
+
+    def _answer_further_questions(self, user: int, post: FormPost, reply: Reply) -> Reply:
+        """Answer what the posted answers have brought up: a picker by its first option."""
+        for _question in post.texts:
+            is_asking = self._find_form(reply) and not self.find_button(reply, SubmitForm)
+            if reply.refused or reply.field_errors or not is_asking:
+                break
+            if option := self.find_button(reply, PickOption):
+                reply = self.press(user, option)
+            else:
+                version = self.find_button(reply, StepCallback).version
+                reply = self.send(user, replace(post, version=version))
         return reply
 
     def _find_form(self, reply: Reply) -> ResumeForm | None:

@@ -4,7 +4,12 @@ from __future__ import annotations
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting
+from bot.features.minutes import forms
 from bot.features.minutes.models import Content
+from bot.features.minutes.signers import NOBODY
+from bot.framework.forms.callbacks import ChooseAnswer, PickOption, SkipQuestion
+from bot.framework.forms.engine import REVIEW_STEP
+from bot.framework.forms.questions import NO
 from bot.lib.address import telegram_address
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
@@ -14,10 +19,11 @@ from tests.support.word_text import text_lines
 from tests.support.world import World
 
 FULL_NAMES = {
-    "question-minutes_secretary_name": "Писарева Вера Ильинична",
-    "question-minutes_chair_name": "Главин Олег Петрович",
-    "question-minutes_signer_name": "Подписнов Иван Львович",
+    forms.SECRETARY_NAME: "Писарева Вера Ильинична",
+    forms.CHAIR_NAME: "Главин Олег Петрович",
+    forms.SIGNER_NAME: "Подписнов Иван Львович",
 }
+"""«Человек 501» is not a full name."""
 
 
 async def person_id(world: World, account: int) -> int:
@@ -36,19 +42,50 @@ async def load_content(world: World, meeting: Meeting) -> Content:
     )
 
 
-async def give_full_names(world: World, account: int = ORGANISER) -> None:
-    """Answer the issue form's questions about officers: «Человек 501» is not a full name."""
-    for key, name in FULL_NAMES.items():
-        prompt = ru(key).partition("?")[0].removeprefix("<b>")
-        if prompt in world.screen(account):
-            await world.says(account, name)
+async def answer_questions(world: World, account: int = ORGANISER) -> str:
+    """Take the open form of minutes to its review, and return that.
+
+    The chair is the one whom the meeting names, or a blank. If the chair cannot sign, the first
+    who can is asked. An unknown end stays unknown, and members are told only what they must be.
+    """
+    issuer_id = await person_id(world, account)
+    read = world.app.database.read
+    for _question in forms.ISSUE_FORM.questions:
+        draft = await read(lambda store: store.drafts.find_open(issuer_id))
+        if draft is None or draft.step == REVIEW_STEP:
+            break
+        if draft.step == forms.CHAIR:
+            [(chair_id,)] = await world.rows(
+                f"SELECT chair_id FROM meetings WHERE id = {draft.subject}"
+            )
+            await world.all_trigger({account: PickOption(draft.version, chair_id or NOBODY, 1)})
+        elif draft.step == forms.SIGNER:
+            await world.presses(account, world.labels(account)[0])
+        elif draft.step == forms.ENDED:
+            await world.all_trigger({account: SkipQuestion(draft.version)})
+        elif draft.step == forms.TELL:
+            await world.all_trigger({account: ChooseAnswer(draft.version, NO)})
+        else:
+            await world.says(account, FULL_NAMES[draft.step])
+    return world.screen(account)
+
+
+async def review_minutes(world: World, meeting: Meeting, account: int = ORGANISER) -> str:
+    await press(world, account, callbacks.IssueMinutes(meeting.id))
+    return await answer_questions(world, account)
 
 
 async def issue_minutes(world: World, meeting: Meeting, account: int = ORGANISER) -> str:
-    """Issue or reissue them with the defaults, which ask the chair to sign."""
-    await press(world, account, callbacks.IssueMinutes(meeting.id))
-    await give_full_names(world, account)
+    """Issue or reissue them, and ask the chair to sign."""
+    await review_minutes(world, meeting, account)
     return await world.presses_keys(account, "form-send-minutes_issue")
+
+
+async def review_replacement(world: World, wrong: str, right: str) -> str:
+    """Go from the open minutes to the review of replacing these words."""
+    await world.presses_keys(ORGANISER, "minutes-correct", "minutes-fix-typo")
+    await world.says(ORGANISER, wrong, right)
+    return await answer_questions(world)
 
 
 async def sign_minutes(world: World, meeting: Meeting, account: int) -> str:

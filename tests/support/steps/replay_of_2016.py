@@ -182,7 +182,7 @@ async def issue_and_sign_minutes(world: World) -> list[str]:
     """Return the paragraphs of the signed minutes. Only the signature registers the decisions."""
     world.clock.current_time = novosibirsk_time("2016-07-05 12:30")
     await open_meeting(world, users.ORGANISER, ru("item-run"), title=SHORT_TITLE)
-    await world.presses(users.ORGANISER, ru("item-issue"), ru("label-minutes_began"))
+    await world.presses(users.ORGANISER, ru("item-issue"), members()[0].name)
     await world.says(users.ORGANISER, "10:00–12:30")
     await world.presses(users.ORGANISER, ru("form-send-minutes_issue"))
     assert await world.rows("SELECT id FROM decisions") == []

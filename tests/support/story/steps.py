@@ -294,6 +294,8 @@ async def count_the_votes(story: Story) -> None:
 async def issue_the_minutes(story: Story) -> None:
     secretary = story.secretary
     await secretary.presses("item-issue")
+    await secretary.chooses(story.chair.person.name)
+    await secretary.presses("page-next")
     await secretary.presses("form-send-minutes_issue")
     await secretary.sees(story.label("minutes-issued"), story.texts.resolution)
     minutes = await secretary.downloads("minutes-get-file")

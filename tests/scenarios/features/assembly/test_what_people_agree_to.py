@@ -13,7 +13,6 @@ from bot.features.assembly.models import (
     Option,
     Procedure,
 )
-from bot.features.minutes.callbacks import FixMinutesTypo
 from bot.features.people.listings.services import add_listing
 from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.records.callbacks import EditRecord
@@ -80,8 +79,7 @@ async def test_mending_a_typo_does_not_rename_the_organisation_that_was_elected(
     await assembly.close_ballot(cluster, ballot)
     await minutes.issue_minutes(cluster, meeting)
 
-    await press(cluster, ORGANISER, FixMinutesTypo(meeting.id))
-    await cluster.says(ORGANISER, "Альфа", "Гамма")
+    await minutes.review_replacement(cluster, "Альфа", "Гамма")
     await cluster.presses_keys(ORGANISER, "form-send-minutes_typo")
 
     mended = await assembly.load_ballot(cluster, ballot.id)
@@ -105,8 +103,7 @@ async def test_a_result_added_while_the_issuer_reviews_is_shown_to_them_first(cl
     meeting = await assembly.add_meeting(
         cluster, secretary_id=await minutes.person_id(cluster, 503)
     )
-    await press(cluster, 503, callbacks.IssueMinutes(meeting.id))
-    await minutes.give_full_names(cluster, 503)
+    await minutes.review_minutes(cluster, meeting, 503)
     ballot = await assembly.add_ballot(cluster, meeting, FEE)
     await assembly.enter_hands(cluster, ballot, dict.fromkeys(range(1, 6), FOR))
     await assembly.close_ballot(cluster, ballot)

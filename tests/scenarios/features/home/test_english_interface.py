@@ -102,7 +102,9 @@ async def test_meeting_from_notice_to_minutes(detector: RussianTextDetector) -> 
     await world.says(ORGANISER, "all participants — send their data — tomorrow")
     await world.execute(f"UPDATE meetings SET chair_id = {await minutes.person_id(world, ANNA)}")
     await press(world, ORGANISER, callbacks.IssueMinutes(1))
-    await world.says(ORGANISER, "Anna Smith")  # the chair's full name
+    await world.presses(ORGANISER, world.labels(ORGANISER)[0])  # the chair
+    await world.says(ORGANISER, "Anna Smith")  # her full name
+    await minutes.answer_questions(world)
     await world.presses(ORGANISER, en("form-send-minutes_issue"))
     assert "send their data" in world.screen(VERA)
     await press(world, ANNA, callbacks.ShowMinutes(1))

@@ -1,4 +1,4 @@
-"""The issue form takes the chair, and that gives nobody a new way to make a result final."""
+"""The issue form asks who chaired, and that gives nobody a new way to make a result final."""
 
 from __future__ import annotations
 
@@ -6,22 +6,26 @@ import pytest
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, NAMES, hold_meeting, vote_by_hands
 from tests.support.steps import assembly as steps
 from tests.support.steps.callbacks import press
+from tests.support.steps.files import last_file
 from tests.support.steps.minutes import (
+    answer_questions,
     issue_minutes,
     load_content,
     open_minutes,
     person_id,
     read_minutes,
+    review_minutes,
     sign_minutes,
 )
 from tests.support.steps.people import as_organiser
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
+from tests.support.word_text import text_lines
 from tests.support.world import World
 
 BLANK_CHAIR = "Председатель\t\t\t" + "_" * 24
@@ -40,6 +44,10 @@ async def choose(world: World, label_key: str, name: str, account: int = ORGANIS
     return await world.says(account, name)
 
 
+async def start_issue(world: World, meeting: Meeting) -> str:
+    return await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
+
+
 async def sign_a_meeting(world: World, chair: int) -> None:
     meeting = await hold_meeting(world, present=8, chair_id=await person_id(world, chair))
     await issue_minutes(world, meeting)
@@ -55,13 +63,19 @@ async def entered_absentee_vote(world: World) -> Meeting:
     return vote
 
 
-async def test_chosen_chair_is_asked_and_signs_as_the_chair(cluster: World) -> None:
-    meeting = await hold_meeting(cluster, chair_id=None)
-    review = await press(cluster, ORGANISER, callbacks.IssueMinutes(meeting.id))
-    assert ru("minutes-no-chair") in review
-    assert ru("minutes-no-chair") not in await choose(cluster, "label-minutes_chair", "Орлова")
-    issued = await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
-    assert ru("minutes-line-asked", name=NAMES[2]) in issued
+@pytest.mark.parametrize("invited_chair", [None, CHAIR])
+async def test_chair_is_asked_for_and_signs_as_the_chair(cluster: World, invited_chair) -> None:
+    await sign_a_meeting(cluster, CHAIR)
+    chair_id = invited_chair and await person_id(cluster, invited_chair)
+    meeting = await hold_meeting(cluster, chair_id=chair_id)
+    assert has_text(await start_issue(cluster, meeting), "question-minutes_chair")
+    assert ru("form-send-minutes_issue") not in cluster.labels(ORGANISER)
+    await cluster.says(ORGANISER, "Орлова")
+    await answer_questions(cluster)
+    await cluster.presses(ORGANISER, ru("minutes-get-draft"))
+    assert f"Председатель\t\t\t{NAMES[2]}" in text_lines(last_file(cluster, ORGANISER))
+    await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
+    assert ru("minutes-line-asked", name=NAMES[2]) in await open_minutes(cluster, meeting)
 
     lines = await read_minutes(cluster, meeting)
     assert f"Председатель\t\t\t{NAMES[2]}" in lines
@@ -69,9 +83,45 @@ async def test_chosen_chair_is_asked_and_signs_as_the_chair(cluster: World) -> N
     assert ru("minutes-line-edited") not in await open_minutes(cluster, meeting)
 
 
+async def test_draft_is_offered_with_the_first_question_which_stays_open(cluster: World) -> None:
+    await start_issue(cluster, await hold_meeting(cluster))
+    await cluster.presses(ORGANISER, ru("minutes-get-draft"))
+    assert "Собрание участников" in text_lines(last_file(cluster, ORGANISER))
+    assert has_text(await cluster.says(ORGANISER, "Орлова"), "question-minutes_ended")
+
+
+async def test_review_quotes_the_card_that_the_signer_gets(cluster: World) -> None:
+    meeting = await samples.ordinary_meeting(cluster)
+    review = await review_minutes(cluster, meeting)
+    await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
+
+    assert set(cluster.screen(CHAIR).splitlines()[1:]) <= set(review.splitlines())
+    assert f"{ru('minutes-sign')} · {ru('dissent-button')}" in review
+
+
+async def test_issuer_who_chaired_is_asked_who_will_sign(cluster: World) -> None:
+    meeting = await hold_meeting(cluster)
+    await start_issue(cluster, meeting)
+    assert has_text(await cluster.says(ORGANISER, "Секретарёва"), "question-minutes_signer")
+    await cluster.presses(ORGANISER, ru("minutes-on-paper"))
+    assert has_text(await answer_questions(cluster), "minutes-will-be-on-paper")
+    assert ru("minutes-line-paper") in await cluster.presses(
+        ORGANISER, ru("form-send-minutes_issue")
+    )
+
+
+async def test_secretary_is_on_the_review_and_can_be_changed(cluster: World) -> None:
+    meeting = await hold_meeting(cluster)
+    assert "Секретарёва" in await review_minutes(cluster, meeting)
+    review = await choose(cluster, "label-minutes_secretary", "Ершов")
+    assert has_text(review, "minutes-secretary-is", name=NAMES[6])
+    await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
+    assert f"Секретарь\t\t\t{NAMES[6]}" in await read_minutes(cluster, meeting)
+
+
 async def test_signer_whom_the_issuer_chose_stays(cluster: World) -> None:
     meeting = await hold_meeting(cluster, chair_id=None)
-    await press(cluster, ORGANISER, callbacks.IssueMinutes(meeting.id))
+    assert has_text(await review_minutes(cluster, meeting), "minutes-no-chair")
     await choose(cluster, "label-minutes_signer", "Ершов")
     await choose(cluster, "label-minutes_chair", "Орлова")
     issued = await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
@@ -83,7 +133,6 @@ async def test_chair_is_chosen_on_the_website(cluster: World) -> None:
     browser = await telegram_user_browser(cluster, ORGANISER)
     await browser.opens(f"/minutes/{vote.id}")
     await browser.presses(ru("minutes-issue"))
-    await browser.presses(ru("form-correct"))
     await browser.fills(minutes_chair=str(await person_id(cluster, CHAIR + 2)))
     assert ru("minutes-line-asked", name=NAMES[2]) in await browser.presses(
         ru("form-send-minutes_issue")
@@ -91,30 +140,26 @@ async def test_chair_is_chosen_on_the_website(cluster: World) -> None:
     assert f"Председатель\t\t\t{NAMES[2]}" in await read_minutes(cluster, vote)
 
 
-async def test_last_chair_is_proposed_only_for_a_meeting_that_they_attended(cluster: World) -> None:
-    await sign_a_meeting(cluster, LAST_MEMBER)
-    missed = await hold_meeting(cluster, chair_id=None)
-    await issue_minutes(cluster, missed)
-    assert BLANK_CHAIR in await read_minutes(cluster, missed)
-
-    attended = await hold_meeting(cluster, chair_id=None, present=8)
-    assert ru("minutes-line-asked", name=NAMES[7]) in await issue_minutes(cluster, attended)
-    assert f"Председатель\t\t\t{NAMES[7]}" in await read_minutes(cluster, attended)
-
-
 async def test_automatic_minutes_get_a_chair_only_by_a_reissue(cluster: World) -> None:
-    await sign_a_meeting(cluster, CHAIR)
     vote = await samples.absentee_vote(cluster)
     assert BLANK_CHAIR not in await read_minutes(cluster, vote)
 
-    assert ru("minutes-line-automatic") in await issue_minutes(cluster, vote)
+    await start_issue(cluster, vote)
+    await cluster.says(ORGANISER, "Демидова")
+    assert has_text(await answer_questions(cluster), "minutes-will-need-no-signature")
+    issued = await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
+    assert ru("minutes-line-automatic") in issued
     assert f"Председатель\t\t\t{NAMES[0]}" in await read_minutes(cluster, vote)
 
 
 async def test_absentee_chair_who_did_not_vote_cannot_sign(cluster: World) -> None:
-    await sign_a_meeting(cluster, LAST_MEMBER)
     vote = await entered_absentee_vote(cluster)
-    assert ru("minutes-line-asked", name=NAMES[7]) not in await issue_minutes(cluster, vote)
+    await start_issue(cluster, vote)
+    question = await cluster.says(ORGANISER, "Белова")
+    assert has_text(question, "question-minutes_signer")
+    assert NAMES[7] not in " ".join([question, *cluster.labels(ORGANISER)])
+    await cluster.says(ORGANISER, "Ершов")
+    await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
     chair = (await load_content(cluster, vote)).chair
     assert chair.name == NAMES[7]
 
@@ -128,8 +173,7 @@ async def test_somebody_who_was_not_at_the_meeting_is_not_offered(cluster: World
     meeting = await hold_meeting(cluster, chair_id=None)
     browser = await telegram_user_browser(cluster, ORGANISER)
     await browser.opens(f"/minutes/{meeting.id}")
-    await browser.presses(ru("minutes-issue"))
-    form = await browser.presses(ru("form-correct"))
+    form = await browser.presses(ru("minutes-issue"))
     assert NAMES[6] in form
     assert NAMES[7] not in form
 
@@ -142,15 +186,15 @@ async def test_full_name_is_asked_once_and_shown_on_the_screens(cluster: World) 
     await vote_by_hands(world, meeting, "Утвердить план", "+++++++")
     full_name = "Мамонова Екатерина Владимировна"
 
-    await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
-    await choose(world, "label-minutes_signer", "Катя")
-    assert "Катя" in await world.presses(ORGANISER, ru("form-send-minutes_issue"))
+    await start_issue(world, meeting)
+    await world.presses(ORGANISER, ru("minutes-blank-chair"))
+    assert "Катя" in await world.says(ORGANISER, "Катя")
     screens = [
         await world.says(ORGANISER, full_name),
         await choose(world, "label-minutes_chair", "Катя"),
         await world.presses(ORGANISER, ru("form-send-minutes_issue")),
         await sign_minutes(world, meeting, CHAIR),
-        await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id)),
+        await review_minutes(world, meeting),
     ]
     for screen in screens:
         assert full_name in screen

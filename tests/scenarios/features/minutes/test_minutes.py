@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Meeting
+from bot.features.assembly.models import BallotKind, Meeting
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.minutes import signing
 from bot.features.minutes.callbacks import CloseWithoutMinutes, SignMinutes
@@ -30,11 +30,14 @@ from tests.support.steps.counting import CountedChat
 from tests.support.steps.emails import ANNA_EMAIL, email_links, open_email_world
 from tests.support.steps.files import last_file
 from tests.support.steps.minutes import (
+    answer_questions,
     issue_minutes,
     load_content,
     open_minutes,
     person_id,
     read_minutes,
+    review_minutes,
+    review_replacement,
     sign_minutes,
 )
 from tests.support.steps.people import add_colleague, as_organiser, list_by_email
@@ -82,10 +85,11 @@ async def upload_scan(world: World) -> str:
 
 
 @pytest.mark.essential
-async def test_issue_takes_two_actions_and_the_signature_one(world: World, meeting: Meeting):
+async def test_issue_takes_three_actions_and_the_signature_one(world: World, meeting: Meeting):
     await open_minutes(world, meeting)
     secretary = CountedChat(world, ORGANISER)
-    assert "Кто подпишет: Демидова Анна Павловна" in await secretary.presses(ru("minutes-issue"))
+    review = await secretary.presses(ru("minutes-issue"), "Демидова")
+    assert "Председатель Демидова Анна Павловна подпишет протокол № 1" in review
     assert "Ждём, когда Демидова" in await secretary.presses(ru("form-send-minutes_issue"))
     assert await world.rows("SELECT id FROM meetings WHERE closed_at IS NULL") == []
     assert await count_decisions(world) == 0
@@ -213,9 +217,9 @@ async def test_changed_results_must_be_reissued(world: World, meeting: Meeting, 
     else:
         await vote_by_hands(world, meeting, "Утвердить смету", "+++++++")
 
-    assert "нужно переиздать" in await world.presses(CHAIR, ru("minutes-sign"))
+    assert "нужно исправить" in await world.presses(CHAIR, ru("minutes-sign"))
     assert ru("minutes-sign") not in world.labels(CHAIR)
-    assert "переиздать протокол" in await world.says(ORGANISER, "/desk")
+    assert "исправить протокол" in await world.says(ORGANISER, "/desk")
     await world.presses(ORGANISER, ru("task-minutes-reissue"), ru("form-send-minutes_issue"))
     assert "Протокол № 1, редакция 2" in world.screen(MEMBER)
     assert "новая редакция" in await force_signature(world, meeting, CHAIR, edition=1)
@@ -336,21 +340,25 @@ async def test_signature_appears_in_the_notices_that_were_sent(world: World, mee
     assert not any(ru("minutes-please-sign", number="1") in text for text in texts(world, CHAIR))
 
 
-async def test_signed_minutes_are_reissued_with_a_typo_mended(world: World, meeting: Meeting):
+@pytest.mark.parametrize(("answer", "told"), [("minutes-tell-no", 0), ("minutes-tell-yes", 1)])
+async def test_signed_minutes_are_reissued_with_a_typo_mended(
+    world: World, meeting: Meeting, answer: str, told: int
+):
     await issue_minutes(world, meeting)
     await sign_minutes(world, meeting, CHAIR)
     message_count = len(world.messages(MEMBER))
     await open_minutes(world, meeting)
 
     secretary, chair = CountedChat(world, ORGANISER), CountedChat(world, CHAIR)
-    await secretary.presses(ru("minutes-fix-typo"))
-    assert "Годовое собрание" in await secretary.says("сабрание", "собрание")
+    await secretary.presses(ru("minutes-correct"), ru("minutes-fix-typo"))
+    await secretary.says("сабрание", "собрание")
+    assert "Годовое собрание" in await secretary.presses(ru(answer))
     await secretary.presses(ru("form-send-minutes_typo"))
     assert "сабрание → собрание" in world.screen(CHAIR)
     assert "✓ Демидова" in await chair.presses(ru("minutes-sign"))
-    assert secretary.actions + chair.actions <= 5
+    assert secretary.actions + chair.actions <= 7
 
-    assert len(world.messages(MEMBER)) == message_count
+    assert len(world.messages(MEMBER)) == message_count + told
     assert (await read_minutes(world, meeting, MEMBER))[2:5] == [
         "ПРОТОКОЛ",
         "Годовое собрание",
@@ -369,7 +377,7 @@ async def test_typo_in_a_decision_is_mended_or_annotated(
     if is_signed:
         await sign_minutes(world, meeting, CHAIR)
     await open_minutes(world, meeting)
-    await world.presses(ORGANISER, ru("minutes-fix-typo"))
+    await world.presses(ORGANISER, ru("minutes-correct"), ru("minutes-fix-typo"))
     assert "Не нашлось «плат»" in await world.says(ORGANISER, "плат")
     assert ("в примечании" in await world.says(ORGANISER, "плам", "план")) == is_signed
     await world.presses(ORGANISER, ru("form-send-minutes_typo"))
@@ -387,8 +395,7 @@ async def test_words_on_which_somebody_pressed_stay_the_text(world: World, meeti
     await steps.cast_vote(world, ballot, MEMBER, "for")
     await steps.close_ballot(world, ballot)
     await issue_minutes(world, meeting)
-    await world.presses(ORGANISER, ru("minutes-fix-typo"))
-    assert "останутся как есть" in await world.says(ORGANISER, "смиту", "смету")
+    assert "останутся как есть" in await review_replacement(world, "смиту", "смету")
     await world.presses(ORGANISER, ru("form-send-minutes_typo"))
 
     lines = await read_minutes(world, meeting)
@@ -442,7 +449,9 @@ async def test_an_edition_replaces_the_unsent_message_of_the_one_before(
 async def test_tasks_lead_from_the_meeting_to_the_signature(world: World, meeting: Meeting):
     await as_organiser(world, lambda request: close_meeting(request, meeting))
     assert "оформить протокол" in await world.says(ORGANISER, "/desk")
-    await world.presses(ORGANISER, ru("task-minutes-issue"), ru("form-send-minutes_issue"))
+    await world.presses(ORGANISER, ru("task-minutes-issue"))
+    await answer_questions(world)
+    await world.presses(ORGANISER, ru("form-send-minutes_issue"))
 
     assert "протокол" not in await world.says(ORGANISER, "/desk")
     for _day in range(14):
@@ -498,7 +507,7 @@ async def test_phoned_votes_wait_for_signed_minutes(world: World):
     await samples.close(world, vote)
 
     assert "Проект протокола" in await open_minutes(world, vote)
-    await world.presses(ORGANISER, ru("minutes-issue"), ru("label-minutes_signer"))
+    await world.presses(ORGANISER, ru("minutes-issue"))
     await world.says(ORGANISER, "Лугов")
     await world.presses(ORGANISER, ru("form-send-minutes_issue"))
     assert await count_decisions(world) == 0
@@ -538,9 +547,10 @@ async def test_rejected_motion_is_not_closed_without_minutes(world: World):
 async def test_minutes_are_issued_and_signed_on_the_website(world: World, meeting: Meeting):
     secretary = await telegram_user_browser(world, ORGANISER)
     await secretary.opens(f"/minutes/{meeting.id}")
-    assert "Ждём, когда Демидова" in await secretary.presses(
-        ru("minutes-issue"), ru("form-send-minutes_issue")
-    )
+    assert ru("form-send-minutes_issue") not in await secretary.presses(ru("minutes-issue"))
+    review = await secretary.fills(minutes_chair=str(meeting.chair_id))
+    assert ru("minutes-please-sign", number="1") in review
+    assert "Ждём, когда Демидова" in await secretary.presses(ru("form-send-minutes_issue"))
     chair = await telegram_user_browser(world, CHAIR)
     await chair.opens("/minutes")
     assert "Протокол подписан Демидова" in await chair.presses(meeting.title, ru("minutes-sign"))
@@ -643,6 +653,25 @@ async def test_signature_shows_on_the_request_that_was_pressed(world: World, mee
     assert len(world.messages(CHAIR)) == count
     assert world.labels(CHAIR) == [ru("minutes-download"), ru("dissent-button")]
     assert world.alert(CHAIR) == ru("minutes-toast-signed")
+
+
+async def test_unfilled_seat_is_told_to_the_issuer_and_the_signer(world: World, meeting: Meeting):
+    options = steps.options("Альфа", "Бета", "Гамма")
+    ballot = await steps.add_ballot(
+        world,
+        meeting,
+        "Кого избрать?",
+        kind=BallotKind.CHOICE,
+        options=options,
+        seats=2,
+        max_marks=2,
+    )
+    await steps.enter_hands(world, ballot, dict.fromkeys(range(1, 8), "A"))
+    await steps.close_ballot(world, ballot)
+
+    assert "Пункт 1.2: 1 место не занято" in await review_minutes(world, meeting)
+    await world.presses(ORGANISER, ru("form-send-minutes_issue"))
+    assert "1.2. Избран 1 из 2, одно место не занято" in world.unfolded(CHAIR)
 
 
 async def test_signer_has_resolutions_in_view_and_assignments_folded(

@@ -12,7 +12,7 @@ from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
 from tests.support.steps import assembly as steps
 from tests.support.steps.callbacks import press
-from tests.support.steps.minutes import issue_minutes, person_id, read_minutes
+from tests.support.steps.minutes import issue_minutes, person_id, read_minutes, review_minutes
 from tests.support.steps.people import as_organiser
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
@@ -59,12 +59,11 @@ async def test_names_are_asked_once_and_overwrite_nothing(cluster: World) -> Non
     meeting = await hold_meeting(world)
     await vote_by_hands(world, meeting, "Утвердить план", "+++++++")
 
-    assert ru("minutes-name-known", name="Оля") in await press(
-        world, ORGANISER, callbacks.IssueMinutes(meeting.id)
-    )
+    await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
+    assert ru("minutes-name-known", name="anna_d") in await world.presses(ORGANISER, "anna_d")
+    assert ru("minutes-name-known", name="Оля") in await world.says(ORGANISER, "Анна Демидова")
     assert "имя и фамилия" in await world.says(ORGANISER, "Ольга")
-    assert "anna_d" in await world.says(ORGANISER, "Ольга Петровна Орлова")
-    await world.says(ORGANISER, "Анна Демидова")
+    await world.says(ORGANISER, "Ольга Петровна Орлова")
     await world.presses(ORGANISER, ru("form-send-minutes_issue"))
 
     lines = await read_minutes(world, meeting)
@@ -78,7 +77,7 @@ async def test_names_are_asked_once_and_overwrite_nothing(cluster: World) -> Non
 
     second = await hold_meeting(world)
     await press(world, ORGANISER, callbacks.IssueMinutes(second.id))
-    await world.presses(ORGANISER, ru("form-send-minutes_issue"))
+    await world.presses(ORGANISER, "Анна Демидова", ru("form-skip"), ru("form-send-minutes_issue"))
     assert "Председатель\t\t\tАнна Демидова" in await read_minutes(world, second)
 
 
@@ -88,7 +87,9 @@ async def test_name_and_times_are_given_on_the_website(cluster: World) -> None:
     cluster.clock.tick(days=1)
     browser = await telegram_user_browser(cluster, ORGANISER)
     await browser.opens(f"/minutes/{meeting.id}")
-    assert ru("minutes-name-known", name="Аня") in await browser.presses(ru("minutes-issue"))
+    await browser.presses(ru("minutes-issue"))
+    page = await browser.fills(minutes_chair=str(meeting.chair_id))
+    assert ru("minutes-name-known", name="Аня") in page
 
     name = {"minutes_chair_name": "Анна Демидова"}
     times = {"minutes_began": "2026-03-02T10:05", "minutes_ended": "2026-03-02T09:40"}
@@ -106,7 +107,8 @@ async def test_name_that_is_skipped_is_a_blank(cluster: World) -> None:
     await rename(cluster, CHAIR, "Аня")
     meeting = await hold_meeting(cluster)
     await press(cluster, ORGANISER, callbacks.IssueMinutes(meeting.id))
-    await cluster.presses(ORGANISER, ru("form-skip"), ru("form-send-minutes_issue"))
+    await cluster.presses(ORGANISER, "Аня", ru("form-skip"), ru("form-skip"))
+    await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
 
     lines = await read_minutes(cluster, meeting)
     assert f"Председатель\t\t\t{BLANK}" in lines
@@ -118,11 +120,10 @@ async def test_each_chosen_signer_gets_only_their_own_name(cluster: World) -> No
     await rename(world, CHAIR + 1, "Женя")
     await rename(world, CHAIR + 2, "Маша")
     meeting = await hold_meeting(world)
-    await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
+    await review_minutes(world, meeting)
     for nickname, name in (("Женя", "Евгений Лугов"), ("Маша", "Мария Орлова")):
         await world.presses(ORGANISER, ru("label-minutes_signer"))
-        await world.says(ORGANISER, nickname)
-        question = await world.presses(ORGANISER, ru("form-send-minutes_issue"))
+        question = await world.says(ORGANISER, nickname)
         assert ru("minutes-name-known", name=nickname) in question
         await world.says(ORGANISER, name)
     await world.presses(ORGANISER, ru("form-send-minutes_issue"))

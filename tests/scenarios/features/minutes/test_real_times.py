@@ -25,7 +25,7 @@ from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
 from tests.support.steps import assembly as steps
 from tests.support.steps.callbacks import press
 from tests.support.steps.meetings import call_meeting, edit_meeting
-from tests.support.steps.minutes import issue_minutes, read_minutes, sign_minutes
+from tests.support.steps.minutes import issue_minutes, read_minutes, review_minutes, sign_minutes
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import wait
 from tests.support.users import ORGANISER
@@ -114,11 +114,26 @@ async def test_end_of_a_meeting_that_nobody_finished_is_left_out(
     meeting = await plan(world, at(3, "10:30"))
     await vote_at(world, meeting, at(3, "10:41"))
     world.clock.current_time = issued_at
-    review = await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
+    review = await review_minutes(world, meeting)
     assert "Время окончания неизвестно" in review
     await world.presses(ORGANISER, ru("form-send-minutes_issue"))
 
     assert (await read_facts(world, meeting))["Время"] == "начало в 10:41 (НСК)"
+
+
+@pytest.mark.parametrize(
+    ("example", "hours"), [("11:40", "10:41–11:40 (НСК)"), ("10:05–11:40", "10:05–11:40 (НСК)")]
+)
+async def test_unknown_end_is_asked_and_takes_the_examples(world: World, example, hours) -> None:
+    meeting = await plan(world, at(3, "10:30"))
+    await vote_at(world, meeting, at(3, "10:41"))
+    world.clock.tick(days=1)
+    await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
+    assert example in await world.says(ORGANISER, "Демидова")
+    await world.says(ORGANISER, example)
+    await world.presses(ORGANISER, ru("form-send-minutes_issue"))
+
+    assert (await read_facts(world, meeting))["Время"] == hours
 
 
 async def test_writing_up_in_the_evening_gives_no_times_until_they_are_typed(world: World) -> None:
@@ -130,8 +145,8 @@ async def test_writing_up_in_the_evening_gives_no_times_until_they_are_typed(wor
     await sign_minutes(world, meeting, CHAIR)
 
     world.clock.tick(days=2)
-    await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
-    assert "но не день" in await correct(world, "label-minutes_began", "4 марта 10:35")
+    await review_minutes(world, meeting)
+    assert "но не день" in await correct(world, "minutes-edit-times", "4 марта 10:35")
     assert "ещё не наступило" in await world.says(ORGANISER, "9 марта 2026 10:35")
     assert "10:35–12:10" in await world.says(ORGANISER, "10:35–12:10")
     assert "позже начала" in await correct(world, "label-minutes_ended", "09:00")
@@ -150,8 +165,8 @@ async def test_minutes_and_decisions_have_the_day_of_the_real_beginning(world: W
     await issue_minutes(world, meeting)
     assert (await read_facts(world, meeting))["№ 1"] == "4 марта 2026 г."
 
-    await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
-    await correct(world, "label-minutes_began", "3 марта 23:50")
+    await review_minutes(world, meeting)
+    await correct(world, "minutes-edit-times", "3 марта 23:50")
     await correct(world, "label-minutes_ended", "00:35")
     await world.presses(ORGANISER, ru("form-send-minutes_issue"))
     await sign_minutes(world, meeting, CHAIR)

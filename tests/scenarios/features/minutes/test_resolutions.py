@@ -47,6 +47,8 @@ from tests.support.steps.minutes import (
     open_minutes,
     person_id,
     read_minutes,
+    review_minutes,
+    review_replacement,
     sign_minutes,
 )
 from tests.support.steps.people import as_organiser
@@ -130,7 +132,7 @@ async def test_typed_resolution_is_listed_once_from_the_issue_on(world: World, m
 async def test_issuer_is_warned_of_a_decision_among_the_speeches(world: World, meeting: Meeting):
     await world.says(ORGANISER, "В итоге мы решили, что взнос платят все")
 
-    shown = await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
+    shown = await review_minutes(world, meeting)
 
     assert ru("minutes-stray-resolution", number=2) in shown
 
@@ -147,10 +149,9 @@ async def test_without_a_quorum_nothing_typed_is_a_decision(world: World):
     thin = await hold_meeting(world, present=3)
     await take_notes(world, thin, 1, decided=FEE)
 
-    assert ru("minutes-will-not-resolve") in await press(
-        world, ORGANISER, callbacks.IssueMinutes(thin.id)
-    )
-    await issue_minutes(world, thin)
+    assert ru("minutes-will-not-resolve") in await review_minutes(world, thin)
+    assert ru("attendance-who-came-question") in world.labels(ORGANISER)
+    await world.presses(ORGANISER, ru("form-send-minutes_issue"))
     assert f"{ru('minutes-without-quorum')}\n{FEE}" in world.screen(CHAIR)
     await world.presses(CHAIR, ru("minutes-sign"))
 
@@ -268,8 +269,7 @@ async def test_edition_with_other_resolutions_is_signed_again_and_goes_to_all(
 async def test_correction_stands_beside_a_signed_resolution(world: World, meeting: Meeting):
     await issue_and_sign(world, meeting)
     await open_minutes(world, meeting)
-    await world.presses(ORGANISER, ru("minutes-fix-typo"))
-    await world.says(ORGANISER, "500 000", "50 000")
+    await review_replacement(world, "500 000", "50 000")
     await world.presses(ORGANISER, ru("form-send-minutes_typo"))
     corrected = f"{FEE_CLAUSE} (Редакционная поправка: Взнос 50 000 руб. с каждого)"
 

@@ -732,9 +732,10 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_18_actions(
             else [ru("hall-unanimously")]
         )
     )
-    await chat.presses(*[ru("item-next")] * 3, ru("item-issue"), ru("form-send-minutes_issue"))
+    await chat.presses(*[ru("item-next")] * 3, ru("item-issue"))
+    await chat.presses(world.labels(ORGANISER)[0], ru("form-send-minutes_issue"))  # who chaired
 
-    assert chat.actions <= 18
+    assert chat.actions <= 19
     assert await world.app.database.read(lambda store: store.minutes.find_latest(meeting.id))
     assert await world.rows("SELECT verdict FROM ballots") == [("adopted",)] * 2
     assert await world.rows("SELECT is_reached FROM agenda_items") == [(1,)] * 6

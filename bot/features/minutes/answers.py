@@ -1,0 +1,171 @@
+"""The answers of the forms that issue minutes: the first ones, and what follows from each."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from zlib import crc32
+
+from bot.features.assembly.models import Meeting
+from bot.features.assembly.operations import times
+from bot.features.assembly.operations.meetings import check_may_be_dated
+from bot.features.minutes import chairs, forms, officers, services, signers, typos
+from bot.features.minutes.content import collect, name_person
+from bot.features.minutes.models import Content
+from bot.features.minutes.state import MinutesState, load_state
+from bot.framework.email_preview import rolled_back
+from bot.framework.forms import engine
+from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, Draft, Form
+from bot.framework.forms.questions import yes_or_no
+from bot.framework.forms.services import save_and_show_step
+from bot.framework.request import Request
+from bot.framework.screen import NotInChat, Screen, Text
+from bot.lib.refusal import Refusal
+
+
+def apply_to_meeting(request: Request, meeting: Meeting, answers: Answers) -> Meeting:
+    """Return the meeting with the officers and the times that the minutes will state."""
+    return times.as_issued(
+        forms.with_officers(meeting, answers),
+        request.now,
+        began_at=forms.read_time(answers, forms.BEGAN),
+        ended_at=forms.read_time(answers, forms.ENDED),
+    )
+
+
+def collect_as_answered(request: Request, state: MinutesState, answers: Answers) -> Content:
+    """Return what the minutes would say with these answers, apart from names that were typed."""
+    content = collect(request, apply_to_meeting(request, state.meeting, answers), state.content)
+    return replace(
+        content,
+        secretary=content.secretary or name_person(request, request.actor.id),
+        counters=answers.get(forms.COUNTERS, content.counters) or None,
+    )
+
+
+def describe_state(state: MinutesState) -> str:
+    """Return what changes with each edition, result and officer, to notice a change meanwhile."""
+    edition_number = state.edition.edition if state.edition else 0
+    results = [(result.ballot.file_sha256, result.ballot.is_procedural) for result in state.results]
+    officer_ids = f"{state.meeting.chair_id} {state.meeting.secretary_id}"
+    return f"{edition_number} {crc32(repr(results).encode())} {officer_ids}"
+
+
+# Issuing
+
+
+def open_issue(request: Request, minutes: Meeting) -> Answers:
+    """Return the issue form's first answers; refuse if nothing can be issued.
+
+    The chair and an unknown end are asked, unless somebody has answered for an earlier edition.
+    """
+    state = load_state(request, minutes)
+    services.check_may_issue(request, state)
+    content = collect_as_answered(request, state, {})
+    answers = {
+        forms.COUNTERS: content.counters or "",
+        forms.HELD_AT: minutes.held_at.isoformat(),
+        forms.SIGNER_FITS_CHAIR: "",
+        PRESET_KEY: describe_state(state),
+    }
+    was_answered = state.edition and state.edition.issued_by
+    if was_answered or not chairs.list_candidates(request, minutes, content):
+        answers[forms.CHAIR] = str(minutes.chair_id or signers.NOBODY)
+    if was_answered or content.ended_at:
+        answers[forms.ENDED] = ""
+
+    hidden = []
+    if not request.actor.is_organiser:
+        hidden.append(forms.SECRETARY)
+    if minutes.is_remote:
+        hidden += [forms.BEGAN, forms.ENDED]
+    if not content.results:
+        hidden.append(forms.COUNTERS)
+    answers[HIDDEN_KEY] = " ".join(hidden)
+    return _follow_officers(request, state, answers)
+
+
+def _follow_officers(request: Request, state: MinutesState, answers: Answers) -> Answers:
+    """Return the answers with the signer who fits the chair, and with what else must be asked."""
+    content = collect_as_answered(request, state, answers)
+    chair = answers.get(forms.CHAIR, "")
+    earlier_chair = answers[forms.SIGNER_FITS_CHAIR]
+    updates: dict[str, str | None] = {
+        forms.SIGNER_FITS_CHAIR: chair,
+        forms.IS_NEWS: yes_or_no(state.is_news(content)),
+    }
+    has_chosen_signer = earlier_chair and answers.get(forms.SIGNER, earlier_chair) != earlier_chair
+    if chair != earlier_chair and not has_chosen_signer:
+        state = replace(state, meeting=forms.with_officers(state.meeting, answers))
+        updates[forms.SIGNER] = _propose_signer(request, state, content)
+    answers = engine.merge(answers, updates)
+    return engine.merge(answers, officers.ask_for_names(request, content, answers))
+
+
+def _propose_signer(request: Request, state: MinutesState, content: Content) -> str | None:
+    signer_id = signers.propose(request, state, content)
+    return None if signer_id is None else str(signer_id)
+
+
+def follow_officer(request: Request, draft: Draft, _answer: str) -> Screen | None:
+    """Go on from a choice of the chair, the signer or the secretary."""
+    if forms.IS_NEWS not in draft.answers:  # it is being submitted
+        return None
+    state = load_state(request, request.store.meetings.get(draft.subject))
+    answers = _follow_officers(request, state, draft.answers)
+    return _continue_with(request, forms.ISSUE_FORM, draft, answers)
+
+
+def _continue_with(request: Request, form: Form, draft: Draft, answers: Answers) -> Screen | None:
+    """Show the next step with these answers; None if the draft has them already."""
+    if answers == draft.answers:
+        return None
+    draft = engine.advance(form, replace(draft, answers=answers))
+    step = save_and_show_step(request, draft)
+    if draft.step == engine.REVIEW_STEP:
+        return step
+    return step.prepend(NotInChat(Text("minutes-further-question")))
+
+
+def check_times(request: Request, draft: Draft, answer: str) -> None:
+    """Refuse an end before the beginning, and another day for minutes that have been signed."""
+    if not answer:
+        return
+    meeting = apply_to_meeting(request, request.store.meetings.get(draft.subject), draft.answers)
+    if meeting.began_at is None:
+        return
+    check_may_be_dated(request, meeting, meeting.began_at)
+    if meeting.ended_at and meeting.ended_at < meeting.began_at.replace(second=0, microsecond=0):
+        raise Refusal("date-end-early")
+
+
+# Replacing words
+
+
+def open_typo(request: Request, minutes: Meeting) -> Answers:
+    state = load_state(request, minutes)
+    if state.edition is None:
+        raise Refusal("minutes-line-not-issued")
+    services.check_may_issue(request, state)
+    return {forms.IS_NEWS: "", PRESET_KEY: describe_state(state)}
+
+
+def check_typo(request: Request, draft: Draft, _answer: str) -> Screen | None:
+    """Ask again for words that the minutes lack; else find who must sign, and who be told."""
+    meeting = request.store.meetings.get(draft.subject)
+    wrong = draft.answers.get(forms.WRONG)
+    if wrong and not typos.list_matches(request, meeting, wrong):
+        draft = replace(draft, answers=engine.merge(draft.answers, {forms.WRONG: None}))
+        draft = engine.jump_to_question(forms.TYPO_FORM, draft, forms.WRONG)
+        refusal = Refusal("minutes-typo-not-found", text=wrong)
+        return save_and_show_step(request, draft, refusal=refusal)
+
+    right = draft.answers.get(forms.RIGHT)
+    if not (wrong and right and forms.IS_NEWS in draft.answers):
+        return None
+    state = load_state(request, meeting)
+    with rolled_back(request):
+        content = collect(request, typos.mend(request, meeting, wrong, right), state.content)
+    updates: dict[str, str | None] = {forms.IS_NEWS: yes_or_no(state.is_news(content))}
+    if updates[forms.IS_NEWS] != draft.answers[forms.IS_NEWS]:
+        updates[forms.SIGNER] = _propose_signer(request, state, content)
+    return _continue_with(request, forms.TYPO_FORM, draft, engine.merge(draft.answers, updates))

@@ -1,0 +1,223 @@
+"""The reviews before minutes are issued, corrected or replaced by their signed scan."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+from zoneinfo import ZoneInfo
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import Meeting
+from bot.features.decisions.typed import has_stray_resolution
+from bot.features.minutes import forms, messages, notices, officers, signers, signing, typos, views
+from bot.features.minutes.answers import collect_as_answered
+from bot.features.minutes.content import name_person
+from bot.features.minutes.models import Content
+from bot.features.minutes.state import MinutesState, load_state, needs_signature
+from bot.features.minutes.wording import count_unfilled_seats, hours_text, is_printed_corrected
+from bot.features.people.reachability import describe_audience, warn_of_unreached
+from bot.framework.forms.engine import Answers
+from bot.framework.forms.questions import YES
+from bot.framework.forms.rehearsal import Rehearsal
+from bot.framework.forms.reviews import FIRST_EDIT_ROW, Review
+from bot.framework.i18n import Translator
+from bot.framework.request import Request
+from bot.framework.screen import Button, Screen, Text, lines
+
+MAX_PREVIEWED_PLACES = 10
+"""How many of the places with a typo the review quotes."""
+
+
+def _choose_card(signer_id: int | None, rehearsal: Rehearsal) -> list[Screen]:
+    """Return the signer's message or, if nobody is asked, the first member's."""
+    issued = [each for each in rehearsal.notifications if each.kind is notices.ISSUED]
+    issued.sort(key=lambda notification: notification.recipient.person_id != signer_id)
+    return [_with_answers(notification.screen) for notification in issued[:1]]
+
+
+def _with_answers(notice: Screen) -> Screen:
+    """Mark "Sign" and "Add a dissent" as the card's answers, which a review lists."""
+    actions = notice.keep_buttons(
+        lambda each: not isinstance(each.callback, callbacks.GetMinutesFile)
+    )
+    return replace(actions, buttons=tuple(button.as_option() for button in actions.buttons))
+
+
+def _review_edition(
+    request: Request, state: MinutesState, content: Content, answers: Answers, *, is_news: bool
+) -> Review:
+    """Return what every review of a new edition has: the card, the signer and the audience."""
+    if state.edition:
+        number = state.edition.number
+        edition = state.edition.edition + 1
+        question = Text.of("minutes-will-reissue", number=str(number), edition=edition)
+        permanence = Text("minutes-earlier-stays")
+    else:
+        number = request.store.minutes.find_next_number(state.meeting.body_id, content.day.year)
+        question = Text.of("minutes-will-issue", number=str(number))
+        permanence = Text("minutes-only-new-edition")
+
+    signer_id = forms.read_person_id(answers, forms.SIGNER)
+    signer = None
+    if signer_id:
+        signer = officers.with_typed_name(name_person(request, signer_id), answers)
+    if signer:
+        is_chair = int(signer_id == content.chair_id)
+        signature = Text.of(
+            "minutes-will-sign", name=signer.name, chair=is_chair, number=str(number)
+        )
+    elif is_news or needs_signature(request, state, content):
+        signature = Text("minutes-will-be-on-paper")
+    else:
+        signature = Text("minutes-will-need-no-signature")
+
+    audience = Text("minutes-members-not-told")
+    warnings: list[Text] = []
+    if is_news or answers.get(forms.TELL) == YES:
+        audience, warnings = _describe_roll(request, content)
+    return Review(
+        question,
+        summary=lines(signature, audience, permanence),
+        cards=partial(_choose_card, signer_id),
+        warnings=warnings,
+    )
+
+
+def _describe_roll(request: Request, content: Content) -> tuple[Text, list[Text]]:
+    """Return the line that counts those who get the minutes, and the warning of who will not."""
+    ids = [attendance.organisation_id for attendance in content.attendance]
+    audience = describe_audience(request, Text("minutes-to-all"), len(ids), request.now)
+    return audience, warn_of_unreached(request, ids)
+
+
+def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review:
+    """Quote the signer's card, and name the gaps that the signer would notice."""
+    state = load_state(request, minutes)
+    content = collect_as_answered(request, state, answers)
+    review = _review_edition(request, state, content, answers, is_news=state.is_news(content))
+
+    secretary = officers.with_typed_name(content.secretary, answers)
+    facts = []
+    if secretary and secretary.name:
+        facts.append(Text.of("minutes-secretary-is", name=secretary.name))
+    warnings = _list_gaps(content)
+    buttons = []
+    if not state.edition:
+        buttons.append(views.draft_button(minutes.id, request.language).in_row(2))
+    if not minutes.is_remote:
+        facts.append(_describe_times(request, content))
+        who_came = Button(
+            Text("attendance-who-came-question"), callbacks.ShowAttendance(minutes.id)
+        )
+        buttons.append(who_came.in_row(FIRST_EDIT_ROW + 1))
+    if not minutes.closed_at:
+        warnings.append(Text("minutes-will-close"))
+
+    quoted_keys = {
+        forms.SIGNER,
+        forms.SECRETARY,
+        forms.BEGAN,
+        forms.ENDED,
+        forms.TELL,
+        *forms.NAME_KEYS,
+    }
+    if answers[forms.CHAIR] == answers[forms.SIGNER]:
+        quoted_keys.add(forms.CHAIR)
+    return replace(
+        review,
+        summary=lines(review.summary, *facts),
+        quoted_keys=quoted_keys,
+        edits=(
+            {forms.CHAIR: Text("label-minutes_chair"), forms.SIGNER: Text("label-minutes_signer")},
+            {forms.BEGAN: Text("minutes-edit-times")},
+        ),
+        buttons=lambda _draft: buttons,
+        warnings=[*warnings, *review.warnings],
+    )
+
+
+def _describe_times(request: Request, content: Content) -> Text:
+    """Say which times the minutes will state, and which they will leave out."""
+    translator = Translator(ZoneInfo(content.time_zone))
+    hours = hours_text(content, translator, request.language)
+    if hours is None:
+        return Text.of("minutes-will-state-no-times", day=content.day)
+    line = Text.of("minutes-will-state-times", day=content.day, hours=hours)
+    if content.began_at is None:
+        return Text.of("minutes-beginning-unknown", line=line)
+    if content.ended_at is None:
+        return Text.of("minutes-end-unknown", line=line)
+    return line
+
+
+def _list_gaps(content: Content) -> list[Text]:
+    """Warn of what the issuer may still want to mend."""
+    warnings = []
+    if not (content.has_quorum or content.is_remote):
+        warnings.append(Text("minutes-will-not-resolve"))
+    if content.chair is None:
+        warnings.append(Text("minutes-no-chair"))
+
+    skipped = []
+    for section in content.sections:
+        if not section.was_considered:
+            skipped.append(str(section.item.number))
+        if has_stray_resolution(section.item):
+            warnings.append(Text.of("minutes-stray-resolution", number=section.item.number))
+        for resolution in section.resolutions:
+            if resolution.ballot_id is None:
+                warnings.append(Text.of("minutes-will-resolve", clause=resolution.clause))
+            elif count := count_unfilled_seats(section.get_result(resolution.ballot_id), section):
+                warning = Text.of("minutes-will-leave-seats", clause=resolution.clause, count=count)
+                warnings.append(warning)
+    if skipped:
+        warnings.append(Text.of("minutes-skipped", numbers=", ".join(skipped), count=len(skipped)))
+    return warnings
+
+
+def review_typo(request: Request, minutes: Meeting, answers: Answers) -> Review:
+    """Quote the places as they will read, and say how a ballot's correction will be printed."""
+    wrong = answers[forms.WRONG]
+    right = answers[forms.RIGHT]
+    places = typos.list_matches(request, minutes, wrong, right)
+    quotes = tuple(Text.of("minutes-place", text=place) for place in places[:MAX_PREVIEWED_PLACES])
+
+    warnings = []
+    mended = typos.list_mended_ballots(request, minutes, wrong, right)
+    corrected = [ballot for ballot in mended if ballot.correction]
+    if any(is_printed_corrected(ballot) for ballot in corrected):
+        warnings.append(Text("minutes-will-note"))
+    if any(not is_printed_corrected(ballot) for ballot in corrected):
+        warnings.append(Text("minutes-will-stand-beside"))
+
+    state = load_state(request, minutes)
+    content = collect_as_answered(request, state, {})
+    review = _review_edition(
+        request, state, content, answers, is_news=answers[forms.IS_NEWS] == YES
+    )
+    return replace(
+        review,
+        summary=lines(
+            Text.of("minutes-will-read", count=len(places), lines=quotes), review.summary
+        ),
+        quoted_keys=(forms.WRONG, forms.RIGHT, forms.SIGNER, forms.TELL),
+        edits=(
+            {forms.WRONG: Text("label-minutes_wrong"), forms.RIGHT: Text("label-minutes_right")},
+            {forms.SIGNER: Text("label-minutes_signer")},
+        ),
+        warnings=[*warnings, *review.warnings],
+    )
+
+
+def review_scan(request: Request, minutes: Meeting, number: int) -> Review:
+    edition, content = signing.get_signable(load_state(request, minutes), number)
+    # The card is built here, since nothing is sent while the files are still downloading.
+    scanner_name = signers.identify(request, request.actor.id)
+    scanned = replace(edition, signed_at=request.now, scanner_name=scanner_name)
+    audience, warnings = _describe_roll(request, content)
+    return Review(
+        Text.of("minutes-will-scan", number=str(edition.number)),
+        summary=audience,
+        cards=lambda _rehearsal: [messages.scan_notice(scanned, content)],
+        warnings=[Text("minutes-scan-is-final"), *warnings],
+    )
