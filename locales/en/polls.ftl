@@ -6,45 +6,80 @@ poll-new = Run a poll
 record-name-poll = Poll
 search-kind-poll = Polls
 form-name-poll = a new poll
-form-send-poll = Send poll
-label-poll_question = Question
-question-poll_question = <b>What is the question?</b>
+form-send-poll = Send the poll
+label-poll_kind = Kind of poll
+question-poll_kind = <b>Find a date, or ask an opinion?</b>
 
-    You can add the options too. For example:
-    Which day suits you?
+    A poll decides nothing: a decision needs a ballot.
+poll-kind-date = Poll: find a date
+poll-kind-opinion = Poll: ask an opinion
+label-poll_body = Recipients
+question-poll_body = <b>Whom do we ask?</b>
+
+    The general assembly is every participant, observers included.
+label-poll_question = Question
+question-poll_question = <b>What are the question and its options?</b>
+
+    One on each line. For example:
+    Where shall we hold the exhibition?
+    At the technology park
+    At the university
+field-poll_question = <b>Question</b>
+poll-ask-purpose = <b>What is the date for?</b>
+
+    For example: Which day suits you for the strategy workshop?
+poll-ask-question-again = <b>How should the question read?</b>
+label-poll_dates = Dates
+question-poll_dates = <b>Which dates do you offer?</b>
+
+    The answer “None of these” is added for you. One date on each line. For example:
     Tuesday 10:00
     Thursday 15:00
-field-poll_question = <b>Question</b>
+field-poll_dates = <b>Dates</b> One on each line, such as “Thursday 15:00”. The answer “None of these” is added for you.
 label-poll_options = Options
 question-poll_options = <b>What are the options?</b>
 
-    Words or dates, one option per line.
-field-poll_options = <b>Options or dates</b> One per line.
-poll-options-how-to-add = A single option is added to these; a list replaces them.
-poll-options-how-to-correct = An option whose words stay the same keeps its answers. Put a number that looks like a date in quotes: “1.05”.
-label-poll_several = Several answers
-question-poll_several = <b>Several options can be chosen</b>
+    One on each line.
+poll-options-how-to-add = A single line is added to these; a list replaces them.
+label-poll_names = Who answered what
+question-poll_names = <b>Hide who answered what?</b>
 
-    A poll on dates always allows that.
+    If you do, only the organisers see it. Participants get the totals after the close, if at least three organisations answer.
+
+    You cannot show the names later, or reopen such a poll.
+poll-names-shown = Show it to all participants
+poll-names-hidden = Hide it from participants
+label-poll_several = Allow several
+question-poll_several = <b>Several options can be chosen</b>
 label-poll_until = Deadline
 question-poll_until = <b>When should the poll close?</b>
 
     For example, “Friday” or “20 March 12:00”.
 field-poll_until = <b>When should the poll close?</b>
 poll-until-usual = Up to five working days
-poll-needs-options = Give at least two options, one per line.
+poll-needs-options = At least two options are needed. Send them all at once, one on each line.
 poll-too-many-options = There are too many options: the limit is { $most }. Combine similar ones and send the list again.
-poll-option-too-long = “{ $option }” is longer than { $longest } characters. Please shorten it.
+poll-option-too-long = “{ $option }” is longer than { $longest } characters. Shorten it and send the list again.
 poll-same-options = Two options are the same. Remove one and send the list again.
-poll-bad-date = “{ $option }” does not read as a future date. Write, for example, “12 March 15:00”, or remove this option.
+poll-bad-date = “{ $option }” does not read as a future date. Correct or remove this line, and send the dates again. An example of a date: “Thursday 15:00”.
 poll-nobody-to-ask = There is nobody to ask: this body has no members yet.
-poll-preview = { $count ->
-        [one] One organisation will be asked at once
-       *[other] { $count } organisations will be asked at once
-    }.
-poll-on-dates = These are dates, so the results will show which would reach a quorum. The answer “None of these” is added for you.
 poll-review = Send the poll?
-poll-not-a-date = “{ $option }” does not read as a future date, so the results will not show a quorum for each date.
+poll-review-dates = Send the poll on dates?
+poll-to-all = To all participants:
+poll-to = { $body }:
+poll-review-summary = { $audience } A poll decides nothing.
+poll-edit-drops = ⚠️ <b>{ $count ->
+        [one] { $count } organisation loses its answer
+       *[other] { $count } organisations lose their answers
+    }.</b> A corrected option counts as a new one, even after a typo. { $open ->
+        [1] We will explain that, and ask again.
+       *[0] The poll is closed, so nobody can answer again.
+    }
+poll-edit-leaves-out = ⚠️ <b>{ $count ->
+        [one] { $count } organisation loses its answer,</b> since it is
+       *[other] { $count } organisations lose their answers,</b> since they are
+    } no longer asked.
+poll-answer-dropped = The organisers changed the options, so your mark was removed. Please answer again.
 
 poll-kind-dates = Choosing a date
 poll-state-open = Poll open
@@ -52,12 +87,18 @@ poll-state-closed = Poll closed
 poll-state-cancelled = Poll withdrawn
 poll-why-cancelled = Why the poll was withdrawn
 poll-is-by-name = Answers are shown by name
+poll-seen-by-staff = Only the organisers see who answered what
+poll-totals-follow = The totals are shown after the close, if at least three organisations answer.
+poll-too-few-answers = There are fewer than three answers, so only the organisers see the totals.
 poll-date = { $weekday } { $day }, { $time }
 poll-none-suits = None of these
 poll-terms = { $several ->
         [1] Several options can be chosen.
        *[0] One option can be chosen.
-    } All participants see the answers by name. The poll closes on { $at }.
+    } { $hidden ->
+        [1] Only the organisers see who answered what.
+       *[0] All participants see the answers by name.
+    } The poll closes on { $at }.
 
 poll-prompt-dates = Mark every date that suits you
 poll-prompt-several = Mark all that apply
@@ -160,6 +201,8 @@ poll-enter = Enter an answer
 poll-correct-entry = Correct the answer
 
 poll-close = Close poll
+poll-close-sure = Close the poll?
+poll-cannot-reopen = It hides names, so it cannot be opened again.
 poll-is-closed = The poll is closed.
 poll-closed = The poll “{ $title }” is closed. { $outcome }
 poll-outcome = The outcome

@@ -34,6 +34,25 @@ ALTER TABLE organisations DROP COLUMN share_disclosure;
 ALTER TABLE changes ADD COLUMN is_untold BIGINT NOT NULL DEFAULT 0 CHECK (is_untold IN (0, 1));
 
 -- =============================================================================
+-- Polls
+-- =============================================================================
+
+ALTER TABLE polls ADD COLUMN is_on_dates BIGINT NOT NULL DEFAULT 0 CHECK (is_on_dates IN (0, 1));
+ALTER TABLE polls ADD COLUMN hides_names BIGINT NOT NULL DEFAULT 0 CHECK (hides_names IN (0, 1));
+
+-- Until now, a poll was on dates if every title had the stored form of a date. An option is [key, title].
+UPDATE polls SET is_on_dates = 1 WHERE NOT EXISTS (
+    SELECT 1 FROM json_each(polls.options)
+    WHERE value NOT LIKE '%"__.__.20__"]' AND value NOT LIKE '%"__.__.20__ __:__"]'
+        AND value NOT LIKE '%"__.__.20__ __:__-__:__"]'
+);
+
+-- The history, and a correction that is still to be sent, name the questions of the form.
+UPDATE changes SET field = 'poll_body' WHERE subject_type = 'poll' AND field = 'body';
+UPDATE changes SET field = 'poll_dates'
+WHERE subject_type = 'poll' AND field = 'poll_options' AND subject_id IN (SELECT id FROM polls WHERE is_on_dates = 1);
+
+-- =============================================================================
 -- The inbox
 -- =============================================================================
 

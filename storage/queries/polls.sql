@@ -1,12 +1,14 @@
 -- name: insert_poll$
 -- Insert a poll and return its id.
-INSERT INTO polls (body_id, question, options, last_key, allows_several, closes_at)
-VALUES (:body_id, :question, :options, :last_key, CAST(:allows_several AS INTEGER), :closes_at) RETURNING id;
+INSERT INTO polls (body_id, question, is_on_dates, hides_names, options, last_key, allows_several, closes_at)
+VALUES (:body_id, :question, CAST(:is_on_dates AS INTEGER), CAST(:hides_names AS INTEGER), :options, :last_key,
+    CAST(:allows_several AS INTEGER), :closes_at) RETURNING id;
 
 -- name: update_poll!
--- Overwrite every column of a poll.
+-- Overwrite every column of a poll but its kind.
 UPDATE polls SET body_id = :body_id, question = :question, options = :options, last_key = :last_key,
-    allows_several = CAST(:allows_several AS INTEGER), closes_at = :closes_at, cancel_reason = :cancel_reason
+    hides_names = CAST(:hides_names AS INTEGER), allows_several = CAST(:allows_several AS INTEGER),
+    closes_at = :closes_at, cancel_reason = :cancel_reason
 WHERE id = :id;
 
 -- name: delete_poll!
@@ -34,10 +36,11 @@ SELECT id FROM polls WHERE closes_at > :now AND cancel_reason IS NULL ORDER BY i
 
 -- name: list_poll_answers
 -- List a poll's answers of present participants, by name. A closed poll also keeps the answer of an organisation that
--- has been merged since.
+-- has been merged since. One that hides names keeps every answer, or its totals would tell how a leaver had answered.
 SELECT a.organisation_id, o.short_name AS name, a.marks, a.dropped
-FROM poll_answers a JOIN organisations o ON o.id = a.organisation_id
-WHERE a.poll_id = :poll_id AND (o.status <> 'former' OR (o.merged_into_id IS NOT NULL AND a.marks <> ''))
+FROM poll_answers a JOIN organisations o ON o.id = a.organisation_id JOIN polls p ON p.id = a.poll_id
+WHERE a.poll_id = :poll_id
+    AND (o.status <> 'former' OR (a.marks <> '' AND (o.merged_into_id IS NOT NULL OR p.hides_names = 1)))
 ORDER BY o.folded_name, o.id;
 
 -- name: upsert_poll_answers!

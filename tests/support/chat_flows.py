@@ -132,7 +132,10 @@ class ChatFlows:
         await self._press_at("poll-answered", MEMBER, 1)
         await self._from_menu("poll-write", STAFF, "shortcut-ask")
         options = "\n".join(self._content.agenda)
-        await self._say("poll-review", STAFF, self._content.meeting_title, options)
+        await self._press("poll-body", STAFF, "poll-kind-opinion")
+        await self._press("poll-question", STAFF, "body-assembly")
+        await self._say("poll-names", STAFF, self._content.meeting_title, options)
+        await self._press("poll-review", STAFF, "poll-names-shown")
         await self._press("poll-card", STAFF, "form-send-poll")
         await self._press_at("long-options", MEMBER, 0, 1)
 

@@ -30,7 +30,7 @@ from bot.features.meetings.attendance.views import rsvp_options
 from bot.features.meetings.views import describe_untold_move, period
 from bot.features.polls import views as poll_views
 from bot.features.polls.models import Poll
-from bot.features.polls.rules import count_answered, result_useful_until
+from bot.features.polls.rules import count_answered, has_public_totals, result_useful_until
 from bot.features.roadmap import notices as milestone_notices
 from bot.features.roadmap.models import ActionItem, State
 from bot.features.roadmap.news import ROADMAP
@@ -271,12 +271,14 @@ def _poll_card(context: Context, poll: Poll) -> Screen | None:
         terms = poll_views.terms_text(poll)
         options = replace(poll_views.options(_with_public_options(poll)), prompt=None, note=None)
     answers = context.store.polls.list_answers(poll.id)
-    answered_count = count_answered(answers)
+    turnout = None
+    if has_public_totals(poll, answers, context.now):
+        turnout = Text.of("group-answered", count=count_answered(answers), total=len(answers))
     return screen(
         Heading(_public(poll.question)),
         terms,
         options,
-        Text.of("group-answered", count=answered_count, total=len(answers)),
+        turnout,
         buttons=[_open_button(context, poll)],
     )
 
@@ -284,9 +286,8 @@ def _poll_card(context: Context, poll: Poll) -> Screen | None:
 def _poll_result(context: Context, poll: Poll) -> Screen | None:
     if poll.cancel_reason or poll.is_open(context.now):
         return None
-    answers = context.store.polls.list_answers(poll.id)
     text = poll_views.closing_text(
-        _with_public_options(poll), answers, title=_public(poll.question)
+        context, _with_public_options(poll), title=_public(poll.question)
     )
     return screen(text, buttons=[_open_button(context, poll)])
 

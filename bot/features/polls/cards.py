@@ -34,6 +34,10 @@ from bot.framework.screen import (
 )
 
 
+def may_see_names(request: Request, poll: Poll) -> bool:
+    return request.actor.is_organiser or not poll.hides_names
+
+
 def poll_card(request: Request, poll: Poll) -> Screen:
     heading = views.heading(request, poll)
     if poll.cancel_reason:
@@ -45,6 +49,9 @@ def poll_card(request: Request, poll: Poll) -> Screen:
     question = None
     if is_open:
         question = _question_block(poll, list_own_answers(request, answers))
+    if not may_see_names(request, poll):
+        blocks = [question, *_blocks_without_names(request, poll, answers)]
+        return card(request, poll, *blocks, heading=heading, has_progress=False)
 
     link_label = Text("poll-enter") if is_run_by_user else views.answers_title(poll)
     blocks = [question, *_result_blocks(request, poll, answers, link_label)]
@@ -76,6 +83,22 @@ def poll_card(request: Request, poll: Poll) -> Screen:
     return card(
         request, poll, *blocks, heading=heading, buttons=buttons, has_progress=False, edit_row=3
     )
+
+
+def _blocks_without_names(
+    request: Request, poll: Poll, answers: Sequence[PollAnswer]
+) -> list[Block | None]:
+    """Return all that a member learns of the answers to a poll that hides names."""
+    own_answers = list_own_answers(request, answers)
+    if poll.is_open(request.now):
+        return [] if own_answers else [numbered_options(poll), Text("poll-totals-follow")]
+    blocks: list[Block | None] = [Text("poll-too-few-answers")]
+    if rules.has_public_totals(poll, answers, request.now):
+        blocks = [chat_bars(request, poll, answers), views.outcome_text(poll, answers)]
+    for answer in own_answers:
+        marks = marks_text(poll, answer.keys)
+        blocks.append(Text.of("poll-answer-named", name=answer.name, answer=marks))
+    return blocks
 
 
 def _result_blocks(
@@ -202,7 +225,7 @@ def options_screen(
     # A redrawn notice has no Back, and the user still has to answer for the others.
     switch = Button(Text("poll-other-organisation"), back.callback, row=1)
     buttons = [switch.chat_only(), back.not_in_chat()]
-    blocks = _result_blocks(request, poll, answers)
+    blocks = _result_blocks(request, poll, answers) if may_see_names(request, poll) else []
     return screen(heading, options, *blocks, buttons=buttons, source=source)
 
 

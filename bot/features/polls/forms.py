@@ -7,32 +7,37 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 from typing import cast
 from zoneinfo import ZoneInfo
 
-from bot.features.bodies.forms import pick_body, picked_body_id
+from bot.features.bodies.forms import ask_body, list_body_names, picked_body_id
 from bot.features.polls import rules
 from bot.features.polls.models import Poll
 from bot.features.polls.wording import option_labels
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
     Answers,
+    Draft,
     Form,
     ParseContext,
     Question,
     Suggestions,
     Tell,
     Widget,
+    jump_to_question,
+    list_hidden_keys,
+    merge,
 )
 from bot.framework.forms.questions import YES, yes_or_no
-from bot.framework.request import Context
-from bot.framework.screen import Text, by_channel, lines
+from bot.framework.forms.services import handle_answer, save_draft
+from bot.framework.request import Context, Request
+from bot.framework.screen import Screen, Text, by_channel, joined, lines
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_period
 from bot.lib.parsing.text import paragraph_parser, parse_line, strip_list_markers
-from bot.lib.parsing.text_folding import fold_case, fold_words
+from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.ballots import NONE_SUITS_PATTERN, NONE_SUITS_WORDS
 from bot.lib.vocabulary.dates import NOT_LATER_THAN
 
 MAX_QUESTION_CHARS = 200
@@ -40,52 +45,74 @@ MAX_OPTION_CHARS = 80
 MIN_OPTIONS = 2
 MAX_OPTIONS = 20
 
+KIND = "poll_kind"
+BODY = "poll_body"
 QUESTION = "poll_question"
+DATES = "poll_dates"
 OPTIONS = "poll_options"
-BODY = "body"
+NAMES = "poll_names"
 SEVERAL = "poll_several"
 DEADLINE = "poll_until"
+_FURTHER_LINES = "further_lines"
+"""What was typed below the question. It waits in the draft until the kind is known."""
+
+DATE = "date"
+OPINION = "opinion"
+"""The answers to `KIND`."""
+SHOWN = "shown"
+HIDDEN = "hidden"
+"""The answers to `NAMES`."""
 USUAL = "usual"
 """The answer that stands for `rules.default_deadline`."""
 
+_KIND_LABELS = {DATE: Text("poll-kind-date"), OPINION: Text("poll-kind-opinion")}
 _parse_lines = paragraph_parser(2000)
-_NONE_SUITS = re.compile(NONE_SUITS_PATTERN)
-"""Matches the start of a typed option that a poll on dates has anyway."""
-_NONE_SUITS_WORD = re.compile(NONE_SUITS_WORDS)
 _NOT_LATER_THAN = re.compile(rf"\b(?:{NOT_LATER_THAN})\b")
-_NOT_A_DATE = re.compile(r"""\d+[.,/-]\d|[«"“„'].*""")
-"""A number such as 1.5, 1/2 or 2-3, whose month would have one digit, or anything in quotes."""
 
 
-def read_date(title: str, local_now: datetime) -> str | None:
-    """Return the stored title of the future date that an option names.
+def _is_edit(answers: Answers) -> bool:
+    """Return whether a poll is edited. That hides the kind, and the questions of the other kind."""
+    return KIND in list_hidden_keys(answers)
 
-    A time alone names none. Nor does "by 12 March", which says something else than "12 March".
-    Quotation marks are how the author says that "1.05" is not a date.
+
+def _asks_for_dates(answers: Answers) -> bool:
+    return answers.get(KIND) == DATE or _is_edit(answers)
+
+
+def _asks_for_options(answers: Answers) -> bool:
+    return answers.get(KIND) == OPINION or _is_edit(answers)
+
+
+def _parse_date(line: str, local_now: datetime) -> str:
+    """Return the stored title of the future date that a line names.
+
+    Raises:
+        Refusal: If it names none, as a time alone does not. Nor does "by 12 March", which says
+            something else than "12 March".
     """
-    if _NOT_A_DATE.fullmatch(title):
-        return None
     zone = cast("ZoneInfo", local_now.tzinfo)
-    tokens = tokenise(title)
-    if "end" not in tokens and _NOT_LATER_THAN.search(fold_case(title)):
-        return None
-    with suppress(Refusal):
-        return rules.date_title(parse_future_date(title, local_now, zone))
-    with suppress(Refusal):
-        if tokens.keys() & {"date", "weekday"}:
-            start = parse_future_datetime(title, local_now, zone, is_start=True)
-            _start, end = parse_period(title, local_now, zone)
-            return rules.date_title(start, end)
-    return None
+    tokens = tokenise(line)
+    if "end" in tokens or not _NOT_LATER_THAN.search(fold_case(line)):
+        with suppress(Refusal):
+            return rules.date_title(parse_future_date(line, local_now, zone))
+        with suppress(Refusal):
+            if tokens.keys() & {"date", "weekday"}:
+                start = parse_future_datetime(line, local_now, zone, is_start=True)
+                _start, end = parse_period(line, local_now, zone)
+                return rules.date_title(start, end)
+    raise Refusal("poll-bad-date", option=line)
 
 
-def _parse_options(text: str, context: ParseContext) -> str:
-    """Read one option per line. In a chat, a single line is added to those already there."""
-    current = context.answers.get(OPTIONS, "").splitlines()
+def _split_titles(key: str, text: str, context: ParseContext) -> list[str]:
+    """Read one title per line. In a chat, a single line is added to those already there."""
     titles = strip_list_markers(_parse_lines(text).splitlines())
     if len(titles) == 1 and not context.is_whole_answer:
-        titles = [*current, *titles]
-    titles = _convert_dates(titles, current, context.now)
+        return [*context.answers.get(key, "").splitlines(), *titles]
+    return titles
+
+
+def _join_titles(titles: Sequence[str]) -> str:
+    """Return the stored answer; raise Refusal unless a poll can offer these titles."""
     if len(titles) < MIN_OPTIONS:
         raise Refusal("poll-needs-options")
     if len(titles) > MAX_OPTIONS:
@@ -98,69 +125,61 @@ def _parse_options(text: str, context: ParseContext) -> str:
     return "\n".join(titles)
 
 
-def _only_says_none_suits(title: str) -> bool:
-    """Return whether an option is "none of these" and no more, unlike "none, let us try April"."""
-    has_other_words = not all(map(_NONE_SUITS_WORD.fullmatch, fold_words(title)))
-    return bool(_NONE_SUITS.match(fold_case(title))) and not has_other_words
+def _parse_options(text: str, context: ParseContext) -> str:
+    return _join_titles(_split_titles(OPTIONS, text, context))
 
 
-def _convert_dates(titles: list[str], current: Sequence[str], local_now: datetime) -> list[str]:
-    """Return the stored titles of dates if all options are dates, or else the titles as typed.
-
-    A date that the poll already has is accepted even if it has passed. A typed "none suits" is
-    dropped from a poll on dates, which has that answer built in.
-
-    Raises:
-        Refusal: If a date is mistyped. Accepting it would silently turn a poll on dates into an
-            ordinary one.
-    """
-    current_dates = current if rules.read_dates(current) else ()
-    dates = []
-    other_titles = []
-    for title in titles:
-        if _only_says_none_suits(title):
-            continue
-        date_title = title if title in current_dates else read_date(title, local_now)
-        if date_title is None:
-            other_titles.append(title)
-        else:
-            dates.append(date_title)
-
-    if dates and not other_titles:
-        return dates
-    is_meant_as_dates = rules.read_dates(titles) or (current_dates and dates)
-    if other_titles and is_meant_as_dates:
-        raise Refusal("poll-bad-date", option=other_titles[0])
-    return titles
+def _parse_dates(text: str, context: ParseContext) -> str:
+    """Read future dates. One that the poll already has is accepted even if it has passed."""
+    current = context.answers.get(DATES, "").splitlines()
+    titles = []
+    for line in _split_titles(DATES, text, context):
+        titles.append(line if line in current else _parse_date(line, context.now))
+    return _join_titles(titles)
 
 
 def _parse_question(text: str, _context: ParseContext) -> str:
     return parse_line(text, limit=MAX_QUESTION_CHARS)
 
 
-def _parse_question_with_options(text: str, context: ParseContext) -> Mapping[str, str]:
-    """Take the first line as the question, and any further lines as the options."""
-    question, *option_lines = _parse_lines(text).splitlines()
-    answers = {QUESTION: _parse_question(question, context)}
-    if option_lines:
-        options_context = replace(context, is_whole_answer=True)
-        answers[OPTIONS] = _parse_options("\n".join(option_lines), options_context)
-    return answers
+def _split_question(text: str, context: ParseContext) -> Mapping[str, str | None]:
+    """Take the first line of a new poll as its question. `read_further_lines` gets the rest."""
+    if _is_edit(context.answers):
+        return {QUESTION: _parse_question(text, context)}
+    question, _, further_lines = _parse_lines(text).partition("\n")
+    return {QUESTION: _parse_question(question, context), _FURTHER_LINES: further_lines or None}
 
 
-def _display_options(answer: str) -> object:
-    """Show dates with their weekdays. Other options stay a string, which a chat offers to copy."""
-    titles = answer.splitlines()
-    if not rules.read_dates(titles):
-        return answer
-    return Text.of("lines", lines=tuple(option_labels(titles)))
+def read_further_lines(request: Request, draft: Draft, _answer: str) -> Screen | None:
+    """Answer the question on the dates or options with what was typed below the poll's question.
+
+    If that is refused, the user thus has to send only the list again.
+    """
+    text = draft.answers.get(_FURTHER_LINES)
+    if not (text and KIND in draft.answers and request.is_in_chat):
+        return None
+    draft = replace(draft, answers=merge(draft.answers, {_FURTHER_LINES: None}))
+    draft = jump_to_question(POLL_FORM, draft, DATES if _asks_for_dates(draft.answers) else OPTIONS)
+    save_draft(request, draft)
+    return handle_answer(request, draft, text)
 
 
-def _explain_editing(answers: Answers) -> Suggestions:
-    if not answers.get(OPTIONS):
+def _choose_question_prompt(answers: Answers) -> Text | None:
+    if QUESTION in answers:
+        return Text("poll-ask-question-again")
+    if answers.get(KIND) == DATE:
+        return Text("poll-ask-purpose")
+    return None
+
+
+def _display_dates(answer: str) -> Text:
+    return lines(*option_labels(answer.splitlines(), is_on_dates=True))
+
+
+def _explain_editing(key: str, answers: Answers) -> Suggestions:
+    if not answers.get(key):
         return Suggestions()
-    adding = by_channel(chat=Text("poll-options-how-to-add"))
-    return Suggestions(hint=lines(adding, Text("poll-options-how-to-correct")))
+    return Suggestions(hint=by_channel(chat=Text("poll-options-how-to-add")))
 
 
 def _parse_deadline(text: str, context: ParseContext) -> str:
@@ -175,24 +194,47 @@ def _display_deadline(answer: str) -> Text | datetime:
     return datetime.fromisoformat(answer)
 
 
-def _is_not_on_dates(answers: Answers) -> bool:
-    return not rules.read_dates(answers.get(OPTIONS, "").splitlines())
+def _echo(request: Request, draft: Draft) -> Text | None:
+    """Return "Poll: find a date · Council", as far as it has been chosen."""
+    kind = Text("record-name-poll")
+    if KIND in draft.answers:
+        kind = _KIND_LABELS[draft.answers[KIND]]
+    body_name = None
+    if draft.answers.get(BODY):
+        body_name = list_body_names(request).get(picked_body_id(draft.answers, BODY))
+    return joined(kind, body_name)
 
 
 POLL_FORM = Form(
     "poll",
     (
-        Question(QUESTION, _parse_question, parse_many=_parse_question_with_options),
+        questions.choice_question(KIND, (DATE, OPINION)),
+        ask_body(BODY, counts_voters=False, tell=Tell.NEVER),
+        Question(
+            QUESTION,
+            _parse_question,
+            parse_many=_split_question,
+            chat_prompt=_choose_question_prompt,
+        ),
+        Question(
+            DATES,
+            _parse_dates,
+            when=_asks_for_dates,
+            widget=Widget.TEXTAREA,
+            display=_display_dates,
+            suggest=partial(_explain_editing, DATES),
+            tell=Tell.ALWAYS,
+        ),
         Question(
             OPTIONS,
             _parse_options,
+            when=_asks_for_options,
             widget=Widget.TEXTAREA,
-            display=_display_options,
-            suggest=_explain_editing,
+            suggest=partial(_explain_editing, OPTIONS),
             tell=Tell.ALWAYS,
         ),
-        pick_body(BODY, tell=Tell.NEVER),
-        replace(questions.switch(SEVERAL, default=False), when=_is_not_on_dates),
+        questions.choice_question(NAMES, (SHOWN, HIDDEN), when=_asks_for_options),
+        replace(questions.switch(SEVERAL, default=False), when=_asks_for_options),
         Question(
             DEADLINE,
             _parse_deadline,
@@ -204,33 +246,53 @@ POLL_FORM = Form(
             tell=Tell.ALWAYS,
         ),
     ),
-    short_title=Text("record-name-poll"),
+    echo=_echo,
 )
 
 
 def to_answers(poll: Poll) -> Answers:
-    return {
+    """Return the answers of the poll's own kind. The kind itself never changes."""
+    answers = {
         QUESTION: poll.question,
-        OPTIONS: "\n".join(poll.titles),
         BODY: str(poll.body_id),
-        SEVERAL: yes_or_no(poll.allows_several),
         DEADLINE: poll.closes_at.isoformat(),
     }
+    titles = "\n".join(poll.titles)
+    if poll.is_on_dates:
+        return answers | {DATES: titles}
+    return answers | {
+        OPTIONS: titles,
+        NAMES: HIDDEN if poll.hides_names else SHOWN,
+        SEVERAL: yes_or_no(poll.allows_several),
+    }
+
+
+def list_editable(request: Request, poll: Poll) -> set[str]:
+    """Hidden names stay hidden, and their poll stays closed: new totals would give answers away."""
+    keys = set(to_answers(poll))
+    is_closed = not poll.is_open(request.now)
+    if poll.hides_names or is_closed:
+        keys.discard(NAMES)
+    if poll.hides_names and is_closed:
+        keys.discard(DEADLINE)
+    return keys
 
 
 def from_answers(context: Context, answers: Answers, old: Poll | None = None) -> Poll:
     """Return an unsaved poll or, given `old`, that poll as edited."""
-    titles = answers[OPTIONS].splitlines()
+    dates = answers.get(DATES, "").splitlines()
     if answers[DEADLINE] == USUAL:
-        closes_at = rules.default_deadline(titles, context.local_now, context.app.calendar)
+        closes_at = rules.default_deadline(dates, context.local_now, context.app.calendar)
     else:
         closes_at = datetime.fromisoformat(answers[DEADLINE])
     poll = Poll(
         body_id=picked_body_id(answers, BODY),
         question=answers[QUESTION],
+        is_on_dates=bool(dates),
+        hides_names=answers.get(NAMES) == HIDDEN,
         allows_several=answers.get(SEVERAL) == YES,
         closes_at=closes_at,
     )
     if old:
         poll = replace(poll, id=old.id, options=old.options, last_key=old.last_key)
-    return rules.with_options(poll, titles)
+    return rules.with_options(poll, dates or answers[OPTIONS].splitlines())

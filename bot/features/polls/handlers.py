@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.people.reachability import count_reached
+from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.features.polls import cards, forms, rules, services, views
 from bot.features.polls.callbacks import (
     AnswerPoll,
@@ -16,12 +16,12 @@ from bot.features.polls.callbacks import (
     ShowPollFor,
 )
 from bot.features.polls.models import Poll
-from bot.features.polls.wording import numbered_options
-from bot.framework import sending_time
 from bot.framework.acting import Acting, ActingFor
+from bot.framework.confirmation import Confirmation
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms.engine import Answers
+from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
 from bot.framework.permissions import Permission
@@ -39,7 +39,7 @@ from bot.framework.records.editing import created
 from bot.framework.records.filing import Filing
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Heading, Icon, Marker, Screen, Text, Unfolded, joined
+from bot.framework.screen import Heading, Icon, Marker, Screen, Text
 from bot.lib.refusal import Refusal, refuse_if_cancelled
 
 
@@ -52,6 +52,26 @@ def _read_answers(request: Request, answers: Answers, old: Poll | None = None) -
 
 def _save_edit(request: Request, poll: Poll, answers: Answers) -> None:
     services.save(request, poll, _read_answers(request, answers, poll))
+
+
+def _warn_of_edit(request: Request, poll: Poll, answers: Answers) -> list[Text]:
+    """Say how many answers an edit drops: with their options, or with those no longer asked."""
+    edited = forms.from_answers(request, answers, poll)
+    is_open = edited.is_open(request.now)
+    member_ids = services.list_member_ids(request, edited.body_id)
+    dropped_count = 0
+    left_out_count = 0
+    for answer in request.store.polls.list_answers(poll.id):
+        if is_open and answer.keys and answer.organisation_id not in member_ids:
+            left_out_count += 1
+        elif rules.surviving_marks(poll, edited, answer.keys) != answer.keys:
+            dropped_count += 1
+    warnings = []
+    if dropped_count:
+        warnings.append(Text.of("poll-edit-drops", count=dropped_count, open=int(is_open)))
+    if left_out_count:
+        warnings.append(Text.of("poll-edit-leaves-out", count=left_out_count))
+    return warnings
 
 
 def _list_scheduled_ids(context: Context) -> list[int]:
@@ -69,7 +89,9 @@ POLL = RecordType[Poll](
         permission=Permission.MANAGE,
         form=forms.POLL_FORM,
         to_answers=forms.to_answers,
+        editable=forms.list_editable,
         save=_save_edit,
+        warn_of_edit=_warn_of_edit,
     ),
     removal=Removal(
         delete=services.delete,
@@ -128,6 +150,8 @@ def show_poll_for(request: Request, poll: Poll, organisation_id: int) -> Screen:
 
 @routes.page(ShowPollAnswers, path="/polls/{}/answers", allows_email_link=True)
 def show_answers(request: Request, poll: Poll) -> Screen:
+    if not cards.may_see_names(request, poll):
+        return show_poll(request, poll)
     return cards.answers_screen(request, poll)
 
 
@@ -153,36 +177,46 @@ def answer_poll(
     return show_poll_for(request, poll, acting_for.organisation_id).with_toast(toast)
 
 
-@routes.button(ClosePoll, permission=Permission.MANAGE, refresh=show_poll)
+def _confirm_closing(request: Request, poll: Poll) -> Confirmation | None:
+    """Ask only if the poll hides names. A later deadline opens any other poll again."""
+    if not (poll.hides_names and poll.is_open(request.now)):
+        return None
+    heading = Heading(Text("poll-close-sure"), summary=poll.question)
+    return Confirmation([heading, Text("poll-cannot-reopen")], Text("poll-close"))
+
+
+@routes.button(ClosePoll, permission=Permission.MANAGE, refresh=show_poll, confirm=_confirm_closing)
 def close_poll(request: Request, poll: Poll) -> Screen:
-    """Close the poll now. That needs no confirmation, since a later deadline opens it again."""
     if poll.is_open(request.now):
         services.close(request, poll)
     return replace(show_poll(request, POLL.get(request, poll.id)), edit_in_place=True)
 
 
 def describe_sending(request: Request, answers: Answers) -> Review:
-    """Say how many will be asked and until when, and whether the options were read as dates."""
     poll = forms.from_answers(request, answers)
     member_ids = services.list_member_ids(request, poll.body_id)
-    titles = poll.titles
-    notes = [views.terms_text(poll)]
-    if rules.option_dates(poll):
-        notes.append(Text("poll-on-dates"))
-    else:
-        not_dates = [title for title in titles if not forms.read_date(title, request.local_now)]
-        if 0 < len(not_dates) < len(titles):
-            notes.append(Text.of("poll-not-a-date", option=not_dates[0]))
-    notes += sending_time.warn_of_silence(request)
-    count, unreached = count_reached(request, member_ids)
-    notes += unreached
     body = request.store.bodies.get(poll.body_id)
+    recipients = Text("poll-to-all") if body.is_assembly else Text.of("poll-to", body=body.name)
+    audience = describe_audience(request, recipients, len(member_ids), request.now)
+    question = Text("poll-review")
+    last_edit = {forms.SEVERAL: Text("label-poll_several")}
+    if poll.is_on_dates:
+        question = Text("poll-review-dates")
+        last_edit = {forms.BODY: Text("label-poll_body")}
     return Review(
-        Text("poll-review"),
-        joined(body.name, Text.of("poll-preview", count=count)),
-        quotation=[Unfolded(Heading(poll.question), numbered_options(poll))],
+        question,
+        Text.of("poll-review-summary", audience=audience),
+        cards=commonest_notice,
+        edits=(
+            {
+                forms.QUESTION: Text("label-poll_question"),
+                forms.DATES: Text("label-poll_dates"),
+                forms.OPTIONS: Text("label-poll_options"),
+            },
+            {forms.DEADLINE: Text("label-poll_until"), **last_edit},
+        ),
         quoted_keys=answers.keys(),
-        warnings=notes,
+        warnings=warn_of_unreached(request, member_ids),
     )
 
 
@@ -192,6 +226,7 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     permission=Permission.MANAGE,
     refresh=show_polls,
     preview=describe_sending,
+    checks=dict.fromkeys((forms.KIND, forms.QUESTION), forms.read_further_lines),
     email_preview=EmailPreview(),
 )
 def submit_poll(request: Request, answers: Answers) -> Screen:
@@ -199,17 +234,30 @@ def submit_poll(request: Request, answers: Answers) -> Screen:
 
 
 @routes.button(NewDatePoll, permission=Permission.MANAGE, refresh=show_polls)
+def start_date_poll(request: Request) -> Screen:
+    return _start(request, forms.DATE)
+
+
 @routes.button(NewOpinionPoll, permission=Permission.MANAGE, refresh=show_polls)
-def start_of_kind(request: Request) -> Screen:
-    return open_form_with_defaults(request, forms.POLL_FORM)
+def start_opinion_poll(request: Request) -> Screen:
+    return _start(request, forms.OPINION)
+
+
+def _start(request: Request, kind: str) -> Screen:
+    """Open the form with its kind chosen, or offer a draft in which something was typed."""
+    draft = request.store.drafts.find(request.actor.id, forms.POLL_FORM.name, 0)
+    if draft and forms.QUESTION in draft.answers:
+        return open_form_with_defaults(request, forms.POLL_FORM)
+    return open_form_with_defaults(request, forms.POLL_FORM, answers={forms.KIND: kind})
 
 
 @routes.command("poll", place=CommandPlace(61), permission=Permission.MANAGE, refresh=show_polls)
 def start_from_command(request: Request, payload: str) -> Screen:
-    """Open the form. A text that follows the command is its first answer."""
+    """Open the form, which asks the kind. A text after the command is the question and options."""
     if not payload:
         return open_form_with_defaults(request, forms.POLL_FORM)
-    open_form_with_defaults(request, forms.POLL_FORM, answers={forms.DEADLINE: forms.USUAL})
+    answers = {forms.DEADLINE: forms.USUAL}  # any answer replaces an earlier draft
+    open_form_with_defaults(request, forms.POLL_FORM, answers=answers, step=forms.QUESTION)
     draft = find_open_draft(request)
     if draft is None:
         return show_polls(request)

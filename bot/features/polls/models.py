@@ -1,4 +1,4 @@
-"""A poll: an informal question to a body, answered by name. It decides nothing."""
+"""A poll: an informal question to a body. It decides nothing."""
 
 from __future__ import annotations
 
@@ -23,6 +23,10 @@ class Poll:
     id: int = 0
     body_id: int
     question: str
+    is_on_dates: bool = False
+    """Whether it finds a date. The options of any other poll are never read as dates."""
+    hides_names: bool = False
+    """Whether only staff see who answered and how."""
     options: tuple[PollOption, ...] = ()
     last_key: int = 0
     """The greatest key that an option has ever had."""
@@ -65,3 +69,8 @@ class PollAnswer:
     """The keys of the marked options; empty until it answers."""
     dropped: DroppedAnswer | None = None
     """The answer before an edit took marks from it. It is kept until it answers again."""
+
+    @property
+    def has_lost_marks(self) -> bool:
+        """Whether an edit took marks that have not come back. "None suits" counts as one."""
+        return self.dropped is not None and len(self.keys) < max(len(self.dropped.marked), 1)

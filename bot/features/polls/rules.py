@@ -21,6 +21,8 @@ from bot.lib.refusal import Refusal
 from bot.lib.work_calendar import WorkCalendar
 
 USUAL_WORKING_DAYS = 5
+MIN_ANSWERS_FOR_TOTALS = 3
+"""In a poll that hides names, the totals of fewer answers would give them away."""
 DEFAULT_MEETING_TIME = time(10)
 END_OF_DAY = time(18)
 _END_IN_TITLE = re.compile(r"(?<= \d\d:\d\d)-((?:[01]\d|2[0-3]):[0-5]\d)$")
@@ -65,6 +67,8 @@ def read_dates(titles: Sequence[str]) -> list[date]:
 
 def option_dates(poll: Poll) -> dict[int, date]:
     """Return the dates by key; {} unless it is a poll on dates."""
+    if not poll.is_on_dates:
+        return {}
     dates = read_dates(poll.titles)
     return {option.key: day for option, day in zip(poll.options, dates, strict=False)}
 
@@ -76,7 +80,7 @@ def repeats_a_day(poll: Poll) -> bool:
 
 
 def takes_several(poll: Poll) -> bool:
-    return poll.allows_several or bool(option_dates(poll))
+    return poll.allows_several or poll.is_on_dates
 
 
 def list_keys(poll: Poll) -> list[int]:
@@ -94,12 +98,12 @@ def to_instant(day: date, default: time, zone: tzinfo | None) -> datetime:
 
 
 def default_deadline(
-    titles: Sequence[str], local_now: datetime, calendar: WorkCalendar
+    date_titles: Sequence[str], local_now: datetime, calendar: WorkCalendar
 ) -> datetime:
     """Return when a poll sent now closes: in five working days, or after its last date."""
     last_day = calendar.add_working_days(local_now.date(), USUAL_WORKING_DAYS)
     usual = to_instant(last_day, END_OF_DAY, local_now.tzinfo)
-    ends = [to_instant(day, END_OF_DAY, local_now.tzinfo) for day in read_dates(titles)]
+    ends = [to_instant(day, END_OF_DAY, local_now.tzinfo) for day in read_dates(date_titles)]
     if ends and max(ends) > local_now:
         return min(usual, max(ends))
     return usual
@@ -163,6 +167,13 @@ def restored_marks(poll: Poll, dropped: DroppedAnswer) -> frozenset[int]:
 
 def count_answered(answers: Sequence[PollAnswer]) -> int:
     return sum(bool(answer.keys) for answer in answers)
+
+
+def has_public_totals(poll: Poll, answers: Sequence[PollAnswer], now: datetime) -> bool:
+    """Return whether others than staff may know how many have answered, and what."""
+    if not poll.hides_names:
+        return True
+    return not poll.is_open(now) and count_answered(answers) >= MIN_ANSWERS_FOR_TOTALS
 
 
 def count_marks(answers: Sequence[PollAnswer]) -> Counter[int]:

@@ -54,7 +54,12 @@ def heading(context: Context, poll: Poll) -> Heading:
         head = replace(head, eyebrow=joined(kind, body.name), meta=[body_meta])
     if poll.cancel_reason:
         return replace(head, status=Status(Text("poll-state-cancelled")))
+    who_sees = by_channel(elsewhere=Text("poll-is-by-name"))
+    if poll.hides_names:
+        who_sees = Text("poll-seen-by-staff")
     if not poll.is_open(context.now):
+        if poll.hides_names:
+            head = replace(head, meta=[*head.meta, Meta(Icon.EYE, who_sees)])
         return replace(head, status=Status(Text("poll-state-closed")))
     deadline = deadline_meta(context, poll.closes_at)
     open_until = Text.of("poll-open-until", until=until_time(context, poll.closes_at))
@@ -63,7 +68,7 @@ def heading(context: Context, poll: Poll) -> Heading:
         *head.meta,
         Meta(
             Icon.EYE,
-            by_channel(elsewhere=Text("poll-is-by-name")),
+            who_sees,
             Text("email-procedure"),
             Text("email-answer-can-change"),
         ),
@@ -74,7 +79,10 @@ def heading(context: Context, poll: Poll) -> Heading:
 
 def terms_text(poll: Poll) -> Text:
     return Text.of(
-        "poll-terms", several=int(rules.takes_several(poll)), at=Deadline(poll.closes_at)
+        "poll-terms",
+        several=int(rules.takes_several(poll)),
+        hidden=int(poll.hides_names),
+        at=Deadline(poll.closes_at),
     )
 
 
@@ -105,14 +113,20 @@ def options(poll: Poll, answer: PollAnswer | None = None) -> Options:
         prompt = Text("poll-prompt-one")
     prompt = by_channel(chat=Text.of("poll-prompt-sentence", prompt=prompt), elsewhere=prompt)
     block = Options(prompt, buttons, is_multiple=rules.takes_several(poll), is_ballot=True)
-    by_name = Text("poll-seen-by-name")
+    terms = by_channel(chat=Text("poll-seen-by-name"))
+    totals_follow = None
+    if poll.hides_names:
+        terms = totals_follow = Text("poll-totals-follow")
     if answer is None:
-        return replace(block, note=by_channel(chat=by_name))
+        return replace(block, note=terms)
     if answer.keys:
         how_to_change = Text.of("poll-how-to-change", several=int(block.is_multiple))
         receipt = lines(_name_answer(poll, answer.keys), how_to_change)
-        return replace(block, receipt=by_channel(chat=receipt, elsewhere=Text("poll-receipt")))
-    return replace(block, note=by_channel(chat=by_name, elsewhere=Text("poll-awaits-answer")))
+        receipt = by_channel(chat=receipt, elsewhere=Text("poll-receipt"))
+        return replace(block, receipt=lines(receipt, totals_follow))
+    if answer.has_lost_marks:
+        return replace(block, note=lines(Text("poll-answer-dropped"), terms))
+    return replace(block, note=lines(by_channel(elsewhere=Text("poll-awaits-answer")), terms))
 
 
 def has_long_options(poll: Poll) -> bool:
@@ -154,10 +168,14 @@ def answers_button(poll: Poll) -> Button:
     return Button(answers_title(poll), ShowPollAnswers(poll.id), row=2).chat_only()
 
 
+def _public_answers_button(poll: Poll) -> Button | None:
+    return None if poll.hides_names else answers_button(poll)
+
+
 def notice(context: Context, poll: Poll) -> Screen:
     """Return the message that announces a poll. An answer turns it into the card."""
     head = heading(context, poll)
-    message = screen(head, buttons=[answers_button(poll)]).marked(Marker.POLL)
+    message = screen(head, buttons=[_public_answers_button(poll)]).marked(Marker.POLL)
     if not poll.is_open(context.now):
         return message.append_buttons(_open_button(poll))
     day = short_day(context, local_day(context, poll.closes_at))
@@ -169,12 +187,18 @@ def notice(context: Context, poll: Poll) -> Screen:
 
 
 def list_given_answers(context: Context, poll: Poll) -> list[tuple[Audience, GivenAnswer]]:
-    """Return each answer with those who gave it, for a corrected notice to show."""
+    """Return each answer with those who gave it, for a corrected notice to show.
+
+    Those from whom an edit took marks are told why they are asked again.
+    """
     ids_by_marks: dict[frozenset[int], list[int]] = {}
+    dropped_ids = []
     for answer in context.store.polls.list_answers(poll.id):
         if answer.keys:
             ids_by_marks.setdefault(answer.keys, []).append(answer.organisation_id)
-    given = []
+        if answer.has_lost_marks and poll.is_open(context.now):
+            dropped_ids.append(answer.organisation_id)
+    given = [(Audience(dropped_ids), GivenAnswer(Text("poll-answer-dropped"), is_dropped=True))]
     for keys, ids in ids_by_marks.items():
         pressed = None
         if len(keys) == 1:
@@ -191,15 +215,20 @@ def entry_button(poll: Poll, response: Response) -> Button:
 def closing_notice(context: Context, poll: Poll, *, is_for_staff: bool) -> Screen:
     answers = context.store.polls.list_answers(poll.id)
     tally = tally_dates(context, poll, answers)
-    outcome = outcome_text(poll, answers)
+    outcome = Text("poll-too-few-answers")
+    bars = None
+    if is_for_staff or rules.has_public_totals(poll, answers, context.now):
+        outcome = outcome_text(poll, answers)
+        bars = chat_bars(context, poll, answers)
+    show_answers = answers_button(poll) if is_for_staff else _public_answers_button(poll)
     news = Text("poll-state-closed")
     if len(tally.best_keys) == 1:
         news = Text.of("poll-best-date", day=day_and_time(poll, tally.best_keys[0]))
     message = screen(
         news,
         replace(heading(context, poll), status=None),
-        chat_bars(context, poll, answers),
-        buttons=[answers_button(poll), _open_button(poll)],
+        bars,
+        buttons=[show_answers, _open_button(poll)],
     ).marked(Marker.POLL)
     if not tally.best_keys:
         message = message.append(Closing(outcome))
@@ -212,8 +241,13 @@ def closing_notice(context: Context, poll: Poll, *, is_for_staff: bool) -> Scree
     return message.reworded_for_email(email_heading, Text("email-poll-closed"), outcome)
 
 
-def closing_text(poll: Poll, answers: Sequence[PollAnswer], *, title: str) -> Text:
-    return Text.of("poll-closed", title=title, outcome=outcome_text(poll, answers))
+def closing_text(context: Context, poll: Poll, *, title: str) -> Text:
+    """Return the outcome as a group may see it."""
+    answers = context.store.polls.list_answers(poll.id)
+    outcome = Text("poll-too-few-answers")
+    if rules.has_public_totals(poll, answers, context.now):
+        outcome = outcome_text(poll, answers)
+    return Text.of("poll-closed", title=title, outcome=outcome)
 
 
 def outcome_text(poll: Poll, answers: Sequence[PollAnswer]) -> Text:

@@ -17,9 +17,9 @@ from bot.features.polls.rules import (
 from bot.framework.screen import LocalTime, ShortDate, Text, lines
 
 
-def option_labels(titles: Sequence[str]) -> list[Text]:
+def option_labels(titles: Sequence[str], *, is_on_dates: bool) -> list[Text]:
     """Return the label of each title. Dates get their weekday, as in "Tue, 10 March, 15:00"."""
-    dates = read_dates(titles)
+    dates = read_dates(titles) if is_on_dates else []
     if not dates:
         return [Text.of("as-is", text=title) for title in titles]
     labels = []
@@ -44,7 +44,7 @@ def hours_of(title: str) -> LocalTime | None:
 
 
 def numbered_options(poll: Poll) -> Text:
-    labels = enumerate(option_labels(poll.titles), 1)
+    labels = enumerate(option_labels(poll.titles, is_on_dates=poll.is_on_dates), 1)
     return lines(
         *(Text.of("poll-numbered", number=number, option=label) for number, label in labels)
     )
@@ -52,7 +52,7 @@ def numbered_options(poll: Poll) -> Text:
 
 def answer_labels(poll: Poll) -> dict[int, Text]:
     """Return the label of everything that can be marked, by key."""
-    labels = option_labels(poll.titles)
+    labels = option_labels(poll.titles, is_on_dates=poll.is_on_dates)
     labels_by_key = {option.key: label for option, label in zip(poll.options, labels, strict=True)}
     if option_dates(poll):
         labels_by_key[NONE_SUITS] = Text("poll-none-suits")

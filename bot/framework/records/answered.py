@@ -19,6 +19,7 @@ from bot.framework.screen import (
     Text,
     by_channel,
     joined,
+    lines,
 )
 
 _RECORDED = GivenAnswer(Text("response-recorded"))
@@ -42,8 +43,15 @@ class ReadersAnswers:
         awaited = Audience([each.organisation_id for each in responses if not each.answered_at])
         self._awaited_ids = list_ids(awaited)
         self._partial: dict[int, list[Text | None]] = {}
+        self._dropped: dict[int, list[Text | None]] = {}
         named: dict[int, GivenAnswer] = {}
         for audience, answer in type_of(context, record).responding.list_answers(context, record):
+            if answer.is_dropped:
+                for organisation_id in audience.organisation_ids:
+                    name = context.store.organisations.get(organisation_id).name
+                    for person_id in list_ids(Audience([organisation_id])):
+                        self._dropped.setdefault(person_id, []).append(lines(name, answer.receipt))
+                continue
             for person_id in list_ids(audience):
                 named[person_id] = _RECORDED if person_id in named else answer
             for organisation_id in audience.organisation_ids:
@@ -55,6 +63,12 @@ class ReadersAnswers:
 
     def show(self, person_id: int, message: Screen) -> Screen:
         """Return the message for one reader. Equal answers share a screen, to be rendered once."""
+        message = self._with_own_answer(person_id, message)
+        if person_id in self._dropped:
+            return message.append(Closing(*self._dropped[person_id]))
+        return message
+
+    def _with_own_answer(self, person_id: int, message: Screen) -> Screen:
         if person_id in self._partial:
             return message.append(ChatOnly(Closing(*self._partial[person_id])))
         answer = self._by_person.get(person_id)

@@ -53,6 +53,8 @@ class GivenAnswer:
     """That of the notice's option which turns green."""
     note: Text | None = None
     """Replaces the line under the prompt in a chat, such as a request to answer by a date."""
+    is_dropped: bool = False
+    """An edit has taken the answer away. `receipt` then says why, in an email too."""
 
 
 @dataclass(frozen=True, kw_only=True)

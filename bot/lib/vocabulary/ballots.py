@@ -1,4 +1,4 @@
-"""The words that are recognised in ballots, resolutions and polls.
+"""The words that are recognised in ballots, resolutions and the rules of bodies.
 
 A name that ends in `_PATTERN` is the source of a regular expression, and `_PATTERNS` several.
 """
@@ -79,7 +79,7 @@ WINNER_PLACE_PATTERNS = (
 )
 """The ways to mark the winner's place in a resolution, from the clearest to the least clear."""
 
-# Polls and bodies
+# Bodies
 
 UNDECLINED_BODY_PATTERN = (
     # Any masculine or neuter adjectives, such as "supervisory"
@@ -88,23 +88,6 @@ UNDECLINED_BODY_PATTERN = (
     r"(?:[Сс]овет|[Пп]равление|[Кк]омитет|[Оо]ргкомитет|[Пп]резидиум|[Бб]юро|[Сс]екретариат)(?: |$)"
 )
 """The start of a body's name whose accusative is the same as its nominative."""
-
-NONE_SUITS_PATTERN = (
-    # An optional "me" or "us". Then "not one", "no way", "never", "nothing", "on none", or else
-    # "does not suit", "will not be able", "cannot".
-    r"(мне |нам )?(ни ?(од|как|когда|чего|в од|в как)|не (подход|смо[гж]|мо[гж]))"
-    r"|(none|neither|never|no (date|day))\b"
-)
-"""The start of a lower-case option which says that none of the dates suits."""
-NONE_SUITS_WORDS = (
-    # Me, us; the negations above; "of these dates (days, options)"; "suits", "can", "convenient".
-    r"мне|нам|я|мы|ни|не|в|из|ни(од|как)\w*|никогда|ничего|од[ин]\w*|как\w*|когда|чего"
-    r"|эт\w+|них|предложенн\w+|указанн\w+|перечисленн\w+|дат\w*|день|дн(я|и|ей)|вариант\w*"
-    r"|подход\w+|с?мо[гж]\w+|удобн\w+|устраива\w+|совсем|вообще|при(й|д)ти"
-    r"|none|neither|never|no|of|the|these|them|those|above|one|dates?|days?|options?"
-    r"|suits?|works?|fits?|is|are|suitable|convenient|for|me|us"
-)
-"""A pattern for the words of such an option. With any other word it says more, and must stay."""
 
 DAY_WORD_PREFIXES = ("дн", "день", "day")
 """How the forms of "day" begin: «день», «дня», «дней»."""

@@ -155,6 +155,7 @@ class AssemblyScript:
         days = [calendar.add_working_days(assembly_day, offset) for offset in (3, 4, 5)]
         options = [f"{day:%d.%m.%Y} 11:00" for day in days]
         await self._say("\n".join([f"/poll {self._content.date_poll}", *options]))
+        await self._press("poll-kind-date", "body-assembly")
         await self._set_deadline(assembly_day, "label-poll_until")
         await self._press("form-send-poll")
         for user_id, positions in zip(self._user_ids(VOTERS), POLL_ANSWERS, strict=False):

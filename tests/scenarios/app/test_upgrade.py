@@ -101,6 +101,14 @@ async def test_open_work_is_finished_and_everything_verifies(upgraded: World):
     await assert_nothing_failed(world)
 
 
+async def test_polls_keep_their_kinds(upgraded: World):
+    """The demo's poll is on dates, and the one that was added to it asks an opinion."""
+    for poll_id, button in ((1, "poll-grid"), (2, "poll-answers")):
+        await upgraded.says(SECRETARY, "/menu")
+        await upgraded.all_trigger({SECRETARY: callbacks.ShowPoll(poll_id)})
+        assert ru(button) in upgraded.labels(SECRETARY)
+
+
 async def test_every_record_opens_with_its_history_and_files(upgraded: World):
     world = upgraded
     await deliver_queue(world)

@@ -101,6 +101,7 @@ async def test_every_field_of_a_message_gets_an_answer(cluster: World, is_in_for
     person = ORGANISER if is_in_form else ANNA
     if is_in_form:
         await cluster.says(ORGANISER, "/poll")  # this form takes no files
+        await cluster.presses(ORGANISER, ru("poll-kind-opinion"))
         del samples["text"], samples["rich_message"]  # they answer the question
     for name in sorted(samples.keys() - ENVELOPE):
         cluster.clock.tick(minutes=3)
@@ -227,8 +228,9 @@ async def test_a_pasted_list_or_table_is_an_agenda(cluster: World, block: Json) 
 @pytest.mark.parametrize("label", ["{}.", "•", "{})"])
 async def test_a_pasted_list_gives_the_options_of_a_poll(cluster: World, label: str) -> None:
     await cluster.says(ORGANISER, "/poll")
+    await cluster.presses(ORGANISER, ru("poll-kind-opinion"))
     await paste(cluster, ORGANISER, paragraph("Где?"), numbered("В зале", "В парке", label=label))
-    await cluster.presses(ORGANISER, ru("form-send-poll"))
+    await cluster.presses(ORGANISER, ru("poll-names-shown"), ru("form-send-poll"))
     assert cluster.labels(ANNA)[:2] == ["В зале", "В парке"]
 
 

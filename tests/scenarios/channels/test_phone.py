@@ -9,6 +9,7 @@ import pytest
 from bot.channels.email.rendering import render_email
 from bot.channels.web.markup import to_page_html
 from bot.features.assembly.callbacks import ShowBallot
+from bot.features.bodies.callbacks import NewBody
 from bot.features.people.callbacks import ShowOrganisation
 from bot.framework.chat_layout.sizes import LINES_PER_KEYBOARD_ROW, MAX_LINES, count_lines
 from bot.framework.i18n import Language
@@ -112,10 +113,17 @@ async def test_arrows_reach_every_item_of_a_long_list(world: World) -> None:
 
 async def test_form_counts_its_steps_until_the_review(world: World) -> None:
     await add_voters(world, 1, 2)
-    assert (await world.says(ORGANISER, "/poll")).startswith("Опрос · шаг 1 из 2\n")
-    assert (await world.says(ORGANISER, "Где встречаемся?")).startswith("Опрос · шаг 2 из 2\n")
-    assert "Шаг" not in await world.says(ORGANISER, "В Томске\nВ Омске")
-    assert "Шаг" not in await world.presses(ORGANISER, ru("label-poll_question"))
+    assert " · шаг 1 из 2\n" in await press(world, ORGANISER, NewBody())
+    assert " · шаг 2 из 2\n" in await world.says(ORGANISER, "Совет")
+
+
+async def test_form_echoes_what_was_chosen(world: World) -> None:
+    await add_voters(world, 1, 2)
+    await world.says(ORGANISER, "/poll")
+    kind = ru("poll-kind-date")
+    echo = f"{kind} · {ru('body-assembly')}"
+    assert (await world.presses(ORGANISER, kind)).startswith(f"{echo}\nДля чего")
+    assert (await world.says(ORGANISER, "Когда встречаемся?")).startswith(f"{echo}\nКакие даты")
 
 
 async def test_primary_and_destructive_buttons_are_coloured(world: World) -> None:

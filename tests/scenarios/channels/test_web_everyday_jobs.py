@@ -9,7 +9,7 @@ import pytest
 from tests.support.labels import ru
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.meetings import call_meeting, set_up_members
-from tests.support.steps.polls import DATES, send_poll
+from tests.support.steps.polls import send_date_poll
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
@@ -47,5 +47,5 @@ async def test_running_a_meeting(world: World):
 @pytest.mark.essential
 async def test_following_up_a_poll(world: World):
     await set_up_members(world)
-    await send_poll(world, DATES)
+    await send_date_poll(world)
     await assert_in_sight(world, "/polls/1", "record-edit", "call-list-button", "poll-close")

@@ -24,7 +24,7 @@ from tests.support.steps.meetings import (
     open_meeting,
 )
 from tests.support.steps.people import register_organisers
-from tests.support.steps.polls import edit_poll, send_poll
+from tests.support.steps.polls import edit_poll, send_date_poll, send_poll
 from tests.support.steps.records import edit_fields, wait
 from tests.support.steps.roadmap import OTHER, OTHER_NAME, OWNER, OWNER_NAME, add_item, open_item
 from tests.support.steps.voters import add_voters
@@ -270,7 +270,7 @@ async def test_meeting_called_just_before_the_holidays_is_still_reminded_of(clus
 
 async def test_outcome_of_a_poll_on_the_weekend_does_not_wait_for_monday(cluster: World):
     group = await groups.connect_group(cluster)
-    await send_poll(cluster, "Когда?\n14 марта 12:00\n15 марта 12:00")
+    await send_date_poll(cluster, "Когда?\n14 марта 12:00\n15 марта 12:00")
     await edit_poll(cluster, ru("label-poll_until"), "13.03.2026 21:00")
     await wait_until(cluster, "2026-03-13 19:00")
     post_count = len(groups.list_posts(cluster, group))

@@ -36,7 +36,7 @@ from bot.features.meetings.attendance.callbacks import CheckIn, RecordRsvp
 from bot.features.meetings.hall.callbacks import CloseInHall, EnterPaperCount, PutToVote
 from bot.features.meetings.handlers import MEETING
 from bot.features.minutes.callbacks import AddMinutesScan
-from bot.features.polls.callbacks import AnswerPoll, ClosePoll
+from bot.features.polls.callbacks import AnswerPoll, ClosePoll, NewDatePoll
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import PickOption, SubmitForm
 from bot.framework.records.callbacks import RemoveRecord
@@ -268,7 +268,7 @@ async def _add_absentee_votes(cluster: Cluster) -> None:
 async def _add_polls(cluster: Cluster) -> None:
     for id_ in (OPEN_POLL, CLOSED_POLL):
         text = "PollQuestion\n20.03.2026\n23.03.2026"
-        await cluster.act(Role.ORGANISER, callbacks.NewPoll(), text, SubmitForm)
+        await cluster.act(Role.ORGANISER, NewDatePoll(), PickOption, text, SubmitForm)
         await cluster.settle()
         await cluster.act(Role.CONTACT, AnswerPoll(id_, OWN, 1, 1))
     await cluster.act(Role.ORGANISER, ClosePoll(CLOSED_POLL))

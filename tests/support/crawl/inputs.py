@@ -108,13 +108,14 @@ _ANSWERS_BY_FORM = {
     "action_items": f"{users.participant(2).short_name} — справка — 20.03.2026",
     "new_organiser": "Иван Петров, new@example.org",
     "own_name": "Иван Петров",
-    "poll": "Где встретимся?\nВ зале\nВ парке",
 }
 _ANSWERS_BY_QUESTION = {
     "minutes_wrong": "Разное",
     "paper_issued": "2",
     "paper_invalid": "0",
     "paper_totals": "2 0 0",
+    "poll_dates": "20.03.2026\n23.03.2026",
+    "poll_options": "В зале\nВ парке",
 }
 
 NEEDED_ANSWERS = {

@@ -149,6 +149,8 @@ def _list_texts(request: Request, question: Question) -> list[str]:
     texts = [f"{SAMPLE_WORD} {word}" for word in _list_words(question)]
     formatted = [format_.format(number) for format_ in _FORMATS for number in (1, 2, 3)]
     lists = [f"{word} one\n{word} two" for word in _list_words(question)]
+    days = [f"{request.today + timedelta(days=days):%d.%m.%Y}" for days in (30, 31, 32, 33)]
+    lists += [f"{days[0]}\n{day}" for day in days[1:]]
     return texts + formatted + _NUMBERS + lists
 
 

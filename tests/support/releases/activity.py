@@ -352,7 +352,8 @@ class Activity:
     async def _add_edited_poll(self) -> None:
         """Take away an option that was chosen, so that the poll keeps a dropped answer."""
         answers = {"poll_question": "Где обедать?", "poll_options": PLACES}
-        await self.submit(callbacks.NewPoll(), {**answers, "body": str(self.body_id)})
+        answers |= {"poll_kind": "opinion", "poll_names": "shown"}
+        await self.submit(callbacks.NewPoll(), {**answers, "poll_body": str(self.body_id)})
         poll_id = await self.find_latest_id("polls")
         await self.press(AnswerPoll(poll_id, 0, 1, 1), CHAIR)
         await self.press(AnswerPoll(poll_id, 0, 3, 1), DISSENTER)

@@ -287,6 +287,9 @@ class TimingSimulation:
         poll = self._add_topic(self._pick_time())
         self._submit(
             assembly.NewPoll(),
+            poll_kind="opinion",
+            poll_body="1",
+            poll_names="shown",
             poll_question=poll.title,
             poll_options="Да\nНет",
             poll_until=poll.deadline,

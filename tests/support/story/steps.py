@@ -162,7 +162,7 @@ async def ask_for_a_date(story: Story) -> None:
     options = "\n".join(f"{day:%d.%m.%Y}" for day in days)
     await secretary.opens_section("menu-ballots")
     await secretary.presses("poll-new")
-    await secretary.fills(poll_question=story.texts.poll, poll_options=options)
+    await secretary.fills(poll_kind="date", poll_question=story.texts.poll, poll_dates=options)
     await secretary.presses("page-next", "form-send-poll")
 
 

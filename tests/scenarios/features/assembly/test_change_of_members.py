@@ -202,7 +202,7 @@ async def test_calendar_follows_one_who_leaves_and_returns(
 
 async def test_merge_invites_the_survivor_and_sends_it_the_poll(cluster: World):
     await call_meeting(cluster, body=COUNCIL)
-    await send_poll(cluster, PLACES, ru("label-body"), COUNCIL)
+    await send_poll(cluster, PLACES, body=COUNCIL)
     await merge(cluster, 2, 3)
     for person in (SECOND, THIRD):
         assert len(texts(cluster, person, INVITATION)) == 1
@@ -232,7 +232,7 @@ async def test_newcomer_is_sent_the_open_poll_and_can_answer(cluster: World):
 
 
 async def test_poll_neither_awaits_nor_counts_those_who_left(cluster: World):
-    await send_poll(cluster, PLACES, ru("label-body"), COUNCIL)
+    await send_poll(cluster, PLACES, body=COUNCIL)
     await cluster.presses(SECOND, "В зале")
     await set_council(cluster, 1, 3)
     assert ru("poll-no-answers-yet") in await press(cluster, THIRD, ShowPollAnswers(1))

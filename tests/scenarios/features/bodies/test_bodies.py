@@ -163,7 +163,8 @@ async def test_body_that_has_met_is_dissolved_and_leaves_the_pickers(cluster: Wo
     assert "Совет: орган распущен" in log
     assert "Задача выполнена" not in log
     await cluster.says(ORGANISER, "/poll Где?\nТут\nТам")
-    assert ru("label-body") not in await cluster.all_labels(ORGANISER)
+    await cluster.presses_keys(ORGANISER, "poll-kind-opinion", "poll-names-shown")
+    assert ru("label-poll_body") not in await cluster.all_labels(ORGANISER)
 
 
 async def test_deleting_a_body_takes_back_its_messages(cluster: World):

@@ -22,7 +22,7 @@ from tests.support.steps.announcements import ANNA, BORIS, ORGANISER
 from tests.support.steps.callbacks import press
 from tests.support.steps.groups import TITLE, list_messages, list_posts, press_in_group
 from tests.support.steps.meetings import call_meeting, cancel_meeting, edit_meeting, open_meeting
-from tests.support.steps.polls import DATES, edit_poll, send_poll
+from tests.support.steps.polls import edit_poll, send_date_poll, send_poll
 from tests.support.steps.records import (
     ANNAS_ORGANISATION,
     ANNOUNCEMENT_TEXT,
@@ -68,7 +68,7 @@ async def test_a_chat_is_edited_at_most_once_in_ten_seconds(
     cluster: World, group: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await call_meeting(cluster)
-    await send_poll(cluster, DATES)
+    await send_date_poll(cluster)
     await wait(cluster)
     monkeypatch.setattr(outbox, "MAX_RATE_LIMIT_WAIT_SECONDS", 0)  # only `tick` passes time
     cluster.telegram.rate_limits.enabled = True
@@ -141,7 +141,7 @@ async def test_forged_presses_act_for_nobody_else(cluster: World, group: int) ->
 
 
 async def test_a_poll_is_answered_and_its_result_is_a_post(cluster: World, group: int) -> None:
-    await send_poll(cluster, DATES)
+    await send_date_poll(cluster)
     await wait(cluster)
     assert "Ответ записан" in await press_in_group(cluster, group, ANNA, "11 марта")
     assert "Ответ снят" in await press_in_group(cluster, group, ANNA, "11 марта")

@@ -54,9 +54,9 @@ async def test_staff_see_whom_to_call_about_a_moved_or_removed_meeting(cluster):
 
 
 async def test_staff_see_whom_to_call_about_a_new_date_in_a_poll(cluster):
-    await polls.send_poll(cluster, polls.DATES)
+    await polls.send_date_poll(cluster)
     assert WHOM_TO_CALL in await polls.edit_poll(
-        cluster, ru("label-poll_options"), "10 марта 15:00\n12.03"
+        cluster, ru("label-poll_dates"), "10 марта 15:00\n12.03"
     )
 
 

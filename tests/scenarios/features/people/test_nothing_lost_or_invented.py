@@ -148,12 +148,6 @@ async def test_a_pasted_director_is_said_to_be_left_out(cluster: World, is_page:
         assert await cluster.rows(STATUSES) == [("ООО «Лад»", "votes")]
 
 
-@pytest.mark.parametrize("options", ["1.5\n2.5", "1/4\n1/3", "10,5\n12,5", "«1.05»\n«2.05»"])
-async def test_numbers_in_a_poll_are_not_dates(cluster: World, options: str) -> None:
-    numbered = "1. " + options.replace("\n", "\n2. ")
-    assert numbered in await cluster.says(ORGANISER, f"/poll Взнос, тыс. руб.?\n{options}")
-
-
 @pytest.mark.parametrize("name", ["Министерство промышленности", "Технический университет"])
 async def test_adding_by_hand_takes_no_role_or_vote_from_the_name(cluster: World, name: str):
     await begin_organisation(cluster, name)

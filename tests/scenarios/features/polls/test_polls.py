@@ -2,22 +2,30 @@
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 
 import pytest
 
 from bot.features.assembly.callbacks import ShowPoll
-from bot.features.polls.callbacks import ShowPollAnswers
+from bot.features.polls.callbacks import NewDatePoll, NewOpinionPoll, ShowPollAnswers
+from bot.framework.i18n import Language
 from bot.sandbox.demo.cluster import load_participants
 from tests.support import users
-from tests.support.labels import ru
+from tests.support.labels import en, ru
 from tests.support.steps.assembly import add_body
 from tests.support.steps.callbacks import dispatch_callbacks, press
 from tests.support.steps.emails import ANNA_EMAIL, email_text, link_email, open_email_world
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.people import open_organisation
-from tests.support.steps.polls import DATES, PLACES, edit_poll, send_poll
+from tests.support.steps.polls import (
+    PLACES,
+    edit_poll,
+    send_date_poll,
+    send_poll,
+    write_poll,
+)
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.web_client import PUBLIC_URL, WebSite, telegram_user_browser
 from tests.support.world import World
@@ -51,12 +59,14 @@ async def read_grid(world: World, person: int) -> str:
 
 
 @pytest.mark.essential
-async def test_three_actions_send_a_poll_and_one_press_answers_in_the_notice(cluster: World):
-    preview = await cluster.says(ORGANISER, "/poll", PLACES)
-    assert "1. В зале\n2. В парке" in preview
-    assert "Сразу спросим 4 организации" in preview
-    assert "поимённо" in preview
-    assert ru("label-body") not in await cluster.all_labels(ORGANISER)
+async def test_a_poll_is_sent_as_reviewed_and_one_press_answers_in_the_notice(cluster: World):
+    await press(cluster, ORGANISER, NewOpinionPoll())
+    await cluster.says(ORGANISER, PLACES)
+    review = await cluster.presses(ORGANISER, ru("poll-names-shown"))
+    assert "Кнопки ответа: В зале · В парке" in review
+    assert "Всем участникам: 4 организации, сразу" in review
+    assert "поимённо" in review
+    assert ru("label-poll_body") not in await cluster.all_labels(ORGANISER)
     await cluster.presses(ORGANISER, ru("form-send-poll"))
     assert "Где встретимся?" in await cluster.says(SECOND, "/desk")
     count = len(cluster.messages(FIRST))
@@ -86,7 +96,7 @@ async def test_each_press_toggles_when_several_answers_are_allowed(cluster: Worl
 
 @pytest.mark.essential
 async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster: World):
-    await send_poll(cluster, DATES)
+    await send_date_poll(cluster)
     await cluster.presses(FIRST, "10 марта", "11 марта")
     card = await cluster.presses(OBSERVER, "10 марта")
     assert "Ответили 2 из 4.\nДо кворума не хватает 1 организации" in card
@@ -102,7 +112,7 @@ async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster
 
 
 async def test_page_has_the_grid_with_the_readers_organisation_first(cluster: World):
-    await send_poll(cluster, DATES)
+    await send_date_poll(cluster)
     await cluster.all_press({FIRST: "11 марта", SECOND: "11 марта"})
     for person, name in ((FIRST, FIRST_NAME), (SECOND, SECOND_NAME)):
         page = await telegram_user_browser(cluster, person)
@@ -110,12 +120,12 @@ async def test_page_has_the_grid_with_the_readers_organisation_first(cluster: Wo
 
 
 async def test_two_times_of_one_day_get_different_buttons(cluster: World):
-    await send_poll(cluster, "Когда?\n10 марта 11:00\n10 марта 15:00")
+    await send_date_poll(cluster, "Когда?\n10 марта 11:00\n10 марта 15:00")
     assert cluster.labels(FIRST)[:2] == ["Вт, 10 марта, 11:00", "Вт, 10 марта, 15:00"]
 
 
 async def test_the_meeting_gets_the_end_of_the_winning_option(cluster: World):
-    await send_poll(cluster, "Когда?\n10 марта\n11 марта 14:00–17:30")
+    await send_date_poll(cluster, "Когда?\n10 марта\n11 марта 14:00–17:30")
     await cluster.presses(FIRST, "11 марта")
     await cluster.presses(ORGANISER, ru("poll-close"), CALL_MEETING)
     review = await cluster.says(ORGANISER, "Совет", "Зал", "Разное")
@@ -124,7 +134,7 @@ async def test_the_meeting_gets_the_end_of_the_winning_option(cluster: World):
 
 
 async def test_none_suits_is_an_answer_that_excludes_the_dates(cluster: World):
-    await send_poll(cluster, f"{DATES}\nНе смогу ни в один из дней")
+    await send_date_poll(cluster)
     card = await cluster.presses(FIRST, "10 марта", ru("poll-none-suits"))
     assert "вт, 10 марта" not in card
     assert cluster.labels(FIRST)[:3] == [
@@ -143,39 +153,82 @@ async def test_none_suits_is_an_answer_that_excludes_the_dates(cluster: World):
 
 
 @pytest.mark.parametrize(
-    ("options", "expected"),
+    ("dates", "expected"),
     [
-        ("14:00\n16:00", "14:00\n16:00"),
-        ("10\n15", "10\n15"),
-        ("+1\n-1", "+1\n-1"),
-        ("Да\nНикогда", "Да\nНикогда"),
-        ("10 марта\nпосле отпуска", "«после отпуска» не читается как будущая дата"),
-        ("10.03.2026\n01.03.2026", "«01.03.2026» не читается как будущая дата"),
-        ("1. завтра\n2. в пятницу в 11:00", "вт, 3 марта\nпт, 6 марта, 11:00"),
+        ("14:00\n16:00", "«14:00» не читается как будущая дата"),
+        ("10\n15", "«10» не читается"),
+        ("10 марта\nпосле отпуска", "«после отпуска» не читается"),
+        ("10.03.2026\n01.03.2026", "«01.03.2026» не читается"),
+        ("1. завтра\n2. в пятницу в 11:00", "Вт, 3 марта · Пт, 6 марта, 11:00"),
         ("завтра\n3 марта", "Два варианта одинаковы"),
-        ("один", "хотя бы два варианта"),
-        ("10 марта с 10 до 12\n11 марта 14:00–17:30", "10:00–12:00\nср, 11 марта, 14:00–17:30"),
+        ("завтра", "хотя бы два варианта"),
+        ("10 марта с 10 до 12\n11 марта 14:00–17:30", "10:00–12:00 · Ср, 11 марта, 14:00–17:30"),
         ("10 March 9 am to 1 pm\n11 March", "10 марта, 09:00–13:00"),
-        ("10 марта до 12:00\nк 12 марта", "10 марта до 12:00\nк 12 марта"),
-        ("10 марта 14:00, онлайн\n11 марта очно", "10 марта 14:00, онлайн\n11 марта очно"),
-        ("10 марта\n11 марта\nНе могу, давайте в апреле", "Не могу, давайте в апреле"),
+        ("10 марта\nк 12 марта", "«к 12 марта» не читается"),
+        ("10 марта 14:00, онлайн\n11 марта", "«10 марта 14:00, онлайн» не читается"),
     ],
 )
-async def test_preview_shows_what_was_understood(cluster: World, options: str, expected: str):
-    numbered = expected.replace("\n", "\n2. ")
-    assert numbered in await cluster.says(ORGANISER, f"/poll Когда?\n{options}")
+async def test_dates_are_shown_as_understood_or_refused(cluster: World, dates: str, expected: str):
+    assert expected in await write_poll(cluster, f"Когда?\n{dates}", "poll-kind-date")
+
+
+async def test_a_refused_list_is_sent_again_without_its_question(cluster: World):
+    await write_poll(cluster, "Когда сессия?\n10 марта\nпотом", "poll-kind-date")
+    review = await cluster.says(ORGANISER, "10 марта\nчетверг 15:00")
+    assert "Когда сессия?" in review
+    assert "Вт, 10 марта · Чт, 5 марта, 15:00 · Ни одна не подходит" in review
+
+
+@pytest.mark.parametrize("options", ["1.05\n2.05", "10.03.2026\n11.03.2026"])
+async def test_an_opinion_poll_never_reads_dates(cluster: World, options: str):
+    await send_poll(cluster, f"Что выбрать?\n{options}")
+    assert cluster.labels(FIRST) == [*options.splitlines(), ru("poll-answers")]
+
+
+@pytest.mark.parametrize("language", Language)
+async def test_the_examples_of_the_prompts_work(cluster: World, language: Language):
+    words = ru if language is Language.RU else en
+    await cluster.execute(f"UPDATE people SET language = '{language}'")
+
+    async def copy_example() -> str:
+        example = re.split(r"(?:Например|For example):\s", cluster.screen(ORGANISER))[1]
+        await cluster.says(ORGANISER, example)
+        return example
+
+    await press(cluster, ORGANISER, NewDatePoll())
+    question = await copy_example()
+    await copy_example()
+    await cluster.presses(ORGANISER, words("form-send-poll"))
+    assert question in cluster.screen(FIRST)
+    assert [label[-5:] for label in cluster.labels(FIRST)[:2]] == ["10:00", "15:00"]
+
+    await press(cluster, ORGANISER, NewOpinionPoll())
+    _question, *options = (await copy_example()).splitlines()
+    await cluster.presses(ORGANISER, words("poll-names-hidden"), words("label-poll_until"))
+    for deadline in re.findall(r"[«“](.+?)[»”]", words("question-poll_until")):
+        assert words("poll-review") in await cluster.says(ORGANISER, deadline)
+        await cluster.presses(ORGANISER, words("label-poll_until"))
+    await cluster.presses(ORGANISER, words("poll-until-usual"), words("form-send-poll"))
+    assert cluster.labels(FIRST) == options
+
+
+async def test_choosing_the_kind_again_keeps_what_was_typed(cluster: World):
+    await write_poll(cluster, "Когда сессия?", "poll-kind-opinion")
+    await press(cluster, ORGANISER, NewDatePoll())
+    [(answers,)] = await cluster.rows("SELECT answers FROM drafts")
+    assert json.loads(answers)["poll_question"] == "Когда сессия?"
 
 
 @pytest.mark.essential
 async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: World):
-    await send_poll(cluster, "Когда?\n3 марта 15:00\n11 марта")
+    await send_date_poll(cluster, "Когда?\n3 марта 15:00\n11 марта")
     await cluster.presses(FIRST, "11 марта")
     await cluster.presses(SECOND, ru("poll-none-suits"))
     await advance_time(cluster, days=2)  # the first date has passed
 
     await cluster.says(ORGANISER, "/ballots")
     await cluster.presses(ORGANISER, "Когда?")
-    card = await edit_poll(cluster, ru("label-poll_options"), "12 марта в 16:00")
+    card = await edit_poll(cluster, ru("label-poll_dates"), "12 марта в 16:00")
     assert "ср, 11 марта — 1" in card
     assert "чт, 12 марта, 16:00" in card.partition("Без голосов")[2]
     await let_cards_refresh(cluster)
@@ -186,9 +239,9 @@ async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: Wor
     assert "12 марта" in cluster.screen(FIRST)
 
 
-async def test_mistyped_date_does_not_turn_the_poll_into_another_kind(cluster: World):
-    await send_poll(cluster, DATES)
-    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-poll_options"))
+async def test_an_edit_refuses_a_mistyped_date(cluster: World):
+    await send_date_poll(cluster)
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-poll_dates"))
     assert "«32 марта» не читается" in await cluster.says(ORGANISER, "32 марта")
 
 
@@ -203,6 +256,26 @@ async def test_unchanged_option_keeps_its_answers_and_a_replaced_one_asks_again(
     assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
     [(alert, _)] = await dispatch_callbacks(cluster, THIRD, ["pollans:1:0:1:1"])
     assert "Этого варианта больше нет" in alert
+
+
+async def test_mending_a_typo_warns_of_the_answers_and_explains_the_new_request(tmp_path: Path):
+    async with open_email_world(tmp_path) as world:
+        await add_voters(world, *VOTING)
+        await send_poll(world, "Где встретимся?\nВ зале\nВ праке")
+        await world.all_press({FIRST: "В праке", SECOND: "В праке", THIRD: "В зале"})
+        await link_email(world, FIRST)
+        await world.presses(ORGANISER, ru("record-edit"), ru("label-poll_options"))
+
+        assert "Пропадут ответы 2 организаций" in await world.says(ORGANISER, "В зале\nВ парке")
+
+        await world.presses(ORGANISER, ru("record-save"))
+        await advance_time(world, minutes=11)
+        why = ru("poll-answer-dropped")
+        assert why in " ".join(email_text(world.mail.emails_to(ANNA_EMAIL)[-1]).split())
+        assert why in world.screen(SECOND)
+        assert why not in str(world.messages(THIRD))
+        assert why in await press(world, SECOND, ShowPoll(1))
+        assert why not in await world.presses(SECOND, "В парке")
 
 
 async def test_option_that_is_removed_by_mistake_returns_with_its_answers(cluster: World):
@@ -223,13 +296,13 @@ async def test_option_that_is_removed_by_mistake_returns_with_its_answers(cluste
 
 
 async def test_mistyped_date_that_is_mended_returns_the_answers_of_both_kinds(cluster: World):
-    await send_poll(cluster, "Когда?\n10 марта\n11 марта")
+    await send_date_poll(cluster, "Когда?\n10 марта\n11 марта")
     await cluster.presses(FIRST, "10 марта", "11 марта")
     await cluster.presses(SECOND, ru("poll-none-suits"))
-    await edit_poll(cluster, ru("label-poll_options"), "10 марта\n11 апреля")
+    await edit_poll(cluster, ru("label-poll_dates"), "10 марта\n11 апреля")
     assert await is_awaited(cluster, SECOND)
 
-    card = await edit_poll(cluster, ru("label-poll_options"), "10 марта\n11 марта")
+    card = await edit_poll(cluster, ru("label-poll_dates"), "10 марта\n11 марта")
 
     assert all(f"{day} марта — 1" in card for day in (10, 11))
     grid = await read_grid(cluster, THIRD)
@@ -239,12 +312,10 @@ async def test_mistyped_date_that_is_mended_returns_the_answers_of_both_kinds(cl
 
 
 async def test_none_suits_outlasts_a_date_that_is_removed_and_restored(cluster: World):
-    await send_poll(cluster, "Когда?\n10 марта\n11 марта\n12 марта")
+    await send_date_poll(cluster, "Когда?\n10 марта\n11 марта\n12 марта")
     await cluster.presses(FIRST, ru("poll-none-suits"))
-    await edit_poll(cluster, ru("label-poll_options"), "10 марта\n11 марта")
-    assert "Ни одна не подходит — 1" in await edit_poll(
-        cluster, ru("label-poll_options"), "12 марта"
-    )
+    await edit_poll(cluster, ru("label-poll_dates"), "10 марта\n11 марта")
+    assert "Ни одна не подходит — 1" in await edit_poll(cluster, ru("label-poll_dates"), "12 марта")
 
 
 async def test_answer_that_returns_to_a_closed_poll_is_not_asked_for_again(cluster: World):
@@ -283,7 +354,7 @@ async def test_later_deadline_reopens_a_poll_that_was_closed_by_mistake(cluster:
 
 async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
     await add_body(cluster, "Совет", [1, 2])
-    await send_poll(cluster, DATES, ru("label-body"), "Совет")
+    await send_date_poll(cluster, body="Совет")
     assert "Какой день" not in cluster.screen(THIRD)
     card = await cluster.presses(FIRST, "11 марта")
     assert "Кворум соберётся 11 марта." in card
@@ -371,6 +442,10 @@ async def test_poll_is_created_on_the_page_and_answered_from_an_email(tmp_path: 
         await staff.opens("/ballots")
         await staff.presses(ru("poll-new"))
         await staff.fills(poll_question="Где встретимся?", poll_options="В зале\nВ парке")
+        assert staff.errors.keys() == {"poll_kind"}
+        await staff.fills(poll_kind="opinion", poll_options="В зале\nВ парке")
+        assert staff.errors.keys() == {"poll_names"}
+        await staff.fills(poll_names="shown")
         await staff.presses(ru("form-send-poll"))
         await world.settle()
         link = re.search(
@@ -384,7 +459,7 @@ async def test_poll_is_created_on_the_page_and_answered_from_an_email(tmp_path: 
 
 
 async def test_a_chat_counts_each_date_on_the_card_with_the_names_one_press_away(cluster: World):
-    await send_poll(cluster, DATES)
+    await send_date_poll(cluster)
     await cluster.presses(FIRST, "10 марта")
 
     members_card = await press(cluster, SECOND, ShowPoll(1))
@@ -395,7 +470,7 @@ async def test_a_chat_counts_each_date_on_the_card_with_the_names_one_press_away
 
 async def test_colleagues_see_the_present_answer_when_they_press(cluster: World):
     await add_representative(cluster, VOTING[0], users.COLLEAGUE)
-    await send_poll(cluster, "Когда?\n10 марта 11:00\n11 марта 11:00")
+    await send_date_poll(cluster, "Когда?\n10 марта 11:00\n11 марта 11:00")
     await cluster.presses(FIRST, "10 марта")
 
     shown = await cluster.presses(users.COLLEAGUE, "11 марта")
@@ -416,7 +491,7 @@ async def test_long_options_are_read_in_full_and_answered_by_number(cluster: Wor
 
 
 async def test_result_names_the_best_date_and_lets_staff_call_the_meeting(cluster: World):
-    await send_poll(cluster, DATES)
+    await send_date_poll(cluster)
     await cluster.all_press({FIRST: "11 марта", SECOND: "11 марта"})
 
     await advance_time(cluster, days=8, hours=8, minutes=1)

@@ -18,11 +18,12 @@ DATE_TITLES = ["10.10.2016", "12.10.2016", "13.10.2016 15:00"]
 PLACE_TITLES = ["В зале", "12.10.2016"]
 
 
-def poll_of(titles: list[str]) -> Poll:
-    return rules.with_options(Poll(body_id=1, question="?", closes_at=NOON), titles)
+def poll_of(titles: list[str], *, is_on_dates: bool = False) -> Poll:
+    poll = Poll(body_id=1, question="?", is_on_dates=is_on_dates, closes_at=NOON)
+    return rules.with_options(poll, titles)
 
 
-DATES, PLACES = poll_of(DATE_TITLES), poll_of(PLACE_TITLES)
+DATES, PLACES = poll_of(DATE_TITLES, is_on_dates=True), poll_of(PLACE_TITLES)
 
 
 def test_only_a_poll_on_dates_allows_several_answers_by_default():
@@ -34,7 +35,7 @@ def test_a_poll_ends_with_its_last_date_or_after_a_week():
     assert rules.default_deadline(DATE_TITLES, NOON, WorkCalendar("RU", ZONE)) == datetime(
         2016, 10, 13, 15, tzinfo=ZONE
     )
-    assert rules.default_deadline(PLACE_TITLES, NOON, WorkCalendar("RU", ZONE)) == datetime(
+    assert rules.default_deadline([], NOON, WorkCalendar("RU", ZONE)) == datetime(
         2016, 10, 18, 18, tzinfo=ZONE
     )
 
