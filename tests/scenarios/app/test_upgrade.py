@@ -26,7 +26,7 @@ from bot.features.meetings.hall.callbacks import CloseInHall, EnterPaperCount
 from bot.features.minutes.callbacks import SignMinutes
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
-from bot.framework.forms.callbacks import SubmitForm
+from bot.framework.forms.callbacks import PickOption, SubmitForm
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile, ShowHistory
 from bot.framework.request import Context, Request
