@@ -15,6 +15,11 @@ def describe(context: Context, at: datetime) -> Text:
     line = Text("sending-at-once")
     if at > context.now:
         line = Text.of("sending-later", when=dates.weekday_and_time(context, at))
+    return note_silence(context, at, line)
+
+
+def note_silence(context: Context, at: datetime, line: Text) -> Text:
+    """Add to a review's line that a message sent at this time has no sound, if that is so."""
     if context.app.calendar.is_quiet(at) and TELEGRAM in context.app.channels:
         return Text.of("sending-silently", line=line)
     return line

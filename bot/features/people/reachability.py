@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from datetime import datetime
 
-from bot.framework import dates
+from bot.framework import dates, sending_time
 from bot.framework.phones import phone_text
 from bot.framework.request import Context
 from bot.framework.screen import Text, Value, by_channel, joined, lines
-from bot.lib.address import TELEGRAM
 
 MAX_NAMES = 12
 MAX_NAMES_CHARS_IN_CHAT = 80
@@ -26,9 +25,7 @@ def describe_audience(context: Context, name: Value, count: int, at: datetime) -
     if at > context.now:
         when = Text.of("as-is", text=dates.weekday_and_time(context, at))
     line = Text.of("review-audience", name=name, count=count, when=when)
-    if context.app.calendar.is_quiet(at) and TELEGRAM in context.app.channels:
-        return Text.of("sending-silently", line=line)
-    return line
+    return sending_time.note_silence(context, at, line)
 
 
 def warn_of_unreached(context: Context, organisation_ids: Collection[int]) -> list[Text]:
