@@ -41,12 +41,9 @@ class Viewport:
     page: int = 0
     """The web page, counted from 0 through the rows of all tables. Past the end means the last."""
     start: int = 0
-    """The item, counted from 0, with which a chat's page begins. Past the end means the last page.
-
-    A page holds fewer items under a receipt, so turning it by its number could skip one.
-    """
+    """An item of the chat's page, counted from 0. Past the end means the last page."""
     rows_per_page: int = _DEFAULT_ROWS_PER_PAGE
-    """The size of a web page. That of a chat holds what fits."""
+    """The size of a web page. That of a chat is `MAX_ITEMS_PER_PAGE`."""
     more_count: int = 0
     """The number of buttons under "More" to show instead of the screen; 0 shows the screen."""
     query: str = ""

@@ -48,7 +48,6 @@ page-older = Older
 page-earlier-arrow = ←
 page-later-arrow = →
 page-position = Page { $page } of { $total }
-page-items = { $first }–{ $last } of { $total }
 fold-caption = Details
 more-button = More…
 short-time = { $days_ahead ->

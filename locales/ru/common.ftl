@@ -49,7 +49,6 @@ page-older = Более ранние
 page-earlier-arrow = ←
 page-later-arrow = →
 page-position = Страница { $page } из { $total }
-page-items = { $first }–{ $last } из { $total }
 fold-caption = Подробности
 more-button = Ещё…
 short-time = { $days_ahead ->

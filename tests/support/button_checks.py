@@ -1,4 +1,4 @@
-"""Checks that each rendered screen fits a phone and mentions no missing button."""
+"""Checks that the labels of each rendered screen fit a phone, and that no button is missing."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 
-from bot.framework.chat_layout import sizes
 from bot.framework.chat_layout.message import ChatMessage
 from bot.framework.chat_layout.sizes import label_width, max_label_width
 from bot.framework.rendered import RenderedScreen
@@ -56,11 +55,6 @@ def find_misfits(rendered: RenderedScreen) -> Iterator[str]:
     for row in labels:
         if max(map(label_width, row)) > max_label_width(len(row)):
             yield f"too wide: {row}"
-
-
-def measure_height(rendered: RenderedScreen) -> int:
-    """Return the lines of a chat message with its keyboard."""
-    return sizes.count_lines(rendered.html) + sizes.LINES_PER_KEYBOARD_ROW * len(rendered.buttons)
 
 
 def _find_missing_buttons(rendered: RenderedScreen) -> Iterator[str]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import html
 import pickle
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
@@ -18,7 +17,6 @@ from bot.app.composition import build_app
 from bot.channels.email.channel import Mailer
 from bot.channels.telegram.client import create_client
 from bot.config.settings import Settings
-from bot.framework.chat_layout import sizes
 from bot.framework.i18n import restore_links
 from bot.framework.request import Context
 from bot.lib.address import telegram_address
@@ -200,14 +198,6 @@ class World(ChatDriver):
                 end = entity["offset"] + entity["length"]
                 units = units[: 2 * entity["offset"]] + units[2 * end :]
         return plain_spaces(restore_links(units.decode("utf-16-le")))
-
-    def height(self, user_id: int) -> int:
-        """Return the lines that the newest message takes on a phone, with its keyboard."""
-        message = self.telegram.data.messages[self.messages(user_id)[-1]["message_id"]]
-        lines = sizes.count_lines(html.escape(self.unfolded(user_id)))
-        if any(entity["type"] == "expandable_blockquote" for entity in message.entities):
-            lines += sizes.FOLD_LINES - 1  # it has left an empty line
-        return lines + sizes.LINES_PER_KEYBOARD_ROW * len(message.inline_keyboard or ())
 
     async def all_labels(self, user_id: int) -> list[str]:
         """Return `labels` and those under "More" and on the other pages."""

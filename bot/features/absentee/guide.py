@@ -20,7 +20,6 @@ from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
-    Aside,
     Block,
     Button,
     ChatOnly,
@@ -31,6 +30,7 @@ from bot.framework.screen import (
     NotInChat,
     Row,
     Screen,
+    Sidebar,
     Table,
     Text,
     Unfolded,
@@ -68,7 +68,7 @@ def show_guide(request: Request) -> Screen:
     return screen(
         Heading(Text("guide"), summary=Text("guide-body")),
         Table(guide.forms, to_row),
-        Aside(Text.of("as-is", text=guide.disclaimer[language])),
+        Sidebar(Text.of("as-is", text=guide.disclaimer[language])),
         buttons=buttons,
         source=ShowGuide(),
     )
@@ -108,7 +108,7 @@ def _describe_form(request: Request, index: int) -> list[Block]:
             summary=Text.of("guide-form", summary=form.summary[language]),
         ),
         Facts(facts),
-        Aside(Text.of("as-is", text=guide.disclaimer[language])),
+        Sidebar(Text.of("as-is", text=guide.disclaimer[language])),
     ]
 
 

@@ -49,6 +49,7 @@ from bot.framework.screen import (
     NotInChat,
     Row,
     Screen,
+    Sidebar,
     Status,
     Table,
     Text,
@@ -111,11 +112,8 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
         _state_callout(ballot),
         opening,
         *part.blocks,
-        Aside(
-            _materials(request, meeting, ballot),
-            *record_part.blocks,
-            *_dissent_blocks(request, ballot, dissent_buttons),
-        ),
+        Aside(_materials(request, meeting, ballot)),
+        Sidebar(*record_part.blocks, *_dissent_blocks(request, ballot, dissent_buttons)),
         *page_parts(request, callbacks.ShowBallot(ballot.id)).blocks,
         source=callbacks.ShowBallot(ballot.id),
     )

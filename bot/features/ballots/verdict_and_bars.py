@@ -31,7 +31,6 @@ from bot.framework.screen import (
     ChatOnly,
     Figure,
     Figures,
-    FoldedLast,
     Mark,
     StatusTone,
     Text,
@@ -109,7 +108,7 @@ def chat_numbers(ballot: Ballot, outcome: Outcome, *, if_final: Text | None = No
     if ballot.file_sha256:
         code = Text.of("result-check-code", code=check_code(ballot.file_sha256))
     force = lines(_describe_force(ballot, outcome) or if_final, code)
-    return ChatOnly(*blocks, FoldedLast(numbers), Unfolded(force))
+    return ChatOnly(*blocks, numbers, Unfolded(force))
 
 
 def worded_result(ballot: Ballot, outcome: Outcome) -> tuple[Callout, list[Block]]:

@@ -400,5 +400,4 @@ def build(context: Context, record: Record, chat_id: int, kind: str) -> Screen |
     post = builders[kind](context, record)
     if post is None:
         return None
-    post = replace(post, blocks=(Unfolded(*post.blocks),))
     return post.marked(marker_of(context, type_of(context, record)))

@@ -103,7 +103,7 @@ def _all_tasks_button() -> Button:
 def _list_chat_blocks(
     request: Request, tasks: Sequence[Task], events: Sequence[Event]
 ) -> list[Block]:
-    """Return the top of "My tasks", then the events. What does not fit is named in the fold."""
+    """Return the top of "My tasks", then the events. Further ones are named in the fold."""
     rows = []
     for task in _choose(tasks, _kind_of_task, CHAT_ROWS):
         row = my_tasks.chat_row(request, task)

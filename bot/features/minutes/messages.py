@@ -46,7 +46,7 @@ def notice(edition: Edition, content: Content) -> Screen:
     message = screen(
         chat_heading(edition, content),
         Unfolded(typo_line(edition)),
-        *summarise(content, content.dissents, may_fold=False),
+        *summarise(content, content.dissents),
     ).marked(Marker.DOCUMENT)
     minutes = title(edition, content.day)
     opening = Text.of("email-minutes-opening", title=show_question(content.title))

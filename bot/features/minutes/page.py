@@ -89,7 +89,7 @@ def _draft_screen(request: Request, state: MinutesState) -> Screen:
     return screen(
         Heading(title, summary=views.subject_line(content)),
         _with_next_step(request, state, callout),
-        *summarise(content, content.dissents, may_fold=True),
+        *summarise(content, content.dissents),
         buttons=buttons,
     )
 
@@ -126,8 +126,7 @@ def _issued_screen(
     if is_edited:
         edited = Callout("warning", Text("minutes-state-edited"), text=Text("minutes-line-edited"))
         blocks.append(_with_next_step(request, state, edited))
-    is_signer = signing is not None or edition.signed_by == request.actor.id
-    blocks += summarise(content, dissents, may_fold=not is_signer)
+    blocks += summarise(content, dissents)
     if not (content.results or content.resolutions):
         blocks.append(Text("minutes-no-resolutions"))
     blocks.append(fold_assignments(content))

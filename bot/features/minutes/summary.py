@@ -31,7 +31,6 @@ from bot.framework.screen import (
     Row,
     Table,
     Text,
-    Unfolded,
     Value,
     by_channel,
     lines,
@@ -52,12 +51,8 @@ def show_reference(question: str) -> Text:
     return show_question(question, lambda words: excerpt(words, MAX_REFERENCE_CHARS))
 
 
-def summarise(content: Content, dissents: Sequence[Dissent], *, may_fold: bool) -> list[Block]:
-    """Return every resolution in full, then the ballots that adopted nothing, then the dissents.
-
-    Args:
-        may_fold: Whether a chat may fold the last of them to fit a phone. Never above Sign.
-    """
+def summarise(content: Content, dissents: Sequence[Dissent]) -> list[Block]:
+    """Return every resolution in full, then the ballots that adopted nothing, then the dissents."""
     clauses = []
     resolutions = []
     for section, resolution in list_resolutions(content):
@@ -68,24 +63,16 @@ def summarise(content: Content, dissents: Sequence[Dissent], *, may_fold: bool) 
     for result in content.results:
         if not wording.is_resolution(result):
             others.append(_result_row(result, content.results))
-    undecided: Sequence[Block] = _titled(Text("minutes-other-results"), others)
 
     objections = [_dissent_row(content, dissent) for dissent in dissents]
-    if not may_fold:  # one paragraph is shorter, but could only be folded whole
-        clauses = [lines(*clauses)]
-    elif clauses:  # folded resolutions would otherwise stand under this list's caption
-        undecided = [Folded(*undecided)]
-    blocks: list[Block] = [
+    return [
         NotInChat(*_titled(Text("minutes-resolutions"), resolutions)),
-        ChatOnly(*clauses),
+        ChatOnly(lines(*clauses)),
         *_titled(Text("minutes-without-quorum"), _list_inquorate_notes(content)),
-        *undecided,
+        *_titled(Text("minutes-other-results"), others),
         NotInChat(*_titled(Text.of("minutes-dissents", count=len(dissents)), objections)),
         ChatOnly(Quoted(*(_chat_dissent(content, dissent) for dissent in dissents))),
     ]
-    if may_fold:
-        return blocks
-    return [Unfolded(*blocks)]
 
 
 def _chat_clause(section: Section, resolution: Resolution) -> Text:

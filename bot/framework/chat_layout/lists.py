@@ -7,13 +7,13 @@ from dataclasses import replace
 
 from bot.framework.block_text import bold, list_row_details, row_text, row_title
 from bot.framework.chat_layout.keyboard import fill_rows, number_grid
-from bot.framework.chat_layout.sizes import LINES_PER_KEYBOARD_ROW, count_lines
 from bot.framework.rendered import ButtonRow, RenderedBlock, RenderedButton, RenderedRow
 from bot.framework.screen import Look
 
 MAX_ITEMS_WITH_BUTTONS = 25
 """For a list without pages. Telegram takes no more than 100 buttons."""
-_ROOM_FOR_MARK = "x" * 8
+_MAX_SPACED_ITEMS = 5
+"""A longer list has no empty lines between its items, unless they are comments."""
 
 
 def has_buttons(row: RenderedRow) -> bool:
@@ -25,12 +25,13 @@ def list_text(table: RenderedBlock) -> str:
     if not table.rows:
         return ""
     is_numbered = table.is_numbered or any(map(has_buttons, table.rows))
+    may_be_spaced = len(table.rows) <= _MAX_SPACED_ITEMS or table.look == Look.THREAD
     separator = "\n"
     items = []
     group = ""
     for row in table.rows:
         text = _item_text(table, row)
-        if "\n" in text:
+        if may_be_spaced and "\n" in text:
             separator = "\n\n"
         text = f"<b>{row.number}.</b> {text}" if is_numbered else f"• {text}"
         if row.group != group:
@@ -74,18 +75,3 @@ def list_keyboard(tables: Sequence[RenderedBlock]) -> list[ButtonRow]:
                 RenderedButton(label, button.data, button.url, is_chosen=button.is_chosen)
             )
     return number_grid(numbers) + fill_rows(actions)
-
-
-def measure_lists(tables: Sequence[RenderedBlock]) -> int:
-    """Return the lines that lists take with their buttons, the same with and without marks."""
-    height = LINES_PER_KEYBOARD_ROW * len(list_keyboard(tables))
-    for table in tables:
-        rows = tuple(map(_with_room_for_mark, table.rows))
-        height += 1 + count_lines(list_text(replace(table, rows=rows)))
-    return height
-
-
-def _with_room_for_mark(row: RenderedRow) -> RenderedRow:
-    if row.is_chosen is None:
-        return row
-    return replace(row, status=_ROOM_FOR_MARK)

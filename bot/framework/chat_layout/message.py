@@ -12,10 +12,9 @@ from bot.framework.block_rendering import BlockRenderer
 from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage
 from bot.framework.chat_layout.keyboard import compose_keyboard, fill_rows
 from bot.framework.chat_layout.lists import has_buttons, list_keyboard
-from bot.framework.chat_layout.pages import MEASURED_ITEMS, PagedLists
+from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE, PagedLists
 from bot.framework.chat_layout.paragraphs import Paragraph, describe_options, list_paragraphs
-from bot.framework.chat_layout.sizes import LINES_PER_KEYBOARD_ROW, MAX_LINES, count_lines
-from bot.framework.chat_layout.text import add_no_break_spaces, fit_text
+from bot.framework.chat_layout.text import add_no_break_spaces, write_text
 from bot.framework.i18n import html_to_plain_text
 from bot.framework.rendered import ButtonRow, RenderedBlock, RenderedButton, RenderedScreen
 from bot.framework.screen import (
@@ -33,8 +32,6 @@ from bot.framework.screen import (
     Text,
 )
 
-_MIN_LIST_LINES = 10
-"""Other blocks are folded to leave a list this much room."""
 _MAX_ROWS_UNDER_MORE = 8
 _FIRST_SENTENCE = re.compile(r"^[^<\n]*?[^\s<]{3}[.?!](?=\s|$)")
 _TOP_LEVEL = RenderedBlock("text")
@@ -77,7 +74,8 @@ class ChatMessage:
                         is_quoted=place.is_quoted,
                     )
                 )
-        return PagedLists(self._parts, self._name_current_tab(blocks), tables)
+        blocks = self._name_current_tab(blocks)
+        return PagedLists(self._parts, blocks, tables, can_turn=bool(self._frame.source))
 
     def _is_paged(self, table: Table[Any], place: RenderedBlock) -> bool:
         if not table.items or table.look is Look.CLAUSES:
@@ -95,16 +93,13 @@ class ChatMessage:
         return blocks
 
     def render(self, start: int) -> RenderedScreen:
-        """Lay out the page that begins with this item; see `Viewport.start`."""
-        pages = self._split_into_pages(start)
-        page = sum(each.start <= start for each in pages) - 1
-        items = self._lists.items[pages[page].start : pages[page].stop]
-        blocks = tuple(self._lists.list_blocks(items))
-        rows = self._list_rows(blocks, page, pages)
-        max_lines = MAX_LINES - LINES_PER_KEYBOARD_ROW * len(rows)
-        html = self._write(blocks, self._describe_page(pages, page), max_lines)
+        """Lay out the page that has this item; see `Viewport.start`."""
+        page = min(start // MAX_ITEMS_PER_PAGE, self._lists.page_count - 1)
+        blocks = tuple(self._lists.list_blocks(page))
+        rows = self._list_rows(blocks, page)
+        html = self._write(blocks, self._describe_page(page))
         return replace(
-            self._frame.on_page(page, len(pages), len(self._lists.items)),
+            self._frame.on_page(page, self._lists.page_count, len(self._lists.items)),
             html=add_no_break_spaces(html),
             buttons=tuple(rows),
             blocks=blocks,
@@ -120,42 +115,15 @@ class ChatMessage:
         more = self._more_button(len(hidden) - sum(map(len, rows)))
         return RenderedScreen("", (*rows, (*back, *more)))
 
-    def _split_into_pages(self, start: int) -> list[range]:
-        items = self._lists.items
-        if len(items) <= 1 or not self._frame.source:
-            return [range(len(items))]
-        if self._lists.fits(items, self._count_free_lines(0, 1, "")):
-            return [range(len(items))]
-        longest_position = Text.of("page-position", page=len(items), total=len(items))
-        free_lines = self._count_free_lines(1, 3, self._parts.html(longest_position))
-        min_lines = _MIN_LIST_LINES // 2 if self._lists.ends_with_buttons() else _MIN_LIST_LINES
-        if free_lines < min_lines:  # the list is folded, or the message scrolls anyway
-            free_lines = MAX_LINES
-        return self._lists.split(free_lines, start)
-
-    def _count_free_lines(self, page: int, page_count: int, position: str) -> int:
-        """Return the room that everything else on such a page leaves for its items."""
-        blocks = tuple(self._lists.list_blocks(()))
-        rows = self._list_rows(blocks, page, [range(0)] * page_count)
-        max_lines = MAX_LINES - LINES_PER_KEYBOARD_ROW * len(rows)
-        return max_lines - count_lines(self._write(blocks, position, max_lines - _MIN_LIST_LINES))
-
-    def _describe_page(self, pages: Sequence[range], page: int) -> str:
-        """Return "Page 2 of 3" or, in a long list, "11–20 of 300"; "" for the only page."""
-        if len(pages) == 1:
+    def _describe_page(self, page: int) -> str:
+        """Return "Page 2 of 3"; "" for the only page."""
+        total = self._lists.page_count
+        if total == 1:
             return ""
-        total = len(self._lists.items)
-        before = pages[page].start
-        number = page + 1
-        if self._lists.is_thread:
-            before = total - before - len(pages[page])
-            number = len(pages) - page
-        if total <= MEASURED_ITEMS:
-            return self._parts.html(Text.of("page-position", page=number, total=len(pages)))
-        last = before + len(pages[page])
-        return self._parts.html(Text.of("page-items", first=before + 1, last=last, total=total))
+        number = total - page if self._lists.is_thread else page + 1
+        return self._parts.html(Text.of("page-position", page=number, total=total))
 
-    def _write(self, blocks: Sequence[RenderedBlock], position: str, max_lines: int) -> str:
+    def _write(self, blocks: Sequence[RenderedBlock], position: str) -> str:
         paragraphs = list_paragraphs(blocks)
         if not paragraphs:  # only the pressed message's buttons change
             return ""
@@ -171,18 +139,16 @@ class ChatMessage:
             position = f"{prompt} {position}." if "<b>" in prompt else f"{position}. {prompt}"
         paragraphs.append(Paragraph(position, Placement.CLOSING))
         paragraphs += describe_options(self._frame.actions, self._keyboard.numbered_labels)
-        return fit_text(paragraphs, max_lines, self._parts.html(Text("fold-caption")))
+        return write_text(paragraphs, self._parts.html(Text("fold-caption")))
 
-    def _list_rows(
-        self, blocks: Sequence[RenderedBlock], page: int, pages: Sequence[range]
-    ) -> list[ButtonRow]:
+    def _list_rows(self, blocks: Sequence[RenderedBlock], page: int) -> list[ButtonRow]:
         """Return the keyboard. A list's numbers come first, unless it is only background."""
         step = -1 if self._lists.is_thread else 1
         navigation = (
-            *self._page_button(Text("page-earlier-arrow"), page - step, pages),
+            *self._page_button(Text("page-earlier-arrow"), page - step),
             *self._keyboard.exits,
             *self._more_button(len(self._keyboard.hidden)),
-            *self._page_button(Text("page-later-arrow"), page + step, pages),
+            *self._page_button(Text("page-later-arrow"), page + step),
         )
         last_rows = self._keyboard.list_last_rows(navigation)
         tables = [block for block in blocks if any(map(has_buttons, block.rows))]
@@ -195,10 +161,10 @@ class ChatMessage:
             return ()
         return self._button(Text("more-button"), ShowMoreButtons(count, self._frame.source))
 
-    def _page_button(self, label: Text, page: int, pages: Sequence[range]) -> ButtonRow:
-        if not 0 <= page < len(pages):
+    def _page_button(self, label: Text, page: int) -> ButtonRow:
+        if not 0 <= page < self._lists.page_count:
             return ()
-        return self._button(label, ShowPage(pages[page].start, self._frame.source))
+        return self._button(label, ShowPage(page * MAX_ITEMS_PER_PAGE, self._frame.source))
 
     def _button(self, label: Text, callback: Callback) -> tuple[RenderedButton, ...]:
         return self._parts.buttons([Button(label, callback).as_back()])

@@ -1,21 +1,20 @@
-"""Splits the lists of a chat screen into pages that hold what fits."""
+"""Splits the lists of a chat screen into pages of ten items."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import groupby
+from math import ceil
 from operator import itemgetter
 from typing import Any
 
 from bot.framework.block_rendering import BlockRenderer
-from bot.framework.chat_layout.lists import has_buttons, measure_lists
+from bot.framework.chat_layout.lists import has_buttons
 from bot.framework.rendered import RenderedBlock, RenderedRow
 from bot.framework.screen import Look, Table
 
 MAX_ITEMS_PER_PAGE = 10
-MEASURED_ITEMS = 30
-"""The pages of a longer list are not counted, since building a row may cost queries."""
 
 Item = tuple[int, int]
 """The index of a table among the screen's blocks, and of an item in that table."""
@@ -29,8 +28,13 @@ class PagedLists:
         parts: BlockRenderer,
         blocks: Sequence[RenderedBlock],
         tables: Mapping[int, Table[Any]],
+        *,
+        can_turn: bool,
     ) -> None:
-        """Take the screen's blocks, and by index the tables of those that have no rows yet."""
+        """Take the screen's blocks, and by index the tables of those that have no rows yet.
+
+        `can_turn` says whether an arrow could build the screen again. Otherwise it has one page.
+        """
         self._parts = parts
         self._blocks = blocks
         self._tables = tables
@@ -46,6 +50,9 @@ class PagedLists:
                 next_number += len(table.items)
         if self.is_thread:  # the first page has the newest comments
             self.items.reverse()
+        item_count = max(len(self.items), 1)
+        self._page_size = MAX_ITEMS_PER_PAGE if can_turn else item_count
+        self.page_count = ceil(item_count / self._page_size)
 
     def _build_row(self, item: Item) -> RenderedRow:
         if item not in self._rows:
@@ -62,33 +69,9 @@ class PagedLists:
             filled[index] = replace(self._blocks[index], rows=tuple(rows))
         return filled
 
-    def list_blocks(self, items: Sequence[Item]) -> Iterator[RenderedBlock]:
-        """Yield the screen's blocks, with only these items in its tables."""
-        filled = self._fill_tables(items)
+    def list_blocks(self, page: int) -> Iterator[RenderedBlock]:
+        """Yield the screen's blocks, with only the items of this page, counted from 0."""
+        start = page * self._page_size
+        filled = self._fill_tables(self.items[start : start + self._page_size])
         for index, block in enumerate(self._blocks):
             yield filled.get(index, block)
-
-    def ends_with_buttons(self) -> bool:
-        return has_buttons(self._build_row((self.items[-1][0], 0)))
-
-    def fits(self, items: Sequence[Item], max_lines: int) -> bool:
-        """Return whether these items, with their buttons, make a page of at most this height."""
-        if len(items) > MAX_ITEMS_PER_PAGE:
-            return False
-        return measure_lists(list(self._fill_tables(items).values())) <= max_lines
-
-    def split(self, max_lines: int, start: int) -> list[range]:
-        """Return the positions on each page, at least as far as the one that begins at `start`.
-
-        An item that is too tall by itself gets a page of its own.
-        """
-        pages = [range(1)]
-        for position in range(1, len(self.items)):
-            first = pages[-1].start
-            if position != start and self.fits(self.items[first : position + 1], max_lines):
-                pages[-1] = range(first, position + 1)
-                continue
-            pages.append(range(position, position + 1))
-            if position > start and len(self.items) > MEASURED_ITEMS:
-                break
-        return pages

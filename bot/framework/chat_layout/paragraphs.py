@@ -7,16 +7,15 @@ from dataclasses import dataclass, replace
 
 from bot.framework.block_text import bold, figure_text, list_lines
 from bot.framework.chat_layout.lists import has_buttons, list_text
-from bot.framework.chat_layout.sizes import count_lines
-from bot.framework.i18n import escape_user_text
+from bot.framework.i18n import escape_user_text, html_to_plain_text
 from bot.framework.rendered import RenderedBlock, RenderedButton
 from bot.framework.screen import Look, Placement
 from bot.lib.parsing.text import join_filled
 
 BAR_CHARS = 8
 """The length of a bar that is drawn with characters."""
-_MAX_OPENING_LINES = 2
-"""The longest news that is set in bold, and the longest summary that stays in view."""
+_MAX_NEWS_CHARS = 76
+"""A longer text above a title is an explanation, and is not set in bold."""
 
 
 @dataclass(frozen=True)
@@ -26,8 +25,6 @@ class Paragraph:
     is_quoted: bool = False
     is_attached: bool = False
     """Whether it follows the one before without an empty line."""
-    has_buttons: bool = False
-    """Whether it is a list that the keyboard refers to, and so the last thing to be folded."""
 
 
 def list_paragraphs(blocks: Sequence[RenderedBlock]) -> list[Paragraph]:
@@ -51,7 +48,6 @@ def list_paragraphs(blocks: Sequence[RenderedBlock]) -> list[Paragraph]:
                 _place(block),
                 is_quoted=block.is_quoted or block.kind == "email",
                 is_attached=is_after_bare_title and not caption and _continues_title(block),
-                has_buttons=any(map(has_buttons, block.rows)),
             )
             paragraphs.append(paragraph)
             is_after_bare_title = is_heading and "\n" not in html
@@ -67,20 +63,15 @@ def _continues_title(block: RenderedBlock) -> bool:
 
 def _open_with(heading: RenderedBlock, above: Sequence[Paragraph]) -> list[Paragraph]:
     """Put a new thing's title in bold above its facts, or news in bold above the title."""
-    opening = [replace(paragraph, placement=Placement.UNFOLDED) for paragraph in above]
+    opening = [replace(paragraph, placement=Placement.ORDINARY) for paragraph in above]
     if heading.is_excerpt:
         return [replace(news, html=bold(news.html)) for news in opening[:1]] + opening[1:]
-    facts = _list_facts(heading)
-    summary = []
-    if count_lines(heading.text) > _MAX_OPENING_LINES:
-        summary.append(Paragraph(heading.text, heading.placement or Placement.FOLDED))
-    else:
-        facts = _join_lines(facts, heading.text)
-    if len(opening) == 1 and count_lines(opening[0].html) <= _MAX_OPENING_LINES:
+    facts = _join_lines(_list_facts(heading), heading.text)
+    if len(opening) == 1 and len(html_to_plain_text(opening[0].html)) <= _MAX_NEWS_CHARS:
         html = f"{bold(opening.pop().html)}\n{heading.html}\n\n{facts}".rstrip("\n")
     else:
         html = _join_lines(bold(heading.html), facts)
-    return [*opening, Paragraph(html, Placement.UNFOLDED), *summary]
+    return [*opening, Paragraph(html)]
 
 
 def _list_facts(heading: RenderedBlock) -> str:
@@ -93,7 +84,7 @@ def _place(block: RenderedBlock) -> str:
     if block.placement:
         return block.placement
     if block.kind == "callout" or block.look == Look.CLAUSES:
-        return Placement.UNFOLDED
+        return Placement.ORDINARY
     if block.is_aside and not any(map(has_buttons, block.rows)):
         return Placement.FOLDED
     return Placement.ORDINARY
@@ -161,7 +152,7 @@ def describe_options(
             label = escape_user_text(button.label.removesuffix("."))
             hints.append(f"<b>{label}.</b> {escape_user_text(button.hint)}")
     return [
-        Paragraph(_join_lines(*numbered), Placement.UNFOLDED),
+        Paragraph(_join_lines(*numbered)),
         Paragraph(_join_lines(*hints), Placement.FOLDED),
     ]
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import groupby
 from operator import attrgetter
 
 from bot.framework.chat_layout.paragraphs import Paragraph
-from bot.framework.chat_layout.sizes import FOLD_LINES, count_lines
 from bot.framework.screen import Placement
 from bot.lib.vocabulary.typography import WORDS_BEFORE_NO_BREAK_SPACE
 
@@ -23,43 +23,19 @@ _NO_BREAK_PLACE = re.compile(
 )
 
 
-def fit_text(paragraphs: Sequence[Paragraph], max_lines: int, fold_caption: str) -> str:
-    """Return the HTML, with further paragraphs folded from the end while it is too tall.
-
-    The first paragraph and those that people answer for are never folded: height gives way.
-    `fold_caption` opens a fold that has no bold beginning of its own.
-    """
-    paragraphs = [each for each in paragraphs if each.html]
-    foldable = []
-    for index in range(len(paragraphs) - 1, 0, -1):
-        if paragraphs[index].placement == Placement.ORDINARY:
-            foldable.append(index)
-    foldable.sort(key=lambda index: paragraphs[index].has_buttons)
-
-    html = _write(paragraphs, fold_caption)
-    for index in foldable:
-        if count_lines(html) <= max_lines:
-            return html
-        paragraphs[index] = replace(paragraphs[index], placement=Placement.FOLDED)
-        shorter = _write(paragraphs, fold_caption)
-        if paragraphs[index].has_buttons and count_lines(shorter) > max_lines:
-            return html  # it scrolls anyway, so the numbers may as well be explained
-        html = min(html, shorter, key=count_lines)
-    if count_lines(html) <= max_lines:
-        return html
-    return _fold_main_figures(paragraphs, max_lines, fold_caption) or html
-
-
-def _fold_main_figures(paragraphs: Sequence[Paragraph], max_lines: int, fold_caption: str) -> str:
-    """Return the HTML with as few of them folded as make it fit; "" if it scrolls anyway."""
-    paragraphs = list(paragraphs)
-    for index in range(len(paragraphs) - 1, 0, -1):
-        if paragraphs[index].placement == Placement.FOLDED_LAST:
-            paragraphs[index] = replace(paragraphs[index], placement=Placement.FOLDED)
-            html = _write(paragraphs, fold_caption)
-            if count_lines(html) <= max_lines:
-                return html
-    return ""
+def write_text(paragraphs: Sequence[Paragraph], fold_caption: str) -> str:
+    """Return the HTML. `fold_caption` opens a fold that has no bold beginning of its own."""
+    by_placement: dict[str, list[Paragraph]] = defaultdict(list)
+    for paragraph in filter(attrgetter("html"), paragraphs):
+        by_placement[paragraph.placement].append(paragraph)
+    body = by_placement[Placement.ORDINARY]
+    if folded := _join(by_placement[Placement.FOLDED]):
+        folded = _QUOTATION_TAG.sub("", folded)  # Telegram nests no quotations
+        if not folded.startswith("<b>"):
+            folded = f"<b>{fold_caption}</b>\n{folded}"
+        body.append(Paragraph(f"<blockquote expandable>{folded}</blockquote>"))
+    body += by_placement[Placement.CLOSING]
+    return _SPACE_AROUND_QUOTATION.sub("\n", _join(_join_quotations(body)))
 
 
 def _join_quotations(paragraphs: Sequence[Paragraph]) -> list[Paragraph]:
@@ -72,19 +48,6 @@ def _join_quotations(paragraphs: Sequence[Paragraph]) -> list[Paragraph]:
         else:
             joined += neighbours
     return joined
-
-
-def _write(paragraphs: Sequence[Paragraph], fold_caption: str) -> str:
-    body = [each for each in paragraphs if each.placement != Placement.CLOSING]
-    closing = [each for each in paragraphs if each.placement == Placement.CLOSING]
-    folded = _join([each for each in body if each.placement == Placement.FOLDED])
-    if count_lines(folded) >= FOLD_LINES:  # anything shorter takes less room in view
-        folded = _QUOTATION_TAG.sub("", folded)  # Telegram nests no quotations
-        if not folded.startswith("<b>"):
-            folded = f"<b>{fold_caption}</b>\n{folded}"
-        body = [each for each in body if each.placement != Placement.FOLDED]
-        body.append(Paragraph(f"<blockquote expandable>{folded}</blockquote>"))
-    return _SPACE_AROUND_QUOTATION.sub("\n", _join(_join_quotations([*body, *closing])))
 
 
 def _join(paragraphs: Sequence[Paragraph]) -> str:

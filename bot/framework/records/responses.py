@@ -45,7 +45,6 @@ from bot.framework.screen import (
     Facts,
     Figure,
     Figures,
-    FoldedLast,
     Heading,
     Icon,
     Linkified,
@@ -513,7 +512,7 @@ def with_progress(
     in_group = Facts({"record-in-group": posts})
     return card.append(
         NotInChat(Aside(caption, Figures(figures, as_bars=True), in_group)),
-        ChatOnly(FoldedLast(Figures(bars))),
+        ChatOnly(Figures(bars)),
     )
 
 

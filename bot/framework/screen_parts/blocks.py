@@ -171,10 +171,7 @@ class Placement(StrEnum):
     """Where a chat message has a block."""
 
     ORDINARY = ""
-    """In view, unless the message would be taller than a phone."""
     FOLDED = "folded"
-    FOLDED_LAST = "folded last"
-    UNFOLDED = "unfolded"
     CLOSING = "closing"
 
 
@@ -199,26 +196,22 @@ class Aside(Group):
     """
 
 
+class Sidebar(Aside):
+    """An `Aside` that is no mere background, such as a warning. A chat shows it in place."""
+
+
 class Folded(Group):
-    """What a chat puts into the message's one expandable quotation. Open it with a caption."""
+    """Background, for a chat message's one expandable quotation. Open it with a caption."""
 
     PLACEMENT = Placement.FOLDED
 
 
-class FoldedLast(Group):
-    """Main figures. A chat folds them after other blocks, and only if the message then fits."""
-
-    PLACEMENT = Placement.FOLDED_LAST
-
-
 class Unfolded(Group):
-    """What people answer for, such as an announcement or a warning. A chat never folds it."""
-
-    PLACEMENT = Placement.UNFOLDED
+    """A plain group, whose blocks stay where they are."""
 
 
 class Closing(Group):
-    """A prompt or a receipt, which a chat puts last, next to the buttons, and never folds."""
+    """A prompt or a receipt, which a chat puts last, next to the buttons."""
 
     PLACEMENT = Placement.CLOSING
 
@@ -305,7 +298,7 @@ def select_for_chat(blocks: Sequence[Block]) -> Iterator[Block]:
         match block:
             case NotInChat():
                 continue
-            case ChatOnly():
+            case ChatOnly() | Sidebar():
                 yield from select_for_chat(block.blocks)
             case Group():
                 yield type(block)(*select_for_chat(block.blocks))

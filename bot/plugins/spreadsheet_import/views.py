@@ -24,7 +24,6 @@ from bot.framework.screen import (
     Figure,
     Figures,
     Folded,
-    FoldedLast,
     Heading,
     NotInChat,
     Row,
@@ -193,7 +192,7 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     if pending.file or split_table(join_messages(pending.messages)):  # plain lines have no columns
         meanings, samples = _describe_layout(parsed, column_views.describe_sources(plan.columns))
         blocks.append(meanings)
-    blocks.append(FoldedLast(_drop_zeros(figures)))
+    blocks.append(_drop_zeros(figures))
     if warnings := _list_warnings(plan):
         blocks.append(Callout("warning", Text("import-warnings"), text=lines(*warnings)))
     if callout := column_views.new_columns_callout(plan.columns, import_without):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.plugins.spreadsheet_import.callbacks import AddLeftOutRow, ConfirmImport
+from bot.plugins.spreadsheet_import.callbacks import AddLeftOutRow
 from tests.plugins.spreadsheet_import.steps import import_list, make_xlsx, upload_spreadsheet
 from tests.support.crawl.cluster import PARTICIPANTS, Cluster, Stage
 from tests.support.crawl.rights import (
@@ -44,7 +44,7 @@ STATES = (
 OBJECTS = {
     "import": "SELECT id FROM imports",
 }
-ANSWER_BUTTONS = [ConfirmImport]  # it stands under what was understood of a table
+
 
 SECRETS = {
     "UploadedRow": {Role.ORGANISER},  # a list is its sender's until it is imported

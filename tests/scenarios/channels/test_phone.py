@@ -11,7 +11,6 @@ from bot.channels.web.markup import to_page_html
 from bot.features.assembly.callbacks import ShowBallot
 from bot.features.bodies.callbacks import NewBody
 from bot.features.people.callbacks import ShowOrganisation
-from bot.framework.chat_layout.sizes import LINES_PER_KEYBOARD_ROW, MAX_LINES, count_lines
 from bot.framework.i18n import Language
 from bot.framework.screen import Deadline, Text, screen
 from bot.sandbox.telegram.models import Json
@@ -52,7 +51,7 @@ async def test_menu_shows_the_four_jobs_at_once(world: World, person: int) -> No
     await add_voters(world, 1, 2, 3)
     await compose_vote(world)  # the organiser's menu also offers this draft and the next step
 
-    menu = await world.says(person, "/menu")
+    await world.says(person, "/menu")
 
     assert {
         ru("menu-meetings"),
@@ -60,8 +59,6 @@ async def test_menu_shows_the_four_jobs_at_once(world: World, person: int) -> No
         ru("menu-roadmap"),
         ru("menu-participants"),
     } <= {*world.labels(person)}
-    keyboard_lines = LINES_PER_KEYBOARD_ROW * len(keyboard(world, person))
-    assert count_lines(menu) + keyboard_lines <= MAX_LINES
 
 
 async def send_ballot(world: World, options: Sequence[str]) -> str:

@@ -12,7 +12,6 @@ from collections.abc import Callable, Iterator
 from graphlib import TopologicalSorter
 from sqlite3 import Connection
 
-from bot.framework.chat_layout.pages import MEASURED_ITEMS
 from bot.runtime.inbound.reply import Reply
 from tests.support.crawl.cluster import Cluster, ignore_journal_mismatches
 from tests.support.plugins import collect_items
@@ -22,6 +21,8 @@ Send = Callable[[], Reply | None]
 
 _ID_STEP = 1000
 """Copy n of a row has the original's id plus n times this."""
+_FULL_PAGE_COPIES = 30
+"""So many copies of one row fill a page, in the chat and on the website."""
 _PERSON_COLUMNS = {
     "people": "id",
     "identities": "person_id",
@@ -63,8 +64,8 @@ class GrowthCheck:
         if not self._count_enlarged(send, copies=1) - counts:
             return
         # A list may load the rows of one page one by one, so compare clusters whose pages are full.
-        smaller = self._count_enlarged(send, copies=MEASURED_ITEMS)
-        extra = self._count_enlarged(send, copies=MEASURED_ITEMS + 1) - smaller
+        smaller = self._count_enlarged(send, copies=_FULL_PAGE_COPIES)
+        extra = self._count_enlarged(send, copies=_FULL_PAGE_COPIES + 1) - smaller
         # A request that is journalled for each organisation is that many actions. So is one that
         # tells the news of each copy's own milestone.
         if extra and _ONCE_PER_ACTION.isdisjoint(extra):

@@ -9,7 +9,6 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.framework.callbacks import Callback, CallbackCodec, ShowMoreButtons, ShowPage
-from bot.framework.chat_layout.sizes import FOLD
 from bot.framework.chat_layout.text import add_no_break_spaces
 from bot.framework.i18n import Language, Translator
 from bot.framework.rendered import RenderedScreen
@@ -33,14 +32,14 @@ from bot.framework.screen import (
     Row,
     Screen,
     ShortTime,
+    Sidebar,
     Status,
     Table,
     Text,
-    Unfolded,
     by_channel,
     screen,
 )
-from tests.support.button_checks import find_misfits, measure_height
+from tests.support.button_checks import find_misfits
 from tests.support.labels import en
 
 
@@ -116,7 +115,7 @@ def visit_all_parts(shown: Screen) -> list[RenderedScreen]:
 @pytest.mark.parametrize(
     ("items", "buttons_count"), [(0, 20), (2, 7), (5, 0), (6, 1), (11, 4), (45, 2)]
 )
-def test_any_screen_fits_a_phone_and_every_button_can_be_reached(
+def test_any_keyboard_fits_a_phone_and_every_button_can_be_reached(
     title: str, kind: ButtonKind, items: int, buttons_count: int
 ) -> None:
     kinds = [*[kind] * buttons_count, ButtonKind.BACK]
@@ -129,8 +128,6 @@ def test_any_screen_fits_a_phone_and_every_button_can_be_reached(
     parts = visit_all_parts(screen(Heading("List"), table, buttons=buttons, source=Open(0)))
 
     assert [misfit for part in parts for misfit in find_misfits(part)] == []
-    if kind is not ButtonKind.OPTION:
-        assert max(map(measure_height, parts)) <= 29
     reached = {each.data for part in parts for row in part.buttons for each in row}
     assert reached >= {RENDERER.codec.encode(Open(index)) for index in range(items + len(kinds))}
 
@@ -180,20 +177,12 @@ def test_numbers_run_on_through_tables_and_pages_in_even_rows() -> None:
     assert rows(render(lists, start=70)) == [["11", "12", "13", "14"], ["15", "16", "17"], ["←"]]
 
 
-def test_the_arrow_skips_no_item_after_a_page_that_a_receipt_has_shortened() -> None:
-    whole = screen(Heading("List"), links(*["x" * 70] * 20), source=Open(0))
-    first = render(whole.prepend(words("Saved. " * 20)))
-    assert len(labels(first)) < len(labels(render(whole)))
-    second = render(whole, start=RENDERER.codec.decode(first.buttons[-1][-1].data).first_item)
-    assert int(labels(second)[0]) == int(labels(first)[-2]) + 1
-
-
-def test_marks_move_no_item_to_another_page() -> None:
-    def list_with(mark: str) -> Screen:
-        row = Row("x" * 70, link=Open(0), status=mark, is_chosen=bool(mark))
-        return screen(Heading("Who?"), Table(range(20), lambda _: row), source=Open(0))
-
-    assert rows(render(list_with(""))) == rows(render(list_with("online")))
+def test_a_page_has_ten_items_however_long_they_are() -> None:
+    shown = screen(words("Saved. " * 20), Heading("List"), links(*["x" * 500] * 45), source=Open(0))
+    assert labels(render(shown)) == [*map(str, range(1, 11)), "→"]
+    assert render(shown).html.count("x" * 500) == 10
+    assert labels(render(shown, start=17))[0] == "11"
+    assert render(shown, start=17).html.split()[-4:] == ["Page", "2", "of", "5"]
 
 
 def test_news_is_bold_above_the_title() -> None:
@@ -201,30 +190,30 @@ def test_news_is_bold_above_the_title() -> None:
     assert render(shown).html == "🗓️ <b>Moved</b>\nAssembly"
 
 
-def test_a_tall_screen_folds_from_the_end_into_one_fold_above_the_prompt() -> None:
-    blocks = [words("first " * 60), Quoted(words("second " * 99)), Aside(words("background"))]
-    rendered = render(screen(Heading("Title"), Closing(words("Agreed?")), *blocks))
-    before, after = FOLD.split(rendered.html)
-    assert set(before.split()) == {"<b>Title</b>", "first"}
-    assert after == "\nAgreed?"
-    assert rendered.html.count("<blockquote") == 1
-    assert rendered.html.count("second") == 99
+def test_background_makes_one_fold_above_the_prompt() -> None:
+    blocks = [Folded(Quoted(words("terms"))), words("news"), Aside(words("background"))]
+    assert render(screen(Heading("Title"), Closing(words("Agreed?")), *blocks)).html == (
+        "<b>Title</b>\n\nnews\n"
+        "<blockquote expandable><b>Details</b>\nterms\n\nbackground</blockquote>\nAgreed?"
+    )
 
 
-def test_what_people_answer_for_is_never_folded() -> None:
+def test_nothing_else_is_folded_however_long() -> None:
     long = "word " * 300
-    shown = screen(Heading(long), Unfolded(words(long)), Aside(Callout("warning", long)))
-    assert FOLD.sub("", render(shown).html).count("word") == 900
+    blocks = [Heading(long, summary=long), Sidebar(words(long)), Aside(Callout("warning", long))]
+    html = render(screen(*blocks, words(long))).html
+    assert "expandable" not in html
+    assert html.count("word") == 1500
 
 
 def test_each_channel_gets_its_own_blocks_words_and_buttons() -> None:
     shown = screen(
-        Folded(ChatOnly(words("chat")), NotInChat(words("page")), words("both")),
+        Closing(ChatOnly(words("chat")), NotInChat(words("page")), words("both")),
         by_channel(chat="short"),
         buttons=[button("a").chat_only(), button("b").not_in_chat()],
     )
     page = RENDERER.render_page(shown, Language.EN)
-    assert render(shown).html.split() == ["chat", "both", "short"]
+    assert render(shown).html.split() == ["short", "chat", "both"]
     assert labels(render(shown)) == ["a"]
     assert [block.html for block in page.blocks] == ["page", "both"]
     assert [action.label for action in page.actions] == ["b"]

@@ -128,14 +128,11 @@ def result_screen(request: Request, item: AgendaItem, ballot: Ballot) -> Screen:
     outcome = count(request, ballot)
     others = [each for each in (*state.ballots, *state.ballots_left_open) if each.id != ballot.id]
     words = status_and_terms.mark_if_procedural(ballot, show_question(ballot.question))
-    numbers: Block = chat_numbers(ballot, outcome)
-    if ballot.is_for_or_against:  # the bars of many options may have to be folded
-        numbers = Unfolded(numbers)
     blocks = (
         Heading(chat_verdict(ballot, outcome)),
         Unfolded(lines(words, status_and_terms.round_note(request, ballot))),
         Unfolded(lines(verdict_callout(ballot, outcome).quote) if ballot.options else None),
-        numbers,
+        chat_numbers(ballot, outcome),
         Unfolded(Text.of("as-is", text=joined(_position(state), item.title))),
         Table(others, ballot_row, caption=Text("item-ballots")),
     )

@@ -34,7 +34,7 @@ from bot.framework.screen import (
     Button,
     ChatOnly,
     Figure,
-    FoldedLast,
+    Group,
     NotInChat,
     Options,
     Screen,
@@ -136,7 +136,7 @@ def _describe_own_seats(own_seats: Sequence[Seat], stage: Stage) -> Text | None:
     return lines(*sentences)
 
 
-def turnout(request: Request, meeting: Meeting) -> FoldedLast:
+def turnout(request: Request, meeting: Meeting) -> Group:
     """Return the quorum's meter. Those who run a coming meeting also get the other answers."""
     quorum = count_quorum(request, meeting)
     voters = []
@@ -149,7 +149,7 @@ def turnout(request: Request, meeting: Meeting) -> FoldedLast:
     if silent_count := answers.count(None):
         figures.append(Figure(Text("rsvp-silent"), silent_count))
     bar = quorum_bar(quorum, views.count_rsvps([seat for seat in voters if seat.rsvp]))
-    return FoldedLast(NotInChat(quorum_figures(quorum, *figures)), ChatOnly(bar))
+    return Group(NotInChat(quorum_figures(quorum, *figures)), ChatOnly(bar))
 
 
 def list_answers(context: Context, meeting: Meeting) -> list[tuple[Audience, GivenAnswer]]:

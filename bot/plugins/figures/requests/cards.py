@@ -15,7 +15,6 @@ from bot.framework.records.cards import card
 from bot.framework.records.models import Response
 from bot.framework.request import Request
 from bot.framework.screen import (
-    Aside,
     Block,
     Button,
     Callout,
@@ -33,9 +32,9 @@ from bot.framework.screen import (
     Row,
     Screen,
     Section,
+    Sidebar,
     Table,
     Text,
-    Unfolded,
     Value,
     joined,
     lines,
@@ -87,7 +86,7 @@ def request_card(request: Request, figure_request: FigureRequest) -> Screen:
         blocks[0] = Folded(blocks[0])
         blocks += _staff_blocks(request, figure_request, all_responses)
         promised = _promises(figure_request, PROMISES_FOR_STAFF)
-        blocks.append(Aside(Heading(Text("figures-promised")), Unfolded(promised)))
+        blocks.append(Sidebar(Heading(Text("figures-promised")), promised))
         return card(request, figure_request, *blocks, heading=heading)
 
     if not own_blocks:
@@ -98,7 +97,7 @@ def request_card(request: Request, figure_request: FigureRequest) -> Screen:
     else:
         blocks.append(views.asked_table(figure_request))
     blocks.append(
-        Aside(Heading(Text("figures-who-sees")), Text("figures-confidential"), Unfolded(promises))
+        Sidebar(Heading(Text("figures-who-sees")), Text("figures-confidential"), promises)
     )
     return card(request, figure_request, *blocks, heading=heading)
 

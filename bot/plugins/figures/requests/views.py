@@ -14,13 +14,13 @@ from bot.framework.screen import (
     Button,
     Heading,
     Linkified,
+    Look,
     Marker,
     Row,
     Screen,
     Status,
     Table,
     Text,
-    Unfolded,
     lines,
     screen,
 )
@@ -60,13 +60,14 @@ def covering_text(figure_request: FigureRequest) -> Text | None:
     return Text.of("as-is", text=Linkified(figure_request.text))
 
 
-def asked_table(figure_request: FigureRequest) -> Unfolded:
-    """List what is asked for, and how each answer will be printed."""
+def asked_table(figure_request: FigureRequest) -> Table[AskedColumn]:
+    """List what is asked for, and how each answer will be printed. A chat has no pages of it."""
 
     def to_row(asked: AskedColumn) -> Row:
         return Row(question_label(asked), [PROMISES[asked.printing]])
 
-    return Unfolded(Table(figure_request.asked_columns, to_row, caption=Text("figures-asked")))
+    table = Table(figure_request.asked_columns, to_row, caption=Text("figures-asked"))
+    return replace(table, in_chat=replace(table, look=Look.CLAUSES))
 
 
 def notice(context: Context, figure_request: FigureRequest) -> Screen:

@@ -8,7 +8,6 @@ from unittest.mock import patch
 import pytest
 
 from bot.features.people.models import ListingRole, OrganisationStatus
-from bot.framework.chat_layout.sizes import MAX_LINES
 from bot.framework.records.callbacks import ShowHistory
 from bot.plugins.cooperation import callbacks, exports, services
 from tests.plugins.cooperation.steps import (
@@ -365,12 +364,10 @@ async def test_emailed_buttons_of_the_survey_open_pages_that_offer_them(tmp_path
         await check_buttons_of_latest_email(world)
 
 
-async def test_card_fits_a_phone_and_gives_the_answer_once(cluster: World) -> None:
+async def test_card_gives_the_answer_once(cluster: World) -> None:
     await propose(cluster)
     await press(cluster, ORGANISER, callbacks.ShowLink(1))
-    assert cluster.height(ORGANISER) <= MAX_LINES
 
     card = await cluster.presses(ORGANISER, ru("link-dispute"), CUSTOMER_NAME)
 
     assert card.count("считает сведения неверными") == 1
-    assert cluster.height(ORGANISER) <= MAX_LINES

@@ -216,17 +216,19 @@ async def test_reminder_counts_the_comments_and_leads_to_them(cluster: World):
     assert WORDS in await cluster.presses(SECOND, ru("discussion-start"))
 
 
-async def test_long_thread_opens_at_its_end_and_every_page_fits_a_message(cluster: World):
+async def test_long_thread_opens_at_its_end_and_a_long_page_is_not_cut(
+    cluster: World,
+):
     texts = [f"Довод {number}: " + "я" * length for number, length in enumerate([980, 390] * 6)]
     await add_comments(cluster, FIRST, texts)
-    pages = [await press(cluster, SECOND, ShowDiscussion(BALLOT))]
-    while ru("page-earlier-arrow") in cluster.labels(SECOND):
-        pages.append(await cluster.presses(SECOND, ru("page-earlier-arrow")))
+    await press(cluster, SECOND, ShowDiscussion(BALLOT))
+    page = "\n".join(message["text"] for message in cluster.messages(SECOND))
 
-    assert ru("page-position", page=1, total=len(pages)) in pages[-1]
-    assert texts[-1] in pages[0]
-    assert all(sum(text in page for page in pages) == 1 for text in texts)
-    assert all(page.startswith(ru("discussion")) for page in pages)
+    assert len(cluster.screen(SECOND)) < sum(map(len, texts[2:]))
+    assert [page.count(text) for text in texts] == [0, 0, *[1] * 10]
+    oldest = await cluster.presses(SECOND, ru("page-earlier-arrow"))
+    assert ru("page-position", page=1, total=2) in oldest
+    assert [text for text in texts if text in oldest] == texts[:2]
 
 
 async def test_page_publishes_at_once_and_loses_no_refused_text(cluster: World):

@@ -35,7 +35,6 @@ async def test_a_double_tap_imports_once_and_adds_no_message(world: World) -> No
     await register_organisers(world)
     await upload_spreadsheet(world, SHEET)
     assert f"{NAME} 103" in world.screen(ORGANISER)
-    assert NAME not in world.unfolded(ORGANISER)
     message_id = world.messages(ORGANISER)[-1]["message_id"]
     for _ in range(2):
         press_label(world.telegram, ORGANISER, message_id, ru("import-confirm"))

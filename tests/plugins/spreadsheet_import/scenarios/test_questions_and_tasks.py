@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from bot.framework.chat_layout.sizes import LINES_PER_KEYBOARD_ROW, MAX_LINES, count_lines
 from tests.plugins.spreadsheet_import.steps import (
     import_list,
     make_xlsx,
@@ -179,10 +178,9 @@ async def test_a_stranger_with_a_copied_number_is_not_listed(cluster: World) -> 
 
 async def test_it_is_clear_which_organisation_a_button_is_about(cluster: World) -> None:
     await import_list(cluster, "Альфа\nДента")
-    first_page = await paste_list(cluster, "НПО Альфа\nНПО Дента")
-    assert "НПО Альфа" in cluster.unfolded(ORGANISER)
-    assert "НПО Дента" not in first_page
-    assert "Это другая" in cluster.labels(ORGANISER)
+    await paste_list(cluster, "НПО Альфа\nНПО Дента")
+    answers = [label for label in cluster.labels(ORGANISER) if label.startswith("Это другая")]
+    assert answers == ["Это другая: НПО Альфа (строка 1)", "Это другая: НПО Дента (строка 2)"]
     assert not any("Строка" in label for label in cluster.labels(ORGANISER))
 
 
@@ -215,7 +213,7 @@ async def test_the_first_page_warns_of_each_doubt_once(cluster: World) -> None:
     assert "Адресов с несколькими именами: 1" in first_page
 
 
-async def test_only_warnings_and_questions_make_a_preview_scroll(cluster: World) -> None:
+async def test_a_preview_folds_no_meaning_warning_or_question(cluster: World) -> None:
     headings = ("№", "Организация", "ИНН", "ФИО", "Должность", "Телефон", "Почта", "Адрес")
     rows = [("", "Промышленность", "", "", "", "", "", "")]
     names = ["Орлова Анна", "Петров Иван", "Лосев Глеб", "Ким Олег", "Сомов Пётр"]
@@ -227,13 +225,8 @@ async def test_only_warnings_and_questions_make_a_preview_scroll(cluster: World)
 
     shown = cluster.unfolded(ORGANISER)
     assert shown.count(" → ") == len(headings)
-    doubts = shown[shown.index(ru("import-warnings")) : shown.index("Страница")].strip()
-    assert ru("import-is-subheading") in doubts
-    assert ru("import-is-shared") in doubts
-    doubts_with_buttons = count_lines(doubts) + 2 * LINES_PER_KEYBOARD_ROW
-    assert cluster.height(ORGANISER) - doubts_with_buttons <= MAX_LINES
-    await cluster.presses(ORGANISER, "→")
-    assert cluster.height(ORGANISER) <= MAX_LINES
+    for key in ("import-warnings", "import-is-subheading", "import-is-shared"):
+        assert ru(key) in shown
 
 
 async def test_a_wide_sheet_shows_the_meaning_of_every_column(cluster: World) -> None:

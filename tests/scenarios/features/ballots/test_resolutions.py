@@ -103,7 +103,7 @@ async def test_resolutions_and_the_comparison_are_at_hand_and_lead_back(cluster:
     await send_legal_forms(cluster)
 
     assert ru("guide-resolution-fund") in await cluster.presses_keys(
-        ANNA, "ballot-details", "ballot-resolutions", "page-later-arrow"
+        ANNA, "ballot-details", "ballot-resolutions"
     )
     await cluster.presses_keys(ANNA, "ballot-to-card", "guide-compare-short")
     await cluster.presses_keys(ANNA, "ballot-to-card")

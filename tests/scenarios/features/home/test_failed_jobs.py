@@ -122,7 +122,7 @@ async def test_the_chat_shows_a_few_of_many_jobs_at_a_time_and_the_website_all(
     pages = [await press(cluster, ORGANISER, ShowStatus())]
     while "→" in cluster.labels(ORGANISER):
         pages.append(await cluster.presses(ORGANISER, "→"))
-    assert max(len(page.splitlines()) for page in pages) <= 25
+    assert len(pages) == 2
     assert ru("failed-job-close-poll") in pages[0]
     assert "".join(pages).count(ru("failed-job-remind-of-meeting")) == 10
     browser = await telegram_user_browser(cluster, ORGANISER)

@@ -591,14 +591,14 @@ async def test_resolutions_stand_in_the_order_in_which_they_were_taken(world: Wo
     assert re.search(order, "\n".join(await read_minutes(world, held)))
 
 
-async def test_folded_resolutions_do_not_stand_among_the_rejected(world: World, meeting: Meeting):
+async def test_long_resolutions_and_rejections_are_not_folded(world: World, meeting: Meeting):
     await vote_by_hands(world, meeting, "Купить томограф", "-------")
     await take_notes(world, meeting, 2, decided=f"{FEE}{', кто согласен' * 60}")
     await issue_minutes(world, meeting)
 
-    card = await open_minutes(world, meeting)
+    await open_minutes(world, meeting)
 
-    assert FEE not in world.unfolded(ORGANISER)
+    card = world.unfolded(ORGANISER)
     assert card.index(FEE) < card.index(ru("minutes-other-results"))
 
 

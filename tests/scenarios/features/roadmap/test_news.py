@@ -161,7 +161,7 @@ async def test_template_that_is_mended_at_once_tells_nobody_of_the_mistake(clust
     assert await list_messages_of_days(cluster, 3, OTHER) == [[]]
 
 
-async def test_roadmap_fits_a_phone_on_every_page(world: World) -> None:
+async def test_the_pages_of_the_roadmap_have_every_milestone(world: World) -> None:
     world.clock.current_time = ASSEMBLY_TIME
     await create_roadmap(world)
     await add_item(world, "Справка", EVERYBODY, "20.07.2016")
