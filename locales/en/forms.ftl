@@ -22,6 +22,11 @@ form-accept-suggestion = Yes, { $value }
 form-saved = Your answers have been saved as a draft.
 
 form-step = { $form } · step { $number } of { $total }
+form-hour = <b>{ $day }. At what time?</b>
+
+    { $hint }
+form-hour-hint = You can type “at 15” or “9:30”.
+form-hour-as-before = As before, { $time }
 form-review = Is everything right?
 form-what-to-change = <b>What should change?</b>
 form-review-question = <b>{ $question }</b>

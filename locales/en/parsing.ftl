@@ -110,10 +110,7 @@ date-clock = There is no such time: { $time }. Enter the day and time again: hou
 date-month = There is no month { $month }. Enter the day and month again, for example 05.07 (5 July).
 date-year = Check the year: { $year }. Enter the date again.
 
-date-time-missing = { $offer ->
-        [none] The time is missing: { $date }. Enter the day and time together.
-       *[other] The time is missing: { $date }. If you meant { $offer }, confirm; if not, enter the day and time together.
-    }
+date-time-missing = The time is missing: { $date }. Enter the day and time together.
 date-time-unneeded = { $offer ->
         [none] Only the day is needed here, not the time. Enter the day again.
        *[other] Only the day is needed here, not the time. If you meant { $offer }, confirm; if not, enter the day again.

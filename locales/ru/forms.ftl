@@ -22,6 +22,11 @@ form-accept-suggestion = Да, { $value }
 form-saved = Ваши ответы сохранены в черновике.
 
 form-step = { $form } · шаг { $number } из { $total }
+form-hour = <b>{ $day }. Во сколько?</b>
+
+    { $hint }
+form-hour-hint = Можно написать: «в 15» или «9:30».
+form-hour-as-before = Как было, { $time }
 form-review = Всё верно?
 form-what-to-change = <b>Что изменить?</b>
 form-review-question = <b>{ $question }</b>

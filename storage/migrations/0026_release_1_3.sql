@@ -53,6 +53,17 @@ UPDATE changes SET field = 'poll_dates'
 WHERE subject_type = 'poll' AND field = 'poll_options' AND subject_id IN (SELECT id FROM polls WHERE is_on_dates = 1);
 
 -- =============================================================================
+-- A meeting is asked who meets, and whether in a hall or online
+-- =============================================================================
+
+-- Its place or link may follow later. NULL for an absentee vote, and for an earlier meeting that has neither.
+ALTER TABLE meetings ADD COLUMN format TEXT CHECK (format IN ('hall', 'online', 'both'));
+UPDATE meetings SET format = CASE WHEN link IS NULL THEN 'hall' WHEN place IS NULL THEN 'online' ELSE 'both' END
+WHERE place IS NOT NULL OR link IS NOT NULL;
+
+UPDATE changes SET field = 'meeting_body' WHERE subject_type = 'meeting' AND field = 'body';
+
+-- =============================================================================
 -- The inbox
 -- =============================================================================
 

@@ -5,9 +5,10 @@ VALUES (:ref, :body_id, :is_remote, :title, :starts_at, :ends_at, '') RETURNING 
 
 -- name: update_meeting!
 -- Overwrite every column of a meeting that can change, apart from its real times.
-UPDATE meetings SET body_id = :body_id, title = :title, starts_at = :starts_at, ends_at = :ends_at, place = :place,
-    link = :link, files = :files, chair_id = :chair_id, secretary_id = :secretary_id, current_item_id = :current_item_id,
-    covering_text = :covering_text, called_at = :called_at, closed_at = :closed_at, quorum = :quorum, cancel_reason = :cancel_reason
+UPDATE meetings SET body_id = :body_id, title = :title, starts_at = :starts_at, ends_at = :ends_at, format = :format,
+    place = :place, link = :link, files = :files, chair_id = :chair_id, secretary_id = :secretary_id,
+    current_item_id = :current_item_id, covering_text = :covering_text, called_at = :called_at, closed_at = :closed_at,
+    quorum = :quorum, cancel_reason = :cancel_reason
 WHERE id = :id;
 
 -- name: update_meeting_real_times!

@@ -183,9 +183,13 @@ class ChatFlows:
     async def _call_a_meeting(self) -> None:
         content = self._content
         day = self._world.clock.now() + timedelta(days=1)
-        await self._from_menu("meeting-title", STAFF, "shortcut-meeting")
+        await self._from_menu("meeting-body", STAFF, "shortcut-meeting")
+        await self._press("meeting-title", STAFF, "body-assembly")
         await self._say("meeting-when", STAFF, content.meeting_title)
-        answers = (f"{day:%d.%m.%Y} 10:00", content.meeting_place, "\n".join(content.agenda))
+        await self._say("meeting-hour", STAFF, f"{day:%d.%m.%Y}")
+        await self._say("meeting-format", STAFF, "10:00")
+        await self._press("meeting-place", STAFF, "meeting-mode-hall")
+        answers = (content.meeting_place, "\n".join(content.agenda))
         await self._say("meeting-review", STAFF, *answers)
         await self._press("meeting-card", STAFF, "form-send-meeting")
         self._keep("invitation", MEMBER)

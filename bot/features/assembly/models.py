@@ -141,6 +141,14 @@ class Member:
 # Meetings
 
 
+class MeetingFormat(StrEnum):
+    """How people can attend a meeting."""
+
+    HALL = "hall"
+    ONLINE = "online"
+    BOTH = "both"
+
+
 class Stage(StrEnum):
     """Where a meeting or an absentee vote stands at a given moment."""
 
@@ -160,8 +168,11 @@ class Meeting:
     title: str
     starts_at: datetime
     ends_at: datetime
+    format: MeetingFormat | None = None
+    """None for an absentee vote, and for an old meeting that has neither a place nor a link."""
     place: str | None = None
     link: str | None = None
+    """The URL for joining, with the words around it, such as a passcode. Only invitees need it."""
     files: str = ""
     """The references of its files, separated by spaces."""
     covering_text: str = ""
@@ -187,6 +198,16 @@ class Meeting:
     @property
     def is_remote(self) -> bool:
         return False
+
+    @property
+    def lacks_place(self) -> bool:
+        """Whether it has a hall, which has yet to be named."""
+        return self.format in {MeetingFormat.HALL, MeetingFormat.BOTH} and not self.place
+
+    @property
+    def lacks_link(self) -> bool:
+        """Whether it can be joined online, by a link that has yet to be given."""
+        return self.format in {MeetingFormat.ONLINE, MeetingFormat.BOTH} and not self.link
 
     @property
     def held_at(self) -> datetime:

@@ -153,7 +153,9 @@ def _meeting_card(context: Context, meeting: Meeting) -> Screen:
         was_planned = Text.of("meeting-was-planned", at=meeting.starts_at)
         move = describe_untold_move(context, meeting)
         return screen(Heading(Text.of("meeting-cancelled-title", title=title)), was_planned, move)
-    place = _public(meeting.place) if meeting.place else Text("group-online")
+    place: Value = _public(meeting.place) if meeting.place else Text("group-online")
+    if meeting.lacks_place:
+        place = Text("meeting-place-later")
     meta = [Meta(Icon.CLOCK, Capitalised(period(context, meeting))), Meta(Icon.PLACE, place)]
     post = screen(
         Heading(title, meta=meta),

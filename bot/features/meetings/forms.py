@@ -3,25 +3,34 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from datetime import MAXYEAR, MINYEAR, UTC, datetime
 from typing import cast
-from urllib.parse import urlsplit
 from zoneinfo import ZoneInfo
 
-from bot.features.assembly.models import MEETING_START_KEY, Meeting
-from bot.features.bodies.forms import pick_body, picked_body_id
+from bot.features.assembly.models import MEETING_START_KEY, Meeting, MeetingFormat
+from bot.features.bodies.forms import ask_body, list_body_names, picked_body_id
 from bot.features.meetings import rules
 from bot.features.meetings.agenda.parser import decode_agenda, format_agenda
 from bot.features.meetings.agenda_question import AGENDA, AGENDA_QUESTION
 from bot.features.meetings.rules import GuestLine
+from bot.framework.dates import clock_time, local_day, weekday_and_time
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Tell, Widget
-from bot.framework.forms.questions import to_picked_id
+from bot.framework.forms.engine import (
+    Answers,
+    Draft,
+    Form,
+    ParseContext,
+    Question,
+    Suggestions,
+    Tell,
+    Widget,
+)
+from bot.framework.forms.questions import Condition, to_picked_id
 from bot.framework.request import Context, Request
-from bot.framework.screen import Linkified, Text
+from bot.framework.screen import Capitalised, Linkified, ShortDate, Text, Value, lines
 from bot.lib.parsing.datetimes import parse_period
 from bot.lib.parsing.phone_and_email import parse_email
 from bot.lib.parsing.text import (
@@ -33,16 +42,20 @@ from bot.lib.parsing.text import (
     strip_list_markers,
 )
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.meetings import SAME_TIME
 
 MAX_TITLE_CHARS = 200
 MAX_PLACE_CHARS = 300
+MAX_LINK_CHARS = 1000
+"""Enough for an invitation that is pasted from a video service."""
 MAX_GUEST_CHARS = 150
 MAX_GUEST_LIST_CHARS = 1500
 
 TITLE = "meeting_title"
-BODY = "body"
+BODY = "meeting_body"
 START = MEETING_START_KEY
 END = "meeting_until"
+FORMAT = "meeting_format"
 PLACE = "meeting_place"
 LINK = "meeting_link"
 FILES = "meeting_files"
@@ -51,16 +64,16 @@ SECRETARY = "meeting_secretary"
 GUESTS = "meeting_guests"
 COVERING_TEXT = "meeting_covering_text"
 
-_URL_WITHOUT_SCHEME = re.compile(r"(?:[\w-]+\.)+[^\W\d_]{2,}(?:[/?:]|$)")
-_URL_IN_TEXT = re.compile(r"(?i:https?://)\S+[^\s.,;)]|\b(?:[a-z\d-]+\.)+[a-z]{2,}/\S*[^\s.,;)]")
+_URL_WITHOUT_SCHEME = re.compile(r"(?<!\S)(?:[\w-]+\.)+[^\W\d_]{2,}(?=[/?:]\S|/?$)")
+_SAME_TIME = re.compile(rf",? (?:{SAME_TIME})", re.IGNORECASE)
 _ADDRESS = re.compile(r"[^\s,;<>()]*@[^\s,;<>()]*")
 
 
 def _parse_title(text: str) -> str:
     """Accept one line only: several usually mean an agenda pasted at the wrong step."""
-    lines = filled_lines(text)
-    if len(lines) > 1:
-        raise Refusal("meeting-title-lines", count=len(lines))
+    count = len(filled_lines(text))
+    if count > 1:
+        raise Refusal("meeting-title-lines", count=count)
     return name_parser(MAX_TITLE_CHARS)(text)
 
 
@@ -85,6 +98,7 @@ def _read_period(key: str, text: str, context: ParseContext) -> tuple[datetime, 
     if stored := _read_stored(text, context):
         return stored, None
     zone = cast("ZoneInfo", context.now.tzinfo)
+    text = _SAME_TIME.sub("", text)  # the hour is then asked, and the old one is offered
     return parse_period(text, context.now, zone, default_day=context.day_of(key))
 
 
@@ -121,29 +135,63 @@ def _parse_end(text: str, context: ParseContext) -> str:
 
 
 def _parse_link(text: str) -> str:
-    """Validate an HTTP(S) URL, adding "https://" if the scheme is missing."""
-    url = line_parser(MAX_PLACE_CHARS)(text)
-    if _URL_WITHOUT_SCHEME.match(url):
-        url = f"https://{url}"
-    with suppress(ValueError):
-        parts = urlsplit(url)
-        if parts.scheme.lower() in {"http", "https"} and parts.netloc and " " not in url:
-            return url
-    raise Refusal("meeting-link-shape")
+    """Accept an HTTP(S) URL with any words around it, adding "https://" if that is missing."""
+    link = paragraph_parser(MAX_LINK_CHARS)(text)
+    if not rules.URL.search(link):
+        link = _URL_WITHOUT_SCHEME.sub(r"https://\g<0>", link, count=1)
+    if not rules.URL.search(link):
+        raise Refusal("meeting-link-shape")
+    return link
 
 
-def _apply_place(text: str, context: ParseContext) -> dict[str, str]:
-    """Return the answers for a typed place, moving a link in it to the question LINK.
+def _former_key(key: str) -> str:
+    """Return the entry of a draft that keeps the place or the link while it is asked again."""
+    return f"former_{key}"
 
-    A chat asks for both in one message. A page has a field for each, so its place stays whole.
-    """
-    url = None if context.is_whole_answer else _URL_IN_TEXT.search(text)
-    if url is None:
-        return {PLACE: line_parser(MAX_PLACE_CHARS)(text)}
-    place = text.replace(url[0], "").replace("()", "").strip(" \n,;:—–-")
-    if place:
-        place = line_parser(MAX_PLACE_CHARS)(place)
-    return {PLACE: place, LINK: _parse_link(url[0])}
+
+def _apply_format(text: str, context: ParseContext) -> dict[str, str | None]:
+    """Return the answers that a chosen format changes: a chat goes on to the place and the link."""
+    answers: dict[str, str | None] = {FORMAT: _FORMAT_QUESTION.parse(text, context)}
+    if context.is_whole_answer:
+        return answers
+    for key in (PLACE, LINK):
+        answers[key] = None
+        if key in context.answers:
+            answers[_former_key(key)] = context.answers[key]
+    return answers
+
+
+def _has_hall(answers: Answers) -> bool:
+    return answers.get(FORMAT) in {MeetingFormat.HALL, MeetingFormat.BOTH}
+
+
+def _is_online(answers: Answers) -> bool:
+    return answers.get(FORMAT) in {MeetingFormat.ONLINE, MeetingFormat.BOTH}
+
+
+def _where_question(key: str, parse: Callable[[str], str], when: Condition) -> Question:
+    """Build the question about the place or the link, either of which can be said later."""
+
+    def suggest_former(answers: Answers) -> Suggestions:
+        former = answers.get(_former_key(key))
+        if not former or key in answers:
+            return Suggestions()
+        now = Text.of("form-current-line", value=Linkified(former))
+        return Suggestions(((Text("meeting-as-before"), former),), hint=now)
+
+    return replace(
+        questions.text_question(key, parse, when=when, optional=True),
+        display=Linkified,
+        skip_key="meeting-say-later",
+        suggest=suggest_former,
+        tell=Tell.ALWAYS,
+    )
+
+
+def _ask_for_hall(answers: Answers) -> Text:
+    if _is_online(answers):
+        return Text("meeting-ask-place-and-link")
+    return Text("question-meeting_place")
 
 
 def read_guests(text: str) -> list[GuestLine]:
@@ -188,17 +236,61 @@ def _pick_officer(key: str) -> Question:
     )
 
 
+def _echo(request: Request, draft: Draft) -> Value:
+    """Return who meets, when and how, as far as that was answered before the present step."""
+    keys = [question.key for question in MEETING_FORM.questions]
+    earlier_keys = keys[: keys.index(draft.step)]
+    answers = {key: draft.answers[key] for key in earlier_keys if key in draft.answers}
+    if not earlier_keys:
+        return Text("record-name-meeting")
+    echoed: list[Value] = [list_body_names(request)[picked_body_id(answers, BODY)]]
+    if START in answers:
+        echoed.append(_echo_start(request, draft.answers))
+    if FORMAT in answers:
+        echoed.append(Text.of("meeting-echo", answer=_FORMAT_ECHOES[answers[FORMAT]]))
+    return lines(*echoed)
+
+
+def _echo_start(request: Request, answers: Answers) -> Text:
+    starts_at = datetime.fromisoformat(answers[START])
+    if _read_end(answers) > request.now:
+        return Text.of("meeting-echo", answer=Capitalised(weekday_and_time(request, starts_at)))
+    day = local_day(request, starts_at)
+    time = clock_time(request, starts_at)
+    return Text.of("meeting-echo-past", day=ShortDate(day, "d MMMM"), year=str(day.year), time=time)
+
+
+def _read_end(answers: Answers) -> datetime:
+    """Return the end that was typed, or else the one that follows from the agenda so far."""
+    if answers.get(END):
+        return datetime.fromisoformat(answers[END])
+    agenda = decode_agenda(answers.get(AGENDA, ""))
+    return rules.default_end(datetime.fromisoformat(answers[START]), agenda)
+
+
+_FORMAT_ECHOES: dict[str, Text] = {
+    MeetingFormat.HALL: Text("meeting-mode-hall"),
+    MeetingFormat.ONLINE: Text("meeting-mode-online"),
+    MeetingFormat.BOTH: Text("meeting-hall-and-online"),
+}
+_FORMAT_QUESTION = replace(
+    questions.choice_question(FORMAT, tuple(map(str, MeetingFormat)), tell=Tell.ALWAYS),
+    label_prefix="meeting-mode",
+    display=lambda value: _FORMAT_ECHOES[value],
+)
+
 MEETING_FORM = Form(
     "meeting",
     (
+        ask_body(BODY, counts_voters=False),
         questions.text_question(TITLE, _parse_title),
-        pick_body(BODY),
         Question(
             START,
             _parse_start,
             widget=Widget.DATETIME,
             display=datetime.fromisoformat,
             parse_many=apply_start,
+            hour_hint_key="meeting-hour-hint",
             tell=Tell.ALWAYS,
         ),
         Question(
@@ -211,18 +303,12 @@ MEETING_FORM = Form(
             default="",
             tell=Tell.ALWAYS,
         ),
+        replace(_FORMAT_QUESTION, parse_many=_apply_format),
         replace(
-            questions.text_question(PLACE, line_parser(MAX_PLACE_CHARS), optional=True),
-            parse_many=_apply_place,
-            tell=Tell.ALWAYS,
+            _where_question(PLACE, line_parser(MAX_PLACE_CHARS), _has_hall),
+            chat_prompt=_ask_for_hall,
         ),
-        replace(
-            questions.text_question(LINK, _parse_link, optional=True),
-            widget=Widget.URL,
-            display=Linkified,
-            default="",
-            tell=Tell.ALWAYS,
-        ),
+        _where_question(LINK, _parse_link, _is_online),
         AGENDA_QUESTION,
         questions.files(FILES),
         _pick_officer(CHAIR),
@@ -234,7 +320,7 @@ MEETING_FORM = Form(
         ),
         questions.covering_text(COVERING_TEXT),
     ),
-    short_title=Text("record-name-meeting"),
+    echo=_echo,
 )
 
 
@@ -250,6 +336,7 @@ def to_answers(meeting: Meeting) -> Answers:
         TITLE: meeting.title,
         BODY: str(meeting.body_id),
         START: _to_stored(meeting.starts_at),
+        FORMAT: str(meeting.format or MeetingFormat.HALL),
         PLACE: meeting.place or "",
         LINK: meeting.link or "",
         FILES: meeting.files,
@@ -264,13 +351,13 @@ def related_answers(context: Context, meeting: Meeting) -> Answers:
 
     An end that was worked out from the agenda is left empty, so that it goes on following it.
     """
-    lines = rules.to_lines(context.store.agenda.list_for(meeting.id))
-    is_default = meeting.ends_at == rules.default_end(meeting.starts_at, lines)
+    agenda = rules.to_lines(context.store.agenda.list_for(meeting.id))
+    is_default = meeting.ends_at == rules.default_end(meeting.starts_at, agenda)
     end = "" if is_default else _to_stored(meeting.ends_at)
     guests = context.store.meetings.list_guests(meeting.id)
     return {
         END: end,
-        AGENDA: format_agenda(lines),
+        AGENDA: format_agenda(agenda),
         GUESTS: "\n".join(str(GuestLine(guest.name, guest.email)) for guest in guests),
     }
 
@@ -290,18 +377,18 @@ def copy_answers(context: Context, meeting: Meeting) -> Mapping[str, str]:
 def from_answers(answers: Answers, base: Meeting | None = None) -> Meeting:
     """Return `base` with these answers, or else a meeting that has neither an id nor a `ref`."""
     starts_at = datetime.fromisoformat(answers[START])
-    if answers[END]:
-        ends_at = datetime.fromisoformat(answers[END])
-    else:
-        ends_at = rules.default_end(starts_at, decode_agenda(answers[AGENDA]))
+    ends_at = _read_end(answers)
+    place = answers[PLACE] if _has_hall(answers) else ""
+    link = answers[LINK] if _is_online(answers) else ""
     return replace(
         base or Meeting(ref="", title="", starts_at=starts_at, ends_at=ends_at),
         title=answers[TITLE],
         body_id=picked_body_id(answers, BODY),
         starts_at=starts_at,
         ends_at=ends_at,
-        place=answers[PLACE] or None,
-        link=answers[LINK] or None,
+        format=MeetingFormat(answers[FORMAT]),
+        place=place or None,
+        link=link or None,
         files=answers[FILES],
         covering_text=answers.get(COVERING_TEXT, ""),
         chair_id=questions.picked_id(answers.get(CHAIR)),

@@ -6,15 +6,17 @@ from collections.abc import Iterator
 from typing import Annotated
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Body, Meeting
 from bot.features.assembly.operations.meetings import has_final_result
 from bot.features.assembly.policies import MEETING_POLICY, limiting_guest_id
+from bot.features.assembly.views import body_name
 from bot.features.home.views import menu_button
 from bot.features.meetings import forms, lists, papers, services, views
 from bot.features.meetings.action_items import handlers as action_item_handlers
 from bot.features.meetings.agenda import handlers as agenda_handlers
 from bot.features.meetings.agenda.overview import agenda_screen
-from bot.features.meetings.agenda_question import AGENDA, describe_lines
+from bot.features.meetings.agenda_question import AGENDA
 from bot.features.meetings.attendance import cards as attendance
 from bot.features.meetings.attendance import handlers as attendance_handlers
 from bot.features.meetings.attendance import replies
@@ -22,15 +24,16 @@ from bot.features.meetings.callbacks import ShowNextMeeting, ShowPastMeetings
 from bot.features.meetings.card import meeting_card, next_meeting_screen
 from bot.features.meetings.hall import handlers as hall_handlers
 from bot.features.meetings.hall import paper_count, tasks
-from bot.features.people.reachability import count_reached
-from bot.framework import sending_time
-from bot.framework.dates import local_day
+from bot.features.people.reachability import describe_audience, warn_of_unreached
+from bot.framework.dates import local_day, short_day
 from bot.framework.email_preview import EmailPreview
-from bot.framework.feature import CommandPlace, Feature, MenuSection, merge_features
+from bot.framework.feature import CommandPlace, Feature, MenuSection, Task, merge_features
 from bot.framework.forms.engine import Answers, Draft, ParseContext
+from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.permissions import Permission
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.declaration import (
     Editing,
     Messages,
@@ -45,20 +48,14 @@ from bot.framework.records.models import SearchEntry
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
-    Capitalised,
+    Button,
     Heading,
     Icon,
-    Linkified,
     Marker,
     Screen,
     Text,
-    Unfolded,
-    by_channel,
-    joined,
-    lines,
     screen,
 )
-from bot.lib.refusal import Refusal
 from bot.lib.reports.ical import CALENDAR_DOWNLOAD
 
 
@@ -196,40 +193,53 @@ def show_next_meeting(request: Request) -> Screen:
 # Calling a meeting
 
 
+_EDITS = (
+    {
+        forms.START: Text("meeting-edit-when"),
+        forms.FORMAT: Text("meeting-edit-where"),
+        AGENDA: Text("label-meeting_agenda"),
+    },
+    {forms.GUESTS: Text("label-meeting_guests"), forms.FILES: Text("label-meeting_files")},
+)
+
+
 def describe_calling(request: Request, answers: Answers) -> Review:
     """Quote the notice, and say who gets it, whom it will not reach, and whether it is late."""
     meeting = forms.from_answers(answers)
-    if meeting.ends_at <= request.now:
-        return Review(Text("meeting-review-past"), Text("meeting-preview-past"))
     body = request.store.bodies.get(meeting.body_id)
+    name = body_name(body)
+    if meeting.ends_at <= request.now:
+        question = Text.of("meeting-review-past", body=name)
+        return Review(question, Text("meeting-preview-past"), edits=_EDITS)
+
     member_ids = request.store.bodies.list_member_ids(body.id)
-    warnings = sending_time.warn_of_silence(request)
+    addressed = Text.of("meeting-review-body", body=name)
+    audience = describe_audience(request, addressed, len(member_ids), request.now)
+    voter_count = len(request.store.bodies.list_voter_ids(body.id))
+    quorum = quorum_needed(body.terms.quorum, voter_count)
+    warnings = warn_of_unreached(request, member_ids)
     if warning := _warn_of_short_notice(request, meeting):
-        warnings.append(warning)
-    quoted_keys = [forms.TITLE, forms.BODY, forms.START, forms.END, forms.PLACE, forms.LINK, AGENDA]
-    if meeting.secretary_id == request.actor.id:  # the default
-        quoted_keys.append(forms.SECRETARY)
-    when = Capitalised(views.short_period(request, meeting))
-    online = None
-    if meeting.link:
-        online = Text.of("meeting-review-online", link=Linkified(meeting.link))
-    count, unreached = count_reached(request, member_ids)
-    audience = joined(body.name, Text.of("meeting-preview", count=count))
+        warnings.insert(0, warning)
+    quoted_keys = answers.keys() - {forms.FILES, forms.GUESTS}
+    if len(answers[AGENDA]) > views.MAX_NOTICE_AGENDA_CHARS:
+        quoted_keys.remove(AGENDA)
+    day = short_day(request, local_day(request, meeting.starts_at))
     return Review(
-        Text("meeting-review"),
-        by_channel(chat=audience, elsewhere=lines(when, audience)),
-        quotation=[
-            Unfolded(Heading(meeting.title, summary=lines(when, meeting.place, online))),
-            lines(*describe_lines(answers[AGENDA])),
-        ],
+        Text.of("meeting-review", body=name, day=day),
+        Text.of("meeting-review-audience", audience=audience, quorum=quorum),
+        cards=commonest_notice,
+        edits=_EDITS,
         quoted_keys=quoted_keys,
-        warnings=[*warnings, *unreached],
+        warnings=warnings,
     )
 
 
 def _submit_label(request: Request, answers: Answers) -> Text:
-    if forms.from_answers(answers).ends_at <= request.now:
+    meeting = forms.from_answers(answers)
+    if meeting.ends_at <= request.now:
         return Text("meeting-record-past")
+    if count := len(request.store.bodies.list_member_ids(meeting.body_id)):
+        return Text.of("meeting-invite", count=count)
     return Text("form-send-meeting")
 
 
@@ -254,6 +264,7 @@ def submit_meeting(request: Request, answers: Answers) -> Screen:
 
 @routes.button(callbacks.CopyMeeting, permission=Permission.MANAGE, refresh=show_meeting)
 def start_copy(request: Request, meeting: Meeting) -> Screen:
+    services.check_may_meet(request, meeting.body_id)
     answers = forms.copy_answers(request, meeting)
     return open_form_with_defaults(request, forms.MEETING_FORM, answers=answers)
 
@@ -261,15 +272,32 @@ def start_copy(request: Request, meeting: Meeting) -> Screen:
 @routes.button(callbacks.CallMeeting, permission=Permission.MANAGE, refresh=show_meetings)
 def start_for_body(request: Request, body: Body, start: Annotated[str, 32]) -> Screen:
     """Open the form for a meeting of this body, with its start filled in unless `start` is ""."""
-    if body.cancel_reason:
-        raise Refusal("body-is-dissolved", name=body.name)
+    services.check_may_meet(request, body.id)
     answers = {forms.BODY: str(body.id)}
     if start:
         answers |= forms.apply_start(start, ParseContext({}, request.local_now))
     return open_form_with_defaults(request, forms.MEETING_FORM, answers=answers)
 
 
-_HOOKS = Feature(on_members_changed=(services.schedule_invitations,))
+def _list_tasks(request: Request) -> list[Task]:
+    """List the places and links of which an organiser has said "I will say later"."""
+    if not request.has_permission(Permission.MANAGE):
+        return []
+    tasks = []
+    for meeting in services.list_upcoming(request):
+        if meeting.lacks_place:
+            tasks.append(_to_task(meeting, forms.PLACE, Text("task-meeting-place")))
+        if meeting.lacks_link:
+            tasks.append(_to_task(meeting, forms.LINK, Text("task-meeting-link")))
+    return tasks
+
+
+def _to_task(meeting: Meeting, key: str, text: Text) -> Task:
+    button = Button(Text("task-meeting-say"), EditRecord.at(meeting, key))
+    return Task(meeting.starts_at, text, button, detail=meeting.title, icon=Icon.CALENDAR)
+
+
+_HOOKS = Feature(on_members_changed=(services.schedule_invitations,), tasks=(_list_tasks,))
 
 FEATURE = merge_features(
     [

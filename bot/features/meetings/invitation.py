@@ -21,7 +21,7 @@ from bot.framework.dates import local_day
 from bot.framework.letterhead import cluster_letterhead
 from bot.framework.records.models import CORRECTION_WINDOW, Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Capitalised, Value
+from bot.framework.screen import Capitalised, Text, Value
 from bot.lib.parsing.person_names import is_full_name
 from bot.lib.reports import render_process
 from bot.lib.reports.docx_model import (
@@ -143,13 +143,17 @@ def _was_moved(context: Context, meeting: Meeting) -> bool:
 def _list_facts(context: Context, meeting: Meeting, translate: Translate) -> list[Block]:
     """Return when and where it is. Once it has begun, its planned hours and link would mislead."""
     facts: dict[str, Value] = {
-        "label-body": context.store.bodies.get(meeting.body_id).name,
+        "papers-body": context.store.bodies.get(meeting.body_id).name,
         "email-when": local_day(context, meeting.held_at),
         "email-where": meeting.place,
     }
     if is_still_ahead(context, meeting):
         facts["email-when"] = views.period(context, meeting)
         facts["papers-online"] = meeting.link
+        if meeting.lacks_place:
+            facts["email-where"] = Text("meeting-place-later")
+        if meeting.lacks_link:
+            facts["papers-online"] = Text("meeting-link-later")
     blocks: list[Block] = []
     for key, value in facts.items():
         if value:

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Body, Meeting, Rsvp, Stage
+from bot.features.assembly.models import Body, Meeting, MeetingFormat, Rsvp, Stage
 from bot.features.assembly.views import meeting_status
 from bot.features.home.views import menu_button
 from bot.features.meetings.attendance.labels import RSVP_LABELS
@@ -161,7 +161,7 @@ def _details(request: Request, meeting: Meeting, body: Body) -> Text | None:
     when = Text.of("day-and-time", day=weekday, time=clock_time(request, meeting.starts_at))
     if meeting.stage(request.now) is Stage.AFTER:
         return joined(when, body.name)
-    if meeting.link and not meeting.place:
+    if meeting.format is MeetingFormat.ONLINE:
         return joined(when, body.name, Text("meeting-format-online"))
     return joined(when, body.name, meeting.place)
 

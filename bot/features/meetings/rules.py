@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -12,6 +13,8 @@ from bot.lib.parsing.edited_lines import match_lines
 from bot.lib.parsing.text_folding import fold_spelling
 
 DEFAULT_DURATION = timedelta(hours=2)
+URL = re.compile(r"((?i:https?)://\w[^\s<>\"«»]*[^\s<>\"«».,;:!)])")
+"""Finds a URL among words, without the punctuation after it."""
 
 
 class GuestLine(NamedTuple):

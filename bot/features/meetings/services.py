@@ -97,8 +97,15 @@ def list_future_ids(context: Context) -> list[int]:
 # Calling and editing
 
 
+def check_may_meet(context: Context, body_id: int) -> None:
+    body = context.store.bodies.get(body_id)
+    if body.cancel_reason:
+        raise Refusal("body-is-dissolved", name=body.name)
+
+
 def add(request: Request, answers: Answers) -> int:
     meeting = replace(forms.from_answers(answers), ref=request.app.new_ref())
+    check_may_meet(request, meeting.body_id)
     meeting = request.store.meetings.add(meeting)
     _save(request, meeting, answers, old=None)
     return meeting.id
@@ -107,8 +114,7 @@ def add(request: Request, answers: Answers) -> int:
 def list_editable_keys(request: Request, meeting: Meeting) -> Collection[str]:
     """Return the keys of the questions. The body is fixed once the meeting has begun."""
     keys = {question.key for question in forms.MEETING_FORM.questions}
-    has_choice = len(request.store.bodies.list_all()) > 1
-    if not has_choice or _has_begun(request, meeting):
+    if _has_begun(request, meeting):
         keys.remove(forms.BODY)
     return keys
 

@@ -8,7 +8,13 @@ from datetime import datetime
 from html import escape
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import MEETING_START_KEY, AgendaItem, Meeting, Stage
+from bot.features.assembly.models import (
+    MEETING_START_KEY,
+    AgendaItem,
+    Meeting,
+    MeetingFormat,
+    Stage,
+)
 from bot.features.assembly.views import card_status, covering_text
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
@@ -65,6 +71,12 @@ from bot.lib.reports.ical import CALENDAR_DOWNLOAD, CALENDAR_FILE_NAME, Calendar
 MAX_NOTICE_AGENDA_CHARS = 1500
 """How much of the titles and speakers a notice has. It only counts the items after that."""
 
+_FORMAT_NAMES: dict[MeetingFormat | None, Text] = {
+    MeetingFormat.HALL: Text("meeting-format-in-person"),
+    MeetingFormat.ONLINE: Text("meeting-format-online"),
+    MeetingFormat.BOTH: Text("meeting-format-both"),
+}
+
 
 def period(context: Context, meeting: Meeting) -> Hours | Text:
     """Return the start and the end with the year and the zone, for a message that is kept."""
@@ -100,15 +112,27 @@ def _list_place_meta(context: Context, meeting: Meeting) -> list[Meta]:
         meta.append(Meta(Icon.BODY, by_channel(chat=body)))
     if meeting.place:
         meta.append(Meta(Icon.PLACE, Linkified(meeting.place), Text("email-where")))
+    if meeting.lacks_place:
+        meta.append(Meta(Icon.PLACE, Text("meeting-place-later"), Text("email-where")))
     if meeting.link:
-        address = escape(meeting.link.removeprefix("https://"))
-        short_link = Markup(f'<a href="{escape(meeting.link)}">{address}</a>')
         join = by_channel(
-            chat=Text.of("meeting-online-at", link=short_link),
+            chat=Text.of("meeting-online-at", link=_with_short_urls(meeting.link)),
             elsewhere=Text.of("meeting-join", link=Linkified(meeting.link)),
         )
         meta.append(Meta(Icon.VIDEO, join, Text("meeting-format-online")))
+    if meeting.lacks_link:
+        join = Text.of("meeting-online-at", link=Text("meeting-link-later"))
+        meta.append(Meta(Icon.VIDEO, join, Text("meeting-format-online")))
     return meta
+
+
+def _with_short_urls(text: str) -> Markup:
+    """Make the URLs in a text links that do not show their scheme."""
+    parts = [escape(part) for part in rules.URL.split(text)]
+    for index in range(1, len(parts), 2):
+        url = parts[index]
+        parts[index] = f'<a href="{url}">{url.removeprefix("https://")}</a>'
+    return Markup("".join(parts))
 
 
 def _time_meta(when: Value, *, in_chat: Value) -> Meta:
@@ -121,29 +145,19 @@ def _name_other_body(context: Context, meeting: Meeting) -> str | None:
     return context.store.bodies.get(meeting.body_id).name
 
 
-def _describe_format(meeting: Meeting) -> Text | None:
-    if meeting.place and meeting.link:
-        return Text("meeting-format-both")
-    if meeting.link:
-        return Text("meeting-format-online")
-    if meeting.place:
-        return Text("meeting-format-in-person")
-    return None
-
-
 def _list_card_meta(context: Context, meeting: Meeting) -> list[Meta]:
     """Return the plan. Once the meeting is over, its hours and its link would only mislead."""
     when: Value = short_period(context, meeting)
     if not meeting.cancel_reason and meeting.stage(context.now) is Stage.AFTER:
         when = weekday_and_day(context, local_day(context, meeting.held_at))
-        meeting = replace(meeting, link="")
+        meeting = replace(meeting, link=None, format=None)
     return [_time_meta(when, in_chat=Capitalised(when)), *_list_place_meta(context, meeting)]
 
 
 def card_heading(context: Context, meeting: Meeting) -> Heading:
     return Heading(
         meeting.title,
-        eyebrow=joined(_name_other_body(context, meeting), _describe_format(meeting)),
+        eyebrow=joined(_name_other_body(context, meeting), _FORMAT_NAMES.get(meeting.format)),
         status=card_status(meeting, context.now),
         meta=_list_card_meta(context, meeting),
         lead=local_day(context, meeting.starts_at),
@@ -389,12 +403,14 @@ def _find_own_email(request: Request) -> str | None:
 
 
 def calendar_file(request: Request, meeting: Meeting) -> TextFile:
+    urls = rules.URL.findall(meeting.link or "")
+    agenda = format_agenda(rules.to_lines(request.store.agenda.list_for(meeting.id)))
     event = replace(
         _calendar_event(request, meeting),
         title=meeting.title,
         place=meeting.place,
-        link=meeting.link,
-        description=format_agenda(rules.to_lines(request.store.agenda.list_for(meeting.id))),
+        link=next(iter(urls), None),
+        description=join_filled("\n\n", (meeting.link, agenda)),
         attendee_email=_find_own_email(request),
         is_cancelled=bool(meeting.cancel_reason),
     )

@@ -179,7 +179,8 @@ class MinutesDocument:
         else:
             if hours := wording.hours_text(content, phrases.translator, self.language):
                 facts["minutes-doc-when"] = phrases.plain(hours)
-            facts["minutes-doc-where"] = content.place or self._translate("minutes-doc-online")
+            if content.place != "":  # a hall that nobody has named
+                facts["minutes-doc-where"] = content.place or self._translate("minutes-doc-online")
         facts["minutes-doc-notice"] = self._notice()
         if content.chair:
             facts["minutes-doc-chair"] = phrases.describe(content.chair)

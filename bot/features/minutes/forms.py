@@ -191,7 +191,7 @@ def _parse_times(
         if stored.tzinfo:
             return stored.astimezone(UTC), None
     zone = cast("ZoneInfo", context.now.tzinfo)
-    day = (on_day_of or context.now).astimezone(zone).date()
+    day = context.typed_day or (on_day_of or context.now).astimezone(zone).date()
     return parse_period(text, context.now, zone, default_day=day, is_past=True)
 
 

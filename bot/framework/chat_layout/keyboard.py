@@ -146,8 +146,8 @@ def _lay_out_options(options: Sequence[RenderedButton]) -> tuple[list[ButtonRow]
 
 def _fill_fixed_rows(buttons: Sequence[RenderedButton]) -> list[ButtonRow]:
     rows = []
-    for _number, neighbours in groupby(buttons, attrgetter("row")):
-        rows += fill_rows(list(neighbours), OPTIONS_PER_ROW)
+    for number, neighbours in groupby(buttons, attrgetter("row")):
+        rows += fill_rows(list(neighbours), MAX_BUTTONS_PER_ROW if number else OPTIONS_PER_ROW)
     return rows
 
 

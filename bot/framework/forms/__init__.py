@@ -9,7 +9,7 @@ person may have several, but only one is open in the chat and takes what they ty
 * `text_keys`: the keys of the messages that are named after a form or a question.
 * `services`: opening, answering, submitting and leaving a form.
 * `handlers`, `callbacks`: the buttons that all forms share.
-* `views`, `pickers`: the screens of the steps in a chat.
+* `views`, `pickers`, `hour_step`: the screens of the steps in a chat.
 * `reviews`: the last screen, which a form can word with a `Review`, and the list behind "Edit".
 * `rehearsal`: the recipient's card, which a review quotes.
 * `previews`: the email that submitting would send.

@@ -24,6 +24,9 @@ PRESET_KEY = "preset"
 SILENT_KEY = "silent"
 """The entry of `Draft.answers` of an edit that is submitted by "Correct it without telling"."""
 
+TYPED_DAY_KEY = "typed_day"
+"""The entry of `Draft.answers` with the day whose hour is being asked for, until the next move."""
+
 REVIEW_STEP = "review"
 """The step after the last question, where the user checks the answers before submitting."""
 
@@ -98,8 +101,16 @@ class ParseContext:
     def today(self) -> date:
         return self.now.date()
 
+    @property
+    def typed_day(self) -> date | None:
+        """The day whose hour is being asked for, if one was typed without it."""
+        typed = self.answers.get(TYPED_DAY_KEY)
+        return date.fromisoformat(typed) if typed else None
+
     def day_of(self, key: str) -> date:
-        """Return the local day of the time that answers a question; today if no time does."""
+        """Return the day that a time alone is on: the one just typed, the answer's, or today."""
+        if self.typed_day:
+            return self.typed_day
         try:
             answer = datetime.fromisoformat(self.answers[key])
         except (KeyError, ValueError):
@@ -171,6 +182,8 @@ class Question:
     display: Callable[[str], object] = lambda value: value
     """Converts the stored value to a `Text` variable for showing to the user."""
     optional: bool = False
+    skip_key: str = "form-skip"
+    """The label of the button that leaves an optional question unanswered."""
     empty_text_key: str = "form-no-answer"
     """The message that stands for an empty answer. It must say so if a value is then assumed."""
     input_kind: InputKind = InputKind.TEXT
@@ -189,6 +202,8 @@ class Question:
     """Paragraphs shown with an existing answer, at its question and in the review."""
     correction_hint: Text | None = None
     """Follows the notes in a chat: how to correct the answer by typing."""
+    hour_hint_key: str = "form-hour-hint"
+    """The examples under "At what time?", which follows a day that was typed without its hour."""
     prompt_key: Callable[[Answers], str] | None = None
     """Chooses the `question-<name>` prompt from earlier answers; by default the name is `key`."""
     chat_prompt: Callable[[Answers], Text | None] = lambda _answers: None
@@ -514,6 +529,12 @@ def parse_answers(question: Question, text: str, context: ParseContext) -> Mappi
     return {question.key: question.parse(text, context)}
 
 
+def keep_day(draft: Draft, day: date) -> Draft:
+    """Return the draft still at its question, which now waits for the hour of this day."""
+    answers = {**draft.answers, TYPED_DAY_KEY: day.isoformat()}
+    return replace(draft, answers=answers, version=draft.version + 1)
+
+
 def skip_question(form: Form, draft: Draft) -> Draft:
     """Set the current answer to "" and advance; raise Refusal unless the question is optional."""
     question = current_question(form, draft)
@@ -544,8 +565,11 @@ def is_reopened(form: Form, draft: Draft) -> bool:
 def step_back(form: Form, draft: Draft) -> Draft:
     """Return the draft at the previous question; raise Refusal at the first.
 
-    From a question that was reopened in a complete form, go back to the review instead.
+    From a question that was reopened in a complete form, go back to the review instead. From
+    "At what time?", go back to the day.
     """
+    if TYPED_DAY_KEY in draft.answers:
+        return _move_to(draft, draft.step)
     if is_reopened(form, draft):
         return advance(form, draft)
     earlier_questions = []
@@ -633,7 +657,8 @@ def _applicable_keys(form: Form, answers: Answers) -> list[str]:
 
 
 def _move_to(draft: Draft, step: str) -> Draft:
-    return replace(draft, step=step, version=draft.version + 1)
+    answers = merge(draft.answers, {TYPED_DAY_KEY: None})
+    return replace(draft, step=step, answers=answers, version=draft.version + 1)
 
 
 def _drop_invalid_answers(

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.framework import email_preview
 from bot.framework.feature import FormRoute
-from bot.framework.forms import engine, pickers, reviews, text_keys, views
+from bot.framework.forms import engine, hour_step, pickers, reviews, text_keys, views
 from bot.framework.forms.callbacks import ResumeForm, SubmitForm
 from bot.framework.forms.engine import Draft, Form, Question, Widget
 from bot.framework.forms.questions import YES
@@ -16,6 +16,7 @@ from bot.framework.i18n import match_label, refusal_text
 from bot.framework.policies import authorise_form
 from bot.framework.request import Request
 from bot.framework.screen import Button, Closing, Screen, Text
+from bot.lib.parsing.datetimes import HourNeededError
 from bot.lib.refusal import Refusal
 
 _TRANSITIONS = {
@@ -225,6 +226,8 @@ def show_step(
         step = show_confirmation(request, draft)
     elif question.is_picker:
         step = pickers.picker_screen(request, form, draft, question, only_ids)
+    elif engine.TYPED_DAY_KEY in draft.answers:
+        step = hour_step.hour_screen(request, form, draft, question, refusal)
     elif question.is_file_list:
         step = pickers.file_list_screen(request, form, draft, question)
     else:
@@ -317,6 +320,8 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
     question = engine.current_question(route.form, draft)
     if question and question.is_picker:
         return _pick_by_name(request, draft, question, text)
+    if engine.TYPED_DAY_KEY in draft.answers and text.isdecimal():
+        text = f"at {text}"  # after "At what time?", a number can only be an hour
     try:
         if question:
             text = resolve_answer(request, question, draft, text)
@@ -325,6 +330,10 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
         draft = replace(draft, answers=engine.merge(draft.answers, refusal.updates))
         save_draft(request, draft)
         return show_step(request, draft, refusal=refusal)
+    except HourNeededError as needed:
+        return save_and_show_step(
+            request, engine.keep_day(draft, needed.day), refusal=needed.reason
+        )
     except Refusal as refusal:
         step = show_step(request, draft, refusal=refusal)
         return views.refused_answer_screen(step, question, refusal) if question else step
@@ -378,7 +387,10 @@ def _run_checks(request: Request, draft: Draft, keys: Collection[str]) -> Screen
 def handle_typed_navigation(request: Request, draft: Draft, text: str) -> Screen | None:
     """Act on a typed button label such as "Back", "Skip" or "Cancel"; None for any other text."""
     form = load_route(request, draft).form
-    keys = (*_TRANSITIONS, "form-cancel")
+    transitions = dict(_TRANSITIONS)
+    if question := engine.current_question(form, draft):
+        transitions[question.skip_key] = engine.skip_question
+    keys = (*transitions, "form-cancel")
     translate = request.app.renderer.translator.for_language(request.language)
     key = match_label(text, {key: translate(key) for key in keys})
     if key is None:
@@ -386,7 +398,7 @@ def handle_typed_navigation(request: Request, draft: Draft, text: str) -> Screen
     has_no_step_to_go_to = form.has_single_question and key in {"form-back", "form-keep"}
     if key == "form-cancel" or has_no_step_to_go_to:
         return leave_draft(request, draft)
-    return apply_transition(request, draft, _TRANSITIONS[key])
+    return apply_transition(request, draft, transitions[key])
 
 
 def resolve_answer(request: Request, question: Question, draft: Draft, text: str) -> str:

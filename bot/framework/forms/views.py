@@ -174,14 +174,19 @@ def current_answer_text(question: Question, value: str) -> Text:
     return Text.of("form-current-line", value=Linkified(displayed))
 
 
-def _question_buttons(
-    form: Form, draft: Draft, question: Question, refusal: Refusal | None
-) -> list[Button]:
-    buttons = []
+def list_suggestion(draft: Draft, refusal: Refusal | None) -> list[Button]:
+    """Return the button that accepts the correction which a refusal suggests, if it does."""
     correction = refusal.suggestion if refusal else None
     if correction and len(correction.encode()) <= callbacks.MAX_ANSWER_BYTES:
         label = Text.of("form-accept-suggestion", value=spell_out_extension(correction))
-        buttons.append(_answer_button(draft, label, correction))
+        return [_answer_button(draft, label, correction)]
+    return []
+
+
+def _question_buttons(
+    form: Form, draft: Draft, question: Question, refusal: Refusal | None
+) -> list[Button]:
+    buttons = list_suggestion(draft, refusal)
     for suggestion_id, label in suggestion_labels(question, draft):
         buttons.append(_answer_button(draft, label, suggestion_id))
     for choice in question.list_choices(draft.answers):
@@ -213,7 +218,7 @@ def _list_navigation(form: Form, draft: Draft, question: Question) -> list[Butto
         buttons.append(Button(Text("form-remove"), skip))
     elif question.optional and question.input_kind is not engine.InputKind.FORMATTED:
         # The text of a message is skipped by sending a file instead.
-        buttons.append(Button(Text("form-skip"), skip))
+        buttons.append(Button(Text(question.skip_key), skip))
     return buttons + list_exits(form, draft)
 
 

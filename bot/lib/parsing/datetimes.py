@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from calendar import monthrange
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta, timezone, tzinfo
 from zoneinfo import ZoneInfo
 
@@ -30,7 +30,6 @@ from bot.lib.vocabulary.dates import (
 )
 
 _MAX_INPUT_CHARS = 100
-_SUGGESTED_HOURS = (10, 14, 18, 22)
 _TWO_DIGIT_MAX_YEARS_AHEAD = 30
 _MIN_YEAR = 1900
 _MAX_YEARS_AHEAD = 10
@@ -42,6 +41,17 @@ _MONTHS_IN_YEAR = 12
 _NOON_HOUR = 12
 _MIDNIGHT_HOUR = 24
 _LAST_AMBIGUOUS_HOUR = 7  # "at 3" or "at 7" may mean p.m.; "at 8" is taken as a.m.
+
+
+class HourNeededError(Refusal):
+    """The day was understood, but its hour is missing or unusable. A form keeps the day."""
+
+    def __init__(self, day: date, reason: Refusal | None = None) -> None:
+        """`reason` says what is wrong with the hour; None means that there was none."""
+        refusal = reason or Refusal("date-time-missing", date=day)
+        super().__init__(refusal.key, suggestion=refusal.suggestion, **refusal.details)
+        self.day = day
+        self.reason = reason
 
 
 @dataclass(frozen=True)
@@ -104,7 +114,8 @@ def parse_future_datetime(
         return _resolve_minutes_from_now(phrase, cleaned=cleaned)
     day, at = _resolve_day_and_time(phrase, cleaned=cleaned, default_day=default_day)
     if "end" in tokens and not is_start:
-        raise refusal_with_suggestion("date-range", format_suggestion(phrase, day))
+        refusal = refusal_with_suggestion("date-range", format_suggestion(phrase, day))
+        raise HourNeededError(day, refusal)
     return _require_future(phrase, day, resolve_datetime(phrase, day, at))
 
 
@@ -140,7 +151,7 @@ def parse_period(
     if _is_minutes_from_now(tokens):
         return _resolve_minutes_from_now(phrase, cleaned=cleaned), None
     day, start_time = _resolve_day_and_time(phrase, cleaned=cleaned, default_day=default_day)
-    end_time = _parse_end_time(tokens, start_time)
+    end_time = _parse_end_time(tokens, day, start_time)
     start = resolve_datetime(phrase, day, start_time)
     if end_time is None:
         return start, None
@@ -155,13 +166,13 @@ def _resolve_day_and_time(
         key = "date-past-shape" if phrase.is_past else "date-shape"
         raise Refusal(key, typed=cleaned)
     if phrase.time_of_day is None:
-        raise _missing_time_refusal(phrase, day)
+        raise HourNeededError(day)
     if phrase.time_of_day.ambiguity_key:
-        raise _ambiguous_time_refusal(phrase, day, phrase.time_of_day)
+        raise HourNeededError(day, _ambiguous_time_refusal(phrase, day, phrase.time_of_day))
     return day, phrase.time_of_day.at
 
 
-def _parse_end_time(tokens: Mapping[str, str], start: time) -> time | None:
+def _parse_end_time(tokens: Mapping[str, str], day: date, start: time) -> time | None:
     """Return the end of a range, or None if there is none. "From 10 to 4" ends at 16:00."""
     if "end" not in tokens:
         return None
@@ -173,7 +184,7 @@ def _parse_end_time(tokens: Mapping[str, str], start: time) -> time | None:
     except ValueError:
         raise Refusal("date-clock", time=tokens["time"]) from None
     if end <= start:
-        raise Refusal("date-end-early")
+        raise HourNeededError(day, Refusal("date-end-early"))
     return end
 
 
@@ -241,26 +252,11 @@ def _resolve_minutes_from_now(phrase: DatePhrase, *, cleaned: str) -> datetime:
     return _require_future(phrase, local.date(), local)
 
 
-def _missing_time_refusal(phrase: DatePhrase, day: date) -> Refusal:
-    """Ask for the time, suggesting the first typical hour that fits and is still ahead."""
-    if phrase.is_past:  # a typical hour says nothing of when something really happened
-        return refusal_with_suggestion("date-time-missing", None, date=day)
-    allowed_hours = hours_in_part_of_day(phrase.tokens.get("part", "")) or range(24)
-    suggestion = None
-    for hour in _SUGGESTED_HOURS:
-        if hour not in allowed_hours:
-            continue
-        suggestion = format_suggestion(replace(phrase, time_of_day=TimeOfDay(time(hour))), day)
-        if suggestion:
-            break
-    return refusal_with_suggestion("date-time-missing", suggestion, date=day)
-
-
 def _ambiguous_time_refusal(phrase: DatePhrase, day: date, time_of_day: TimeOfDay) -> Refusal:
     hour = time_of_day.at.hour % 12
     suggestion = format_suggestion(phrase, day)
     if suggestion and phrase.is_period:
-        end = _parse_end_time(phrase.tokens, time_of_day.at)
+        end = _parse_end_time(phrase.tokens, day, time_of_day.at)
         if end is not None:
             suggestion += f"-{end:%H:%M}"
             if not _can_suggest(phrase, resolve_datetime(phrase, day, end)):

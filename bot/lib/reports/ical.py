@@ -7,8 +7,6 @@ from datetime import UTC, datetime
 
 import icalendar
 
-from bot.lib.parsing.text import join_filled
-
 CALENDAR_DOWNLOAD = "calendar"
 """The name in `RecordType.downloads` of a file that emails carry as an attachment."""
 CALENDAR_FILE_NAME = "meeting.ics"
@@ -30,6 +28,7 @@ class CalendarEvent:
     title: str
     place: str | None
     link: str | None
+    """A bare URL."""
     description: str
     organiser_name: str
     organiser_email: str | None
@@ -57,8 +56,8 @@ def render_ical(event: CalendarEvent) -> str:
         entry.add("location", location)
     if event.link:
         entry.add("url", event.link)
-    if description := join_filled("\n\n", (event.link, event.description)):
-        entry.add("description", description)
+    if event.description:
+        entry.add("description", event.description)
 
     file = icalendar.Calendar()
     file.add("version", "2.0")

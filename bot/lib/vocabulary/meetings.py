@@ -4,6 +4,11 @@ Unless its description says otherwise, each entry is a part of a regular express
 are not enclosed in a group, so the pattern that uses them must do that.
 """
 
+# Moving a meeting
+
+SAME_TIME = r"в то же (?:самое )?время|в тот же час|(?:at )?(?:the )?same (?:time|hour)"
+"""What follows a new day: "at the same time" or "at the same hour"."""
+
 # Finding the agenda in a pasted notice
 
 AGENDA = "повестка|agenda"

@@ -120,8 +120,9 @@ class AssemblyScript:
         """Call the second assembly with its materials and a draft decision, and collect RSVPs."""
         content = self._content
         rows = tuple(tuple(line.split(" — ")) for line in content.agenda)
-        where = f"{content.meeting_place}, {MEETING_LINK}"
+        where = (content.meeting_place, MEETING_LINK)
         day = self.dates.second_assembly
+        await self._open(callbacks.CallMeeting(ASSEMBLY_ID))
         await self._fill_meeting_form(content.meeting_title, day, where, content.agenda, VOTERS[0])
         await self._press("label-meeting_covering_text")
         await self._say(content.meeting_covering_text)
@@ -187,18 +188,20 @@ class AssemblyScript:
     ) -> int:
         """Call a meeting of the body with this name, or of the assembly; return its id."""
         agenda = [f"{item.title} — {item.speaker} — {item.minutes}" for item in meeting.items]
-        await self._fill_meeting_form(meeting.title, day, meeting.place, agenda, chair)
-        if body:
-            await self._press("label-body")
-            await self.driver.presses(self.secretary, body)
+        bodies = await self.driver.app.database.read(lambda store: store.bodies.list_all())
+        ids = {each.name: each.id for each in bodies}
+        await self._open(callbacks.CallMeeting(ids[body or None]))
+        await self._fill_meeting_form(meeting.title, day, [meeting.place], agenda, chair)
         await self._press("form-send-meeting")
         return await self._find_latest_meeting_id()
 
     async def _fill_meeting_form(
-        self, title: str, day: date, where: str, agenda: Sequence[str], chair: str
+        self, title: str, day: date, where: Sequence[str], agenda: Sequence[str], chair: str
     ) -> None:
-        await self._open(callbacks.NewMeeting())
-        await self._say(title, f"{day:%d.%m.%Y} {MORNING:%H:%M}", where, "\n".join(agenda))
+        """Answer the open form. `where` is the place, and the link if there is one."""
+        await self._say(title, f"{day:%d.%m.%Y} {MORNING:%H:%M}")
+        await self._press("meeting-mode-both" if MEETING_LINK in where else "meeting-mode-hall")
+        await self._say(*where, "\n".join(agenda))
         await self._press("label-meeting_chair")
         await self._say(self.representatives[chair])
 

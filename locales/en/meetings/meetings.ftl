@@ -46,32 +46,61 @@ search-words-meeting-next =
 meeting-next-none = No meeting is scheduled.
 
 form-name-meeting = new meeting
-form-send-meeting = Call it and invite
+form-send-meeting = Invite
+meeting-invite = Invite { $count } { $count ->
+        [one] organisation
+       *[other] organisations
+    }
 meeting-record-past = Record the meeting
+meeting-echo = ✓ { $answer }
+meeting-echo-past = ✓ { $day } { $year }, { $time }
+    ⚠️ That date is past: nobody will be invited
+label-meeting_body = Who meets
+question-meeting_body = <b>Who is meeting?</b>
+
+    The general assembly is all participants.
 label-meeting_title = Title
 question-meeting_title = <b>What is the meeting called?</b>
 
-    For example: Cluster council meeting.
+    For example: Discussion of the year’s work plan.
 label-meeting_start = Start
 question-meeting_start = <b>When will it be?</b>
 
     For example: 17 March from 10:00 to 16:00. A past meeting is entered the same way, and nothing is sent.
 field-meeting_start = <b>Start</b> A past meeting is recorded in the same way, without invitations.
+meeting-hour-hint = You can type “at 15” or “9:30 to 12”.
 meeting-default-end = by the agenda, or in 2 hours
 label-meeting_until = End
 question-meeting_until = <b>When does it end?</b>
 
     For example: 16:00. Without an answer it follows from the agenda’s durations, or else is after two hours.
 field-meeting_until = <b>End</b> If empty, it follows from the agenda’s durations, or else is after two hours.
+label-meeting_format = Hall or online
+question-meeting_format = <b>In a hall, or online?</b>
+meeting-mode-hall = In a hall
+meeting-mode-online = Online
+meeting-mode-both = Both
+meeting-hall-and-online = In a hall and online
+meeting-say-later = I will say later
+meeting-as-before = As before
+meeting-place-later = The place will be announced later
+meeting-link-later = the link will follow
+task-meeting-place = Announce the meeting’s place
+task-meeting-link = Send the meeting’s link
+task-meeting-say = Add it
 label-meeting_place = Place
-question-meeting_place = <b>Where will it be?</b>
+question-meeting_place = <b>Where is the hall?</b>
 
-    A place, a link or both. For example: Science park, room 2, zoom.us/j/12345
-field-meeting_place = <b>Place</b> For example: Science park, room 2.
+    Type its address. It goes into the invitation and the minutes.
+meeting-ask-place-and-link = <b>Where is the hall?</b>
+
+    Type its address. The link for joining comes next.
+field-meeting_place = <b>Where is the hall?</b> If empty, the invitation says that the place will be announced later.
 label-meeting_link = Link
-question-meeting_link = <b>Link for joining online</b>
+question-meeting_link = <b>What is the link for joining?</b>
 
-    For example: zoom.us/j/12345
+    Add the passcode, if there is one. Neither goes into the minutes or the group chat.
+field-meeting_link = <b>What is the link for joining?</b> Add any passcode: neither goes into the minutes or the group chat. If empty, the invitation says that the link will follow.
 label-meeting_agenda = Agenda
 question-meeting_agenda = <b>What is on the agenda?</b>
 
@@ -95,16 +124,17 @@ question-meeting_covering_text = <b>Covering text</b>
     The invitation opens with it; an email gets its greeting and signature automatically. Without one it says “We invite you to take part”.
 meeting-covering-text = We invite you to take part.
 
-meeting-preview = { $count ->
-        [0] No organisation will get the invitation yet
-        [one] One organisation will be invited at once
-       *[other] { $count } organisations will be invited at once
-    }.
-meeting-review = Call the meeting?
-meeting-review-online = Online: { $link }
-meeting-review-past = Record a past meeting?
+meeting-review-body = { $body }:
+meeting-review-audience = { $audience }{ $quorum ->
+        [0] {""}
+       *[other] {" "}The quorum is { $quorum }.
+    }
+meeting-edit-when = When
+meeting-edit-where = Where
+meeting-review = { $body }: call it for { $day }?
+meeting-review-past = { $body }: record a past meeting?
 meeting-preview-past = This date has passed. The meeting will be recorded as held, without invitations. Only its minutes will be sent.
-meeting-short-notice = The rules ask for { $required ->
+meeting-short-notice = ⚠️ The rules ask for { $required ->
         [one] one day’s
        *[other] { $required } days’
     } notice, and this meeting is { $days ->
@@ -113,7 +143,7 @@ meeting-short-notice = The rules ask for { $required ->
        *[other] { $days } days away
     }.
 meeting-title-lines = The title must be one line, but you sent { $count }. Send the title only: the agenda is asked for later.
-meeting-link-shape = This does not look like a link. Enter the full address without spaces, for example https://meet.example.org/assembly.
+meeting-link-shape = There is no link here. Send it in full, for example https://meet.example.org/assembly.
 meeting-has-begun = People have already checked in or voted at this meeting, so it cannot be postponed. Restore its date, and call one like it for the new day.
 meeting-guest-one-per-line = One line has several addresses. Put each guest on a line of their own.
 meeting-guest-needs-name = Add the guest’s name: “Ann Lee, { $email }”.

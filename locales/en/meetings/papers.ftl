@@ -28,6 +28,7 @@ papers-meeting-cancelled = The meeting is cancelled, so it no longer has an invi
 
 papers-greeting = Dear colleagues,
 papers-moved = Please note that the meeting has been rescheduled. The date and time below are the current ones.
+papers-body = Body
 papers-online = To join online
 papers-reply = Your reply
 papers-reply-open = Please tell the secretariat whether you will attend

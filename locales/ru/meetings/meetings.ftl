@@ -47,32 +47,62 @@ search-words-meeting-next =
 meeting-next-none = Следующее собрание пока не назначено.
 
 form-name-meeting = созыв собрания
-form-send-meeting = Созвать и пригласить
+form-send-meeting = Пригласить
+meeting-invite = Пригласить { $count } { $count ->
+        [one] организацию
+        [few] организации
+       *[other] организаций
+    }
 meeting-record-past = Внести собрание
+meeting-echo = ✓ { $answer }
+meeting-echo-past = ✓ { $day } { $year }, { $time }
+    ⚠️ Эта дата прошла: приглашений не будет
+label-meeting_body = Кто собирается
+question-meeting_body = <b>Кто собирается?</b>
+
+    Общее собрание — это все участники.
 label-meeting_title = Название
 question-meeting_title = <b>Как назовём собрание?</b>
 
-    Например: Заседание совета кластера.
+    Например: Обсуждение плана работы на год.
 label-meeting_start = Начало
 question-meeting_start = <b>Когда соберёмся?</b>
 
     Например: 17 марта с 10:00 до 16:00. Прошедшее собрание вносится так же, без рассылки.
 field-meeting_start = <b>Начало</b> Прошедшее собрание вносится так же, без рассылки.
+meeting-hour-hint = Можно написать: «в 15» или «с 9:30 до 12».
 meeting-default-end = по повестке или через 2 часа
 label-meeting_until = Окончание
 question-meeting_until = <b>Когда закончится?</b>
 
     Например: 16:00. Если не указать, окончание считается по повестке, а без минут в ней — через два часа.
 field-meeting_until = <b>Окончание</b> Если не указать, оно считается по повестке, а без минут в ней — через два часа.
+label-meeting_format = Зал или онлайн
+question-meeting_format = <b>В зале или онлайн?</b>
+meeting-mode-hall = В зале
+meeting-mode-online = Онлайн
+meeting-mode-both = И в зале, и онлайн
+meeting-hall-and-online = И в зале, и онлайн
+meeting-say-later = Сообщу позже
+meeting-as-before = Как было
+meeting-place-later = Место сообщим позже
+meeting-link-later = ссылку сообщим позже
+task-meeting-place = Сообщите место собрания
+task-meeting-link = Сообщите ссылку на собрание
+task-meeting-say = Сообщить
 label-meeting_place = Место
-question-meeting_place = <b>Где соберёмся?</b>
+question-meeting_place = <b>Где зал?</b>
 
-    Место, ссылка или то и другое. Например: Технопарк, зал 2, telemost.yandex.ru/j/12345
-field-meeting_place = <b>Место</b> Например: Технопарк, зал 2.
+    Напишите адрес. Он попадёт в приглашение и в протокол.
+meeting-ask-place-and-link = <b>Где зал?</b>
+
+    Напишите адрес. Ссылку для подключения спросим следом.
+field-meeting_place = <b>Где зал?</b> Если не указать, в приглашении будет сказано, что место сообщат позже.
 label-meeting_link = Ссылка
-question-meeting_link = <b>Ссылка для участия онлайн</b>
+question-meeting_link = <b>По какой ссылке подключаться?</b>
 
-    Например: telemost.yandex.ru/j/12345
+    Код доступа, если он есть, напишите рядом. В протокол и в общий чат они не попадут.
+field-meeting_link = <b>По какой ссылке подключаться?</b> Код доступа напишите рядом: в протокол и в общий чат они не попадут. Если не указать, в приглашении будет сказано, что ссылку сообщат позже.
 label-meeting_agenda = Повестка
 question-meeting_agenda = <b>Что в повестке?</b>
 
@@ -96,17 +126,17 @@ question-meeting_covering_text = <b>Сопроводительный текст<
     С него начнётся приглашение; приветствие и подпись в письме появятся сами. Если не указать: «Приглашаем вас принять участие».
 meeting-covering-text = Приглашаем вас принять участие.
 
-meeting-preview = { $count ->
-        [0] Приглашение пока не получит ни одна организация
-        [one] Сразу пригласим { $count } организацию
-        [few] Сразу пригласим { $count } организации
-       *[other] Сразу пригласим { $count } организаций
-    }.
-meeting-review = Созвать собрание?
-meeting-review-online = Онлайн: { $link }
-meeting-review-past = Внести прошедшее собрание?
+meeting-review-body = { $body }:
+meeting-review-audience = { $audience }{ $quorum ->
+        [0] {""}
+       *[other] {" "}Кворум — { $quorum }.
+    }
+meeting-edit-when = Когда
+meeting-edit-where = Где
+meeting-review = { $body }: созвать на { $day }?
+meeting-review-past = { $body }: внести прошедшее собрание?
 meeting-preview-past = Эта дата уже прошла. Собрание будет внесено как состоявшееся, без приглашений. Разослан будет только протокол.
-meeting-short-notice = По правилам о собрании извещают за { $required } { $required ->
+meeting-short-notice = ⚠️ По правилам о собрании извещают за { $required } { $required ->
         [one] день
         [few] дня
        *[other] дней
@@ -117,7 +147,7 @@ meeting-short-notice = По правилам о собрании извещаю�
        *[other] до него осталось { $days } дней
     }.
 meeting-title-lines = Название должно занимать одну строку, а вы прислали { $count }. Пришлите только название: повестка понадобится позже.
-meeting-link-shape = Это не похоже на ссылку. Укажите адрес целиком, без пробелов, например https://meet.example.org/assembly.
+meeting-link-shape = Здесь нет ссылки. Пришлите её целиком, например https://meet.example.org/assembly.
 meeting-has-begun = На этом собрании уже отмечались или голосовали, поэтому перенести его нельзя. Верните дату, а на новый день созовите такое же.
 meeting-guest-one-per-line = В одной строке несколько адресов. Напишите каждого гостя с новой строки.
 meeting-guest-needs-name = Напишите и имя гостя: «Анна Орлова, { $email }».

@@ -31,6 +31,7 @@ papers-meeting-cancelled = Собрание отменено, поэтому п�
 
 papers-greeting = Уважаемые коллеги!
 papers-moved = Обращаем внимание: собрание перенесено. Ниже указаны действующие дата и время.
+papers-body = Орган
 papers-online = Участие онлайн
 papers-reply = Ответ об участии
 papers-reply-open = Просим сообщить в секретариат кластера

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.steps.announcements import compose_announcement, send_announcement
 from tests.support.steps.bodies import open_bodies
 from tests.support.steps.meetings import fill_meeting_form
@@ -29,10 +29,9 @@ async def test_a_review_counts_the_unreachable_without_naming_them(cluster: Worl
     assert "Не получат 40 организаций. Передайте им ссылки" in cluster.unfolded(ORGANISER)
 
 
-async def test_a_meeting_promises_no_invitation_to_the_unreachable(cluster: World) -> None:
+async def test_a_meeting_warns_of_the_unreachable(cluster: World) -> None:
     review = await fill_meeting_form(cluster)
-    assert "Приглашение пока не получит ни одна организация" in review
-    assert "Не получат 40 организаций" in review
+    assert has_text(review, "review-unreached", count=40, names=...)
 
 
 async def test_the_call_list_finds_a_typed_name(cluster: World) -> None:

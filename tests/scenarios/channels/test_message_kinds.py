@@ -218,7 +218,7 @@ async def test_a_picture_in_a_rich_message_reaches_staff(cluster: World) -> None
 async def test_a_pasted_list_or_table_is_an_agenda(cluster: World, block: Json) -> None:
     await open_meeting_form(cluster)
     await paste(cluster, ORGANISER, paragraph(TITLE))
-    await cluster.says(ORGANISER, WHEN, "Дом учёных")
+    await cluster.says(ORGANISER, WHEN, ru("meeting-mode-hall"), "Дом учёных")
     await paste(cluster, ORGANISER, block)
     await cluster.presses(ORGANISER, ru("form-send-meeting"))
     titles = await cluster.rows("SELECT title FROM agenda_items ORDER BY id")

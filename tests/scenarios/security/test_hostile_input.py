@@ -42,6 +42,7 @@ EXPECTED_REPLIES = {
     "text": (TOO_LONG, EMPTY, EMPTY, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
     "choice": (NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE),
     "text or files": (TOO_LONG, EMPTY, EMPTY, FILE_LISTED, NEEDS_TEXT, NEEDS_TEXT),
+    "choice or files": (*[NEEDS_CHOICE] * 3, FILE_LISTED, NEEDS_CHOICE, NEEDS_CHOICE),
     "formatted": ("Текст длиннее", EMPTY, EMPTY, FILE_LISTED, NEEDS_TEXT, NEEDS_TEXT),
 }
 """By question kind: replies to long, blank, invisible text, a photo, poll and sticker."""
@@ -88,6 +89,7 @@ FORM_CASES = (
         (
             ("text or files", meetings.TITLE),
             ("text or files", meetings.WHEN),
+            ("choice or files", ru("meeting-mode-hall")),
             ("text or files", meetings.PLACE),
             ("text or files", meetings.AGENDA),
         ),

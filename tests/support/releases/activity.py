@@ -271,6 +271,7 @@ class Activity:
         answers = {
             "meeting_title": title,
             "meeting_start": self._in(minutes=30),
+            "meeting_format": "hall",
             "meeting_place": "Технопарк, зал 2",
             "meeting_agenda": "О площадках\nРазное",
             "meeting_chair": str(chair_id),

@@ -291,9 +291,10 @@ class Actions:
         )
         answers = {
             "meeting_title": self._make_text("Собрание"),
-            "body": str(body),
+            "meeting_body": str(body),
             "meeting_start": f"{starts_at.astimezone(ZONE):%Y-%m-%dT%H:%M}",
             "meeting_until": f"{ends_at.astimezone(ZONE):%Y-%m-%dT%H:%M}",
+            "meeting_format": "hall",
             "meeting_place": "Технопарк",
             "meeting_agenda": "О плане работы",
             "meeting_chair": str(self.person_id(chair)) if chair else "",

@@ -230,6 +230,8 @@ class TimingSimulation:
             assembly.NewMeeting(),
             meeting_title=meeting.title,
             meeting_start=meeting.deadline,
+            meeting_body="1",
+            meeting_format="hall",
             meeting_place="Технопарк",
             meeting_agenda="О плане работы",
         )

@@ -7,7 +7,14 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any, TypeVar
 
-from bot.features.assembly.models import AbsenteeVote, AgendaItem, Ballot, Meeting, Option
+from bot.features.assembly.models import (
+    AbsenteeVote,
+    AgendaItem,
+    Ballot,
+    Meeting,
+    MeetingFormat,
+    Option,
+)
 from bot.features.assembly.operations import attendance, ballots, votes
 from bot.features.assembly.operations.roll import list_seats
 from bot.framework.permissions import load_actor
@@ -63,6 +70,8 @@ async def add_meeting(
             "secretary_id": request.actor_id or None,
             "called_at": request.now,
         }
+        if not is_remote:
+            defaults["format"] = MeetingFormat.BOTH if fields.get("link") else MeetingFormat.HALL
         model = AbsenteeVote if is_remote else Meeting
         meeting = request.store.meetings.add(model(**defaults | fields))
         for number, title in enumerate(item_titles or ["О плане работы"], 1):

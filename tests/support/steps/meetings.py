@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tests.support import users
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.users import ORGANISER
@@ -17,6 +17,11 @@ WHEN = "16.03.2026 10:00"  # a Monday, two weeks after the world's start time
 MANUFACTURER, CERAMICS, OBSERVER = 2, 3, 24
 REPRESENTATIVES = {MANUFACTURER: users.APPLICANT, CERAMICS: 2003, OBSERVER: 2024}
 """Demo organisation number -> its representative's Telegram account."""
+_FORMAT_KEYS = {
+    (True, False): "meeting-mode-hall",
+    (False, True): "meeting-mode-online",
+    (True, True): "meeting-mode-both",
+}
 
 
 @cached_step
@@ -35,17 +40,22 @@ async def fill_meeting_form(
     *,
     title: str = TITLE,
     when: str = WHEN,
-    where: str = f"{PLACE}, {LINK}",
+    place: str = PLACE,
+    link: str = LINK,
     agenda: str = AGENDA,
     body: str = "",
     guests: str = "",
 ) -> str:
-    """Fill in the form as the organiser and return the review. `body` is a name."""
+    """Fill in the form as the organiser and return the review. `body` is a name.
+
+    Without a `place` the meeting is only online, and without a `link` only in a hall.
+    """
     await world.says(ORGANISER, "/meetings")
-    await world.presses(ORGANISER, ru("meeting-new"))
-    await world.says(ORGANISER, title, when, where, agenda)
-    if body:
-        await world.presses(ORGANISER, ru("label-body"), body)
+    if has_text(await world.presses(ORGANISER, ru("meeting-new")), "question-meeting_body"):
+        await world.presses(ORGANISER, body or ru("body-assembly"))
+    await world.says(ORGANISER, title, when)
+    await world.presses(ORGANISER, ru(_FORMAT_KEYS[bool(place), bool(link)]))
+    await world.says(ORGANISER, *filter(None, (place, link)), agenda)
     if guests:
         await world.presses(ORGANISER, ru("label-meeting_guests"))
         await world.says(ORGANISER, guests)

@@ -92,7 +92,7 @@ async def play_until_august(cluster: World) -> list[str]:
 async def send_notice(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-06-21 10:00")
     await fill_meeting_form(
-        world, title=TITLE, when="05.07.2016 10:00", where=f"{PLACE}, {LINK}", agenda=AGENDA
+        world, title=TITLE, when="05.07.2016 10:00", place=PLACE, link=LINK, agenda=AGENDA
     )
     await world.presses(
         users.ORGANISER, ru("label-meeting_chair"), members()[0].name, ru("form-send-meeting")

@@ -192,6 +192,7 @@ async def call_the_meeting(story: Story) -> None:
     speaker = story.director.person.name
     await secretary.opens_section("menu-meetings")
     await secretary.presses("meeting-new")
+    await secretary.chooses(secretary.demo.label("meeting-mode-hall"))
     await secretary.fills(
         meeting_title=texts.meeting,
         meeting_start=f"{story.meeting_day}T{MEETING_START:%H:%M}",
@@ -200,7 +201,8 @@ async def call_the_meeting(story: Story) -> None:
     )
     await secretary.chooses(chair)
     await story.camera.site("call-meeting-site", secretary)
-    await secretary.presses("page-next", "form-send-meeting")
+    await secretary.presses("page-next")
+    await secretary.clicks(secretary.main.locator(".form .primary"))
     await secretary.sees(texts.meeting, texts.first_item, texts.second_item)
 
 

@@ -7,13 +7,19 @@ from dataclasses import replace
 from datetime import datetime
 from typing import TypeVar
 
-from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
+from bot.features.assembly.models import Guest, Meeting, MeetingFormat, Presence, Rsvp, Seat, Stage
 from bot.features.people.listings.rules import find_listing, find_main
 from bot.features.people.models import Listing
 from bot.lib.refusal import Refusal
 
 PROMISES = frozenset({Rsvp.COMING, Rsvp.ONLINE, Rsvp.COLLEAGUE})
 """The answers with which an organisation says that somebody will attend for it."""
+
+_MODES = {
+    MeetingFormat.HALL: (Presence.IN_PERSON,),
+    MeetingFormat.ONLINE: (Presence.ONLINE,),
+    MeetingFormat.BOTH: (Presence.IN_PERSON, Presence.ONLINE),
+}
 
 InviteeT = TypeVar("InviteeT", bound=Seat | Guest)
 
@@ -24,11 +30,7 @@ def filter_promised(invitees: Sequence[InviteeT]) -> list[InviteeT]:
 
 def list_modes(meeting: Meeting) -> tuple[Presence, ...]:
     """Return the ways to attend, the usual one first."""
-    if not meeting.link:
-        return (Presence.IN_PERSON,)
-    if not meeting.place:
-        return (Presence.ONLINE,)
-    return (Presence.IN_PERSON, Presence.ONLINE)
+    return _MODES[meeting.format or MeetingFormat.HALL]
 
 
 def list_answers(meeting: Meeting) -> tuple[Rsvp, ...]:
@@ -101,7 +103,7 @@ def answer_from_calendar(meeting: Meeting, invitee: Seat | Guest, *, is_accepted
     colleague will come" after a no.
     """
     if is_accepted:
-        if invitee.rsvp is Rsvp.ONLINE and meeting.link:
+        if invitee.rsvp is Rsvp.ONLINE and Presence.ONLINE in list_modes(meeting):
             return Rsvp.ONLINE
         return list_answers(meeting)[0]
     if invitee.rsvp is Rsvp.COLLEAGUE:

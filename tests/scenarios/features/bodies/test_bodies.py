@@ -86,7 +86,9 @@ async def test_three_votes_decide_in_a_working_group_of_three(cluster: World):
 async def test_meeting_called_from_the_card_invites_only_the_members(cluster: World):
     await create_body(cluster, "Рабочая группа", *NAMES[:3])
     await cluster.presses(ORGANISER, ru("body-call-meeting"))
-    await cluster.says(ORGANISER, "Об уставе", "20 марта 10:00", "Зал 2", "Разное")
+    await cluster.says(
+        ORGANISER, "Об уставе", "20 марта 10:00", ru("meeting-mode-hall"), "Зал 2", "Разное"
+    )
     await cluster.presses(ORGANISER, ru("form-send-meeting"))
     assert [count_messages(cluster, each, "Об уставе") for each in PEOPLE[:4]] == [1, 1, 1, 0]
 

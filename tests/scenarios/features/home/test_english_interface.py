@@ -77,7 +77,8 @@ def message_counts(world: World) -> dict[int, int]:
 async def call_meeting(world: World, when: str) -> None:
     await world.says(ORGANISER, "/meetings")
     await world.presses(ORGANISER, en("meeting-new"))
-    await world.says(ORGANISER, "Assembly", when, f"Hall, {meetings.LINK}", "Opening\nNew members")
+    await world.says(ORGANISER, "Assembly", when, en("meeting-mode-both"))
+    await world.says(ORGANISER, "Hall", meetings.LINK, "Opening\nNew members")
     await world.presses(ORGANISER, en("form-send-meeting"))
 
 

@@ -62,7 +62,7 @@ async def calendar_lines(world: World, label: str = ru("meeting-calendar")) -> s
 @pytest.mark.essential
 async def test_notice_has_the_plan_the_agenda_and_rsvp_buttons(cluster: World) -> None:
     review = await fill_meeting_form(cluster)
-    assert "Сразу пригласим 3 организации" in review
+    assert "Общее собрание: 3 организации, сразу. Кворум — 2." in review
     assert "По правилам" not in review
     assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
     card = await cluster.presses(ORGANISER, ru("form-send-meeting"))
@@ -82,7 +82,7 @@ async def test_notice_has_the_plan_the_agenda_and_rsvp_buttons(cluster: World) -
 
 @pytest.mark.essential
 async def test_only_the_members_of_a_body_are_invited_but_all_can_read(cluster: World) -> None:
-    assert "Сразу пригласим 2 организации" in await fill_meeting_form(cluster, body=COUNCIL)
+    assert f"{COUNCIL}: 2 организации" in await fill_meeting_form(cluster, body=COUNCIL)
     await cluster.presses(ORGANISER, ru("form-send-meeting"))
     assert [len(texts(cluster, each, INVITATION)) for each in (FIRST, SECOND, THIRD)] == [1, 1, 0]
     assert PLACE in await open_meeting(cluster, THIRD)
@@ -107,12 +107,12 @@ async def test_calendar_file_has_the_typed_times(
 
 async def test_a_caption_answers_no_question_unless_it_is_an_agenda(cluster: World) -> None:
     await cluster.says(ORGANISER, "/meetings")
-    await cluster.presses(ORGANISER, ru("meeting-new"))
+    await cluster.presses(ORGANISER, ru("meeting-new"), ru("body-assembly"))
     assert "Как назовём" in await attach(cluster, "Устав.pdf", caption="Проект устава")
-    await cluster.says(ORGANISER, TITLE, "16 марта 10:00", LINK)
+    await cluster.says(ORGANISER, TITLE, "16 марта 10:00", ru("meeting-mode-online"), LINK)
     assert "Каждый вопрос" in await attach(cluster, "Смета.pdf", caption="Смета на год")
     review = await attach(cluster, "План.pdf", caption="1. Об уставе\n2. О плане")
-    assert f"\n{TITLE}\n" in review
+    assert f" {TITLE}\n" in review
     assert "2. О плане" in review
     await cluster.presses(ORGANISER, ru("form-send-meeting"))
     await wait(cluster)
@@ -123,7 +123,7 @@ async def test_pasted_notice_is_shown_and_corrected_item_by_item(cluster: World)
     notice = "Коллеги!\n1. Отчёт – докл. ревизор\n2. Смета\n3. Сайт\n\nЯвка <обязательна>."
     left_out = "Не вошло:\nКоллеги!\nЯвка <обязательна>."
     review = await fill_meeting_form(cluster, agenda=notice)
-    assert "1. Отчёт — докладчик: ревизор\n2. Смета\n3. Сайт\n" in review
+    assert "1. Отчёт — ревизор\n2. Смета\n3. Сайт\n" in review
     assert left_out in review
     await cluster.presses(ORGANISER, ru("label-meeting_agenda"))
     assert "Напишите номер от 1 до 3" in await cluster.says(ORGANISER, "убрать 4")
@@ -141,16 +141,14 @@ async def test_pasted_notice_is_shown_and_corrected_item_by_item(cluster: World)
 
 async def test_invalid_answers_are_refused_with_guidance(cluster: World) -> None:
     await cluster.says(ORGANISER, "/meetings")
-    await cluster.presses(ORGANISER, ru("meeting-new"))
+    await cluster.presses(ORGANISER, ru("meeting-new"), ru("body-assembly"))
     assert "одну строку" in await cluster.says(ORGANISER, "Отчёт\nСмета")
-    assert "без времени" in await cluster.says(ORGANISER, TITLE, "16 марта")
-    await cluster.says(ORGANISER, "16 марта 10:00", PLACE, "Отчёт")
+    await cluster.says(ORGANISER, TITLE, "16 марта 10:00", ru("meeting-mode-both"), PLACE)
+    assert ru("meeting-link-shape") in await cluster.says(ORGANISER, "в зуме")
+    assert "Онлайн: zoom.us/j/1" in await cluster.says(ORGANISER, "zoom.us/j/1", "Отчёт")
     await cluster.presses(ORGANISER, ru("label-meeting_until"))
     assert "позже начала" in await cluster.says(ORGANISER, "9:30")
     assert "10:00–13:00" in await cluster.says(ORGANISER, "до 13:00")
-    await cluster.presses(ORGANISER, ru("label-meeting_link"))
-    assert "не похоже на ссылку" in await cluster.says(ORGANISER, "в зуме")
-    assert "https://zoom.us/j/1" in await cluster.says(ORGANISER, "zoom.us/j/1")
 
 
 async def test_short_notice_is_said_and_does_not_wait_for_the_morning(cluster: World) -> None:
@@ -196,9 +194,8 @@ async def test_a_council_meeting_like_the_last_one_takes_five_actions(cluster: W
 async def test_the_card_of_a_body_opens_the_form_for_it(cluster: World) -> None:
     await press(cluster, ORGANISER, ShowBodies())
     await cluster.presses(ORGANISER, COUNCIL, ru("body-call-meeting"))
-    assert f"\n{COUNCIL} · " in await cluster.says(
-        ORGANISER, TITLE, "20 марта 15:00", PLACE, "Смета"
-    )
+    await cluster.says(ORGANISER, TITLE, "20 марта 15:00", ru("meeting-mode-hall"))
+    assert f"{COUNCIL}: созвать на 20 марта?" in await cluster.says(ORGANISER, PLACE, "Смета")
 
 
 @pytest.mark.essential
@@ -212,7 +209,10 @@ async def test_a_meeting_is_called_and_moved_on_the_page(cluster: World) -> None
         meeting_until="2026-03-17T16:00",
         meeting_agenda="Отчёт\nСмета",
     )
-    assert "Смета" in await page.presses(ru("form-send-meeting"))
+    assert page.errors.keys() == {"meeting_body", "meeting_format"}
+    review = await page.fills(meeting_body="1", meeting_format="hall")
+    assert ru("meeting-place-later") in review
+    assert "Смета" in await page.presses(ru("meeting-invite", count=3))
     await page.presses(ru("record-edit"))
     await page.fills(meeting_start="2026-03-19T10:00")
     assert "19 марта, 10:00–16:00" in await page.saves()
@@ -535,7 +535,7 @@ async def test_past_meeting_shows_neither_its_planned_hours_nor_its_link(cluster
 async def test_the_form_says_where_an_end_that_nobody_typed_comes_from(cluster: World) -> None:
     await call_meeting(cluster)
     answers = await open_meeting(cluster, ORGANISER, ru("record-edit"))
-    if ru("label-meeting_until") not in answers:
+    if ru("meeting-default-end") not in answers:
         answers = await cluster.presses(ORGANISER, ru("page-later-arrow"))
     assert ru("meeting-default-end") in answers
 

@@ -259,7 +259,9 @@ async def test_a_past_meeting_invites_nobody(cluster: World):
 
 
 async def test_the_english_letter_has_only_the_typed_words_in_russian(cluster: World):
-    await call_meeting(cluster, title="Kick-off", where="Hall 2", agenda="Budget — Ann — 15")
+    await call_meeting(
+        cluster, title="Kick-off", place="Hall 2", link="", agenda="Budget — Ann — 15"
+    )
 
     def build(request: Request) -> bytes:
         request = replace(request, language=Language.EN)

@@ -108,7 +108,9 @@ async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster
     assert "вт, 10 марта, 15:00 — 2\n" in card
     assert "ср, 11 марта — 2" in card
     await cluster.presses(ORGANISER, ru("poll-close"), CALL_MEETING)
-    assert "11 марта, 10:00" in await cluster.says(ORGANISER, "Совет", "Зал", "Разное")
+    assert "11 марта, 10:00" in await cluster.says(
+        ORGANISER, "Совет", ru("meeting-mode-hall"), "Зал", "Разное"
+    )
 
 
 async def test_page_has_the_grid_with_the_readers_organisation_first(cluster: World):
@@ -128,7 +130,7 @@ async def test_the_meeting_gets_the_end_of_the_winning_option(cluster: World):
     await send_date_poll(cluster, "Когда?\n10 марта\n11 марта 14:00–17:30")
     await cluster.presses(FIRST, "11 марта")
     await cluster.presses(ORGANISER, ru("poll-close"), CALL_MEETING)
-    review = await cluster.says(ORGANISER, "Совет", "Зал", "Разное")
+    review = await cluster.says(ORGANISER, "Совет", ru("meeting-mode-hall"), "Зал", "Разное")
     assert "11 марта, 14:00" in review
     assert "17:30" in review
 

@@ -14,6 +14,7 @@ from tests.support.world import World
 MEETING = {
     "meeting_title": "Общее собрание",
     "meeting_start": "2026-04-02T10:00",
+    "meeting_format": "online",
     "meeting_link": "telemost.yandex.ru/j/1",
     "meeting_agenda": "1. Отчёт\r\n2. Выборы",
 }
@@ -40,16 +41,14 @@ async def test_meeting_is_called_after_one_page_and_a_confirmation(
     world: World, page: WebClient
 ) -> None:
     assert page.url == "/forms/meeting"
-    assert {"datetime-local", "radio", "url", "textarea", "file"} < {
-        *page.input_form.inputs.values()
-    }
+    assert {"datetime-local", "radio", "textarea", "file"} < {*page.input_form.inputs.values()}
     review = await page.fills(**MEETING)
-    assert "2 апреля 2026 г., четверг, 10:00" in review
+    assert "Четверг, 2 апреля, 10:00" in review
     assert "1. Отчёт 2. Выборы" in review
     await page.presses(ru("form-correct"))
     assert "Выборы" not in await page.fills(meeting_agenda="1. Только отчёт")
     assert await world.rows(TITLES) == []
-    await page.presses(ru("form-send-meeting"))
+    await page.presses(ru("meeting-invite", count=3))
     assert await world.rows(TITLES) == [("Общее собрание",)]
     await page.opens("/forms/meeting")
     assert page.url == "/meetings"
@@ -85,7 +84,7 @@ async def test_all_errors_are_shown_at_once_and_input_survives_a_reload(page: We
     assert page.input_form.fields.items() >= (MEETING | wrong).items()
     extra = page.html.rpartition('name="remove" value="')[2].partition('"')[0]
     await page.fills(**MEETING, remove=extra)
-    card = await page.presses(ru("form-send-meeting"))
+    card = await page.presses(ru("meeting-invite", count=3))
     assert "Смета.pdf" in card
     assert "Лишний.pdf" not in card
 
@@ -191,7 +190,7 @@ async def test_pasted_requisites_are_shown_for_checking_before_sending(world: Wo
 async def test_chat_review_offers_to_attach_files(world: World) -> None:
     await meetings.set_up_members(world)
     await meetings.fill_meeting_form(world)
-    assert ru("form-may-attach") in world.screen(users.ORGANISER)
+    assert ru("label-meeting_files") in world.labels(users.ORGANISER)
     await world.presses(users.ORGANISER, ru("form-correct"))
     assert "Файлы: не указано" in world.labels(users.ORGANISER)
 

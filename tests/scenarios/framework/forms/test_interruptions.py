@@ -14,7 +14,7 @@ from tests.support.world import World
 
 APPLICANT = users.APPLICANT
 ORGANISER = users.ORGANISER
-PLACE_PROMPT = "Где соберёмся?"
+FORMAT_PROMPT = ru("question-meeting_format")
 
 
 async def interrupt_organiser_form(world: World) -> str:
@@ -31,7 +31,7 @@ async def interrupt_organiser_form(world: World) -> str:
 async def test_form_accepts_an_answer_after_an_unrelated_callback(world: World) -> None:
     await interrupt_organiser_form(world)
     await world.presses(ORGANISER, ru("application-accept-as"))
-    assert PLACE_PROMPT in await world.says(ORGANISER, "02.04.2026 10:00")
+    assert FORMAT_PROMPT in await world.says(ORGANISER, "02.04.2026 10:00")
 
 
 async def test_review_can_be_submitted_after_opening_another_screen(world: World) -> None:
@@ -59,7 +59,7 @@ async def test_older_form_is_a_task_when_the_newer_one_ends(
     )
     await world.says(ORGANISER, "/desk")
     await world.presses(ORGANISER, ru("form-resume"))
-    assert PLACE_PROMPT in await world.says(ORGANISER, "02.04.2026 10:00")
+    assert FORMAT_PROMPT in await world.says(ORGANISER, "02.04.2026 10:00")
 
 
 async def test_typed_cancel_is_not_an_answer(world: World) -> None:

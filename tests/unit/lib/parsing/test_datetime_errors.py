@@ -109,12 +109,12 @@ def test_ambiguous_input_is_refused(text, fragment, suggestion):
 @pytest.mark.parametrize(
     ("text", "fragment", "suggestion"),
     [
-        ("завтра", "день без времени: 2 июля 2016 г. Во сколько?", "02.07.2016 10:00"),
-        ("через 2 недели", "день без времени: 15 июля 2016 г.", "15.07.2016 10:00"),
-        ("05.07", "день без времени: 5 июля 2016 г.", "05.07.2016 10:00"),
-        ("5 июня", "день без времени: 5 июня 2017 г.", "05.06.2017 10:00"),
-        ("завтра вечером", "день без времени: 2 июля 2016 г.", "02.07.2016 18:00"),
-        ("сегодня", "день без времени: 1 июля 2016 г.", "01.07.2016 14:00"),
+        ("завтра", "день без времени: 2 июля 2016 г.", None),
+        ("через 2 недели", "день без времени: 15 июля 2016 г.", None),
+        ("05.07", "день без времени: 5 июля 2016 г.", None),
+        ("5 июня", "день без времени: 5 июня 2017 г.", None),
+        ("завтра вечером", "день без времени: 2 июля 2016 г.", None),
+        ("сегодня", "день без времени: 1 июля 2016 г.", None),
         ("сегодня утром", "Напишите день и время вместе", None),
     ],
 )
@@ -254,7 +254,7 @@ def test_invalid_date_only_input_is_refused_with_a_reason(text, fragment, sugges
             "Does “at 7” mean 07:00 or 19:00? If you meant 02.07.2016 19:00, confirm;",
         ),
         ("midnight", "Midnight could be the beginning or the end of the day."),
-        ("tomorrow", "The time is missing: 2 July 2016. If you meant"),
+        ("tomorrow", "The time is missing: 2 July 2016."),
         (
             "5 July, Friday, 10am",
             "The day of the week does not match: “friday”, but 5 July 2016 is a Tuesday.",

@@ -53,7 +53,7 @@ def test_event_has_all_expected_properties():
         "STATUS:CONFIRMED",
         "LOCATION:Технопарк\\, зал 2\\; вход со двора",
         "URL:https://meet.example.org/cluster-2016",
-        "DESCRIPTION:https://meet.example.org/cluster-2016\\n\\nОткрытие — 15\\nРазное",
+        "DESCRIPTION:Открытие — 15\\nРазное",
         "END:VEVENT",
         "END:VCALENDAR",
         "",

@@ -7,16 +7,23 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.features.assembly.models import Meeting, Presence, Rsvp, Seat
+from bot.features.assembly.models import Meeting, MeetingFormat, Presence, Rsvp, Seat
 from bot.features.meetings.attendance import rules
 from bot.features.people.models import Listing, ListingRole
 from bot.lib.refusal import Refusal
 
 START, SECOND = datetime(2026, 3, 16, 3, tzinfo=UTC), timedelta(seconds=1)
 MEETING = Meeting(
-    ref="r", title="Собрание", starts_at=START, ends_at=START, place="Зал", link="https://v.example"
+    ref="r",
+    title="Собрание",
+    starts_at=START,
+    ends_at=START,
+    format=MeetingFormat.BOTH,
+    place="Зал",
+    link="https://v.example",
 )
-IN_HALL, ONLINE = replace(MEETING, link=None), replace(MEETING, place=None)
+IN_HALL = replace(MEETING, format=MeetingFormat.HALL, link=None)
+ONLINE = replace(MEETING, format=MeetingFormat.ONLINE, place=None)
 SEAT = Seat(1, "Лад", votes=True)
 
 
