@@ -20,6 +20,7 @@ question-body = <b>Which body?</b>
 record-name-body = Body
 form-name-body = a new body
 body-form-summary = It will have its own meetings, ballots and minutes.
+body-review = { $name }: create it with these rules?
 form-send-body = Create
 label-body_name = Name
 question-body_name = <b>What is the body called?</b>

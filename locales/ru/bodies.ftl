@@ -21,6 +21,7 @@ question-body = <b>Какой орган?</b>
 record-name-body = Орган
 form-name-body = новый орган
 body-form-summary = У него будут свои собрания, голосования и протоколы.
+body-review = { $name }: создать с такими правилами?
 form-send-body = Создать
 label-body_name = Название
 question-body_name = <b>Как называется орган?</b>

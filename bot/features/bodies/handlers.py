@@ -22,6 +22,8 @@ from bot.framework.callbacks import LongJob
 from bot.framework.dates import local_day, month_and_year, with_days_as_details
 from bot.framework.feature import BallotSubject, Feature, MenuSection
 from bot.framework.forms.engine import Answers
+from bot.framework.forms.rehearsal import commonest_notice
+from bot.framework.forms.reviews import Review
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.records.callbacks import EditRecord
@@ -51,6 +53,7 @@ from bot.framework.screen import (
     Text,
     by_channel,
     joined,
+    lines,
     screen,
 )
 
@@ -208,7 +211,26 @@ def show_body_meetings(request: Request, body: Body) -> Screen:
     )
 
 
-@routes.form(NewBody, forms.BODY_FORM, permission=Permission.MANAGE, refresh=show_bodies)
+def _describe_body(request: Request, answers: Answers) -> Review:
+    """State every rule, since the defaults too decide votes and are printed in the minutes."""
+    body = forms.apply_answers(Body(name=None), answers)
+    voter_ids = set(request.store.bodies.list_voter_ids(ASSEMBLY_ID)).intersection(body.member_ids)
+    return Review(
+        Text.of("body-review", name=body.name),
+        lines(*views.list_rules(body, len(voter_ids))),
+        cards=commonest_notice,
+        quoted_keys=answers.keys() - {forms.MEMBERS},
+    )
+
+
+@routes.form(
+    NewBody,
+    forms.BODY_FORM,
+    permission=Permission.MANAGE,
+    refresh=show_bodies,
+    preview=_describe_body,
+    is_reviewed_on_page=False,
+)
 def submit_body(request: Request, answers: Answers) -> Screen:
     body = forms.apply_answers(Body(name=None), answers)
     return created(request, BODY, services.add(request, body))

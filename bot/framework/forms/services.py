@@ -422,7 +422,8 @@ def apply_transition(
 def continue_form(request: Request, draft: Draft) -> Screen:
     """Save the draft and show its step, or submit it if it is complete and needs no review."""
     route = load_route(request, draft)
-    if draft.step == engine.REVIEW_STEP and not route.form.needs_review:
+    needs_review = route.form.needs_review or route.form.is_reviewed_if(request, draft)
+    if draft.step == engine.REVIEW_STEP and not needs_review:
         return _submit_without_review(request, route, draft)
     return save_and_show_step(request, draft)
 

@@ -29,3 +29,5 @@ action-group-open = Open action items
 action-group-done = Completed action items
 action-of-item = Under “{ $title }”
 form-name-action_items = action items
+form-send-action_items = Give the action items
+action-review = Assign this?

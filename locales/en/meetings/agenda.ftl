@@ -2,6 +2,8 @@
 
 record-name-agenda_item = Agenda item
 form-name-agenda_item = agenda item
+item-review = { $title }: add this item to the agenda?
+item-review-late = No new message is sent. The agenda will mark the item as “added or changed after the notice”.
 form-send-agenda_item = Add to the agenda
 label-item_title = Subject
 question-item_title = <b>What is the item about?</b>

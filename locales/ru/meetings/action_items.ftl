@@ -33,3 +33,5 @@ action-group-open = Текущие поручения
 action-group-done = Выполненные поручения
 action-of-item = По вопросу «{ $title }»
 form-name-action_items = поручения
+form-send-action_items = Дать поручения
+action-review = Поручить?

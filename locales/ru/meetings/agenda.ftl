@@ -2,6 +2,8 @@
 
 record-name-agenda_item = Вопрос повестки
 form-name-agenda_item = вопрос повестки
+item-review = { $title }: добавить вопрос в повестку?
+item-review-late = Нового сообщения не будет. В повестке вопрос получит пометку «включено или изменено после извещения».
 form-send-agenda_item = Добавить в повестку
 label-item_title = Тема
 question-item_title = <b>Какая тема у вопроса?</b>

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from bot.features.meetings.action_items.parser import ActionItemLine, parse_action_item_lines
-from bot.framework.forms.engine import Form, ParseContext, Question, Widget
+from bot.framework.forms.engine import Draft, Form, ParseContext, Question, Widget
 from bot.framework.forms.questions import parse_future_date_answer
+from bot.framework.request import Request
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 
@@ -29,4 +30,16 @@ def _parse_due_date(number: int, line: ActionItemLine, context: ParseContext) ->
         raise Refusal("action-day-shape", number=number, due=line.due) from refusal
 
 
-PASTE_FORM = Form("action_items", (Question(LINES, _normalise_lines, widget=Widget.TEXTAREA),))
+def is_published_at_once(request: Request, draft: Draft) -> bool:
+    """Return False until the minutes are issued: the items then go out with them."""
+    agenda_item = request.store.agenda.find(draft.subject)
+    if agenda_item is None:  # it was deleted while the form was open
+        return False
+    return request.store.minutes.find_latest(agenda_item.meeting_id) is not None
+
+
+PASTE_FORM = Form(
+    "action_items",
+    (Question(LINES, _normalise_lines, widget=Widget.TEXTAREA),),
+    is_reviewed_if=is_published_at_once,
+)

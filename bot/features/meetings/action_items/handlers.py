@@ -19,10 +19,12 @@ from bot.features.roadmap import news
 from bot.features.roadmap.callbacks import ShowActionItems
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.services import create, may_tell_assignees
-from bot.features.roadmap.views import item_table
+from bot.features.roadmap.views import item_line, item_table
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.rehearsal import commonest_notice
+from bot.framework.forms.reviews import Review
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -37,6 +39,7 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
+    lines,
     screen,
 )
 from bot.lib.batches import load_in_batches
@@ -126,12 +129,22 @@ def _check_assignees(request: Request, _draft: Draft, answer: str) -> None:
 
 
 def _is_told_at_once(request: Request, draft: Draft) -> bool:
-    """Return False until the minutes are issued: the items then go out with them."""
-    agenda_item = request.store.agenda.find(draft.subject)
-    if agenda_item is None:  # it was deleted while the form was open
-        return False
-    is_published = request.store.minutes.find_latest(agenda_item.meeting_id) is not None
-    return is_published and may_tell_assignees(request, draft)
+    return forms.is_published_at_once(request, draft) and may_tell_assignees(request, draft)
+
+
+def _describe_lines(request: Request, answers: Answers) -> Review:
+    """Name the assignees as they were understood, and quote what the first of them will get."""
+    names = request.store.organisations.list_names()
+    understood = []
+    for item in services.from_lines(request, answers[forms.LINES]):
+        organisation = names[item.organisation_id] if item.organisation_id else None
+        person = request.store.people.get(item.person_id).name if item.person_id else None
+        understood.append(item_line(replace(item, organisation=organisation, person=person)))
+    return Review(Text("action-review"), lines(*understood), cards=commonest_notice)
+
+
+def _describe_item(_request: Request) -> Review:
+    return Review(Text("action-review"), cards=commonest_notice)
 
 
 _EMAIL_PREVIEW = EmailPreview(job=news.JOB, when=_is_told_at_once)
@@ -143,6 +156,7 @@ _EMAIL_PREVIEW = EmailPreview(job=news.JOB, when=_is_told_at_once)
     refresh=show_action_items,
     initial=_check_may_add,
     checks={forms.LINES: _check_assignees},
+    preview=_describe_lines,
     email_preview=_EMAIL_PREVIEW,
 )
 def submit_action_items(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
@@ -159,6 +173,7 @@ def submit_action_items(request: Request, agenda_item: AgendaItem, answers: Answ
     item_forms.MEETING_ITEM_FORM,
     refresh=show_action_items,
     initial=_check_may_add,
+    preview=_describe_item,
     email_preview=_EMAIL_PREVIEW,
 )
 def submit_action_item(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:

@@ -23,6 +23,7 @@ from bot.features.meetings.agenda.parser import MAX_AGENDA_ITEMS
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
+from bot.framework.forms.reviews import Review
 from bot.framework.menu import is_menu_label
 from bot.framework.permissions import Permission
 from bot.framework.records import access
@@ -93,7 +94,21 @@ def check_may_add(request: Request, meeting: Meeting) -> Answers:
     return {}
 
 
-@routes.form(NewAgendaItem, forms.ITEM_FORM, refresh=show_meeting, initial=check_may_add)
+def _describe_adding(request: Request, meeting: Meeting) -> Review:
+    summary = None
+    if services.has_notice_arrived(request, meeting):
+        summary = Text("item-review-late")
+    return Review(Text.of("item-review", title=meeting.title), summary)
+
+
+@routes.form(
+    NewAgendaItem,
+    forms.ITEM_FORM,
+    refresh=show_meeting,
+    initial=check_may_add,
+    preview=_describe_adding,
+    is_reviewed_on_page=False,
+)
 def submit_item(request: Request, meeting: Meeting, answers: Answers) -> Screen:
     check_may_add(request, meeting)
     return created(request, AGENDA_ITEM, services.add_item(request, meeting, answers).id)

@@ -12,15 +12,17 @@ from bot.features.assembly.models import (
     Ballot,
     BallotKind,
     BallotSubjectKind,
+    Body,
     Option,
     Threshold,
     Verdict,
     VotingTerms,
 )
 from bot.features.assembly.operations import ballots
+from bot.features.bodies.callbacks import NewBody
 from bot.features.people.models import OrganisationStatus
 from tests.support import users
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.steps import assembly
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, send_announcement
 from tests.support.steps.bodies import create_body, open_bodies, open_body
@@ -331,3 +333,13 @@ async def test_some_members_of_a_body_are_read_as_on_its_whole_list(world):
     }
     assert of_council == whole_council
     assert {each.organisation_id for each in of_council} == {1, 5}
+
+
+async def test_the_review_of_a_new_body_states_its_default_rules(cluster: World):
+    await press(cluster, ORGANISER, NewBody())
+    await cluster.says(ORGANISER, "Совет", NAMES[0])
+    review = await cluster.presses(ORGANISER, ru("form-complete"))
+    terms = Body(name=None).terms
+    assert has_text(review, "body-rule-force", force=str(terms.legal_force))
+    assert has_text(review, "body-rule-quorum", rule=str(terms.quorum), needed=1, voters=1)
+    assert has_text(review, "body-joined", organisation=NAMES[0], name="Совет")

@@ -151,7 +151,10 @@ async def test_items_added_after_the_minutes_are_told_at_once_in_one_message(
 ) -> None:
     await issue_minutes(cluster, await cluster.app.database.read(lambda s: s.meetings.get(1)))
     before = len(cluster.messages(HEAD))
-    assert "получат сообщения" in await paste(cluster, LINES)
+    review = await paste(cluster, LINES)
+    assert "Вам даны поручения" in review
+    assert len(cluster.messages(HEAD)) == before
+    assert "получат сообщения" in await cluster.presses(ORGANISER, ru("form-send-action_items"))
     assert len(cluster.messages(HEAD)) == before + 1
     assert "Вам даны поручения" in cluster.screen(HEAD)
     await cluster.presses(
