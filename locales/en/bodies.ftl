@@ -1,6 +1,6 @@
 # Bodies: the general assembly, a council, a working group.
 
-bodies = Governing bodies
+bodies = Council, groups
 bodies-only-assembly = So far there is only the general assembly
 bodies-hint = A council or a working group has its own members and rules: only its members are invited, and they make its quorum.
 body-new = Create a body

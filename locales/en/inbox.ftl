@@ -108,6 +108,7 @@ inbox-answer = Reply
 inbox-to = To { $name }
 form-name-inbox_answer = message from the organisers
 form-send-inbox_answer = Send
+inbox-answer-review = Send the message?
 question-inbox_answer_text = <b>What do you want to write on behalf of the organisers?</b>
 
     A reply to it will come to the inbox.

@@ -1,6 +1,6 @@
 # Bodies: the general assembly, a council, a working group.
 
-bodies = Органы кластера
+bodies = Совет и группы
 bodies-only-assembly = Пока есть только общее собрание
 bodies-hint = У совета или рабочей группы свой состав и свои правила: на их собрания зовут только их членов, и кворум считается от них.
 body-new = Создать орган

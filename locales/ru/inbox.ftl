@@ -109,6 +109,7 @@ inbox-answer = Ответить
 inbox-to = Получатель — { $name }
 form-name-inbox_answer = сообщение от организаторов
 form-send-inbox_answer = Отправить
+inbox-answer-review = Отправить сообщение?
 question-inbox_answer_text = <b>Что написать от имени организаторов?</b>
 
     Ответ на это сообщение придёт во «Входящие».

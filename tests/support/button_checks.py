@@ -27,6 +27,8 @@ _BUTTON_MENTION = re.compile(
     r"\b(откройте[^.!?]*|open [^.!?]*)?(?:нажмите|press) [«“]([^»”]+)[»”]", re.IGNORECASE
 )
 """Matches "press «X»". Groups: a preceding "open …" instruction, and the label."""
+_QUOTATION = re.compile(r"<blockquote>.*?</blockquote>", re.DOTALL)
+"""A review quotes a card, which may mention its own buttons."""
 
 
 def _has_user_text(value: object) -> bool:
@@ -59,7 +61,8 @@ def find_misfits(rendered: RenderedScreen) -> Iterator[str]:
 
 def _find_missing_buttons(rendered: RenderedScreen) -> Iterator[str]:
     labels = [plain_spaces(button.label) for row in rendered.buttons for button in row]
-    for other_screen, name in _BUTTON_MENTION.findall(plain_spaces(rendered.html)):
+    own_text = _QUOTATION.sub("", plain_spaces(rendered.html))
+    for other_screen, name in _BUTTON_MENTION.findall(own_text):
         if not other_screen and not any(name in label for label in labels):
             yield f"no button {name!r}: {rendered.html[:300]!r} {labels}"
 

@@ -116,7 +116,7 @@ class ChatFlows:
         await self._press("apply-4", NEWCOMER, "cluster-role-core_manufacturer")
         await self._say("apply-5", NEWCOMER, "Lydia Grove, director")
         await self._say("apply-review", NEWCOMER, "+7 383 000-00-99")
-        await self._press("apply-edit", NEWCOMER, "form-correct")
+        await self._press("apply-edit", NEWCOMER, "form-correct-rest")
         await self._press("apply-sent", NEWCOMER, "form-complete", "form-send-application")
         self._keep("application", STAFF)
         welcome_position = len(self._world.messages(NEWCOMER))

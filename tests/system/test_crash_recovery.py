@@ -84,7 +84,7 @@ def submission_receipts(deployment: ProcessHarness) -> list[str]:
 
 
 def application_cards(deployment: ProcessHarness, organiser: int) -> list[str]:
-    return [text for text in deployment.texts(organiser) if "Заявка № 1" in text]
+    return [text for text in deployment.texts(organiser) if "хочет вступить" in text]
 
 
 async def test_kill_before_commit_saves_nothing_and_the_update_is_redelivered(

@@ -6,7 +6,7 @@ from bot.features.assembly.callbacks import NewMeeting
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.features.home.callbacks import EditClusterSettings, ShowChecklist
 from bot.features.home.views import menu_button
-from bot.features.people.callbacks import NewOrganisation, ShowNotJoined
+from bot.features.people.callbacks import InviteApplicants, NewOrganisation, ShowNotJoined
 from bot.framework.feature import URGENT
 from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
@@ -46,8 +46,11 @@ def show_checklist(request: Request) -> Screen:
     if have_most_joined and (has_meeting or store.meetings.has_any(is_remote=True)):
         raise Refusal("checklist-done")
 
+    gather = Text.of("checklist-add", count=total)
+    if not total:
+        gather = by_channel(chat=Text("checklist-add-how"), elsewhere=gather)
     steps = [
-        _step(Text.of("checklist-add", count=total), Text("checklist-add-hint"), is_done=total > 0),
+        _step(gather, Text("checklist-add-hint"), is_done=total > 0),
         _step(
             Text.of("checklist-joined", joined=joined, total=total),
             Text("checklist-joined-hint"),
@@ -61,7 +64,9 @@ def show_checklist(request: Request) -> Screen:
             0, _step(Text("checklist-describe"), Text("checklist-describe-hint"), is_done=False)
         )
         actions.append(Button(Text("checklist-describe-cluster"), EditClusterSettings()))
+    invite_applicants = Button(Text("applicants-invite"), InviteApplicants())
     if not total:
+        actions.append(invite_applicants)
         actions += page_parts(request, ShowChecklist()).buttons  # quicker ways to add them
         actions.append(Button(Text("organisation-new"), NewOrganisation()))
     if joined < total:
@@ -72,6 +77,8 @@ def show_checklist(request: Request) -> Screen:
             actions.insert(0, call_meeting)
         else:
             actions.append(call_meeting)
+    if total:
+        actions.append(invite_applicants)
     next_step, *others = actions
     return screen(
         Heading(Text("checklist")),

@@ -7,6 +7,9 @@ from dataclasses import replace
 from bot.features.inbox.models import MAX_TEXT_CHARS
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, Question
+from bot.framework.forms.rehearsal import commonest_notice
+from bot.framework.forms.reviews import Review
+from bot.framework.screen import Text, Value
 from bot.lib.parsing.rich_text import RichText
 
 TEXT = "inbox_text"
@@ -30,6 +33,17 @@ ITEM_FORM = Form(
 It has no review step, because people assume that a message is sent once they have written it.
 """
 ANSWER_FORM = Form("inbox_answer", (_text(ANSWER_TEXT), questions.files(ANSWER_FILES)))
+
+
+def review_answer(recipient: Value) -> Review:
+    return Review(
+        Text("inbox-answer-review"),
+        Text.of("inbox-to", name=recipient),
+        cards=commonest_notice,
+        edits=[{ANSWER_TEXT: Text("label-inbox_answer_text")}],
+        quoted_keys=[ANSWER_TEXT],
+        hint=Text("form-may-attach"),
+    )
 
 
 def message(answers: Answers) -> RichText:

@@ -14,6 +14,7 @@ from bot.features.inbox.policies import ANSWER_POLICY, ITEM_POLICY
 from bot.framework import dates
 from bot.framework.feature import Feature, FreeMessage, MenuSection, Task
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
+from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import fit_to_form, show_step
 from bot.framework.invitation_links import mask_invitations
 from bot.framework.menu import list_tabs
@@ -201,7 +202,17 @@ def file_item(request: Request, inbox_item: InboxItem, choice: callbacks.ChoiceK
     return _show_changed(request, inbox_item)
 
 
-@routes.form(callbacks.AnswerItem, forms.ANSWER_FORM, refresh=show_item)
+def review_answer(_request: Request, inbox_item: InboxItem) -> Review:
+    return forms.review_answer(views.sender(inbox_item))
+
+
+@routes.form(
+    callbacks.AnswerItem,
+    forms.ANSWER_FORM,
+    refresh=show_item,
+    preview=review_answer,
+    is_reviewed_on_page=False,
+)
 def submit_answer(request: Request, inbox_item: InboxItem, answers: Answers) -> Screen:
     return services.answer(request, inbox_item, forms.answer(answers))
 

@@ -259,6 +259,10 @@ class ShowApplications(Callback, tag="applications"):
     """Show staff the pending applications, and an applicant their own."""
 
 
+class InviteApplicants(Callback, tag="apinv"):
+    """Show an invitation to apply, for staff to forward."""
+
+
 class ShowApplication(Callback, tag="aps"):
     application_id: int
 
@@ -281,7 +285,11 @@ class Admission(StrEnum):
     NEW_VOTER = "v"
     NEW_OBSERVER = "o"
     EXISTING = "e"
-    """Add no organisation, but complete the one that is already there."""
+    """Add no organisation, but complete the one that is already there. The applicant may vote."""
+    EXISTING_AS_CONTACT = "c"
+    """The same, but the applicant only gets its messages."""
+    RETURNING_OBSERVER = "r"
+    """The same for a former participant, which comes back without a vote."""
 
 
 class AcceptApplication(Callback, tag="apa"):

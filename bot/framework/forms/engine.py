@@ -210,8 +210,6 @@ class Question:
     """Returns a chat's own prompt, such as one that names the form's subject."""
     buttons: Callable[[Request, Draft], Sequence[Button]] = lambda _request, _draft: ()
     """Returns further buttons of its step in a chat, which leave the form open."""
-    stand_in_key: str = ""
-    """A later question that can be answered in place of this first one. "Back" then leads to it."""
     default: str | None = None
     """The answer with which the form opens. A chat then does not ask, and a page folds it."""
     options: Callable[[Context], Mapping[int, str]] | None = None
@@ -584,9 +582,6 @@ def step_back(form: Form, draft: Draft) -> Draft:
     for question in reversed(earlier_questions):
         if not question.is_review_only:
             return _move_to(draft, question.key)
-    stand_in = form.questions[0].stand_in_key
-    if stand_in in draft.answers and draft.step not in draft.answers:
-        return _move_to(draft, stand_in)
     raise Refusal("form-first-question")
 
 

@@ -58,6 +58,12 @@ def commonest_notice(rehearsal: Rehearsal) -> list[Screen]:
     return screens[:1]
 
 
+def every_notice(rehearsal: Rehearsal) -> list[Screen]:
+    """Return each of the messages once, for a form that tells different people different things."""
+    screens = {id(each.screen): each.screen for each in rehearsal.notifications}
+    return list(screens.values())
+
+
 def rehearse(request: Request, route: FormRoute, draft: Draft, choose: CardChooser) -> list[Card]:
     """Return the cards of a complete draft, and change nothing.
 

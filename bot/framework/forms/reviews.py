@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
 from bot.framework.forms import callbacks, engine, pickers, text_keys, views
@@ -38,6 +39,14 @@ _MAX_LISTED_CHARS = 45
 """How much of an answer the list of answers shows."""
 
 
+class Loss(NamedTuple):
+    """The labels of the two answers to a review that takes something away."""
+
+    agree: Text
+    """Such as "Remove its vote". Its button is red."""
+    keep: Text
+
+
 @dataclass(frozen=True)
 class Review:
     """A form's own wording of its last screen, returned by the `preview` of `Routes.form`."""
@@ -69,6 +78,8 @@ class Review:
 
     Row 2 is free, and the rows of `edits` are numbered from `FIRST_EDIT_ROW`.
     """
+    loss: Loss | None = None
+    """Replaces the blue button and "Cancel", if these answers take something away."""
     refused_key: str = ""
     """A question whose answer would be refused, as a warning says. Its button replaces "Send"."""
 
@@ -148,6 +159,10 @@ def _list_buttons(
     submit, *others = buttons
     if not form.has_single_question:  # a chat has them with the list of answers
         others = [button.not_in_chat() for button in others]
+    leave = views.leave_button(form, draft)
+    if review.loss:
+        submit = replace(submit, label=review.loss.agree).as_confirmation()
+        leave = replace(leave, label=review.loss.keep)
     keyboard = [submit.in_row(1), *(button.in_row(2) for button in others)]
     keyboard += _list_edit_buttons(form, draft, review)
     keyboard += [button.in_row(button.row or 1) for button in review.buttons(draft)]
@@ -155,7 +170,7 @@ def _list_buttons(
         label = Text("form-correct-rest") if review.edits else Text("form-correct")
         edit = Button(label, callbacks.ShowAnswers(draft.version))
         keyboard.append(edit.as_fallback().chat_only())
-    keyboard.append(views.leave_button(form, draft).chat_only())
+    keyboard.append(leave.chat_only())
     return keyboard
 
 

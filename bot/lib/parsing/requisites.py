@@ -17,7 +17,6 @@ from bot.lib.parsing.legal_forms import (
     ABBREVIATIONS_PATTERN,
     abbreviate_legal_form,
     detect_legal_form,
-    expand_legal_form,
     is_abbreviation,
 )
 from bot.lib.parsing.phone_and_email import parse_email, parse_phone
@@ -241,7 +240,10 @@ def _find_section_with_number(sections: Sequence[Section], number: str) -> int:
 
 
 def _find_names(sections: Sequence[Section]) -> tuple[str, str]:
-    """Return (full name, short name), deriving a missing one from the other."""
+    """Return (full name, short name). A missing short name is abbreviated from the full one.
+
+    A full name is never spelt out from a short one, since papers print it as a fact.
+    """
     full_name, second_name = _find_labelled_names(sections, Label.FULL_NAME)
     short_name, _ = _find_labelled_names(sections, Label.SHORT_NAME)
     short_name = short_name or second_name
@@ -260,11 +262,13 @@ def _find_names(sections: Sequence[Section]) -> tuple[str, str]:
     if not names:
         return "", ""
 
-    full_name = full_name or expand_legal_form(names[0])
+    full_name = full_name or names[0]
+    for name in original_names:  # the text may spell out the legal form elsewhere
+        if abbreviate_legal_form(name) == full_name:
+            full_name = name
     short_name = short_name or abbreviate_legal_form(names[-1])
     if full_name == short_name:
-        full_name = expand_legal_form(names[0])
-        short_name = abbreviate_legal_form(names[0])
+        short_name = abbreviate_legal_form(full_name)
     if len(short_name) > MAX_SHORT_NAME_CHARS:
         short_name = ""
     return full_name, short_name
@@ -455,7 +459,8 @@ def _find_street_address(line: str) -> str:
 
 def _find_head(sections: Sequence[Section], organisation_name: str) -> person_names.NameAndPosition:
     if detect_legal_form(organisation_name) == "ip":  # an entrepreneur's name follows the form
-        return person_names.extract_person(organisation_name.split(" ", 2)[-1], label="")
+        _form, _, name = abbreviate_legal_form(organisation_name).partition(" ")
+        return person_names.extract_person(name, label="")
     for section in sections:
         if section.label is not Label.HEAD:
             continue

@@ -4,18 +4,19 @@ menu-apply = Apply to join
 menu-own-application = My application
 form-name-application = application
 form-send-application = Send the application
-question-applicant_organisation = <b>What is your organisation’s INN (taxpayer number)?</b>
-
-    You can paste all its details instead, and skip some questions.
-field-applicant_organisation = <b>Type your organisation’s name,</b> or paste its company details.
-question-applicant_short_name = <b>What is the organisation called?</b>
+question-applicant_organisation = <b>What is the organisation called?</b>
 
     For example: Daisy Medical Ltd.
-field-applicant_short_name = <b>Organisation’s name</b>
-question-applicant_full_name = <b>Full name of the organisation</b>
-question-applicant_inn = <b>Enter the INN (taxpayer number): 10 or 12 digits</b>
+field-applicant_organisation = <b>Organisation’s name</b>
 
-    If you have none, write to the organisers: they can add you.
+    You can paste all its details here.
+question-applicant_full_name = <b>Full name of the organisation</b>
+question-applicant_inn = <b>What is your organisation’s INN (taxpayer number)?</b>
+
+    You can paste all its details instead, and skip some questions.
+field-applicant_inn = <b>INN</b> (taxpayer number)
+
+    Leave it empty if you paste the company details below.
 question-applicant_ogrn = <b>Registration number (OGRN)</b>
 question-applicant_kpp = <b>Tax registration code (KPP)</b>
 question-applicant_address = <b>Organisation’s address</b>
@@ -42,10 +43,14 @@ label-applicant_position = Position
 label-applicant_phone = Telephone
 application-head = The details name: { $head }
 application-me = That’s me
+application-inn-absent = This has no INN. Send its 10 or 12 digits, or all the company details. If your organisation has none, press “Cancel” and write to the organisers: they can add you.
+application-several-inns = These details have several INNs. Send the one that is your organisation’s.
 application-inn-wrong = There is a mistake in the INN { $number }: its check digit or its length is wrong. Compare it with the document and correct the number.
 application-not-read = This text has neither a name nor a valid INN. Type just the organisation’s name.
 application-review = Send the application?
 application-review-who = The organisers will consider it.
+application-edit-company = Company
+application-edit-name = My name
 application-waits = Your application is sent
 application-waits-body = You will get a message with their decision.
 application-answer-comes = The organisers’ answer will come here. { $advice }
@@ -80,20 +85,31 @@ menu-applications = Applications
 applications-pending = Applications that await a decision
 applications-none = No application awaits a decision
 applications-none-body = You will get a message when an organisation asks to join the cluster.
+applicants-invite = Invite applications
+applicants-invite-toast = Forward this invitation
+applicants-invite-copy = Copy this invitation and send it out. Its link serves everybody and grants nothing.
+applicants-invitation = { $cluster } invites you to join
+applicants-invitation-body = The application has { $needs_inn ->
+        [True] five questions. You will need your organisation’s INN
+       *[False] four questions
+    }.
+applicants-invitation-website = Without Telegram: { $link }
 application-notice = { $name } asks to join
 application-decide = Accept this application?
 application-prompt = <b>Accept it?</b> { $effect }
 application-effect = It gets a vote at once, and the applicant becomes its main representative.
+application-authority = <b>As an observer, or with a vote?</b> An observer is invited to meetings, but does not vote or count towards a quorum. The applicant becomes its main representative.
+application-may-vote = <b>May the applicant vote for this organisation?</b> A representative votes, and can replace a colleague’s vote. A contact gets the messages, but does not vote.
 application-joined = { $name } has joined
 application-receipt = <b>✓ Accepted{ $status ->
         [votes] , with a vote
+        [contact] , with the applicant as a contact
        *[other] , without a vote
     }</b>
 application-toast = Accepted
 task-application = { $name } asks to join
 task-application-button = Review
 task-application-sent = Applied on { $day }
-application-known-as = The applicant’s account has another name: { $name }.
 application-match = <b>This organisation is already listed: { $name }</b>{ $inn ->
         [none] , without an INN
        *[other] , INN { $inn }
@@ -102,11 +118,20 @@ application-likely-match = { $match } If it is, accept into that organisation: i
 application-match-votes = It will still have one vote.
 application-match-observes = It will remain an observer.
 application-match-former = It has left the cluster, and will return with a vote.
+application-match-former-authority = This public authority has left the cluster. It returns with a vote, unless you press “Bring it back as an observer”.
 application-match-listed = The applicant is already listed for it, and keeps their role.
-application-match-colleague = The applicant will become a representative and can act for it. { $main } remains the main one.
-application-match-main = The applicant will become its main representative.
+application-match-colleague = { $main } remains its main representative.
+application-match-main = { $is_asked ->
+        [True] If accepted as a representative, the applicant becomes the main one.
+       *[False] The applicant will become its main representative.
+    }
 application-accept = Accept
 application-accept-existing = Accept into this organisation
+application-accept-observer = Accept as an observer
+application-accept-voter = Accept with a vote
+application-accept-representative = Accept as its representative
+application-accept-contact = Accept as its contact
+application-return-observer = Bring it back as an observer
 application-accept-as = Accept as…
 application-accept-how = How do you want to accept it?
 application-namesake = { $name } is already listed.
@@ -123,12 +148,11 @@ form-name-application_participant = participant’s representative
 form-send-application_participant = Accept
 question-applicant_participant = <b>Which organisation does the applicant represent?</b>
 label-applicant_participant = Organisation
-application-list-sure = { $name } will represent { $organisation } and can act for it.
+application-list-sure = Accept { $name } into { $organisation }?
+application-list-told = That is what the applicant, and those already listed there, will get.
 form-name-application_refusal = refusal of an application
 form-send-application_refusal = Decline the application
-application-refuse-sure = <b>Decline this application?</b> { $title }
-
-    Reason: { $reason }
+application-refuse-sure = Decline this application?
 question-application_refusal = <b>Why do you decline?</b>
 
     The applicant will read this and can correct the application.
@@ -142,7 +166,10 @@ application-accepted-observer = { $name } takes part in the cluster as an observ
 application-accepted = Application accepted. Welcome!
 application-no-news = Your organisation has no meeting or ballot at the moment. We will write when there is one.
 application-describe = Describe your organisation
-application-colleague-listed = { $organisation } has a new representative: { $name }
+application-colleague-listed = { $organisation } has a new { $role ->
+        [contact] contact
+       *[other] representative
+    }: { $name }
 application-colleague-listed-body = The organisers have accepted their application. If this is a mistake, write to them.
 application-refused = Your application has been declined
 application-refused-body = Reason: { $reason }

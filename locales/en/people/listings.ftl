@@ -48,13 +48,22 @@ question-listing_holder = <b>The same person, or a shared mailbox?</b>
 label-listing_holder = Whose address
 listing-holder-same_person = The same person
 listing-holder-shared_mailbox = A shared mailbox
-question-listing_role = <b>Role</b>
+question-listing_role = <b>Will this person vote for the organisation?</b>
 
-    Representatives vote, and the main one also adds colleagues. A contact only gets messages and can RSVP.
+    A representative votes, and can replace a colleague’s vote; the main one also adds and removes people. A contact gets the messages and can RSVP.
 label-listing_role = Role
 listing-role-main = Main representative
 listing-role-representative = Representative
 listing-role-contact = Contact
+listing-role-choice-representative = Representative: votes
+listing-role-choice-contact = Contact: does not vote
+listing-role-choice-main = Main representative
+listing-review = Add this person to { $organisation }?
+listing-replace-review = Replace a person at { $organisation }?
+listing-review-told = That is what we will tell whoever loses a place or a role.
+listing-main-changes = ⚠️ There is only one main representative, so { $name } becomes an ordinary one.
+listing-loses-access = ⚠️ { $name } will lose access to the organisation.
+listing-place-passes = ⚠️ The email changes, so any earlier sign-in, in Telegram too, will no longer give access to the organisation.
 question-listing_position = <b>Position</b>
 label-listing_position = Position
 question-listing_phone = <b>Telephone</b>
@@ -137,6 +146,9 @@ form-name-welcome = the welcome
 form-send-welcome = Send the welcome
 question-welcome_recipients = <b>Who gets the welcome?</b>
 label-welcome_recipients = To
+welcome-review = Send the welcome?
+welcome-review-to = <b>Emailed at once, to each about their own organisation:</b>
+    { $names }
 welcome-nobody = Everybody with an email has already had the welcome.
 welcome-sent = The welcome was sent to { $count } { $count ->
         [one] address

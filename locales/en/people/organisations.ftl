@@ -7,6 +7,14 @@ search-needs = Needs:
 form-name-organisation = new organisation
 form-send-organisation = Add
 organisation-new = Add an organisation
+organisation-new-summary = It gets a vote at once. If it is a public authority, choose that role: you are then asked about its vote.
+organisation-new-review = Add the organisation?
+organisation-new-effect = { $vote ->
+        [observes] It becomes an observer, without a vote.
+        [votes] It gets a vote at once.
+       *[unasked] It gets a vote at once. If it is a public authority, press “Role”.
+    }
+organisation-new-completes = No second one is added: the same organisation’s card gains what it lacks.
 organisation-added = The organisation is now in the register.
 organisation-exists = This organisation is already there: { $name }, { $status }. Find it in the register. If this is another one, give both an INN or make the name more precise.
 organisation-may-exist = { $match }
@@ -72,6 +80,7 @@ field-organisation_short_name = <b>Name</b> for lists and minutes
 label-organisation_short_name = Name
 question-organisation_full_name = <b>Full name</b>
 label-organisation_full_name = Full name
+organisation-full-name-stays = ⚠️ The full name stays as it is: { $name }. If that has changed too, correct it as well.
 question-organisation_inn = <b>INN</b> (taxpayer number)
 label-organisation_inn = INN
 question-organisation_ogrn = <b>OGRN</b> (registration number)
@@ -82,6 +91,12 @@ question-organisation_legal_form = <b>Legal form</b>
 label-organisation_legal_form = Legal form
 question-organisation_cluster_role = <b>Role in the cluster</b>
 label-organisation_cluster_role = Role in the cluster
+question-organisation_vote = <b>As an observer, or with a vote?</b>
+
+    An observer is invited to meetings, but does not vote or count towards a quorum.
+label-organisation_vote = Takes part
+organisation-vote-observes = As an observer
+organisation-vote-votes = With a vote
 question-organisation_specialisation = <b>What does the organisation do?</b>
 label-organisation_specialisation = Specialisation
 question-organisation_offers = <b>What does it offer other participants?</b>
@@ -116,6 +131,30 @@ label-organisation_reason = Reason
 organisation-status-votes = Voting
 organisation-status-observes = Observer
 organisation-status-former = Former
+status-word-votes = with a vote
+status-word-observes = observer
+status-word-former = has left the cluster
+status-review = { $status ->
+        [votes] Give { $name } a vote?
+        [observes] Make { $name } an observer?
+       *[former] Take { $name } out of the cluster?
+    }
+status-review-same = Keep the present status of { $name }?
+status-review-change = It was: <s>{ $old }</s>
+    It will be: { $new }
+status-review-effect = { $new ->
+        [votes] It will have a vote in new ballots.
+        [former] It will have no vote in new ballots, and get no more messages.
+       *[observes] { $old ->
+            [votes] It will have no vote in new ballots.
+           *[former] It will get messages again, but have no vote.
+        }
+    }{ $is_told ->
+        [True] {" "}We will tell it at once.
+       *[False] {""}
+    }
+status-keep-vote = Keep its vote
+status-remove-vote = Remove its vote
 status-changed = { $name } { $status ->
         [votes] now has a vote
         [observes] is now an observer
@@ -196,7 +235,7 @@ directory-role-changed = { $name } now has the role “{ $value }”.
 choice-empty = Choose
 choice-date = New date
 activity-log = Activity log
-activity-log-body = Who changed the register, the representatives, the governing bodies and the rules, and when. All participants can read it.
+activity-log-body = Who changed the register, the representatives, the council, the groups and the rules, and when. All participants can read it.
 activity-none = Nothing has changed yet
 activity-organisation_added = { $organisation } { $value ->
         [votes] joined with a vote

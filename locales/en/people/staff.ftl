@@ -55,4 +55,5 @@ staff-may-return = Until the new organiser signs in, you can return, for example
 staff-return = Return as an organiser
 staff-cannot-return = Only a current organiser can appoint you again.
 staff-rights = All organisers have the same rights.
+staff-review = Appoint { $name } as an organiser?
 staff-you-are-in = You are now an organiser of { $cluster }

@@ -4,18 +4,19 @@ menu-apply = Подать заявку
 menu-own-application = Моя заявка
 form-name-application = заявка
 form-send-application = Отправить заявку
-question-applicant_organisation = <b>Какой ИНН у организации?</b>
-
-    Можно вставить реквизиты целиком: тогда вопросов будет меньше.
-field-applicant_organisation = <b>Вставьте реквизиты организации целиком</b> или напишите её название либо ИНН.
-question-applicant_short_name = <b>Как называется организация?</b>
+question-applicant_organisation = <b>Как называется организация?</b>
 
     Например: ООО «Ромашка».
-field-applicant_short_name = <b>Название организации</b>
-question-applicant_full_name = <b>Полное название</b>
-question-applicant_inn = <b>Укажите ИНН: 10 или 12 цифр</b>
+field-applicant_organisation = <b>Название организации</b>
 
-    Если его нет, напишите организаторам: они добавят вас сами.
+    Сюда можно вставить реквизиты целиком.
+question-applicant_full_name = <b>Полное название</b>
+question-applicant_inn = <b>Какой ИНН у организации?</b>
+
+    Можно вставить реквизиты целиком: тогда вопросов будет меньше.
+field-applicant_inn = <b>ИНН организации</b>
+
+    Оставьте поле пустым, если вставите реквизиты ниже.
 question-applicant_ogrn = <b>ОГРН</b>
 question-applicant_kpp = <b>КПП</b>
 question-applicant_address = <b>Адрес организации</b>
@@ -42,10 +43,14 @@ label-applicant_position = Должность
 label-applicant_phone = Телефон
 application-head = В реквизитах: { $head }
 application-me = Это я
+application-inn-absent = Здесь нет ИНН. Пришлите 10 или 12 цифр или реквизиты целиком. Если ИНН у организации нет, нажмите «Отмена» и напишите организаторам: они добавят вас сами.
+application-several-inns = В реквизитах несколько ИНН. Пришлите тот, который принадлежит вашей организации.
 application-inn-wrong = В ИНН { $number } ошибка: не сходится контрольное число или количество цифр. Сверьте его с документом и исправьте номер.
 application-not-read = В этом тексте не нашлось ни названия, ни верного ИНН. Напишите только название, например: ООО «Ромашка».
 application-review = Отправить заявку?
 application-review-who = Её рассмотрят организаторы.
+application-edit-company = Название
+application-edit-name = Имя
 application-waits = Заявка отправлена
 application-waits-body = О решении вам придёт сообщение.
 application-answer-comes = Ответ организаторов придёт сюда. { $advice }
@@ -80,20 +85,31 @@ menu-applications = Заявки
 applications-pending = Заявки ждут решения
 applications-none = Новых заявок нет
 applications-none-body = Когда организация попросит принять её в кластер, вам придёт сообщение.
+applicants-invite = Пригласить подать заявку
+applicants-invite-toast = Перешлите это приглашение
+applicants-invite-copy = Скопируйте это приглашение и разошлите его. Ссылка одна для всех и никаких прав не даёт.
+applicants-invitation = { $cluster } приглашает участников
+applicants-invitation-body = Чтобы вступить, подайте заявку: в ней { $needs_inn ->
+        [True] пять вопросов, понадобится ИНН
+       *[False] четыре вопроса
+    }.
+applicants-invitation-website = Без Telegram: { $link }
 application-notice = { $name } хочет вступить в кластер
 application-decide = Принять заявку?
 application-prompt = <b>Принять?</b> { $effect }
 application-effect = Организация сразу получит право голоса, а заявитель станет её основным представителем.
+application-authority = <b>Наблюдателем или с правом голоса?</b> Наблюдателя приглашают на собрания, но он не голосует и в кворум не входит. Заявитель станет основным представителем.
+application-may-vote = <b>Сможет ли заявитель голосовать за эту организацию?</b> Представитель голосует и может заменить голос коллеги. Контактное лицо получает сообщения, но не голосует.
 application-joined = { $name } теперь в кластере
 application-receipt = <b>✓ Заявка принята{ $status ->
         [votes] , с правом голоса
+        [contact] , заявитель — контактное лицо
        *[other] , без права голоса
     }</b>
 application-toast = Заявка принята
 task-application = { $name } хочет вступить в кластер
 task-application-button = Рассмотреть
 task-application-sent = Заявка от { $day }
-application-known-as = В учётной записи заявителя другое имя — { $name }.
 application-match = <b>Эта организация уже есть: { $name }</b>{ $inn ->
         [none] , без ИНН
        *[other] , ИНН { $inn }
@@ -102,11 +118,20 @@ application-likely-match = { $match } Если это так, примите з�
 application-match-votes = У организации останется один голос.
 application-match-observes = Организация останется наблюдателем.
 application-match-former = Организация выбыла из кластера и вернётся в него с правом голоса.
+application-match-former-authority = Этот орган власти выбыл из кластера. Он вернётся с правом голоса, если не нажать «Вернуть наблюдателем».
 application-match-listed = Заявитель уже указан среди её людей, его роль не изменится.
-application-match-colleague = Заявитель станет её представителем и сможет действовать от её имени. Основным останется { $main }.
-application-match-main = Заявитель станет её основным представителем.
+application-match-colleague = Её основным представителем останется { $main }.
+application-match-main = { $is_asked ->
+        [True] Если принять заявителя представителем, он станет основным.
+       *[False] Заявитель станет её основным представителем.
+    }
 application-accept = Принять
 application-accept-existing = Принять в эту организацию
+application-accept-observer = Принять наблюдателем
+application-accept-voter = Принять с правом голоса
+application-accept-representative = Принять её представителем
+application-accept-contact = Принять её контактным лицом
+application-return-observer = Вернуть наблюдателем
 application-accept-as = Принять как…
 application-accept-how = Как принять заявку?
 application-namesake = В списке уже есть { $name }.
@@ -123,12 +148,11 @@ form-name-application_participant = представитель участник�
 form-send-application_participant = Принять
 question-applicant_participant = <b>Какую организацию представляет заявитель?</b>
 label-applicant_participant = Организация
-application-list-sure = { $name } будет представлять организацию { $organisation } и сможет действовать от её имени.
+application-list-sure = { $name }: принять в организацию { $organisation }?
+application-list-told = Так мы сообщим заявителю и тем, кто уже указан в организации.
 form-name-application_refusal = отказ по заявке
 form-send-application_refusal = Отклонить заявку
-application-refuse-sure = <b>Отклонить заявку?</b> { $title }
-
-    Причина: { $reason }
+application-refuse-sure = Отклонить заявку?
 question-application_refusal = <b>Причина отказа</b>
 
     Заявитель прочитает её и сможет исправить заявку.
@@ -142,7 +166,10 @@ application-accepted-observer = { $name } участвует в кластере
 application-accepted = Заявка принята. Добро пожаловать!
 application-no-news = Собраний и голосований для вашей организации сейчас нет. Когда они появятся, мы напишем.
 application-describe = Рассказать об организации
-application-colleague-listed = { $organisation }: новый представитель — { $name }
+application-colleague-listed = { $organisation }: { $role ->
+        [contact] новое контактное лицо
+       *[other] новый представитель
+    } — { $name }
 application-colleague-listed-body = Организаторы приняли заявку этого человека. Если это ошибка, напишите им.
 application-refused = Заявка отклонена
 application-refused-body = Причина: { $reason }

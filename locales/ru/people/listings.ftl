@@ -48,13 +48,22 @@ question-listing_holder = <b>Это тот же человек или общий
 label-listing_holder = Чей адрес
 listing-holder-same_person = Тот же человек
 listing-holder-shared_mailbox = Общий ящик
-question-listing_role = <b>Роль</b>
+question-listing_role = <b>Будет ли этот человек голосовать за организацию?</b>
 
-    Представители голосуют, основной ещё и ведёт список коллег. Контактное лицо только получает сообщения и отвечает на приглашения.
+    Представитель голосует и может заменить голос коллеги; основной ещё и ведёт список людей. Контактное лицо получает сообщения и отвечает на приглашения.
 label-listing_role = Роль
 listing-role-main = Основной представитель
 listing-role-representative = Представитель
 listing-role-contact = Контактное лицо
+listing-role-choice-representative = Представитель: голосует
+listing-role-choice-contact = Контактное лицо: не голосует
+listing-role-choice-main = Основной представитель
+listing-review = { $organisation }: добавить человека?
+listing-replace-review = { $organisation }: заменить человека?
+listing-review-told = Так мы сообщим тому, кто теряет место или роль.
+listing-main-changes = ⚠️ Основной представитель может быть только один: { $name } станет обычным представителем.
+listing-loses-access = ⚠️ { $name } потеряет доступ к организации.
+listing-place-passes = ⚠️ Почта меняется, поэтому прежний вход, в том числе в Telegram, перестанет давать доступ к организации.
 question-listing_position = <b>Должность</b>
 label-listing_position = Должность
 question-listing_phone = <b>Телефон</b>
@@ -139,6 +148,9 @@ form-name-welcome = приветствие
 form-send-welcome = Отправить приветствие
 question-welcome_recipients = <b>Кому отправить приветствие?</b>
 label-welcome_recipients = Кому
+welcome-review = Отправить приветствие?
+welcome-review-to = <b>Письмо получат сразу, каждый о своей организации:</b>
+    { $names }
 welcome-nobody = Приветствие уже отправлено всем, у кого есть почта.
 welcome-sent = Приветствие отправлено на { $count } { $count ->
         [one] адрес

@@ -7,6 +7,14 @@ search-needs = Ищет:
 form-name-organisation = новая организация
 form-send-organisation = Добавить
 organisation-new = Добавить организацию
+organisation-new-summary = Организация сразу получит право голоса. Если это орган власти, укажите роль в кластере: тогда мы спросим о голосе.
+organisation-new-review = Добавить организацию?
+organisation-new-effect = { $vote ->
+        [observes] Она станет наблюдателем, без права голоса.
+        [votes] Она сразу получит право голоса.
+       *[unasked] Она сразу получит право голоса. Если это орган власти, нажмите «Роль».
+    }
+organisation-new-completes = Вторая не появится: в карточку той же организации добавятся недостающие сведения.
 organisation-added = Организация добавлена в реестр.
 organisation-exists = Такая организация уже есть: { $name }, { $status }. Найдите её в реестре. Если это другая, укажите ИНН у обеих или уточните название.
 organisation-may-exist = { $match }
@@ -50,7 +58,7 @@ organisation-people-button = Люди
 organisation-is-voter = Участник с правом голоса
 organisation-is-observer = Наблюдатель
 organisation-is-former = Выбыла из кластера
-organisation-in-body = Входит в орган «{ $name }»
+organisation-in-body = Входит в состав: { $name }
 organisation-profile = Возможности и потребности
 organisation-offers = Предлагает
 organisation-needs = Ищет
@@ -72,6 +80,7 @@ field-organisation_short_name = <b>Название</b> для списков и
 label-organisation_short_name = Название
 question-organisation_full_name = <b>Полное название</b>
 label-organisation_full_name = Полное название
+organisation-full-name-stays = ⚠️ Полное название останется прежним: { $name }. Если оно тоже изменилось, исправьте и его.
 question-organisation_inn = <b>ИНН</b>
 label-organisation_inn = ИНН
 question-organisation_ogrn = <b>ОГРН</b>
@@ -82,6 +91,12 @@ question-organisation_legal_form = <b>Правовая форма</b>
 label-organisation_legal_form = Правовая форма
 question-organisation_cluster_role = <b>Роль в кластере</b>
 label-organisation_cluster_role = Роль в кластере
+question-organisation_vote = <b>Наблюдателем или с правом голоса?</b>
+
+    Наблюдателя приглашают на собрания, но он не голосует и в кворум не входит.
+label-organisation_vote = Участие
+organisation-vote-observes = Наблюдателем
+organisation-vote-votes = С правом голоса
 question-organisation_specialisation = <b>Чем занимается организация?</b>
 label-organisation_specialisation = Специализация
 question-organisation_offers = <b>Что она предлагает другим участникам?</b>
@@ -116,6 +131,30 @@ label-organisation_reason = Причина
 organisation-status-votes = Голосует
 organisation-status-observes = Наблюдатель
 organisation-status-former = Выбыла
+status-word-votes = с правом голоса
+status-word-observes = наблюдатель
+status-word-former = выбыла из кластера
+status-review = { $name }: { $status ->
+        [votes] дать право голоса
+        [observes] сделать наблюдателем
+       *[former] вывести из кластера
+    }?
+status-review-same = { $name }: оставить прежний статус?
+status-review-change = Было: <s>{ $old }</s>
+    Станет: { $new }
+status-review-effect = { $new ->
+        [votes] Организация получит голос в новых голосованиях.
+        [former] Организация не будет участвовать в новых голосованиях и получать сообщения.
+       *[observes] { $old ->
+            [votes] Организация потеряет голос в новых голосованиях.
+           *[former] Организация снова будет получать сообщения, но голосовать не сможет.
+        }
+    }{ $is_told ->
+        [True] {" "}Мы сразу сообщим ей об этом.
+       *[False] {""}
+    }
+status-keep-vote = Оставить голос
+status-remove-vote = Снять голос
 status-changed = { $name } { $status ->
         [votes] получает право голоса
         [observes] теперь наблюдатель
@@ -200,7 +239,7 @@ directory-role-changed = Теперь у организации { $name } рол
 choice-empty = Выбрать
 choice-date = Новая дата
 activity-log = Журнал изменений
-activity-log-body = Кто и когда менял реестр, списки представителей, органы кластера и правила. Журнал видят все участники.
+activity-log-body = Кто и когда менял реестр, списки представителей, совет, группы и правила. Журнал видят все участники.
 activity-none = Изменений пока не было
 activity-organisation_added = { $organisation } — { $value ->
         [votes] новый участник с правом голоса

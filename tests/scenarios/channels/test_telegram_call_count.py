@@ -94,6 +94,7 @@ async def test_changing_the_people_of_an_organisation(counting: CallCountingWorl
     await open_person(counting, participant.short_name, "Напарник", ru("listing-make-main"))
     await open_organisation(counting, participant.short_name, ru("listing-add"))
     await counting.says(users.ORGANISER, "Ким Олег, kim@example.org")
+    await counting.presses(users.ORGANISER, ru("listing-role-choice-representative"))
     await counting.presses(users.ORGANISER, ru("form-send-listing"), ru("invitation-button"))
 
 

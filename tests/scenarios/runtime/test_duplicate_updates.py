@@ -87,9 +87,9 @@ async def test_redelivered_submission_creates_one_application(
     for update in updates:
         await world.app.update_receiver.accept(update)
     await world.app.update_receiver.shut_down()
-    assert "Заявка № 1" in world.screen(APPLICANT)
+    assert "Ждёт решения" in world.screen(APPLICANT)
     await world.settle()
-    cards = [m for m in world.messages(users.ORGANISER) if "Заявка № 1" in m["text"]]
+    cards = [m for m in world.messages(users.ORGANISER) if "хочет вступить" in m["text"]]
     assert len(cards) == 1
 
 

@@ -111,7 +111,7 @@ ORGANISER_FORMS = {
     "writing an announcement": FormCase(_start_announcement, text=ANNOUNCEMENT_TEXT),
     "sending an announcement": FormCase(compose_announcement, button=ru("form-send-announcement")),
     "editing an announcement": FormCase(_start_announcement_edit, button=ru("record-save")),
-    "changing a status": FormCase(_fill_status, button=ru("form-send-status")),
+    "changing a status": FormCase(_fill_status, button=ru("status-remove-vote")),
     "refusing an application": FormCase(
         _fill_rejection, button=ru("form-send-application_refusal")
     ),

@@ -24,7 +24,7 @@ async def fill_application_until(
 ) -> str:
     """Start an application, type the answers before `question` and return its prompt.
 
-    The questions are "organisation", "inn", "role", "name" and "phone". Answers come from
+    The questions are "inn", "organisation", "role", "name" and "phone". Answers come from
     `participant` (by default demo organisation 2); `overrides` replaces them.
     """
     participant = participant or users.participant(2)

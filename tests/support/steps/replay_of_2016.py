@@ -61,11 +61,12 @@ async def create_cluster(folder: Path) -> World:
         world.telegram.add_person(member.name, person_id=member.person)
         await start_and_consent(world, member.person)
         await apply_for(world, member, user_id=member.person)
-        decision = (
-            (ru("application-accept"),)
-            if member.voting
-            else (ru("application-accept-as"), ru("application-as-observer"))
-        )
+        decision = [ru("application-accept")]
+        if member.cluster_role == "authority":
+            vote = "application-accept-voter" if member.voting else "application-accept-observer"
+            decision = [ru(vote)]
+        elif not member.voting:
+            decision = [ru("application-accept-as"), ru("application-as-observer")]
         await world.presses(users.ORGANISER, *decision)
         world.clock.tick(hours=1)
     return world

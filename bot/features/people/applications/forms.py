@@ -12,7 +12,8 @@ from dataclasses import replace
 from bot.features.inbox.forms import ANSWER_FORM
 from bot.features.people.applications import models
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
-from bot.features.people.models import ListingDetails, OrganisationDetails
+from bot.features.people.listings.forms import role_question
+from bot.features.people.models import ListingDetails, ListingRole, OrganisationDetails
 from bot.features.people.organisations.rules import CLUSTER_ROLES, ENTREPRENEUR, is_entrepreneur_inn
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
@@ -27,7 +28,7 @@ from bot.framework.forms.engine import (
 from bot.framework.forms.phone_question import COUNTRY, phone_question
 from bot.framework.screen import Text
 from bot.lib.parsing import requisites
-from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, expand_legal_form
+from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form
 from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_name_and_position
 from bot.lib.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import (
@@ -91,19 +92,29 @@ def _read_organisation(text: str, context: ParseContext) -> _Updates:
         return {INN: parse_inn(text)}
     if _MORE_THAN_A_NAME.search(text.strip()):
         return _read_details(text, context)
-    return {ORGANISATION: _parse_short_name(abbreviate_legal_form(normalise_text(text)))}
+    name = normalise_text(text)
+    updates = {ORGANISATION: _parse_short_name(abbreviate_legal_form(name))}
+    if updates[ORGANISATION] != name:
+        updates[FULL_NAME] = name
+    return updates
 
 
 def _read_inn(text: str, context: ParseContext) -> _Updates:
-    if _has_details(text):
-        return _read_details(text, context)
-    return {INN: parse_inn(text)}
+    """Take an INN, or company details that have one. Other words answer nothing."""
+    if _is_number(text):
+        return {INN: parse_inn(text)}
+    if not _has_inn(text):
+        raise Refusal("application-inn-absent")
+    updates = _read_details(text, context)
+    if INN not in updates:
+        raise PartlyReadError("application-several-inns", updates)
+    return updates
 
 
-def _has_details(text: str) -> bool:
-    """Return whether a text has an INN, valid or not, and is more than that number."""
+def _has_inn(text: str) -> bool:
+    """Return whether a text has an INN, valid or not."""
     found = requisites.extract_requisites(text)
-    return not _is_number(text) and bool(found.inns or found.wrong_inn)
+    return bool(found.inns or found.wrong_inn)
 
 
 def _read_details(text: str, context: ParseContext) -> _Updates:
@@ -120,7 +131,7 @@ def _read_details(text: str, context: ParseContext) -> _Updates:
 
 def _to_updates(found: requisites.Requisites, context: ParseContext) -> _Updates:
     full_name = found.full_name
-    if full_name == expand_legal_form(found.short_name):  # it adds nothing to the short one
+    if full_name == found.short_name:
         full_name = ""
     head = join_filled(", ", (found.person.name, found.person.position))
     values = {
@@ -167,13 +178,6 @@ def _suggest_head(answers: Answers) -> Suggestions:
     return Suggestions(((Text("application-me"), head),), Text.of("application-head", head=head))
 
 
-def _choose_name_prompt(answers: Answers) -> str:
-    """Begin with the INN where it is required. A name or whole details answer that too."""
-    if _needs_inn(answers) and answers.keys().isdisjoint({INN, ORGANISATION}):
-        return ORGANISATION
-    return "applicant_short_name"
-
-
 def _needs_inn(answers: Answers) -> bool:
     return bool(answers.get(IS_RUSSIAN) or answers.get(INN))
 
@@ -186,18 +190,12 @@ def _pasted(question: Question) -> Question:
 APPLICATION_FORM = Form(
     models.FORM_NAME,
     (
+        replace(questions.text_question(INN, parse_inn), parse_many=_read_inn, when=_needs_inn),
         replace(
             questions.text_question(ORGANISATION, _parse_short_name, Widget.TEXTAREA),
             parse_many=_read_organisation,
-            prompt_key=_choose_name_prompt,
-            stand_in_key=INN,
         ),
         _pasted(questions.optional_text(FULL_NAME, _parse_full_name)),
-        replace(
-            questions.text_question(INN, parse_inn),
-            parse_many=_read_inn,
-            when=_needs_inn,
-        ),
         _pasted(Question(OGRN, _parse_ogrn, optional=True, default="")),
         _pasted(questions.optional_text(KPP, parse_kpp)),
         questions.optional_text(ADDRESS, line_parser(requisites.MAX_ADDRESS_CHARS)),
@@ -218,16 +216,24 @@ APPLICATION_FORM = Form(
 )
 
 PARTICIPANT_FORM = Form(
-    "application_participant", (questions.pick_organisation(PARTICIPANT),), is_irreversible=True
+    "application_participant",
+    (
+        questions.pick_organisation(PARTICIPANT),
+        role_question(ListingRole.REPRESENTATIVE, ListingRole.CONTACT),
+    ),
+    is_irreversible=True,
 )
-REFUSAL_FORM = questions.single_question_form(
-    "application_refusal", reason_parser(_MAX_MESSAGE_CHARS), is_irreversible=True
+REFUSAL_FORM = replace(
+    questions.single_question_form(
+        "application_refusal", reason_parser(_MAX_MESSAGE_CHARS), is_irreversible=True
+    ),
+    is_destructive=True,
 )
 MESSAGE_FORM = replace(ANSWER_FORM, name="application_message")
 
 
 def to_organisation(answers: Answers) -> OrganisationDetails:
-    full_name = answers.get(FULL_NAME) or expand_legal_form(answers[ORGANISATION])
+    full_name = answers.get(FULL_NAME) or answers[ORGANISATION]
     if is_entrepreneur_inn(answers.get(INN)):
         legal_form = ENTREPRENEUR
     else:

@@ -14,7 +14,8 @@ from bot.features.people.applications import forms, services, views
 from bot.features.people.applications.models import Application, ApplicationStatus
 from bot.features.people.applications.policies import POLICY
 from bot.features.people.callbacks import Admission
-from bot.features.people.models import OrganisationStatus
+from bot.features.people.listings.forms import ROLE as LISTING_ROLE
+from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.features.people.organisations.services import add_organisation
 from bot.framework.dates import local_day, short_day
 from bot.framework.feature import (
@@ -27,6 +28,8 @@ from bot.framework.feature import (
 )
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import YES, list_participants
+from bot.framework.forms.rehearsal import Rehearsal, commonest_notice, every_notice
+from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
 from bot.framework.i18n import refusal_text
 from bot.framework.menu import list_tabs
@@ -41,6 +44,7 @@ from bot.framework.screen import (
     Heading,
     Icon,
     Marker,
+    NotInChat,
     Screen,
     Table,
     Text,
@@ -75,14 +79,31 @@ def show_applications(request: Request) -> Screen:
     content: Block = Table(
         pending, partial(views.list_row, request), caption=Text("applications-pending")
     )
+    invite = Button(Text("applicants-invite"), callbacks.InviteApplicants())
     if not pending:
+        invite = invite.as_primary()
         content = Callout("neutral", Text("applications-none"), text=Text("applications-none-body"))
     return screen(
         Heading(Text("menu-participants")),
         content,
-        buttons=[*list_tabs(request, callbacks.ShowApplications()), menu_button()],
+        buttons=[invite, *list_tabs(request, callbacks.ShowApplications()), menu_button()],
         source=callbacks.ShowApplications(),
     )
+
+
+@routes.page(callbacks.InviteApplicants, path="/invite-applicants")
+def invite_applicants(request: Request) -> Screen:
+    """Show the invitation. Its link is public, serves everybody and grants nothing."""
+    hint = Callout("neutral", Text("applicants-invite-copy"))
+    back = Button(Text("menu-applications"), callbacks.ShowApplications()).as_back()
+    invitation = views.invitation(request).append(NotInChat(hint))
+    shown = replace(
+        invitation,
+        buttons=(back.not_in_chat(),),
+        source=callbacks.InviteApplicants(),
+        permanent=True,
+    )
+    return shown.with_toast(Text("applicants-invite-toast"))
 
 
 @routes.page(callbacks.ShowApplication, permission=Permission.USE_OWN_DATA, path="/applications/{}")
@@ -104,13 +125,37 @@ def load_earlier_answers(request: Request) -> Answers:
     return answers
 
 
+def _list_sent_card(rehearsal: Rehearsal) -> list[Screen]:
+    """Return the organisers' card, without the warnings and buttons that only they may see."""
+    request = rehearsal.request
+    application = request.store.applications.find_latest(request.actor.id)
+    if application is None:
+        return []
+    return [views.staff_card(request, application, "application-notice", None)]
+
+
+def review_application(_request: Request, answers: Answers) -> Review:
+    edits = {
+        forms.ORGANISATION: Text("application-edit-company"),
+        forms.NAME: Text("application-edit-name"),
+        forms.PHONE: Text("label-applicant_phone"),
+    }
+    return Review(
+        Text("application-review"),
+        Text("application-review-who"),
+        cards=_list_sent_card,
+        edits=[edits],
+        quoted_keys=answers.keys(),
+    )
+
+
 @routes.form(
     callbacks.StartApplication,
     forms.APPLICATION_FORM,
     permission=Permission.USE_OWN_DATA,
     refresh=show_applications,
     initial=load_earlier_answers,
-    preview=views.describe_draft,
+    preview=review_application,
     is_reviewed_on_page=False,
 )
 def submit_application(request: Request, answers: Answers) -> Screen:
@@ -149,7 +194,7 @@ def start_from_message(request: Request, message: FreeMessage) -> Screen | None:
     draft = find_open_draft(request)
     if draft is None or draft.form != forms.APPLICATION_FORM.name:  # asks about an earlier draft
         return opened
-    return handle_answer(request, replace(draft, step=forms.ORGANISATION), text)
+    return handle_answer(request, replace(draft, step=forms.INN), text)
 
 
 @routes.button(
@@ -179,20 +224,24 @@ def accept(
     services.check_pending(application, version)
     review = services.load_review(request, application)
     match = review.match
-    is_new = admission is not Admission.EXISTING
+    is_new = admission in {Admission.NEW_VOTER, Admission.NEW_OBSERVER}
     if match_id != review.match_id or (is_new and review.has_same_number):
         raise Refusal("application-match-changed")
+    status = OrganisationStatus.VOTES
+    if admission in {Admission.NEW_OBSERVER, Admission.RETURNING_OBSERVER}:
+        status = OrganisationStatus.OBSERVES
+    may_vote = admission is not Admission.EXISTING_AS_CONTACT
+    if admission is Admission.RETURNING_OBSERVER:
+        may_vote = not review.is_further_person
     if is_new:
-        votes = admission is Admission.NEW_VOTER
-        status = OrganisationStatus.VOTES if votes else OrganisationStatus.OBSERVES
         details = forms.to_organisation(application.answers)
         organisation_id = add_organisation(request, details, status)
     elif match:
-        services.complete(request, match, application)
+        services.complete(request, match, application, status)
         organisation_id = match.id
     else:
         raise Refusal("button-expired")
-    accepted = services.admit(request, application, organisation_id)
+    accepted = services.admit(request, application, organisation_id, may_vote=may_vote)
     return show_application(request, accepted).with_toast(Text("application-toast"))
 
 
@@ -210,10 +259,16 @@ def _show_if_outdated(request: Request, application: Application, version: int) 
     return None
 
 
-def describe_listing(request: Request, application: Application, answers: Answers) -> Text:
+def review_listing(request: Request, application: Application, answers: Answers) -> Review:
     organisation = request.store.organisations.get(int(answers[forms.PARTICIPANT]))
     name = application.answers.get(forms.NAME)
-    return Text.of("application-list-sure", name=name, organisation=organisation.name)
+    return Review(
+        Text.of("application-list-sure", name=name, organisation=organisation.name),
+        Text.of("listing-may", role=answers[LISTING_ROLE]),
+        cards=every_notice,
+        under_answers=Text("application-list-told"),
+        quoted_keys=answers.keys(),
+    )
 
 
 @routes.form(
@@ -221,7 +276,7 @@ def describe_listing(request: Request, application: Application, answers: Answer
     forms.PARTICIPANT_FORM,
     refresh=show_application,
     initial=check_version,
-    preview=describe_listing,
+    preview=review_listing,
 )
 def accept_for_participant(
     request: Request, application: Application, version: int, answers: Answers
@@ -232,13 +287,15 @@ def accept_for_participant(
     """
     if outdated := _show_if_outdated(request, application, version):
         return outdated
-    accepted = services.admit(request, application, int(answers[forms.PARTICIPANT]))
+    organisation_id = int(answers[forms.PARTICIPANT])
+    may_vote = answers[LISTING_ROLE] != ListingRole.CONTACT
+    accepted = services.admit(request, application, organisation_id, may_vote=may_vote)
     return show_application(request, accepted)
 
 
-def describe_refusal(_request: Request, application: Application, answers: Answers) -> Text:
-    title = views.title(application)
-    return Text.of("application-refuse-sure", title=title, reason=answers["text"])
+def review_refusal(_request: Request, application: Application) -> Review:
+    recipient = Text.of("inbox-to", name=application.answers.get(forms.NAME))
+    return Review(Text("application-refuse-sure"), recipient, cards=commonest_notice)
 
 
 @routes.form(
@@ -246,7 +303,7 @@ def describe_refusal(_request: Request, application: Application, answers: Answe
     forms.REFUSAL_FORM,
     refresh=show_application,
     initial=check_version,
-    preview=describe_refusal,
+    preview=review_refusal,
 )
 def refuse(request: Request, application: Application, version: int, answers: Answers) -> Screen:
     if outdated := _show_if_outdated(request, application, version):
@@ -259,7 +316,17 @@ def refuse(request: Request, application: Application, version: int, answers: An
     return show_application(request, refused)
 
 
-@routes.form(callbacks.WriteToApplicant, forms.MESSAGE_FORM, refresh=show_application)
+def review_message(_request: Request, application: Application) -> Review:
+    return inbox_forms.review_answer(application.answers.get(forms.NAME))
+
+
+@routes.form(
+    callbacks.WriteToApplicant,
+    forms.MESSAGE_FORM,
+    refresh=show_application,
+    preview=review_message,
+    is_reviewed_on_page=False,
+)
 def write_to_applicant(request: Request, application: Application, answers: Answers) -> Screen:
     services.check_pending(application)
     content = inbox_forms.answer(answers)
@@ -281,7 +348,7 @@ def list_tasks(request: Request) -> list[Task]:
 
 
 def open_from_link(request: Request, code: str) -> Screen | None:
-    """Follow "Apply" from the website's front page."""
+    """Follow "Apply" from the website's front page, or the link of a forwarded invitation."""
     if code != APPLY_START_CODE:
         return None
     if not _may_apply(request):

@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 
 from bot.features.people.models import Listing, Organisation
+from bot.features.people.organisations.rules import AUTHORITY
 from bot.features.people.organisations.sameness import Match
 
 ORGANISATION_KEY = "applicant_organisation"
@@ -82,6 +83,17 @@ class ApplicationReview:
     """Whether `match` has the same INN or OGRN, so that it cannot be a mere namesake."""
     likely_match: Match | None = None
     """`match` with the reasons, if it has neither the same number nor the same name."""
+
+    @property
+    def is_authority(self) -> bool:
+        """Whether staff are asked about the vote. The chosen role decides that, never the name."""
+        return self.application.answers[ROLE_KEY] == AUTHORITY
+
+    @property
+    def is_further_person(self) -> bool:
+        """Whether `match` has people already, and the applicant is not one of them."""
+        person_ids = [listing.person_id for listing in self.listings]
+        return bool(person_ids) and self.application.person_id not in person_ids
 
     @property
     def match_id(self) -> int:

@@ -12,8 +12,9 @@ from bot.features.people.applications.models import (
     ApplicationReview,
     ApplicationStatus,
 )
+from bot.features.people.listings.rules import default_role, find_listing
 from bot.features.people.listings.services import add_listing
-from bot.features.people.models import ListingDetails, Organisation, OrganisationStatus
+from bot.features.people.models import ListingDetails, ListingRole, Organisation, OrganisationStatus
 from bot.features.people.organisations.rules import fill_missing, is_same
 from bot.features.people.organisations.services import load_index, set_status, update_details
 from bot.framework.forms.engine import Answers
@@ -50,19 +51,26 @@ def _current_card(context: Context, _person_id: int, subject: Subject) -> Screen
     return _staff_notice(context, application)
 
 
-def _welcome(context: Context, organisation_id: int) -> Screen:
+def _is_contact(context: Context, person_id: int, organisation_id: int) -> bool:
+    listing = find_listing(context.store.listings.list_for(organisation_id), person_id)
+    return listing is not None and listing.is_contact
+
+
+def _welcome(context: Context, person_id: int, organisation_id: int) -> Screen:
     tasks = list_organisation_tasks(context, [organisation_id])[organisation_id]
     organisation = context.store.organisations.get(organisation_id)
     news = notice_parts(context, organisation).blocks
-    return views.acceptance_notice(organisation, news, len(tasks)).marked(Marker.ORGANISATION)
+    is_contact = _is_contact(context, person_id, organisation_id)
+    notice = views.acceptance_notice(organisation, news, len(tasks), is_contact=is_contact)
+    return notice.marked(Marker.ORGANISATION)
 
 
-def _current_welcome(context: Context, _person_id: int, subject: Subject) -> Screen | bool:
+def _current_welcome(context: Context, person_id: int, subject: Subject) -> Screen | bool:
     """Count the tasks again: jobs invite a new participant just after the acceptance."""
     organisation_id = context.store.applications.get(subject.id).organisation_id
     if organisation_id is None:
         return True
-    return _welcome(context, organisation_id)
+    return _welcome(context, person_id, organisation_id)
 
 
 SENT = MessageKind("application sent", before_send=_current_card)
@@ -99,14 +107,15 @@ def staff_card(context: Context, application: Application) -> Screen:
         button = views.organisation_button(application.organisation_id)
         organisation = context.store.organisations.get(application.organisation_id)
         accepted = Text.of("application-receipt", status=str(organisation.status))
+        if _is_contact(context, application.person_id, organisation.id):
+            accepted = Text.of("application-receipt", status=str(ListingRole.CONTACT))
         receipt = ChatOnly(lines(accepted, _describe_acceptance(context, application)))
         return views.staff_card(context, application, "application-joined", receipt).append_buttons(
             button
         )
     if not application.is_pending:
         return views.card(context, application)
-    account_name = context.store.people.get(application.person_id).name
-    panel = views.decision_panel(load_review(context, application), account_name)
+    panel = views.decision_panel(load_review(context, application))
     return views.staff_card(context, application, "application-notice", panel)
 
 
@@ -192,20 +201,27 @@ def close(
     return applications.get(application.id)
 
 
-def complete(request: Request, organisation: Organisation, application: Application) -> None:
-    """Fill in what an existing organisation's card lacks, and give a former one its vote back."""
+def complete(
+    request: Request,
+    organisation: Organisation,
+    application: Application,
+    status: OrganisationStatus,
+) -> None:
+    """Fill in what an existing organisation's card lacks. A former one returns with `status`."""
     given = forms.to_organisation(application.answers)
     if not is_same(given, organisation.details):  # its name may be a former one
         given = replace(given, full_name=given.short_name)
     update_details(request, organisation, fill_missing(organisation.details, given))
     if not organisation.is_participant:
-        set_status(request, organisation, OrganisationStatus.VOTES)
+        set_status(request, organisation, status)
 
 
-def admit(request: Request, application: Application, organisation_id: int) -> Application:
+def admit(
+    request: Request, application: Application, organisation_id: int, *, may_vote: bool
+) -> Application:
     """List the applicant for an organisation, tell them and its people, and close the application.
 
-    They become its main representative only if it has none.
+    Somebody who may vote becomes its main representative only if it has none.
     """
     store = request.store
     person_id = application.person_id
@@ -215,16 +231,17 @@ def admit(request: Request, application: Application, organisation_id: int) -> A
         details = forms.to_listing(application.answers)
         if not store.listings.has_been_listed(person_id):
             store.people.rename(person_id, details.name)
-        add_listing(request, organisation_id, person_id, None, details)
+        role = default_role(colleagues) if may_vote else ListingRole.CONTACT
+        add_listing(request, organisation_id, person_id, role, details)
         request.notify_all(
             colleagues,
-            views.colleague_notice(organisation, store.people.get(person_id).name),
+            views.colleague_notice(organisation, store.people.get(person_id).name, role),
             kind=COLLEAGUE_LISTED,
             about=application,
             mentions_id=person_id,
             exclude_id=request.actor.id,
         )
-    tell_applicant(request, application, _welcome(request, organisation_id))
+    tell_applicant(request, application, _welcome(request, person_id, organisation_id))
     return close(request, application, ApplicationStatus.ACCEPTED, organisation_id=organisation_id)
 
 

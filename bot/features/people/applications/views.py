@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from bot.features.home.callbacks import ShowTasks
+from bot.features.home.front_page import APPLY_START_CODE
 from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
@@ -18,11 +20,10 @@ from bot.features.people.applications.models import (
 from bot.features.people.callbacks import Admission
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.listings.rules import find_listing, find_main
-from bot.features.people.models import Organisation, OrganisationStatus
+from bot.features.people.models import ListingRole, Organisation, OrganisationStatus
 from bot.features.people.organisations.views import describe_likely_match, describe_numbers
 from bot.framework.dates import local_day, short_day
 from bot.framework.forms.engine import Answers
-from bot.framework.forms.reviews import Review
 from bot.framework.forms.views import answer_facts
 from bot.framework.phones import phone_text
 from bot.framework.records.callbacks import EditRecord
@@ -57,6 +58,7 @@ from bot.framework.screen import (
     lines,
     screen,
 )
+from bot.lib.address import EMAIL
 from bot.lib.parsing.text import join_filled
 
 _STATUS_BADGES = {
@@ -139,29 +141,32 @@ def _describe_applicant(answers: Answers) -> Text:
     return lines(person, phone_text(answers[models.PHONE_KEY]))
 
 
-def _describe_company(answers: Answers) -> Text:
+def _fold_company_details(context: Context, application: Application) -> list[Block]:
+    answers = application.answers
     numbers = describe_numbers(ogrn=answers.get(models.OGRN_KEY), kpp=answers.get(models.KPP_KEY))
-    return lines(answers.get(models.FULL_NAME_KEY), numbers, answers.get(models.ADDRESS_KEY))
+    details = (answers.get(models.FULL_NAME_KEY), numbers, answers.get(models.ADDRESS_KEY))
+    if not any(details):
+        return []
+    day = short_day(context, local_day(context, application.sent_at))
+    dated = Text.of("application-dated", number=str(application.id), day=day)
+    return [Folded(Heading(Text("organisation-requisites")), lines(*details, dated))]
 
 
-def describe_draft(_request: Context, answers: Answers) -> Review:
-    """Quote an application that is about to be sent."""
-    company = lines(
-        describe_numbers(inn=answers.get(models.INN_KEY)),
-        CLUSTER_ROLE_LABELS[answers[models.ROLE_KEY]],
-        answers.get(models.SPECIALISATION_KEY),
-        _describe_company(answers),
-    )
-    return Review(
-        Text("application-review"),
-        Text("application-review-who"),
-        quotation=[
-            Heading(answers[models.ORGANISATION_KEY]),
-            company,
-            _describe_applicant(answers),
-        ],
-        quoted_keys=answers.keys(),
-    )
+def invitation(context: Context) -> Screen:
+    """Invite applications in the cluster's language. It has no buttons, so it can be forwarded."""
+    app = context.app
+    needs_inn = context.store.cluster_settings.get().requires_identifiers
+    title = app.in_default_language(Text.of("applicants-invitation", cluster=app.cluster_name))
+    body = Text.of("applicants-invitation-body", needs_inn=str(needs_inn))
+    link = app.public_url
+    if app.identity.link:
+        link = app.start_link(APPLY_START_CODE)
+    words = [app.in_default_language(body), link]
+    if app.identity.link and EMAIL in app.channels:  # the website needs an emailed code
+        on_website = Text.of("applicants-invitation-website", link=app.public_url)
+        words.append(app.in_default_language(on_website))
+    text = Text.of("as-is", text=Linkified("\n\n".join(words)))
+    return screen(Heading(title), Unfolded(text))
 
 
 def card(context: Context, application: Application, panel: Block | None = None) -> Screen:
@@ -171,19 +176,17 @@ def card(context: Context, application: Application, panel: Block | None = None)
     if application.reason:
         blocks.append(Callout("bad", Text("application-reason"), text=application.reason))
     if answers:
-        day = short_day(context, local_day(context, application.sent_at))
-        dated = Text.of("application-dated", number=str(application.id), day=day)
-        details = Folded(
-            Heading(Text("organisation-requisites")), lines(_describe_company(answers), dated)
-        )
-        blocks.append(ChatOnly(Unfolded(_describe_applicant(answers)), details))
+        blocks.append(ChatOnly(Unfolded(_describe_applicant(answers))))
+        blocks.append(ChatOnly(*_fold_company_details(context, application)))
         blocks.append(NotInChat(*_list_answer_blocks(context, answers)))
     return screen(*blocks, source=callbacks.ShowApplication(application.id)).marked(
         Marker.ORGANISATION
     )
 
 
-def staff_card(context: Context, application: Application, news_key: str, panel: Block) -> Screen:
+def staff_card(
+    context: Context, application: Application, news_key: str, panel: Block | None
+) -> Screen:
     """Return the card, whose title in a chat is the news and so needs no status."""
     shown = card(context, application, panel)
     name = application.organisation_name
@@ -233,28 +236,34 @@ def organisation_button(organisation_id: int) -> Button:
     return Button(Text("application-organisation"), callbacks.ShowOrganisation(organisation_id))
 
 
-def decision_panel(review: ApplicationReview, account_name: str | None) -> Callout:
-    """Ask staff to decide, and tell them what only they may know.
-
-    Args:
-        account_name: The name of the applicant's account, which may differ from the one given.
-    """
-    known_as = None
-    if account_name and account_name != review.application.answers[models.NAME_KEY]:
-        known_as = Text.of("application-known-as", name=account_name)
+def decision_panel(review: ApplicationReview) -> Callout:
+    """Ask staff to decide, and tell them what only they may know."""
     tone: StatusTone = "neutral"
-    effect = Text("application-effect")
-    prompt = Text.of("application-prompt", effect=effect)
     if review.match:
         tone = "warning"
         effect = _describe_match(review, review.match)
         prompt = lines(effect, Text.of("application-prompt", effect=""))
+        if review.is_further_person:
+            prompt = effect = lines(effect, Text("application-may-vote"))
+    elif review.is_authority:
+        prompt = effect = Text("application-authority")
+    else:
+        effect = Text("application-effect")
+        prompt = Text.of("application-prompt", effect=effect)
     return Callout(
         tone,
         by_channel(elsewhere=Text("application-decide")),
-        text=by_channel(chat=lines(known_as, prompt), elsewhere=lines(effect, known_as)),
+        text=by_channel(chat=prompt, elsewhere=effect),
         buttons=_decision_buttons(review),
     )
+
+
+def _is_returning_authority(review: ApplicationReview) -> bool:
+    return review.is_authority and review.match is not None and not review.match.is_participant
+
+
+def _is_doubtful(review: ApplicationReview) -> bool:
+    return review.likely_match is not None and not review.likely_match.is_probable
 
 
 def _describe_match(review: ApplicationReview, match: Organisation) -> Text:
@@ -265,14 +274,17 @@ def _describe_match(review: ApplicationReview, match: Organisation) -> Text:
     elif main:
         effect = Text.of("application-match-colleague", main=main.name)
     else:
-        effect = Text("application-match-main")
+        effect = Text.of("application-match-main", is_asked=str(review.is_further_person))
     if review.likely_match:
         found = Text.of(
             "application-likely-match", match=describe_likely_match(review.likely_match)
         )
     else:
         found = Text.of("application-match", name=match.name, inn=match.details.inn or "none")
-    return Text.of("lines", lines=(found, _EFFECT_ON_MATCH[match.status], effect))
+    status = _EFFECT_ON_MATCH[match.status]
+    if _is_returning_authority(review):
+        status = Text("application-match-former-authority")
+    return lines(found, status, effect)
 
 
 def _accept_button(review: ApplicationReview, label: str, admission: Admission) -> Button:
@@ -283,24 +295,43 @@ def _accept_button(review: ApplicationReview, label: str, admission: Admission) 
     return Button(Text(label), callback)
 
 
+def _list_admissions(review: ApplicationReview) -> dict[Admission, str]:
+    """Return the usual ways to accept, with the keys of their labels."""
+    if review.match is None and review.is_authority:
+        return {
+            Admission.NEW_OBSERVER: "application-accept-observer",
+            Admission.NEW_VOTER: "application-accept-voter",
+        }
+    if review.match is None:
+        return {Admission.NEW_VOTER: "application-accept"}
+
+    admissions = {Admission.EXISTING: "application-accept-existing"}
+    if review.is_further_person:
+        admissions[Admission.EXISTING] = "application-accept-representative"
+        admissions[Admission.EXISTING_AS_CONTACT] = "application-accept-contact"
+    if _is_returning_authority(review):
+        admissions[Admission.RETURNING_OBSERVER] = "application-return-observer"
+    if _is_doubtful(review):
+        admissions[Admission.NEW_VOTER] = "application-as-other-voter"
+        if review.is_authority:
+            admissions[Admission.NEW_OBSERVER] = "application-as-other-observer"
+    return admissions
+
+
 def _decision_buttons(review: ApplicationReview) -> list[Button]:
+    """Where there are several ways to accept, they differ in who may vote, so none is primary."""
     application = review.application
+    buttons = []
+    for admission, label in _list_admissions(review).items():
+        buttons.append(_accept_button(review, label, admission).in_row(1))
+    if len(buttons) == 1:
+        buttons = [buttons[0].as_primary()]
+    if review.match or not review.is_authority:
+        other_ways = callbacks.ShowWaysToAccept(application.id)
+        buttons.append(Button(Text("application-accept-as"), other_ways).in_row(3))
+    write = Button(Text("application-write"), callbacks.WriteToApplicant(application.id))
+    buttons.append(write.in_row(2))
     if review.match:
-        accept = _accept_button(review, "application-accept-existing", Admission.EXISTING)
-    else:
-        accept = _accept_button(review, "application-accept", Admission.NEW_VOTER)
-    is_doubtful = review.likely_match is not None and not review.likely_match.is_probable
-    if is_doubtful:
-        # Neither is primary: the wrong one gives a stranger a participant's vote, or a second vote.
-        other = _accept_button(review, "application-as-other-voter", Admission.NEW_VOTER)
-        buttons = [accept.in_row(1), other.in_row(1)]
-    else:
-        buttons = [accept.as_primary()]
-    buttons += [
-        Button(Text("application-accept-as"), callbacks.ShowWaysToAccept(application.id)).in_row(3),
-        Button(Text("application-write"), callbacks.WriteToApplicant(application.id)).in_row(2),
-    ]
-    if review.match and not is_doubtful:  # otherwise a phone has no room for it
         buttons.append(organisation_button(review.match.id).in_row(2))
     refuse = callbacks.RefuseApplication(application.id, application.version)
     buttons.append(Button(Text("application-refuse"), refuse).as_destructive().in_row(3))
@@ -337,14 +368,23 @@ def ways_to_accept(review: ApplicationReview, *, has_participants: bool) -> Scre
     )
 
 
-def acceptance_notice(organisation: Organisation, news: Sequence[Block], task_count: int) -> Screen:
+def acceptance_notice(
+    organisation: Organisation, news: Sequence[Block], task_count: int, *, is_contact: bool
+) -> Screen:
     """Welcome an applicant. `news` is what is going on; see `NoticePart`."""
     key = "application-accepted-voter" if organisation.votes else "application-accepted-observer"
     standing = Text.of(key, name=organisation.name)
+    tasks = Button(Text("menu-tasks"), ShowTasks(), count=task_count).as_primary().chat_only()
+    describe: Button | None
+    describe = Button(Text("application-describe"), EditRecord.of(organisation)).chat_only()
+    if is_contact:
+        standing = lines(standing, Text("organisation-contact-only"))
+        tasks = replace(tasks, count=0)  # some of the organisation's tasks are not theirs
+        describe = None
     heading = Heading(Text("application-accepted"), summary=by_channel(elsewhere=standing))
     buttons = [
-        Button(Text("menu-tasks"), ShowTasks(), count=task_count).as_primary().chat_only(),
-        Button(Text("application-describe"), EditRecord.of(organisation)).chat_only(),
+        tasks,
+        describe,
         organisation_button(organisation.id).as_primary().not_in_chat(),
         write_button().not_in_chat(),
         menu_button(),
@@ -353,13 +393,14 @@ def acceptance_notice(organisation: Organisation, news: Sequence[Block], task_co
     return screen(heading, ChatOnly(Unfolded(standing)), *blocks, buttons=buttons)
 
 
-def colleague_notice(organisation: Organisation, name: str | None) -> Screen:
+def colleague_notice(organisation: Organisation, name: str | None, role: ListingRole) -> Screen:
     """Tell an organisation of the person whom staff have listed for it."""
+    news = Text.of(
+        "application-colleague-listed", organisation=organisation.name, name=name, role=str(role)
+    )
     return (
         screen(
-            Heading(
-                Text.of("application-colleague-listed", organisation=organisation.name, name=name)
-            ),
+            Heading(news),
             Text("application-colleague-listed-body"),
             buttons=[organisation_button(organisation.id).not_in_chat(), write_button()],
         )

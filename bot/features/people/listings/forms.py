@@ -100,6 +100,11 @@ def _parse_power_until(text: str, context: ParseContext) -> str:
     return day
 
 
+def role_question(*roles: ListingRole) -> Question:
+    """Build the question whether a person may vote. It has no default (product rule 10)."""
+    return replace(questions.choice_question(ROLE, roles), label_prefix="listing-role-choice")
+
+
 LISTING_FORM = Form(
     "listing",
     (
@@ -114,7 +119,7 @@ LISTING_FORM = Form(
             (SAME_PERSON, SHARED_MAILBOX),
             when=lambda answers: answers.get(KNOWN_EMAIL) == answers.get(EMAIL, ""),
         ),
-        questions.choice_question(ROLE, tuple(ListingRole), default=ListingRole.REPRESENTATIVE),
+        role_question(ListingRole.REPRESENTATIVE, ListingRole.CONTACT, ListingRole.MAIN),
         questions.optional_text(POSITION, _parse_position),
         replace(phone_question(PHONE), optional=True, default=""),
         questions.switch(HAS_POWER, default=False),

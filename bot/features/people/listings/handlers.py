@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import datetime, time
 from difflib import SequenceMatcher
 
@@ -19,6 +19,8 @@ from bot.framework.confirmation import Confirmation
 from bot.framework.email_preview import preview_button
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.forms.rehearsal import every_notice
+from bot.framework.forms.reviews import Review
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.records.callbacks import EditRecord
@@ -137,6 +139,24 @@ def _save(request: Request, listing: Listing, answers: Answers) -> int | None:
     return None
 
 
+def _warn_of_new_main(request: Request, organisation_id: int, answers: Answers) -> list[Text]:
+    main = rules.find_main(request.store.listings.list_for(organisation_id))
+    if main and answers[forms.ROLE] == ListingRole.MAIN:
+        return [Text.of("listing-main-changes", name=views.title(main))]
+    return []
+
+
+def _warn_of_edit(request: Request, listing: Listing, answers: Answers) -> list[Text]:
+    """Say what another role or another address will do."""
+    warnings = []
+    if answers[forms.ROLE] != listing.role:
+        warnings.append(Text.of("listing-may", role=answers[forms.ROLE]))
+        warnings += _warn_of_new_main(request, listing.organisation_id, answers)
+    if answers[forms.EMAIL] != (listing.email or ""):
+        warnings.append(Text("listing-place-passes"))
+    return warnings
+
+
 LISTING = RecordType[Listing](
     model=Listing,
     load=lambda context, listing_id: context.store.listings.find(listing_id),
@@ -151,6 +171,7 @@ LISTING = RecordType[Listing](
         to_answers=forms.to_answers,
         editable=_list_editable,
         save=_save,
+        warn_of_edit=_warn_of_edit,
     ),
     removal=Removal(delete=services.end_listing),
     files=lambda listing: listing.scans,
@@ -218,11 +239,41 @@ def _staff_buttons(request: Request, listing: Listing, organisation: Organisatio
 
 
 def propose_role(request: Request, organisation: Organisation) -> Answers:
-    return {forms.ROLE: rules.default_role(request.store.listings.list_for(organisation.id))}
+    """Propose the first person as the main one. Of any further person, the form asks."""
+    if request.store.listings.list_for(organisation.id):
+        return {}
+    return {forms.ROLE: ListingRole.MAIN}
+
+
+def _review(question: Text, answers: Answers, warnings: Sequence[Text]) -> Review:
+    """Word the review of a new listing. Only somebody who loses a place or a role by it is told."""
+    edits = {
+        forms.NAME: Text("label-listing_name"),
+        forms.EMAIL: Text("label-listing_email"),
+        forms.ROLE: Text("label-listing_role"),
+    }
+    return Review(
+        question,
+        Text.of("listing-may", role=answers[forms.ROLE]),
+        cards=every_notice,
+        under_answers=Text("listing-review-told"),
+        edits=[edits],
+        warnings=warnings,
+    )
+
+
+def review_listing(request: Request, organisation: Organisation, answers: Answers) -> Review:
+    warnings = _warn_of_new_main(request, organisation.id, answers)
+    return _review(Text.of("listing-review", organisation=organisation.name), answers, warnings)
 
 
 @routes.form(
-    callbacks.NewListing, forms.LISTING_FORM, refresh=show_organisation, initial=propose_role
+    callbacks.NewListing,
+    forms.LISTING_FORM,
+    refresh=show_organisation,
+    initial=propose_role,
+    preview=review_listing,
+    is_reviewed_on_page=False,
 )
 def submit_listing(request: Request, organisation: Organisation, answers: Answers) -> Screen:
     details = _read_answers(request, answers)
@@ -240,8 +291,22 @@ def keep_role(_request: Request, listing: Listing) -> Answers:
     return {forms.ROLE: listing.role}
 
 
+def review_replacement(request: Request, listing: Listing, answers: Answers) -> Review:
+    organisation = request.store.organisations.get(listing.organisation_id)
+    warnings = [Text.of("listing-loses-access", name=views.title(listing))]
+    if not listing.is_main:
+        warnings += _warn_of_new_main(request, organisation.id, answers)
+    question = Text.of("listing-replace-review", organisation=organisation.name)
+    return _review(question, answers, warnings)
+
+
 @routes.form(
-    callbacks.ReplaceListing, forms.REPLACEMENT_FORM, refresh=show_listing, initial=keep_role
+    callbacks.ReplaceListing,
+    forms.REPLACEMENT_FORM,
+    refresh=show_listing,
+    initial=keep_role,
+    preview=review_replacement,
+    is_reviewed_on_page=False,
 )
 def submit_replacement(request: Request, listing: Listing, answers: Answers) -> Screen:
     return _show_listed(request, _replace(request, listing, answers))

@@ -17,6 +17,8 @@ from bot.framework.email_preview import EmailPreview, preview_button
 from bot.framework.feature import Task
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form
+from bot.framework.forms.rehearsal import commonest_notice
+from bot.framework.forms.reviews import Review
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.records.models import Subject
@@ -155,10 +157,25 @@ def welcome_everybody(request: Request) -> Screen:
     return show_not_joined(request).prepend(done)
 
 
+WELCOME_FORM = Form(
+    "welcome",
+    (questions.pick(RECIPIENTS, options=_list_recipients, many=True),),
+    is_irreversible=True,
+)
+
+
+def review_welcome(request: Request, answers: Answers) -> Review:
+    labels = _list_recipients(request)
+    names = [labels.get(person_id) for person_id in questions.picked_ids(answers[RECIPIENTS])]
+    recipients = Text.of("welcome-review-to", names=lines(*names))
+    return Review(Text("welcome-review"), recipients, cards=commonest_notice)
+
+
 @routes.form(
     callbacks.WelcomeTicked,
-    Form("welcome", (questions.pick(RECIPIENTS, options=_list_recipients, many=True),)),
+    WELCOME_FORM,
     refresh=show_not_joined,
+    preview=review_welcome,
     email_preview=EmailPreview(),
 )
 def submit_welcome(request: Request, answers: Answers) -> Screen:

@@ -12,7 +12,11 @@ from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.listings.rules import has_anybody_joined
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations import directory_views, forms, services, views
-from bot.features.people.organisations.handlers import add_from_answers, show_organisation
+from bot.features.people.organisations.handlers import (
+    add_from_answers,
+    review_addition,
+    show_organisation,
+)
 from bot.features.people.organisations.partners import find_by_words
 from bot.features.people.organisations.rules import CLUSTER_ROLES
 from bot.features.people.register_columns import RegisterView
@@ -283,7 +287,13 @@ def show_my_organisation(request: Request) -> Screen:
     )
 
 
-@routes.form(callbacks.NewOrganisation, forms.ORGANISATION_FORM, refresh=show_directory)
+@routes.form(
+    callbacks.NewOrganisation,
+    forms.ORGANISATION_FORM,
+    refresh=show_directory,
+    preview=review_addition,
+    is_reviewed_on_page=False,
+)
 def submit_organisation(request: Request, answers: Answers) -> Screen:
     return add_from_answers(request, answers)
 

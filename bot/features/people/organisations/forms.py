@@ -35,6 +35,12 @@ PROFILE_FIELDS = (
     "address",
 )
 """What an organisation's own representatives may edit."""
+SHORT_NAME = "organisation_short_name"
+FULL_NAME = "organisation_full_name"
+INN = "organisation_inn"
+CLUSTER_ROLE = "organisation_cluster_role"
+VOTE = "organisation_vote"
+"""The question whether a new public authority votes. Its answer is an `OrganisationStatus`."""
 STATUS = "organisation_status"
 REASON = "organisation_reason"
 SAME = "organisation_same"
@@ -58,9 +64,9 @@ def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str | 
     name = found.short_name or found.full_name
     has_several_lines = "\n" in text.strip()
     if not (name and (found.inns or found.ogrn or has_several_lines)):
-        return {f"{PREFIX}short_name": _parse_short_name(text), _PERSONAL: None}
+        return {SHORT_NAME: _parse_short_name(text), _PERSONAL: None}
     pasted = {
-        "full_name": found.full_name,
+        "full_name": found.full_name if found.full_name != name else "",
         "ogrn": found.ogrn,
         "kpp": found.kpp,
         "legal_form": found.legal_form,
@@ -72,7 +78,7 @@ def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str | 
     for field, value in pasted.items():
         if value and not context.answers.get(PREFIX + field):
             answers[PREFIX + field] = value
-    answers[f"{PREFIX}short_name"] = _parse_short_name(name)
+    answers[SHORT_NAME] = _parse_short_name(name)
     return answers
 
 
@@ -113,14 +119,19 @@ ORGANISATION_FORM = Form(
     "organisation",
     (
         replace(
-            questions.text_question(f"{PREFIX}short_name", _parse_short_name),
+            questions.text_question(SHORT_NAME, _parse_short_name),
             parse_many=_parse_name_or_details,
             notes=_note_personal,
         ),
-        questions.optional_text(f"{PREFIX}full_name", name_parser(300)),
-        questions.optional_text(f"{PREFIX}inn", parse_inn),
+        questions.optional_text(FULL_NAME, name_parser(300)),
+        questions.optional_text(INN, parse_inn),
         _optional_choice(
             "cluster_role", rules.CLUSTER_ROLES, CLUSTER_ROLE_LABELS, label_prefix="cluster-role"
+        ),
+        questions.choice_question(
+            VOTE,
+            (OrganisationStatus.OBSERVES, OrganisationStatus.VOTES),
+            when=lambda answers: answers.get(CLUSTER_ROLE) == rules.AUTHORITY,
         ),
         questions.optional_text(f"{PREFIX}specialisation", line_parser(200)),
         questions.optional_text(f"{PREFIX}offers", paragraph_parser(500), Widget.TEXTAREA),
@@ -138,9 +149,10 @@ ORGANISATION_FORM = Form(
         questions.choice_question(
             SAME,
             ("same", ANOTHER),
-            when=lambda answers: answers.get(MATCH) == answers.get(f"{PREFIX}short_name", ""),
+            when=lambda answers: answers.get(MATCH) == answers.get(SHORT_NAME, ""),
         ),
     ),
+    summary=Text("organisation-new-summary"),
 )
 
 STATUS_FORM = Form(
@@ -149,6 +161,7 @@ STATUS_FORM = Form(
         questions.choice_question(STATUS, tuple(OrganisationStatus)),
         questions.optional_text(REASON, reason_parser(500), Widget.TEXTAREA),
     ),
+    echo=lambda request, draft: request.store.organisations.get(draft.subject).name,
 )
 
 
@@ -163,12 +176,5 @@ def to_answers(organisation: Organisation) -> Answers:
 def from_answers(answers: Answers) -> OrganisationDetails:
     values = {key.removeprefix(PREFIX): value for key, value in answers.items() if value}
     values.pop(SAME.removeprefix(PREFIX), None)
+    values.pop(VOTE.removeprefix(PREFIX), None)
     return OrganisationDetails(**{"full_name": values["short_name"], **values})
-
-
-def apply_answers(old: Organisation, answers: Answers) -> OrganisationDetails:
-    """Return the edited details. Correcting only the short name corrects the full one too."""
-    details = from_answers(answers)
-    if details.short_name != old.name and details.full_name == old.details.full_name:
-        return replace(details, full_name=rules.correct_full_name(old.details, details.short_name))
-    return details

@@ -19,6 +19,7 @@ from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.forms.reviews import Loss, Review
 from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
 from bot.framework.records.cards import card
@@ -53,6 +54,11 @@ from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
 _PARTICIPATION_PERIOD = timedelta(days=365)
+_STATUS_WORDS: dict[str, Text] = {
+    OrganisationStatus.VOTES: Text("status-word-votes"),
+    OrganisationStatus.OBSERVES: Text("status-word-observes"),
+    OrganisationStatus.FORMER: Text("status-word-former"),
+}
 
 
 def _list_editable(request: Request, organisation: Organisation) -> Collection[str]:
@@ -76,8 +82,16 @@ def _describe_loss(context: Context, organisation: Organisation) -> Text | None:
 
 
 def _save(request: Request, organisation: Organisation, answers: Answers) -> None:
-    details = forms.apply_answers(organisation, answers)
-    services.save_details(request, organisation, details)
+    services.save_details(request, organisation, forms.from_answers(answers))
+
+
+def _warn_of_edit(_request: Request, organisation: Organisation, answers: Answers) -> list[Text]:
+    """Point out that the full name does not follow a new short one."""
+    full_name = answers[forms.FULL_NAME]
+    is_renamed = answers[forms.SHORT_NAME] != organisation.name
+    if is_renamed and full_name == organisation.details.full_name:
+        return [Text.of("organisation-full-name-stays", name=full_name)]
+    return []
 
 
 ORGANISATION = RecordType[Organisation](
@@ -93,6 +107,7 @@ ORGANISATION = RecordType[Organisation](
         to_answers=forms.to_answers,
         editable=_list_editable,
         save=_save,
+        warn_of_edit=_warn_of_edit,
     ),
     removal=Removal(
         permission=Permission.MANAGE,
@@ -217,7 +232,29 @@ def show_by_id(request: Request, organisation_id: int) -> Screen:
     return show_organisation(request, ORGANISATION.get(request, organisation_id))
 
 
-@routes.form(callbacks.ChangeStatus, forms.STATUS_FORM, refresh=show_organisation)
+def review_status(request: Request, organisation: Organisation, answers: Answers) -> Review:
+    old = str(organisation.status)
+    new = answers[forms.STATUS]
+    review = Review(
+        Text.of("status-review", name=organisation.name, status=new),
+        quoted_keys=[forms.STATUS],
+    )
+    if new == old:
+        return replace(review, question=Text.of("status-review-same", name=organisation.name))
+    is_told = bool(request.store.listings.list_contacted_ids([organisation.id]))
+    review = replace(
+        review,
+        summary=Text.of("status-review-change", old=_STATUS_WORDS[old], new=_STATUS_WORDS[new]),
+        warnings=[Text.of("status-review-effect", old=old, new=new, is_told=str(is_told))],
+    )
+    if organisation.votes:
+        return replace(review, loss=Loss(Text("status-remove-vote"), Text("status-keep-vote")))
+    return review
+
+
+@routes.form(
+    callbacks.ChangeStatus, forms.STATUS_FORM, refresh=show_organisation, preview=review_status
+)
 def submit_status(request: Request, organisation: Organisation, answers: Answers) -> Screen:
     status = OrganisationStatus(answers[forms.STATUS])
     services.set_status(request, organisation, status, answers[forms.REASON])
@@ -277,6 +314,18 @@ def merge(request: Request, organisation: Organisation, survivor: Organisation) 
     return show_by_id(request, survivor.id).prepend(*notes).prepend(Text("merge-done"))
 
 
+def review_addition(_request: Request, answers: Answers) -> Review:
+    effect = Text.of("organisation-new-effect", vote=answers.get(forms.VOTE, "unasked"))
+    if answers.get(forms.SAME, forms.ANOTHER) != forms.ANOTHER:
+        effect = Text("organisation-new-completes")
+    edits = {
+        forms.SHORT_NAME: Text("label-organisation_short_name"),
+        forms.INN: Text("label-organisation_inn"),
+        forms.CLUSTER_ROLE: Text("label-applicant_role"),
+    }
+    return Review(Text("organisation-new-review"), effect, edits=[edits])
+
+
 def add_from_answers(request: Request, answers: Answers) -> Screen:
     """Add an organisation and return its card, or the card of the one that it turns out to be.
 
@@ -298,8 +347,8 @@ def add_from_answers(request: Request, answers: Answers) -> Screen:
         services.update_details(request, same, rules.fill_missing(same.details, given))
         return show_by_id(request, same.id).prepend(Text("organisation-completed"))
 
-    status_of_role = rules.default_status(details.cluster_role)
-    organisation_id = services.add_organisation(request, details, status_of_role)
+    chosen_status = OrganisationStatus(answers.get(forms.VOTE, OrganisationStatus.VOTES))
+    organisation_id = services.add_organisation(request, details, chosen_status)
     return show_by_id(request, organisation_id).prepend(Text("organisation-added"))
 
 

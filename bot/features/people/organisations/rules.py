@@ -41,6 +41,9 @@ CLUSTER_ROLES = (
 )
 """The roles that an organisation can have in the cluster. Their texts are in `labels`."""
 
+AUTHORITY = "authority"
+"""The role whose vote staff are asked about (product rule 10)."""
+
 ENTREPRENEUR = "ip"
 """The legal form of an individual entrepreneur."""
 _ENTREPRENEUR_INN_DIGITS = 12
@@ -69,7 +72,6 @@ MAX_NEEDS_CHARS = 500
 _SPELT_OUT_FORM = re.compile(rf"\b({'|'.join(ABBREVIATION_BY_SPELT_OUT_FORM)})\b")
 _CYRILLIC_LETTER = re.compile(f"[{CYRILLIC_BASIC_LOWER}]")
 _LEADING_FORM = re.compile(rf"({ABBREVIATIONS_PATTERN})\s+(.+)")
-_QUOTED = re.compile(r"[«\"„“](.+)[»\"“”]")
 
 
 def is_entrepreneur_inn(inn: str | None) -> bool:
@@ -77,8 +79,8 @@ def is_entrepreneur_inn(inn: str | None) -> bool:
 
 
 def default_status(cluster_role: str | None) -> OrganisationStatus:
-    """Return the status of a new participant: a public authority observes, all others vote."""
-    if cluster_role == "authority":
+    """Return the status of an imported participant: a public authority observes, others vote."""
+    if cluster_role == AUTHORITY:
         return OrganisationStatus.OBSERVES
     return OrganisationStatus.VOTES
 
@@ -214,18 +216,3 @@ def fill_missing(old: OrganisationDetails, new: OrganisationDetails) -> Organisa
     if old.full_name == old.short_name and new.full_name != new.short_name:
         values["full_name"] = new.full_name
     return OrganisationDetails(**values)
-
-
-def correct_full_name(old: OrganisationDetails, short_name: str) -> str:
-    """Return the full name with the same correction that the short name has had."""
-    if old.short_name in old.full_name:
-        return old.full_name.replace(old.short_name, short_name)
-    return old.full_name.replace(_proper_name(old.short_name), _proper_name(short_name))
-
-
-def _proper_name(name: str) -> str:
-    """Return the part of a name in quotes, or else the name without its legal form."""
-    if quoted := _QUOTED.search(name):
-        return quoted[1]
-    words = [word for word in name.split() if word.casefold() not in COMMON_FORM_ABBREVIATIONS]
-    return " ".join(words) or name

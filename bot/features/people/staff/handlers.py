@@ -16,6 +16,8 @@ from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, QuestionNeededError
+from bot.framework.forms.rehearsal import commonest_notice
+from bot.framework.forms.reviews import Review
 from bot.framework.permissions import Permission, Role
 from bot.framework.problems import Problem
 from bot.framework.request import Context, Request
@@ -64,7 +66,9 @@ def _parse_name_and_email(text: str, context: ParseContext) -> str:
 
 NEWCOMER = "staff_newcomer"
 KNOWN = "staff_known"
-NEWCOMER_FORM = Form("new_organiser", (Question(NEWCOMER, _parse_name_and_email),))
+NEWCOMER_FORM = Form(
+    "new_organiser", (Question(NEWCOMER, _parse_name_and_email),), is_irreversible=True
+)
 KNOWN_FORM = Form(
     "known_organiser", (questions.pick(KNOWN, options=_list_candidates),), is_irreversible=True
 )
@@ -142,7 +146,21 @@ def _require_email(request: Request) -> Answers:
     return {}
 
 
-@routes.form(callbacks.AddOrganiser, NEWCOMER_FORM, refresh=show_organisers, initial=_require_email)
+def _review(name: str | None) -> Review:
+    return Review(Text.of("staff-review", name=name), Text("staff-rights"), cards=commonest_notice)
+
+
+def review_newcomer(_request: Request, answers: Answers) -> Review:
+    return _review(answers[NEWCOMER])
+
+
+@routes.form(
+    callbacks.AddOrganiser,
+    NEWCOMER_FORM,
+    refresh=show_organisers,
+    initial=_require_email,
+    preview=review_newcomer,
+)
 def add_by_email(request: Request, answers: Answers) -> Screen:
     name, _, email = answers[NEWCOMER].rpartition(", ")
     if reason := _find_address_refusal(request, name, email):
@@ -165,13 +183,11 @@ def _find_address_refusal(request: Request, name: str, email: str) -> Refusal | 
     return None
 
 
-def describe_rights(_request: Request) -> Text:
-    return Text("staff-rights")
+def review_known(request: Request, answers: Answers) -> Review:
+    return _review(_list_candidates(request).get(int(answers[KNOWN])))
 
 
-@routes.form(
-    callbacks.ChooseOrganiser, KNOWN_FORM, refresh=show_organisers, preview=describe_rights
-)
+@routes.form(callbacks.ChooseOrganiser, KNOWN_FORM, refresh=show_organisers, preview=review_known)
 def add_known(request: Request, answers: Answers) -> Screen:
     [person_id] = questions.picked_ids(answers[KNOWN])
     return _add(request, request.store.people.get(person_id))

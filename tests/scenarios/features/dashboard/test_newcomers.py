@@ -56,7 +56,7 @@ async def test_a_newcomer_can_read_an_open_ballot_but_is_not_on_its_roll(cluster
 async def test_a_new_colleague_hears_that_the_organisation_is_on_the_roll(cluster: World) -> None:
     await open_remote_ballot(cluster)
     await submit_application(cluster, MEMBER)
-    assert ru("newcomer-on-roll") in await accept(cluster, "application-accept-existing")
+    assert ru("newcomer-on-roll") in await accept(cluster, "application-accept-representative")
 
 
 async def test_further_ballots_are_only_counted(cluster: World) -> None:

@@ -88,7 +88,7 @@ async def test_the_first_organiser_goes_from_the_link_to_the_form(new_world: Wor
 
     assert "Кластер описан" in saved
     assert "Черновик" not in saved
-    assert "Добавьте участников" in await world.presses(ORGANISER, ru("checklist"))
+    assert "Соберите участников" in await world.presses(ORGANISER, ru("checklist"))
     calendar = world.app.context.calendar
     assert (calendar.country, calendar.zone.key) == ("KZ", "Asia/Almaty")
     assert "ТОО «Дала»" in await world.starts(STRANGER)

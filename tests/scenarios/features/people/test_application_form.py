@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import re
+from collections.abc import Callable
+
 import pytest
 
 from bot.sandbox.demo.cluster import requisites_text, start_and_consent
@@ -89,15 +92,11 @@ async def test_application_in_english(world: World) -> None:
     assert "LLC «Ob-Implant» хочет вступить в кластер" in world.screen(ORGANISER)
 
 
-@pytest.mark.parametrize("first", [MAKER.inn, MAKER.short_name])
-async def test_form_does_not_reveal_whether_an_organisation_is_known(
-    world: World, first: str
-) -> None:
-    second = MAKER.short_name if first == MAKER.inn else MAKER.inn
-
+async def test_form_does_not_reveal_whether_an_organisation_is_known(world: World) -> None:
     async def apply(person: int) -> list[tuple[str, list[str]]]:
-        await fill_application_until(world, "organisation", person=person)
-        answers = (first, second, ru("cluster-role-supplier"), "Анна Новая", "8 383 000-00-02")
+        await fill_application_until(world, "inn", person=person)
+        role = ru("cluster-role-supplier")
+        answers = (MAKER.inn, MAKER.short_name, role, "Анна Новая", "8 383 000-00-02")
         seen = [(await world.says(person, text), world.labels(person)) for text in answers]
         for label in (ru("form-send-application"), ru("application-open")):
             shown = await world.presses(person, label)
@@ -124,8 +123,12 @@ async def test_name_alone_is_enough_where_identifiers_are_optional(world: World)
 
 
 async def test_applicant_without_a_required_inn_is_told_what_to_do(world: World) -> None:
-    assert "напишите организаторам" in await fill_application_until(world, "inn")
-    assert ru("form-skip") not in world.labels(APPLICANT)
+    await register_organisers(world)
+    await fill_application_until(world, "inn")
+    assert "нажмите «Отмена» и напишите организаторам" in await world.says(APPLICANT, "ИНН нет")
+    await world.presses(APPLICANT, ru("form-cancel"), ru("inbox-write"))
+    await world.says(APPLICANT, "Мы из Казахстана")
+    assert "Мы из Казахстана" in await let_staff_hear(world)
 
 
 async def test_entrepreneur_gets_the_legal_form_from_the_inn(world: World) -> None:
@@ -136,20 +139,25 @@ async def test_entrepreneur_gets_the_legal_form_from_the_inn(world: World) -> No
     assert await world.rows("SELECT legal_form, kpp FROM organisations") == [("ip", None)]
 
 
-async def test_corrected_name_leaves_no_typo_in_the_full_name(world: World) -> None:
+@pytest.mark.parametrize(
+    ("typed", "full_name"),
+    [
+        (["5499000025", "ООО «Лад»"], "ООО «Лад»"),
+        (["ООО «Лад», ИНН 5499000025"], "ООО «Лад»"),
+        (["5499000025", "Акционерное общество «Лад»"], "Акционерное общество «Лад»"),
+        (["Акционерное общество «Лад», ИНН 5499000025"], "Акционерное общество «Лад»"),
+    ],
+)
+async def test_only_a_name_that_was_entered_becomes_the_legal_one(
+    world: World, typed: list[str], full_name: str
+) -> None:
     await register_organisers(world)
-    await fill_application_until(world, "organisation")
-    await world.says(
-        APPLICANT, "ООО «Ромшка», ИНН 5499000025", ru("cluster-role-supplier"), "Анна Демидова"
-    )
-    await world.says(APPLICANT, "8 383 000-00-02")
-    await world.presses(APPLICANT, ru("label-applicant_organisation"))
-    await world.says(APPLICANT, "ООО «Ромашка»")
+    await fill_application_until(world, "inn")
+    await world.says(APPLICANT, *typed, ru("cluster-role-supplier"), "Анна Демидова")
+    assert full_name in await world.says(APPLICANT, "8 383 000-00-02")
     await world.presses(APPLICANT, ru("form-send-application"))
     await world.presses(ORGANISER, ru("application-accept"))
-    assert await world.rows("SELECT full_name FROM organisations") == [
-        ("Общество с ограниченной ответственностью «Ромашка»",)
-    ]
+    assert await world.rows("SELECT full_name FROM organisations") == [(full_name,)]
 
 
 async def test_details_can_be_pasted_later_and_replace_those_of_another_company(
@@ -160,23 +168,51 @@ async def test_details_can_be_pasted_later_and_replace_those_of_another_company(
     assert "ОГРН 1165499000017" in await world.says(APPLICANT, "Анна Демидова")
     await world.presses(APPLICANT, ru("label-applicant_organisation"))
     review = await world.says(APPLICANT, "ООО «Лад», ИНН 5499000025")
-    assert "ООО «Лад»\nИНН 5499000025" in review
+    assert "ООО «Лад» хочет вступить в кластер\nПоставщик · ИНН 5499000025" in review
     assert "1165499000017" not in review
     assert "Сибирские" not in review
 
 
 async def test_inn_is_asked_if_the_details_have_two(world: World) -> None:
-    await fill_application_until(world, "organisation")
+    await fill_application_until(world, "inn")
     two = "ООО «Обь-Имплант»\nИНН 5499000018 КПП 540701001\nИНН 5499000025 КПП 549901001"
-    assert "Укажите ИНН" in await world.says(APPLICANT, two)
+    assert ru("application-several-inns") in await world.says(APPLICANT, two)
+    await world.says(APPLICANT, "5499000025")
+    assert await current_question(world, APPLICANT) == "role"
 
 
-async def test_a_name_in_place_of_the_inn_brings_a_different_question(world: World) -> None:
-    await fill_application_until(world, "organisation")
-    assert "Какой ИНН" in world.screen(APPLICANT)
-    question = await world.says(APPLICANT, "ООО «Лад»")
-    assert "Какой ИНН" not in question
-    assert "10 или 12 цифр" in question
+@pytest.mark.parametrize("words", ["сейчас уточню у бухгалтера", "ООО «Лад»", "уточню\nзавтра"])
+async def test_words_typed_for_the_inn_answer_nothing(world: World, words: str) -> None:
+    await fill_application_until(world, "inn")
+    assert "Здесь нет ИНН" in await world.says(APPLICANT, words)
+    assert "Как называется организация" in await world.says(APPLICANT, MAKER.inn)
+
+
+@pytest.mark.parametrize(("person", "label"), [(APPLICANT, ru), (FOREIGNER, en)])
+async def test_forwarded_invitation_leads_to_a_form_whose_examples_work(
+    world: World, person: int, label: Callable[[str], str]
+) -> None:
+    await register_organisers(world)
+    await world.says(ORGANISER, "/menu")
+    invitation = await world.presses(ORGANISER, ru("applicants-invite"))
+    assert world.labels(ORGANISER) == []
+    assert "пять вопросов" in invitation
+
+    await world.starts(person, re.findall(r"start=(\w+)", invitation)[0])
+    await world.presses(person, label("consent-agree"))
+    name = read_example(await world.says(person, MAKER.inn))
+    prompt = await world.says(person, name, label("cluster-role-supplier"))
+    applicant = read_example(prompt)
+    await world.says(person, applicant, "+7 383 000-00-02")
+    await world.presses(person, label("form-send-application"))
+
+    assert f"{name} хочет вступить" in world.screen(ORGANISER)
+    assert applicant in world.screen(ORGANISER)
+    assert applicant.partition(",")[0] in str(await world.rows("SELECT answers FROM applications"))
+
+
+def read_example(prompt: str) -> str:
+    return prompt.rpartition(": ")[2].removesuffix(".")
 
 
 async def test_details_are_not_saved_before_consent(world: World) -> None:
@@ -203,7 +239,7 @@ async def test_details_sent_by_a_member_or_an_applicant_start_nothing(world: Wor
         ("organisation", "\u200b\u200b \u2060", "Ответ пуст"),
         ("organisation", "\N{GRINNING FACE}\N{ROCKET}", "хотя бы одна буква"),
         ("inn", "0000000000", "ИНН из одних нулей не бывает"),
-        ("inn", "здравствуйте", "В ответе нет цифр"),
+        ("inn", "здравствуйте", "Здесь нет ИНН"),
         ("role", "самая лучшая", "Выберите один из ответов на кнопках"),
         ("name", "123", "хотя бы одна буква"),
         ("name", "аааааа", "не похоже на ответ"),
@@ -251,7 +287,7 @@ async def test_non_text_message_is_rejected_at_a_text_question(
 async def test_file_or_contact_in_place_of_an_answer_says_what_is_needed(world: World) -> None:
     await fill_application_until(world, "inn")
     assert "Здесь нужен ответ текстом" in await world.shares_contact(APPLICANT, "73830000002")
-    await world.says(APPLICANT, MAKER.inn)
+    await world.says(APPLICANT, MAKER.inn, MAKER.short_name)
     answer = await world.sends_file(APPLICANT, "card.pdf", b"%PDF", mime="application/pdf")
     assert "Выберите один из ответов на кнопках" in answer
 
@@ -288,7 +324,7 @@ async def test_tail_of_a_split_message_is_not_taken_as_an_answer(world: World) -
 async def test_typed_name_is_cleaned_and_shown_literally(
     world: World, typed: str, shown: str
 ) -> None:
-    assert f"\n{shown}\n" in await fill_application(world, organisation=typed)
+    assert f" {shown} хочет вступить" in await fill_application(world, organisation=typed)
 
 
 async def test_account_with_an_invisible_name_can_apply(world: World) -> None:

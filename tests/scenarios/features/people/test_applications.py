@@ -13,6 +13,7 @@ from tests.support.steps.application_form import chat_transcript, fill_applicati
 from tests.support.steps.assembly import as_person
 from tests.support.steps.inbox import let_staff_hear
 from tests.support.steps.people import (
+    add_by_name,
     admit_organisation,
     list_by_email,
     register_organisers,
@@ -112,10 +113,9 @@ async def test_organisation_listed_without_an_inn_does_not_get_a_second_vote(
     [(main, _)] = await cluster.rows(LISTINGS)
     await submit_application(cluster, MAKER)
     assert f"Эта организация уже есть: {listed_as}, без ИНН" in cluster.screen(ORGANISER)
-    assert f"Основным останется {main}" in cluster.screen(ORGANISER)
-    assert cluster.labels(ORGANISER)[0] == ru("application-accept-existing")
+    assert f"основным представителем останется {main}" in cluster.screen(ORGANISER)
 
-    await cluster.presses(ORGANISER, ru("application-accept-existing"))
+    await cluster.presses(ORGANISER, ru("application-accept-representative"))
 
     assert await cluster.rows(ORGANISATIONS) == [(listed_as, MAKER.inn, "votes")]
     assert await cluster.rows(LISTINGS) == [(main, "main"), (MAKER.name, "representative")]
@@ -128,7 +128,7 @@ async def test_known_organisation_keeps_its_details_and_is_told(cluster: World) 
     await cluster.presses(ORGANISER, ru("application-accept-as"))
     assert cluster.labels(ORGANISER) == [ru("application-as-person"), ru("form-back")]
 
-    await cluster.presses(ORGANISER, ru("form-back"), ru("application-accept-existing"))
+    await cluster.presses(ORGANISER, ru("form-back"), ru("application-accept-representative"))
 
     assert await cluster.rows("SELECT * FROM organisations") == before
     assert "ООО «Обь-Имплант»: новый представитель — Анна Новая" in cluster.screen(COLLEAGUE)
@@ -144,8 +144,8 @@ async def test_applicant_becomes_main_if_there_is_none_and_a_former_participant_
     await cluster.execute("UPDATE organisations SET status = 'former'")
     await submit_application(cluster, MAKER)
     assert "вернётся в него с правом голоса" in cluster.screen(ORGANISER)
-    assert "станет её основным представителем" in cluster.screen(ORGANISER)
-    await cluster.presses(ORGANISER, ru("application-accept-existing"))
+    assert "он станет основным" in cluster.screen(ORGANISER)
+    await cluster.presses(ORGANISER, ru("application-accept-representative"))
     assert await cluster.rows(ORGANISATIONS) == [(MAKER.short_name, MAKER.inn, "votes")]
     assert (await cluster.rows(LISTINGS))[-1] == (MAKER.name, "main")
 
@@ -169,6 +169,46 @@ async def test_applicant_is_accepted_as_an_observer(cluster: World) -> None:
     assert "как наблюдатель" in cluster.screen(APPLICANT)
 
 
+def has_blue_button(world: World, person: int) -> bool:
+    rows = world.messages(person)[-1]["buttons"]
+    return any(button.get("style") == "primary" for row in rows for button in row)
+
+
+@pytest.mark.parametrize(
+    ("was_member", "label", "status"),
+    [
+        (False, "application-accept-observer", "observes"),
+        (False, "application-accept-voter", "votes"),
+        (True, "application-return-observer", "observes"),
+    ],
+)
+async def test_the_vote_of_an_authority_is_asked(
+    cluster: World, was_member: bool, label: str, status: str
+) -> None:
+    if was_member:
+        await add_by_name(cluster, MAKER.short_name)
+        await cluster.execute("UPDATE organisations SET status = 'former'")
+    await submit_application(cluster, replace(MAKER, cluster_role="authority"))
+    assert not has_blue_button(cluster, ORGANISER)
+    await cluster.presses(ORGANISER, ru(label))
+    assert await cluster.rows(ORGANISATIONS) == [(MAKER.short_name, MAKER.inn, status)]
+    assert await cluster.rows(LISTINGS) == [(MAKER.name, "main")]
+
+
+async def test_whether_a_further_applicant_may_vote_is_asked(cluster: World) -> None:
+    await admit_organisation(cluster, MAKER, person=COLLEAGUE)
+    await submit_application(cluster, replace(MAKER, name="Анна Новая"))
+    assert "Сможет ли заявитель голосовать" in cluster.unfolded(ORGANISER)
+    assert not has_blue_button(cluster, ORGANISER)
+
+    receipt = await cluster.presses(ORGANISER, ru("application-accept-contact"))
+
+    assert "заявитель — контактное лицо" in receipt
+    assert (await cluster.rows(LISTINGS))[-1] == ("Анна Новая", "contact")
+    assert "Вы контактное лицо" in cluster.screen(APPLICANT)
+    assert "новое контактное лицо — Анна Новая" in cluster.screen(COLLEAGUE)
+
+
 async def test_namesake_can_be_accepted_separately(cluster: World) -> None:
     await list_by_email(cluster, "Вера Главная", "director@example.org", organisation="Обь-Имплант")
     await submit_application(cluster, MAKER)
@@ -182,14 +222,16 @@ async def test_applicant_is_accepted_for_another_participant(cluster: World) -> 
     await admit_organisation(cluster, users.participant(4), person=STRANGER)
     before = await cluster.rows(ORGANISATIONS)
     await submit_application(cluster, MAKER)
-    review = await cluster.presses(
+    await cluster.presses(
         ORGANISER, ru("application-accept-as"), ru("application-as-person"), other.short_name
     )
-    assert f"{MAKER.name} будет представлять организацию {other.short_name}" in review
+    review = await cluster.presses(ORGANISER, ru("listing-role-choice-representative"))
     await cluster.presses(ORGANISER, ru("form-send-application_participant"))
     assert await cluster.rows(ORGANISATIONS) == before
     assert (await cluster.rows(LISTINGS))[-1] == (MAKER.name, "representative")
     assert MAKER.name in cluster.screen(COLLEAGUE)
+    assert cluster.screen(COLLEAGUE) in review
+    assert cluster.screen(APPLICANT) in review
 
 
 async def test_name_of_somebody_who_was_listed_is_not_overwritten(cluster: World) -> None:
@@ -198,7 +240,6 @@ async def test_name_of_somebody_who_was_listed_is_not_overwritten(cluster: World
     await cluster.execute("UPDATE listings SET ended_at = listed_at")
     await cluster.says(APPLICANT, "/menu")
     await submit_application(cluster, MAKER)
-    assert f"другое имя — {listed_name}" in cluster.screen(ORGANISER)
     await cluster.presses(ORGANISER, ru("application-accept"))
     assert await cluster.rows(LISTINGS) == [(listed_name, "main")]
 
@@ -207,11 +248,12 @@ async def test_name_of_somebody_who_was_listed_is_not_overwritten(cluster: World
 async def test_refused_application_is_corrected_and_sent_again(cluster: World) -> None:
     await submit_application(cluster, MAKER)
     await cluster.presses(ORGANISER, ru("application-refuse"))
-    await cluster.says(ORGANISER, "Неверный адрес")
+    review = await cluster.says(ORGANISER, "Неверный адрес")
     assert ru("application-status-refused") in await cluster.presses(
         ORGANISER, ru("form-send-application_refusal")
     )
     assert "Причина: Неверный адрес" in cluster.screen(APPLICANT)
+    assert cluster.screen(APPLICANT) in review
     assert MAKER.inn in await cluster.presses(APPLICANT, ru("application-edit"))
     await cluster.presses(APPLICANT, ru("label-applicant_address"))
     await cluster.says(APPLICANT, "г. Бердск, ул. Новая, 5")

@@ -73,6 +73,8 @@ async def add_person(world: World, organisation: str, text: str, *, person: int 
     await world.says(person, text)
     if ru("form-skip") in world.labels(person):
         await world.presses(person, ru("form-skip"))
+    if ru("listing-role-choice-representative") in world.labels(person):
+        await world.presses(person, ru("listing-role-choice-representative"))
     return await world.presses(person, ru("form-send-listing"))
 
 
@@ -124,8 +126,38 @@ async def test_one_message_lists_a_person_who_then_gets_the_next_notice(
     assert len(emails_to(cluster, "kim@example.org")) == 1
 
 
+@pytest.mark.parametrize("person", [ORGANISER, ANNA])
+async def test_whether_a_further_person_votes_is_asked(cluster: EmailWorld, person: int) -> None:
+    await open_organisation(cluster, IMPLANT.short_name, ru("listing-add"), person=person)
+    question = await cluster.says(person, "Ким Олег, kim@example.org")
+    assert "Будет ли этот человек голосовать" in question
+    assert "не голосует" in await cluster.presses(person, ru("listing-role-choice-contact"))
+    await cluster.presses(person, ru("form-send-listing"))
+
+    page = await telegram_user_browser(cluster, person)
+    await page.opens("/participants/1")
+    await page.presses(ru("listing-add-short"))
+    assert not re.search(r'name="listing_role"[^>]* checked', page.html)
+    await page.fills(listing_name="Вера Лунина")
+    assert "listing_role" in page.errors
+    await page.fills(listing_role="representative")
+
+    people = await list_people(cluster, "Имплант")
+    assert [role for _name, role, _email in people] == ["main", "contact", "representative"]
+
+
+async def test_the_review_of_a_new_main_shows_what_the_old_one_is_told(cluster: EmailWorld) -> None:
+    await open_organisation(cluster, IMPLANT.short_name, ru("listing-add"))
+    await cluster.says(ORGANISER, "Ким Олег, kim@example.org")
+    review = await cluster.presses(ORGANISER, ru("listing-role-choice-main"))
+    assert f"{IMPLANT.name} станет обычным представителем" in review
+    await cluster.presses(ORGANISER, ru("form-send-listing"))
+    assert cluster.screen(ANNA) in review
+
+
 async def test_a_person_needs_a_name_or_an_address(cluster: EmailWorld) -> None:
     await open_organisation(cluster, LAD, ru("listing-add"), ru("form-skip"), ru("form-skip"))
+    await cluster.presses(ORGANISER, ru("listing-role-choice-contact"))
     assert "Укажите имя или почту" in await cluster.presses(ORGANISER, ru("form-send-listing"))
     assert len(await list_people(cluster, LAD)) == 1
 
@@ -234,6 +266,7 @@ async def test_others_change_only_their_own_listing_and_not_its_role(
     await page.submits(
         page.input_form, listing_position="технолог", listing_role="main", listing_email=OFFICE
     )
+    await page.presses(ru("record-save"))
     assert "Технолог" in await page.opens("/people/3")
     assert await list_people(cluster, "") == before
     await page.opens("/people/2", status=404)
@@ -387,8 +420,8 @@ async def test_the_question_is_asked_on_the_page_and_when_editing(cluster: Email
     await page.opens("/people/1")
     await page.presses(ru("record-edit"))
     assert "listing_holder" not in page.input_form.inputs
-    assert f"за другим именем: {ORLOVA}" in await page.fills(listing_email=ORLOVAS_EMAIL)
-    await page.fills(listing_holder="same_person")
+    assert f"за другим именем: {ORLOVA}" in await page.saves(listing_email=ORLOVAS_EMAIL)
+    await page.saves(listing_holder="same_person")
     assert await list_people(cluster, "Имплант") == [(ORLOVA, "main", ORLOVAS_EMAIL)]
 
 
@@ -520,7 +553,9 @@ async def test_everybody_is_welcomed_once_and_the_email_proves_nothing(cluster: 
 async def test_the_welcome_is_sent_again_to_the_ticked_ones(cluster: EmailWorld) -> None:
     await list_by_email(cluster, "Ким Олег", "kim@example.org", organisation=LUCH)
     await open_organisation(cluster, ru("directory-invite"), ru("welcome-everybody", count=2))
-    await cluster.presses(ORGANISER, ru("welcome-ticked"), "Ким Олег", ru("form-complete"))
+    review = await cluster.presses(ORGANISER, ru("welcome-ticked"), "Ким Олег", ru("form-complete"))
+    assert ru("welcome-body") in review
+    await cluster.presses(ORGANISER, ru("form-send-welcome"))
     assert [len(emails_to(cluster, each)) for each in (ORLOVAS_EMAIL, "kim@example.org")] == [1, 2]
 
 
@@ -548,7 +583,7 @@ async def test_corrections_before_the_welcome_send_nothing(cluster: EmailWorld) 
         LAD,
         ru("organisation-change-status"),
         ru("organisation-status-observes"),
-        ru("form-send-status"),
+        ru("status-remove-vote"),
     )
     assert cluster.mail.received == []
     await open_organisation(cluster, ru("directory-invite"), ru("welcome-everybody", count=1))
@@ -574,7 +609,8 @@ async def enter_power(world: World, until: str) -> str:
         "listing_power_number": "7/26",
         "listing_power_date": "2026-01-12",
     }
-    return await page.attaches("scan.pdf", listing_power_until=until, **fields)
+    await page.attaches("scan.pdf", listing_power_until=until, **fields)
+    return await page.presses(ru("record-save"))
 
 
 async def test_the_end_of_a_power_of_attorney_is_warned_of_once(cluster: EmailWorld) -> None:
@@ -631,9 +667,10 @@ async def test_a_wrong_scan_is_deleted_when_it_is_replaced_or_taken_off(
     await page.opens("/people/3")
     await page.presses(ru("record-edit"))
     await page.attaches("right.pdf", content=b"%PDF-1.7 right")
+    await page.presses(ru("record-save"))
     assert await cluster.rows("SELECT name FROM files") == [("right.pdf",)]
     await page.presses(ru("record-edit"))
-    await page.fills(listing_power="no")
+    await page.saves(listing_power="no")
     assert await cluster.rows("SELECT name FROM files") == []
 
 

@@ -91,26 +91,19 @@ async def test_an_organisation_is_not_added_twice(cluster: World, name: str) -> 
     assert len(await cluster.rows(STATUSES)) == 2
 
 
-@pytest.mark.parametrize(
-    ("full_name", "corrected"),
-    [
-        ("ООО «Лдa»", "ООО «Лад»"),
-        (
-            "Общество с ограниченной ответственностью «Лдa»",
-            "Общество с ограниченной ответственностью «Лад»",
-        ),
-    ],
-)
-async def test_correcting_the_short_name_corrects_the_full_one(
-    cluster: World, full_name: str, corrected: str
+@pytest.mark.parametrize("full_name", ["ООО «Лдa»", "Общество «Лдa»"])
+async def test_an_entered_full_name_does_not_follow_the_short_one(
+    cluster: World, full_name: str
 ) -> None:
+    is_entered = full_name != "ООО «Лдa»"
     await list_by_email(cluster, "Орлова Анна", None, organisation="ООО «Лдa»")
     await cluster.execute("UPDATE organisations SET full_name = :name WHERE id = 3", name=full_name)
     await open_organisation(cluster, "Лдa", ru("record-edit"), ru("label-organisation_short_name"))
-    await cluster.says(ORGANISER, "ООО «Лад»")
+    review = await cluster.says(ORGANISER, "ООО «Лад»")
+    assert ("Полное название останется прежним" in review) == is_entered
     await cluster.presses(ORGANISER, ru("record-save"))
     names = await cluster.rows("SELECT short_name, full_name FROM organisations WHERE id = 3")
-    assert names == [("ООО «Лад»", corrected)]
+    assert names == [("ООО «Лад»", full_name if is_entered else "ООО «Лад»")]
     assert "ООО «Лад» — новое название организации ООО «Лдa»" in await read_activity(cluster)
 
 
@@ -137,6 +130,7 @@ async def test_members_edit_the_profile_but_not_names_or_numbers(cluster: World)
     await page.submits(
         page.input_form, organisation_offers="Титановые пластины", organisation_short_name="Газпром"
     )
+    await page.presses(ru("record-save"))
     saved = await cluster.rows("SELECT short_name, offers FROM organisations WHERE id = 1")
     assert saved == [(IMPLANT.short_name, "Титановые пластины")]
 
@@ -150,6 +144,18 @@ async def test_others_see_only_the_main_representatives_name(cluster: World) -> 
     assert ru("record-edit") not in await cluster.all_labels(BORIS)
 
 
+@pytest.mark.parametrize("status", ["observes", "votes"])
+async def test_the_vote_of_an_authority_added_by_hand_is_asked(cluster: World, status: str) -> None:
+    await open_organisation(cluster, ru("organisation-new"))
+    assert "нажмите «Роль»" in await cluster.says(ORGANISER, "Министерство промышленности")
+    question = await cluster.presses(ORGANISER, "Роль", ru("cluster-role-authority"))
+    assert "Наблюдателем или с правом голоса?" in question
+    await cluster.presses(
+        ORGANISER, ru(f"organisation-vote-{status}"), ru("form-send-organisation")
+    )
+    assert await cluster.rows("SELECT status FROM organisations WHERE id = 3") == [(status,)]
+
+
 # Status
 
 
@@ -157,9 +163,14 @@ async def test_others_see_only_the_main_representatives_name(cluster: World) -> 
 async def test_a_vote_is_taken_back_in_three_actions_and_told_once(cluster: World) -> None:
     await open_organisation(cluster, IMPLANT.short_name)
     chat, before = CountedChat(cluster, ORGANISER), len(cluster.messages(ANNA))
-    assert ru("organisation-is-observer") in await chat.presses(
-        ru("organisation-change-status"), ru("organisation-status-observes"), ru("form-send-status")
+    review = await chat.presses(
+        ru("organisation-change-status"), ru("organisation-status-observes")
     )
+    assert f"{IMPLANT.short_name}: сделать наблюдателем?" in review
+    assert "Было: с правом голоса\nСтанет: наблюдатель" in review
+    assert "потеряет голос" in review
+    assert cluster.keyboard(ORGANISER)[-1] == [ru("status-keep-vote"), ru("status-remove-vote")]
+    assert ru("organisation-is-observer") in await chat.presses(ru("status-remove-vote"))
     assert chat.actions <= 3
     [notice] = cluster.messages(ANNA)[before:]
     assert "статус наблюдателя" in notice["text"]
@@ -176,7 +187,7 @@ async def test_the_reason_reaches_the_organisation_but_not_the_activity_log(clus
         ru("label-organisation_reason"),
     )
     await cluster.says(ORGANISER, "Не платит взносы")
-    await cluster.presses(ORGANISER, ru("form-send-status"))
+    await cluster.presses(ORGANISER, ru("status-remove-vote"))
     assert "Причина: Не платит взносы" in cluster.screen(ANNA)
     assert OTHER.short_name not in await cluster.says(ANNA, "/participants")
     log = await read_activity(cluster)

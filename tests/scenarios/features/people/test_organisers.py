@@ -75,10 +75,11 @@ async def take_link(world: World, person: int, code: str) -> str:
 
 
 @pytest.mark.essential
-async def test_handing_over_by_email_takes_four_actions_without_waiting(lone: World) -> None:
+async def test_handing_over_by_email_takes_five_actions_without_waiting(lone: World) -> None:
     await lone.says(OLGA, "/organisers")
     await lone.presses(OLGA, ru("staff-add-by-email"))
-    await lone.says(OLGA, "Вера Полевая Vera@Ministry.example")
+    assert "Теперь вы организатор" in await lone.says(OLGA, "Вера Полевая Vera@Ministry.example")
+    await lone.presses(OLGA, ru("form-send-new_organiser"))
     assert ru("staff-step-down") in lone.labels(OLGA)[0]
     assert f"Вера Полевая, {VERA}" in await lone.presses(OLGA, ru("staff-step-down"))
     assert "Вы больше не организатор" in await lone.presses(OLGA, ru("staff-step-down-yes"))
@@ -96,11 +97,12 @@ async def test_handing_over_by_email_takes_four_actions_without_waiting(lone: Wo
     assert await list_organisers(lone) == {VERA}
 
 
-async def test_handing_over_on_the_site_takes_five_actions(lone: World) -> None:
+async def test_handing_over_on_the_site_takes_six_actions(lone: World) -> None:
     page = await telegram_user_browser(lone, OLGA)
     await page.opens("/organisers")
     await page.presses(ru("staff-add-by-email"))
     await page.fills(staff_newcomer=f"Вера Полевая <{VERA}>")
+    await page.presses(ru("form-send-new_organiser"))
     assert "Вы больше не организатор" in await page.presses(
         ru("staff-step-down"), ru("staff-step-down-yes")
     )
@@ -124,6 +126,7 @@ async def test_a_mistyped_successor_does_not_lock_the_cluster(lone: World) -> No
     await lone.says(OLGA, "/organisers")
     await lone.presses(OLGA, ru("staff-add-by-email"))
     await lone.says(OLGA, "Вера Полевая, vrea@ministry.example")
+    await lone.presses(OLGA, ru("form-send-new_organiser"))
     await lone.presses(OLGA, ru("staff-step-down"), ru("staff-step-down-yes"))
     lone.clock.tick(days=10)
     await lone.says(OLGA, "/menu")
@@ -143,6 +146,7 @@ async def test_a_removed_organiser_cannot_return_when_the_remover_leaves(lone: W
     await lone.presses(OLGA, ru("staff-remove"), ru("staff-remove-yes"), ru("staff-add-by-email"))
     assert "Вы больше не организатор" in lone.screen(PETR)
     await lone.says(OLGA, f"Вера Полевая, {VERA}")
+    await lone.presses(OLGA, ru("form-send-new_organiser"))
     lone.clock.tick(minutes=1)
     await lone.presses(OLGA, ru("staff-step-down"), ru("staff-step-down-yes"))
     await lone.says(PETR, "/menu")
@@ -183,6 +187,7 @@ async def test_members_see_only_the_names(lone: World) -> None:
     await lone.says(OLGA, "/organisers")
     await lone.presses(OLGA, ru("staff-add-by-email"))
     await lone.says(OLGA, f"Вера Полевая, {VERA}")
+    await lone.presses(OLGA, ru("form-send-new_organiser"))
     text = await lone.says(ANNA, "/organisers")
     assert "Вера Полевая" in text
     assert VERA not in text
@@ -203,9 +208,13 @@ async def test_an_unusable_entry_is_asked_again(lone: World, typed: str, advice:
     await list_by_email(lone, "Лад", "lad@lad.example")
     await lone.says(OLGA, "/organisers")
     await lone.presses(OLGA, ru("staff-add-by-email"))
-    assert advice in await lone.says(OLGA, typed)
+    await lone.says(OLGA, typed)
+    if "другим именем" in advice:
+        await lone.presses(OLGA, ru("form-send-new_organiser"))
+    assert advice in lone.screen(OLGA)
     assert await list_organisers(lone) == {OLGA}
     await lone.says(OLGA, f"Вера Полевая, {VERA}")
+    await lone.presses(OLGA, ru("form-send-new_organiser"))
     assert await list_organisers(lone) == {OLGA, VERA}
 
 

@@ -58,7 +58,8 @@ async def test_rejecting_an_application_needs_confirmation(world: World) -> None
     await submit_application(world, users.participant(2))
     await world.presses(ORGANISER, ru("application-refuse"))
     review = await world.says(ORGANISER, "не подходит")
-    assert "Отклонить заявку? Заявка № 1: ООО «Обь-Имплант»" in review
+    assert review.startswith("Отклонить заявку?")
+    assert "ООО «Обь-Имплант» · заявка № 1" in review
     assert "не подходит" not in chat_transcript(world)
     await world.presses(ORGANISER, ru("form-send-application_refusal"))
     assert "не подходит" in world.screen(users.APPLICANT)

@@ -160,7 +160,7 @@ async def test_back_preserves_the_answers(world: World) -> None:
 
 async def test_revisited_answer_can_be_left_unchanged(world: World) -> None:
     prompt = await fill_application_until(world, "role")
-    assert users.participant(2).inn in await world.presses(APPLICANT, ru("form-back"))
+    assert users.participant(2).short_name in await world.presses(APPLICANT, ru("form-back"))
     assert await world.presses(APPLICANT, ru("form-keep")) == prompt
     review = await world.says(
         APPLICANT, ru("cluster-role-supplier"), "Анна Демидова", "+7 383 000-00-02"
@@ -172,7 +172,7 @@ async def test_revisited_answer_can_be_left_unchanged(world: World) -> None:
 
 
 async def test_form_without_answers_leaves_no_draft(world: World) -> None:
-    await fill_application_until(world, "organisation")
+    await fill_application_until(world, "inn")
     reply = await world.presses(APPLICANT, ru("form-cancel"))
     assert ru("task-draft") not in reply
     assert await world.rows("SELECT COUNT(*) FROM drafts") == [(0,)]
@@ -180,7 +180,7 @@ async def test_form_without_answers_leaves_no_draft(world: World) -> None:
 
 
 async def test_forged_navigation_at_the_first_question_is_refused(world: World) -> None:
-    prompt = await fill_application_until(world, "organisation")
+    prompt = await fill_application_until(world, "inn")
     assert world.labels(APPLICANT) == [ru("form-cancel")]
     message = world.messages(APPLICANT)[-1]
     version = message["buttons"][-1][-1]["data"].partition(":")[2]
@@ -219,10 +219,10 @@ async def test_several_fields_can_be_edited_at_review(world: World) -> None:
 
 
 async def test_button_of_an_earlier_step_shows_the_current_question(world: World) -> None:
-    await fill_application_until(world, "inn")
+    await fill_application_until(world, "organisation")
     old_message = world.messages(APPLICANT)[-1]
     old_callbacks = [b["data"] for row in old_message["buttons"] for b in row]
-    prompt = await world.says(APPLICANT, users.participant(2).inn)
+    prompt = await world.says(APPLICANT, users.participant(2).short_name)
     for data in old_callbacks:
         world.telegram.press(APPLICANT, old_message["message_id"], data)
         await world.settle()
@@ -287,7 +287,7 @@ async def test_cancelled_prompt_returns_to_the_card(world: World) -> None:
     await fill_application(world)
     await world.presses(APPLICANT, ru("form-send-application"))
     await world.presses(users.ORGANISER, ru("application-write"))
-    assert "Заявка № 1" in await world.presses(users.ORGANISER, ru("form-cancel"))
+    assert "хочет вступить" in await world.presses(users.ORGANISER, ru("form-cancel"))
     assert "никому не ушло" in await world.says(users.ORGANISER, "без причины")
 
 

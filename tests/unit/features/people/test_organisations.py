@@ -75,20 +75,6 @@ def test_only_missing_details_are_filled() -> None:
     assert rules.fill_missing(old, details("ЛАД")) == old
 
 
-@pytest.mark.parametrize(
-    ("short_name", "full_name", "corrected"),
-    [
-        ("ООО «Лда»", "ООО «Лда»", "ООО «Лад»"),
-        ('ООО "Лда"', "Общество «Лда»", "Общество «Лад»"),
-        ("ООО Лда", "Общество «Лда»", "Общество «Лад»"),
-        ("ООО «Лда»", "Лаборатория адаптивных датчиков", "Лаборатория адаптивных датчиков"),
-    ],
-)
-def test_full_name_follows_a_correction(short_name: str, full_name: str, corrected: str) -> None:
-    old = details(short_name, full_name=full_name)
-    assert rules.correct_full_name(old, "ООО «Лад»") == corrected
-
-
 def test_a_public_authority_observes_by_default() -> None:
     assert rules.default_status("authority") is OrganisationStatus.OBSERVES
     assert rules.default_status(None) is OrganisationStatus.VOTES
