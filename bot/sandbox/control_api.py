@@ -37,6 +37,7 @@ ACTIONS: dict[str, Callable[..., Message | str | None]] = {
     "start": FakeTelegram.start,
     "link": FakeTelegram.open_link,
     "say": FakeTelegram.say,
+    "forward": FakeTelegram.say_forwarded,
     "rich": FakeTelegram.send_rich,
     "press": FakeTelegram.press,
     "contact": FakeTelegram.share_contact,
@@ -178,6 +179,7 @@ class ControlApi:
                 "members": [self.telegram.get_person(member).name for member in chat.member_ids],
                 "history": recent,
                 "earlier": len(history) - len(recent),
+                "keyboard": chat.reply_keyboard,
                 "commands": self.telegram.commands(person_id, chat_id),
                 "description": self._bot_description(person_id),
             }

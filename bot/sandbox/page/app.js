@@ -2,7 +2,7 @@
 
 import { byId, get, initials, post, avatarTone, upload } from "./dom.js";
 import { alert, ask, showError, toast } from "./dialogs.js";
-import { drawComposer, setContext, initComposer } from "./composer.js";
+import { drawComposer, forward, setContext, initComposer } from "./composer.js";
 import { drawDrawer, drawPersonSection, refreshDrawer, initDrawer } from "./drawer.js";
 import { drawGuide, drawTip } from "./guide.js";
 import { drawMessages, initScroll, pinMessageAfter } from "./messages.js";
@@ -26,6 +26,7 @@ const actions = {
   act,
   say: (text, replyTo) => refreshAfter(post(path("say"), { text, reply_to: replyTo, ...inChat() })),
   edit: (id, text) => refreshAfter(post(path("edit"), { message_id: id, text, ...inChat() })),
+  forward: (text, author) => act("forward", { text, author }).then(() => openChat(null, state.view.person.id)),
   sendFile: (file, fields) => refreshAfter(upload(path("file"), file, fields)).catch(showError),
 };
 const handlers = () => ({
@@ -37,6 +38,7 @@ const handlers = () => ({
   say: (text) => actions.say(text, null).catch(showError),
   reply: (message) => setContext({ kind: "reply", message }),
   edit: (message) => setContext({ kind: "edit", message }),
+  forward,
   press,
   waiting: (message) => [...state.presses.values()].find((pending) => pending.message === message.message_id)?.place,
 });

@@ -1,6 +1,6 @@
 // The message input, command menu and attachments.
 
-import { byId, make } from "./dom.js";
+import { byId, make, reconcile } from "./dom.js";
 import { ask, showError, toast } from "./dialogs.js";
 import { translate } from "./i18n.js";
 
@@ -35,6 +35,14 @@ export function drawComposer(view) {
   byId("start").disabled = person.deactivated;
   byId("start").textContent = translate(person.deactivated ? "gone" : person.blocked ? "restart" : getState().payload ? "start_with" : "start");
   byId("text").placeholder = translate("message");
+  byId("keyboard").hidden = !view.keyboard.length;
+  reconcile(byId("keyboard"), view.keyboard.map((row, key) => ({ key, version: JSON.stringify(row), draw: () => make("div", {}, row.map(replyButton)) })));
+}
+
+// A button under the input sends its label, or the user's own contact.
+function replyButton({ text, request_contact: sharesContact }) {
+  const onclick = () => (sharesContact ? shareContact() : actions.say(text, null).catch(showError));
+  return make("button", { type: "button", className: "key", onclick }, make("span", {}, text));
 }
 
 // Make the next text a reply or an edit; null makes it a new message.
@@ -42,8 +50,36 @@ export function setContext(next) {
   context = next;
   byId("context").hidden = !next;
   byId("context").firstElementChild.textContent = next ? `${translate(next.kind)}: ${next.message.text || translate(next.message.kind)}` : "";
-  if (next) setInput(next.kind === "edit" ? next.message.text : byId("text").value);
+  if (next) setInput(next.kind === "edit" ? withTypedLinks(next.message) : byId("text").value);
   else if (byId("text").value) resizeInput();
+}
+
+// The input is plain text, in which "[word](URL)" stands for a link under a word.
+function withTypedLinks({ text, entities }) {
+  let typed = text;
+  for (const { offset, length, url } of entities.filter(({ type }) => type === "text_link").reverse()) {
+    typed = `${typed.slice(0, offset)}[${typed.slice(offset, offset + length)}](${url})${typed.slice(offset + length)}`;
+  }
+  return typed;
+}
+
+async function insertLink() {
+  const { value, selectionStart: start, selectionEnd: end } = byId("text");
+  const words = { name: "words", label: translate("link_words"), required: true, value: value.slice(start, end) };
+  const address = { name: "url", label: translate("link_address"), type: "url", required: true };
+  const values = await ask({ title: translate("link_under_word"), fields: [words, address] });
+  if (values) setInput(`${value.slice(0, start)}[${values.words}](${values.url})${value.slice(end)}`);
+}
+
+// Without a message of the sandbox, it asks what somebody outside it has written.
+export async function forward(message) {
+  if (message) return actions.forward(withTypedLinks(message), message.forward_origin?.sender_user_name ?? message.from.name);
+  const author = { name: "author", label: translate("author"), required: true };
+  const text = { name: "text", label: translate("message"), required: true, value: byId("text").value, isMultiline: true };
+  const values = await ask({ title: translate("forward_message"), ok: translate("send"), fields: [author, text] });
+  if (!values) return null;
+  setInput("");
+  return actions.forward(values.text, values.author);
 }
 
 function setInput(text) {
@@ -85,7 +121,7 @@ function onKeyDown(event) {
 
 function editLast(event) {
   const { history, person } = getState();
-  const last = history.findLast((item) => item.from.id === person.id && item.text && !item.deleted);
+  const last = history.findLast((item) => item.from.id === person.id && item.text && !item.deleted && !item.forward_origin);
   if (!last) return;
   event.preventDefault();
   setContext({ kind: "edit", message: last });
@@ -109,7 +145,8 @@ function attachItems() {
     byId("picked").click();
   };
   const entries = [
-    ["photo", pick("photo")], ["file", pick("file")], ["own_contact", () => shareContact()], ["other_contact", otherContact],
+    ["photo", pick("photo")], ["file", pick("file")], ["link_under_word", insertLink], ["forward_message", () => forward(null)],
+    ["own_contact", () => shareContact()], ["other_contact", otherContact],
     ["sticker", () => actions.act("sticker")], ["voice", () => actions.act("voice")], ["location", () => actions.act("location")],
   ];
   return entries.map(([key, act]) => ({ label: [make("span", {}, translate(key))], act }));

@@ -55,7 +55,7 @@ function readForm(form) {
   return values;
 }
 
-export function field({ name, label, options, checkboxes, ...properties }) {
+export function field({ name, label, options, checkboxes, isMultiline, ...properties }) {
   if (checkboxes) {
     return make("fieldset", {}, make("legend", {}, label), checkboxes.map(({ value, text }) => make("label", { className: "check" },
       make("input", { type: "checkbox", name, value: String(value) }), make("span", {}, text))));
@@ -63,6 +63,6 @@ export function field({ name, label, options, checkboxes, ...properties }) {
   const id = `field-${name}`;
   const input = options
     ? make("select", { id, name, ...properties }, options.map(({ value, text }) => make("option", { value: String(value) }, text)))
-    : make("input", { id, name, autocomplete: "off", ...properties });
+    : make(isMultiline ? "textarea" : "input", { id, name, autocomplete: "off", ...properties }, isMultiline ? properties.value : null);
   return make("div", { className: "field" }, make("label", { for: id }, label), input);
 }

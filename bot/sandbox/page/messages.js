@@ -76,6 +76,7 @@ function drawMessage(message, view, handlers) {
     make("div", { className: "line" },
       make("div", { className: message.photo ? "bubble with-photo" : "bubble" },
         view.chat.kind !== "private" && !isOwn && make("div", { className: "sender", dir: "auto" }, message.from.name),
+        message.forward_origin && make("div", { className: "sender", dir: "auto" }, `${translate("forwarded")} ${message.forward_origin.sender_user_name ?? ""}`),
         quote(repliedTo(message, view)),
         content(message),
         text,
@@ -100,9 +101,10 @@ function meta(message) {
 }
 
 function tools(message, isOwn, handlers) {
-  const canEdit = isOwn && message.text && !message.contact;
+  const canEdit = isOwn && message.text && !message.contact && !message.forward_origin;
   return make("span", { className: "tools" },
     make("button", { type: "button", className: "icon", "aria-label": translate("reply"), title: translate("reply"), onclick: () => handlers.reply(message) }, icon("reply")),
+    message.text && make("button", { type: "button", className: "icon", "aria-label": translate("forward"), title: translate("forward"), onclick: () => handlers.forward(message) }, icon("forward")),
     canEdit && make("button", { type: "button", className: "icon", "aria-label": translate("edit"), title: translate("edit"), onclick: () => handlers.edit(message) }, icon("edit")));
 }
 

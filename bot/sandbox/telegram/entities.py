@@ -69,6 +69,7 @@ _PATTERNS = {
     "hashtag": re.compile(r"(?<![\w#])#(?=\w*[^\W\d_])\w+"),
     "bot_command": re.compile(r"(?<![\w/<>])/\w{1,64}(?:@\w{3,32})?\b(?!/)", re.ASCII),
 }
+_TYPED_LINK = re.compile(r"\[(?P<words>[^\[\]\n]+)\]\((?P<url>https?://[^\s)]+)\)")
 _EXCLUSIVE_TYPES = frozenset(
     {*_PATTERNS, "code", "pre", "text_link", "text_mention", "custom_emoji", "date_time"}
 )
@@ -311,6 +312,21 @@ def _trim(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
                 {**entity, "offset": entity["offset"] - stripped_chars, "length": length}
             )
     return text[stripped_chars:], shifted
+
+
+def read_typed_text(typed: str) -> tuple[str, list[Json]]:
+    """Return the text and entities of a user's message, in which "[word](URL)" is a link."""
+    text = ""
+    links = []
+    end = 0
+    for link in _TYPED_LINK.finditer(typed):
+        text += typed[end : link.start()]
+        place = {"offset": utf16_length(text), "length": utf16_length(link["words"])}
+        links.append({"type": "text_link", "url": link["url"], **place})
+        text += link["words"]
+        end = link.end()
+    text += typed[end:]
+    return text, add_detected_entities(text, links)
 
 
 def detect_entities(text: str) -> list[Json]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.sandbox.telegram import api_objects
 from bot.sandbox.telegram.api_objects import attachment_fields
-from bot.sandbox.telegram.entities import detect_entities
+from bot.sandbox.telegram.entities import read_typed_text
 from bot.sandbox.telegram.links import parse_start_link
 from bot.sandbox.telegram.membership import Membership
 from bot.sandbox.telegram.models import (
@@ -80,6 +80,7 @@ class UserActions(Membership):
     ) -> Message:
         """Send a text as the user, split at 4096 characters; return the last part.
 
+        "[word](https://example.org)" puts a link under a word, here and in an edit or a caption.
         `thread_id` is a topic of a forum. In a channel the text is posted in its name.
 
         Raises:
@@ -93,6 +94,11 @@ class UserActions(Membership):
                 person_id, part, chat_id=chat_id, reply_to=reply_to, thread_id=thread_id
             )
         return message
+
+    def say_forwarded(self, person_id: int, text: str, author: str) -> Message:
+        """Forward the bot a text that somebody with this name has written."""
+        origin = {"type": "hidden_user", "sender_user_name": author, "date": self.timestamp()}
+        return self._send_message(person_id, text, content={"forward_origin": origin})
 
     def send_rich(
         self, person_id: int, blocks: list[Json], *, reply_to: int | None = None
@@ -148,8 +154,7 @@ class UserActions(Membership):
         message = self.find_message(chat.id, message_id)
         if message is None or message.sender_id != person_id:
             raise ValueError(f"{person_id} has no message {message_id} to edit")
-        message.text = sanitise_and_trim(text)
-        message.entities = detect_entities(message.text)
+        message.text, message.entities = read_typed_text(sanitise_and_trim(text))
         message.edited = self.timestamp()
         self.notify_change("edit", chat_id=chat.id)
         self.notify_bot(chat, message, kind="edited_message")
@@ -241,8 +246,7 @@ class UserActions(Membership):
         if is_closed and person_id not in chat.admin_ids:
             raise ValueError("only administrators can write here")
         message = self.new_message(chat, sender_id or person_id)
-        message.text = sanitise_and_trim(text)
-        message.entities = detect_entities(message.text)
+        message.text, message.entities = read_typed_text(sanitise_and_trim(text))
         message.kind = kind
         message.content = content or {}
         message.reply_to = reply_to

@@ -172,6 +172,40 @@ async def test_user_can_edit_and_reply_to_messages(visit):
     await expect(page.locator(".own", has_text="понял").locator(".quote")).to_contain_text("Эхо")
 
 
+async def test_user_can_link_a_word_forward_and_share_their_contact(visit, demo):
+    page = await start_chat(visit)
+    await page.locator("#attach").click()
+    await page.get_by_role("menuitem", name="Ссылка под словом").click()
+    await page.get_by_label("Слова").fill("план")
+    await page.get_by_label("Адрес").fill("https://example.org/plan")
+    await page.keyboard.press("Enter")
+    await expect(page.locator("#text")).to_have_value("[план](https://example.org/plan)")
+    await page.locator("#text").press("Enter")
+    link = page.locator(".own").get_by_role("link", name="план")
+    await expect(link).to_have_attribute("href", "https://example.org/plan")
+
+    await link.hover()
+    await page.locator(".own", has_text="план").get_by_label("Переслать боту").click()
+    await expect(page.locator(".own", has_text="Переслано от")).to_contain_text("план")
+
+    await page.locator("#attach").click()
+    await page.get_by_role("menuitem", name="Переслать чужое сообщение").click()
+    await page.get_by_label("Кто написал").fill("Ян")
+    await page.locator("#field-text").fill("Письмо\nиз министерства")
+    await page.locator("#dialog .main").click()
+    await expect(page.locator(".own", has_text="Переслано от: Ян")).to_contain_text("министерства")
+
+    keyboard = {"keyboard": [[{"text": "Мой номер", "request_contact": True}]]}
+    demo.bot.call("sendMessage", chat_id=IVAN, text="Телефон?", reply_markup=keyboard)
+    await button(page, "Мой номер").click()
+    await page.locator("#dialog .main").click()
+    await expect(page.locator(".own", has_text="+7383")).to_be_visible()
+    demo.bot.call(
+        "sendMessage", chat_id=IVAN, text="Спасибо", reply_markup={"remove_keyboard": True}
+    )
+    await expect(button(page, "Мой номер")).to_have_count(0)
+
+
 async def test_long_button_label_is_truncated_to_one_line(visit, demo):
     page = await visit(width=390, height=800)
     await page.get_by_role("button", name="Начать", exact=True).click()
