@@ -17,3 +17,5 @@ DORMANT_CARD_TTL = timedelta(days=30)
 """How long a dormant live card is tracked after its last change."""
 UNCHANGED_DRAFT_TTL = timedelta(days=1)
 """How long a form that was left without a new answer can still be sent from its page."""
+TYPED_MESSAGE_TTL = timedelta(days=3)
+"""How long we know what a chat message gave. Telegram lets people edit it for two days."""

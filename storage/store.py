@@ -44,6 +44,7 @@ from storage.records.responses import ResponseRepository
 from storage.roadmap import ActionItemRepository
 from storage.sessions import SessionRepository
 from storage.sql import Sql
+from storage.typed_messages import TypedMessageRepository
 
 R = TypeVar("R")
 
@@ -77,6 +78,7 @@ class Store:
     decisions = _repository(DecisionRepository)
     dissents = _repository(DissentRepository)
     drafts = _repository(DraftRepository)
+    typed_messages = _repository(TypedMessageRepository)
     email_stops = _repository(EmailStopRepository)
     emails = _repository(EmailRepository)
     files = _repository(FileRepository)

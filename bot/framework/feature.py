@@ -58,6 +58,8 @@ class Command:
 
     name: str
     payload: str = ""
+    html: str = field(default="", compare=False)
+    """The payload with its formatting, if it was typed in a chat."""
 
 
 @dataclass(frozen=True)

@@ -50,7 +50,8 @@ _DAYS_WITHOUT_YEAR = 182
 
 _WORD_JOINER = "\u2060"
 _AUTOLINK_POSITION = re.compile(
-    r"(?<=[@#$])(?=\w)"  # in @mention, #hashtag or $CASHTAG
+    r"\(https?://\S+\)"  # not in the address of a link under a word, which is written in brackets
+    r"|(?<=[@#$])(?=\w)"  # in @mention, #hashtag or $CASHTAG
     r"|(?<=(?<![\w<])/)(?=[\w/])"  # in /command or the // of a URL
     r"|(?<=\.)(?=[^\W\d_]{2}|\d+\.\d+\.\d)",  # in a host name or an IP address
 )
@@ -318,8 +319,9 @@ def format_utc_offset(local: datetime) -> str:
 
 
 def escape_user_text(text: str) -> str:
-    """Return HTML in which links, mentions and commands are disabled."""
-    return html.escape(_AUTOLINK_POSITION.sub(_WORD_JOINER, text), quote=False)
+    """Return HTML in which mentions, commands and links other than "word (URL)" are disabled."""
+    unlinked = _AUTOLINK_POSITION.sub(lambda match: match[0] or _WORD_JOINER, text)
+    return html.escape(unlinked, quote=False)
 
 
 def html_to_plain_text(markup: str) -> str:

@@ -10,6 +10,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from bot.framework.callbacks import Callback, mark_permanent
+from bot.framework.forms.typed_messages import TypedMessage, fingerprint
 from bot.framework.i18n import Language
 from bot.framework.messages import RECEIPT, MessageKind
 from bot.framework.permissions import Actor, Permission, is_allowed
@@ -295,6 +296,10 @@ class Request(Context):
     """When the user last pressed a button or sent a command; None if unknown to this process."""
     first_part_at: datetime | None = None
     """For a later part of an album or a long paste, when its first part was handled."""
+    message_id: int = 0
+    """The id of the chat message that the user has just sent or edited; otherwise 0."""
+    has_masked_code: bool = False
+    """Whether a secret code or link was removed from what the user has just sent."""
     query: str = ""
     """What was typed into the website's search box."""
     receipt_ids: list[int] = field(default_factory=list)
@@ -351,6 +356,22 @@ class Request(Context):
             self._loaded[current_key] = load()
         result: T = self._loaded[current_key]
         return result
+
+    def link_message(self, record: Record, html: str = "") -> None:
+        """Note that a record has taken the user's chat message, which may later be edited.
+
+        A form does this by itself. `html` is the message as the record has stored it.
+        """
+        if not self.message_id:
+            return
+        subject = Subject.of(record)
+        typed = TypedMessage(
+            self.message_id,
+            fingerprints=fingerprint(html),
+            record_type=subject.type,
+            record_id=subject.id,
+        )
+        self.store.typed_messages.save(self.actor.id, typed, self.now)
 
     def has_permission(self, permission: Permission) -> bool:
         """Return whether one of the user's roles grants it. No record's `Policy` is applied."""

@@ -326,6 +326,7 @@ class Routes:
                 with prefilled answers.
             refresh: Shows where the form was opened from, when it is discarded or submitted twice.
             command: A chat command that opens the form too, with 0 in any field of the callback.
+                Any text after it is the first answer.
             command_place: As in `Routes.page`.
             initial: Returns defaults that depend on the moment or the subject. It may raise
                 `Refusal` to keep the form from being opened.
@@ -357,10 +358,15 @@ class Routes:
                 )
                 self._parts.append(Feature(routes=(_ask_for_whom(opener, acting),)))
             if command:
-                declare_command = self.command(
-                    command, place=command_place, permission=permission, refresh=refresh
+                command_route = Route(
+                    command,
+                    lambda request, _command: open_form_with_defaults(request, form),
+                    permission,
+                    _bind(refresh),
+                    command_place=command_place,
+                    opens_form=form,
                 )
-                declare_command(lambda request: open_form_with_defaults(request, form))
+                self._parts.append(Feature(routes=(command_route,)))
             form_route = FormRoute(
                 form,
                 permission,

@@ -20,7 +20,7 @@ question-announcement_files = <b>Files</b>
 
     Send documents or photos, up to 20 MB each. Press a file’s button to remove it.
 field-announcement_files = <b>Files</b> Documents or photos, up to 20 MB each.
-label-announcement_audience = To whom
+label-announcement_audience = Recipients
 question-announcement_audience = <b>To whom?</b>
 announcement-audience-everybody = All participants
 announcement-audience-0 = Chosen organisations
@@ -31,7 +31,7 @@ question-announcement_send_at = <b>When should it be sent?</b>
 
     Choose “Now” or type a time, for example “tomorrow at 10”.
 field-announcement_send_at = <b>When should it be sent?</b>
-label-announcement_confirm = Ask to confirm
+label-announcement_confirm = Confirmation of reading
 question-announcement_confirm = <b>Ask recipients to confirm reading</b>
 
     They have three working days. You will see who has not confirmed.
@@ -41,16 +41,23 @@ question-announcement_groups = <b>Post in the group</b>
     Everybody there can read it, even if they are not in the cluster.
 announcement-send-question = Send the announcement?
 announcement-when-question = When should it go out?
-announcement-recipients = { $count ->
+announcement-two-texts-question = The announcement now has two texts
+announcement-added-text = <b>Added at the end:</b>
+    <blockquote>{ $text }</blockquote>
+announcement-keep-new-text = Keep only the new text
+announcement-send-together = Send them together
+announcement-offer = <b>Announce this to the participants?</b>
+    So far nobody has received it. You will check it before it goes.
+announcement-to-everybody = To all participants:
+announcement-to-chosen = To the chosen:
+announcement-to-body = { $name }:
+announcement-recipients = <b>{ $name }</b> { $count ->
         [one] { $count } organisation
        *[other] { $count } organisations
-    } will get it.
-announcement-recipients-at-once = { $count ->
-        [one] { $count } organisation
-       *[other] { $count } organisations
-    } will get it at once.
-announcement-will-ask = We will ask them to confirm reading.
-announcement-review-hint = You can still send files here. To choose recipients or ask for confirmation, press “Edit”.
+    }.
+announcement-asks-nothing = { $audience } No answer is asked for.
+announcement-with-groups = A copy goes to the group “{ $names }”.
+announcement-without-groups = No copy goes to the group “{ $names }”.
 announcement-quiet-hours = <b>It is outside working hours,</b> so in Telegram it will arrive silently. The next working morning is { $morning }.
 
 announcement-remarks = <i>{ $remarks }</i>
@@ -67,7 +74,16 @@ announcement-thanks = Thank you, noted
 announcement-read-by = Read by
 announcement-confirmations-due = Confirmations are due by { $day }.
 announcement-reminder-news = Please confirm { $by }
-announcement-corrected-news = The announcement is corrected
+announcement-corrected-news = The announcement’s text is corrected
+announcement-corrected-line = <b>The announcement’s text is corrected</b>
+    { $line }
+announcement-went-unedited = <b>The announcement went with the old text. Correct it?</b>
+announcement-line-was = It was: <s>{ $line }</s>
+announcement-correction-effect = The text changes at once in the chats of { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    }. Unless we tell them, those on email keep the old one.
+announcement-leave-as-is = Leave it as it is
 announcement-text = <b>Text.</b> { $text }
 announcement-goes-at = The announcement goes on { $at }
 announcement-noted = Marked as read: { $name }.

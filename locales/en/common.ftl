@@ -1,7 +1,13 @@
 # Shared messages: errors, pagination, weekdays and time zones.
 
 button-expired = This button has expired. Here is what you can do now.
-edit-ignored = An edit of a message is not applied: the earlier text stands. Send the correction as a new message.
+edit-ignored = <b>Your edit changed nothing</b>
+    Whatever was saved or sent stays as it was.
+edit-included = <b>✓ Your edit is included</b>
+edit-replaced = <b>You have replaced that answer since</b>
+    Your edit changed nothing.
+edit-already-saved = Already saved: your edit changed nothing
+edit-correct = Correct it
 command-unknown = No such command. Here is the menu.
 text-too-long = The text is too long: at most { $limit } characters fit. Shorten it and send it again.
 file-wrong-content = “{ $name }” was not accepted: it is a program, or its contents do not match its extension. Save the document again, for example as PDF or XLSX, and resend it.

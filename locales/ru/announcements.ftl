@@ -31,7 +31,7 @@ question-announcement_send_at = <b>Когда отправить?</b>
 
     Выберите «Сейчас» или напишите время, например «завтра в 10».
 field-announcement_send_at = <b>Когда отправить?</b>
-label-announcement_confirm = Подтверждение
+label-announcement_confirm = Подтверждение прочтения
 question-announcement_confirm = <b>Попросить подтвердить прочтение</b>
 
     Срок — три рабочих дня. Вы увидите, кто не ответил.
@@ -41,18 +41,24 @@ question-announcement_groups = <b>Опубликовать в группе</b>
     Там объявление прочтут все, в том числе посторонние.
 announcement-send-question = Отправить объявление?
 announcement-when-question = Когда отправить объявление?
-announcement-recipients = Его { $count ->
-        [one] получит { $count } организация
-        [few] получат { $count } организации
-       *[other] получат { $count } организаций
+announcement-two-texts-question = В объявлении теперь два текста
+announcement-added-text = <b>Добавлено в конец:</b>
+    <blockquote>{ $text }</blockquote>
+announcement-keep-new-text = Оставить только новый текст
+announcement-send-together = Отправить всё вместе
+announcement-offer = <b>Объявить это участникам?</b>
+    Пока сообщение никому не ушло. Перед отправкой вы его проверите.
+announcement-to-everybody = Всем участникам:
+announcement-to-chosen = Выбранным:
+announcement-to-body = { $name }:
+announcement-recipients = <b>{ $name }</b> { $count ->
+        [one] { $count } организация
+        [few] { $count } организации
+       *[other] { $count } организаций
     }.
-announcement-recipients-at-once = Его сразу { $count ->
-        [one] получит { $count } организация
-        [few] получат { $count } организации
-       *[other] получат { $count } организаций
-    }.
-announcement-will-ask = Попросим подтвердить прочтение.
-announcement-review-hint = Файлы можно прислать сюда. Чтобы выбрать получателей или попросить подтвердить прочтение, нажмите «Изменить».
+announcement-asks-nothing = { $audience } Ответа не просим.
+announcement-with-groups = Копия уйдёт в группу «{ $names }».
+announcement-without-groups = В группу «{ $names }» копия не уйдёт.
 announcement-quiet-hours = <b>Сейчас нерабочее время:</b> в Telegram оно придёт без звука. Можно отложить до рабочего утра: { $morning }.
 
 announcement-remarks = <i>{ $remarks }</i>
@@ -69,7 +75,16 @@ announcement-thanks = Спасибо, записали
 announcement-read-by = Прочитали
 announcement-confirmations-due = Подтверждений ждём до { $day }.
 announcement-reminder-news = Ждём подтверждения { $by }
-announcement-corrected-news = Объявление исправлено
+announcement-corrected-news = Исправлен текст объявления
+announcement-corrected-line = <b>Исправлен текст объявления</b>
+    { $line }
+announcement-went-unedited = <b>Объявление уже ушло с прежним текстом. Исправить?</b>
+announcement-line-was = Было: <s>{ $line }</s>
+announcement-correction-effect = В чатах { $count ->
+        [one] { $count } организации
+       *[other] { $count } организаций
+    } текст изменится сразу. Без сообщения о правке письма останутся прежними.
+announcement-leave-as-is = Оставить как есть
 announcement-text = <b>Текст.</b> { $text }
 announcement-goes-at = Объявление уйдёт { $at }
 announcement-noted = Прочтение отмечено: { $name }.

@@ -71,6 +71,28 @@ UPDATE changes SET field = 'meeting_body' WHERE subject_type = 'meeting' AND fie
 DELETE FROM inbox_items WHERE state = 'held' AND subject_type = 'inbox_item';
 
 -- =============================================================================
+-- Edited messages
+-- =============================================================================
+
+-- What a person's recent chat messages gave, so that an edit can replace it. See TypedMessage for the columns.
+CREATE TABLE typed_messages (
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    message_id BIGINT NOT NULL,
+    form TEXT,
+    subject BIGINT,
+    step TEXT NOT NULL,
+    given TEXT NOT NULL,
+    earlier TEXT NOT NULL,
+    fingerprints TEXT NOT NULL,
+    record_type TEXT NOT NULL,
+    record_id BIGINT NOT NULL,
+    changed_at BIGINT NOT NULL,
+    PRIMARY KEY (person_id, message_id),
+    FOREIGN KEY (person_id, form, subject) REFERENCES drafts (person_id, form, subject) ON DELETE CASCADE
+);
+CREATE INDEX typed_messages_by_draft ON typed_messages (person_id, form, subject);
+
+-- =============================================================================
 -- Columns that nothing reads
 -- =============================================================================
 

@@ -42,6 +42,7 @@ ERASURE: dict[tuple[str, str], str | None] = {
     ("outbox", "person_id"): DELETE,
     ("people", "id"): "name = NULL, full_name = NULL, erased_at = COALESCE(erased_at, :now)",
     ("text_targets", "person_id"): DELETE,
+    ("typed_messages", "person_id"): DELETE,
 }
 """What the erasure of a person does to the rows that name them.
 

@@ -67,6 +67,8 @@ _FILE_KINDS_BY_BLOCK = {
 }
 """The kind of reference and the default name of the file in each block of a rich message."""
 _UPDATE_START = re.compile(r'\{\s*"update_id":\s*(\d{1,18})\b')
+_LEADING_COMMAND = re.compile(r"\A((?:<[^>]*>)*)/[\w@]+\s*")
+"""The command with which some HTML begins, after any opening tags."""
 _START_CODE = re.compile(r"\d{1,9}-[\w-]+")
 """The code that connects a group, without the link, quotes or words copied along with it."""
 
@@ -194,7 +196,9 @@ def _decode_private_message(update: Update) -> IncomingUpdate | None:
         event = _edit_event(message)
     if event is None or message.chat.type != Chat.PRIVATE:
         return None
-    return IncomingUpdate(update.update_id, message.chat.id, _to_sender(user), event)
+    return IncomingUpdate(
+        update.update_id, message.chat.id, _to_sender(user), event, message_id=message.message_id
+    )
 
 
 def _find_human_author(message: Message) -> User | None:
@@ -311,9 +315,16 @@ def _membership_event(change: ChatMemberUpdated) -> ChatMembership | Reachabilit
 
 def _edit_event(message: Message) -> MessageEdit | None:
     """Return None unless a person edited it: a live location and a reaction arrive as edits too."""
-    if message.edit_date and not message.location:
-        return MessageEdit()
-    return None
+    if not message.edit_date or message.location:
+        return None
+    markup = _html_after_command(message)
+    if isinstance(rich := _rich_event(message), TextMessage):
+        markup = rich.html
+    return MessageEdit(TextMessage(strip_html(markup), message.date, markup))
+
+
+def _html_after_command(message: Message) -> str:
+    return _LEADING_COMMAND.sub(r"\1", _message_html(message))
 
 
 def _message_event(message: Message) -> InboundEvent | None:
@@ -323,7 +334,7 @@ def _message_event(message: Message) -> InboundEvent | None:
     if message.text is not None:
         text = _replace_surrogates(message.text)
         if text.startswith("/") and author is None:
-            return _parse_command(text)
+            return replace(_parse_command(text), html=_html_after_command(message))
         return TextMessage(text, message.date, _message_html(message), replied_to, author)
     if event := _file_event(message) or _rich_event(message):
         return replace(event, replied_to=replied_to, forwarded_from=author)

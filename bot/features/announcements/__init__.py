@@ -10,6 +10,7 @@ stand before it in this list, which is also the order in which to read them:
 * `forms`: the questions that write it, and the conversion between their answers and the record.
 * `views`: its notice, its row in the list and its buttons.
 * `services`: saving, sending and removing it.
+* `review`: what its author checks before it goes.
 * `handlers`: the routes, and the `RecordType` that ties all of the above together.
 
 Much of what users can do with an announcement has no code here. Given the `RecordType`,

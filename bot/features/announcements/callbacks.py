@@ -35,7 +35,21 @@ class NewAnnouncement(Callback, tag="nw"):
     """Open the form that writes an announcement."""
 
     recipient: int = 0
-    """The id of the only organisation to write to; 0 proposes all participants."""
+    """The id of the only organisation to write to; 0 proposes all participants.
+
+    As a draft's subject it may have a number packed before it; see `forms.separate_subject`.
+    """
+
+
+class AnnounceMessage(Callback, tag="ntyped"):
+    """Open that form with a message that an organiser has typed or forwarded."""
+
+    inbox_item_id: int
+    """The held item that keeps the message."""
+
+
+class KeepNewText(StepCallback, tag="nnew"):
+    """Drop the text under review, except what was last added to it."""
 
 
 class SendAnnouncementNow(Callback, tag="nnow"):

@@ -10,7 +10,7 @@ from bot.features.announcements import rules
 from bot.features.announcements.models import Announcement
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, Tell
+from bot.framework.forms.engine import ADDED_KEY, Answers, Form, Tell
 from bot.framework.forms.questions import (
     NOW,
     YES,
@@ -19,6 +19,7 @@ from bot.framework.forms.questions import (
     to_picked,
     yes_or_no,
 )
+from bot.framework.forms.subjects import pack_ids, unpack_ids
 from bot.framework.request import Context
 from bot.framework.screen import Text, by_channel
 from bot.lib.parsing.text import line_parser
@@ -87,6 +88,8 @@ SUBJECT_QUESTION = replace(
     notes=_describe_default_subject,
 )
 
+FILES_QUESTION = questions.files(FILES)
+
 AUDIENCE_QUESTION = replace(
     questions.pick(
         AUDIENCE,
@@ -120,7 +123,7 @@ ANNOUNCEMENT_FORM = Form(
     (
         TEXT_QUESTION,
         SUBJECT_QUESTION,
-        questions.files(FILES),
+        FILES_QUESTION,
         AUDIENCE_QUESTION,
         ORGANISATIONS_QUESTION,
         questions.now_or_later(SEND_AT),
@@ -130,6 +133,20 @@ ANNOUNCEMENT_FORM = Form(
 )
 
 
+def separate_subject(draft_number: int, recipient: int = 0) -> int:
+    """Return the subject of a draft that replaces no other. `draft_number` must not be 0."""
+    return pack_ids(draft_number, recipient)
+
+
+def split_added_text(answers: Answers) -> tuple[str, str]:
+    """Return the text as it was, and what a further message has added to it; "" if nothing."""
+    added = answers.get(ADDED_KEY, "")
+    earlier = answers[TEXT].removesuffix(f"\n\n{added}")
+    if earlier == answers[TEXT]:
+        return earlier, ""
+    return earlier, added
+
+
 def initial_answers(context: Context, recipient: int) -> Answers:
     """Return the answers with which the form opens; for `recipient`, see `NewAnnouncement`.
 
@@ -137,6 +154,7 @@ def initial_answers(context: Context, recipient: int) -> Answers:
         Refusal: If the recipient is not a participant.
     """
     answers = {}
+    _draft_number, recipient = unpack_ids(recipient)
     if recipient:
         if recipient not in questions.list_participants(context):
             raise Refusal("button-expired")

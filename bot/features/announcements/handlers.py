@@ -4,29 +4,37 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from datetime import UTC, date, datetime
+from datetime import UTC, date
+from zlib import crc32
 
-from bot.features.announcements import callbacks, forms, services, views
+from bot.features.announcements import callbacks, forms, review, services, views
 from bot.features.announcements.callbacks import Place
 from bot.features.announcements.models import Announcement
 from bot.features.announcements.policies import POLICY
 from bot.features.home.views import menu_button
+from bot.features.inbox.callbacks import SendToOrganisers
+from bot.features.inbox.handlers import check_own_message
+from bot.features.inbox.models import InboxItem, ItemState
 from bot.features.inbox.views import write_button
 from bot.features.people.callbacks import Selection, ShowOrganisation, WriteToSelection
 from bot.features.people.models import Organisation
 from bot.features.people.organisations import directory
-from bot.features.people.reachability import count_reached
-from bot.framework import dates, sending_time
+from bot.framework import dates
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
-from bot.framework.feature import CommandPlace, MenuSection
-from bot.framework.forms.callbacks import SubmitForm
-from bot.framework.forms.engine import HIDDEN_KEY, Answers
+from bot.framework.feature import CommandPlace, Feature, MenuSection, Overview
+from bot.framework.forms.callbacks import StepCallback, SubmitForm
+from bot.framework.forms.engine import ADDED_KEY, HIDDEN_KEY, Answers, Draft, jump_to_question
 from bot.framework.forms.handlers import submit_form
 from bot.framework.forms.pickers import in_words
 from bot.framework.forms.questions import NOW, to_picked
-from bot.framework.forms.reviews import Review
-from bot.framework.forms.services import open_form_with_defaults, save_draft
+from bot.framework.forms.services import (
+    get_resumable_draft,
+    handle_answer,
+    open_form_with_defaults,
+    save_draft,
+    show_open_form,
+)
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, responses
@@ -88,6 +96,7 @@ ANNOUNCEMENT = RecordType[Announcement](
         form=forms.ANNOUNCEMENT_FORM,
         to_answers=forms.to_answers,
         save=services.save_edit,
+        offer_new_text=review.offer_correction,
     ),
     removal=Removal(
         delete=services.delete,
@@ -255,55 +264,6 @@ def _awaits_acknowledgement(request: Request, announcement: Announcement) -> boo
 # Writing and sending
 
 
-def describe_sending(request: Request, answers: Answers) -> Review:
-    """Quote it, say who gets it and when, and name those that it will not reach."""
-    announcement = forms.from_answers(answers, request.now)
-    recipient_ids = services.list_recipient_ids(request, announcement)
-    heading, text = views.text_blocks(announcement)
-    count, unreached = count_reached(request, recipient_ids)
-    recipients = Text.of("announcement-recipients", count=count)
-    confirmation = Text("announcement-will-ask") if announcement.asks_acknowledgement else None
-    review = Review(
-        Text("announcement-send-question"),
-        summary=lines(
-            recipients, sending_time.describe(request, announcement.send_at), confirmation
-        ),
-        quotation=[None if heading.is_excerpt else heading, text],
-        quoted_keys=(forms.TEXT, forms.SUBJECT, forms.SEND_AT, forms.ACKNOWLEDGE),
-        warnings=unreached,
-        hint=Text("announcement-review-hint"),
-    )
-    if announcement.send_at > request.now or not request.is_in_chat:
-        return review
-    if morning := sending_time.find_morning_to_offer(request):
-        return _offer_morning(
-            request, replace(review, summary=lines(recipients, confirmation)), morning
-        )
-    at_once = Text.of("announcement-recipients-at-once", count=count)
-    return replace(review, summary=lines(at_once, confirmation))
-
-
-def _offer_morning(request: Request, review: Review, morning: datetime) -> Review:
-    day = dates.local_day(request, morning)
-    label = Text.of(
-        "day-and-time", day=day, time=dates.clock_time(request, morning).removeprefix("0")
-    )
-    return replace(
-        review,
-        question=Text("announcement-when-question"),
-        hint=Text.of("announcement-quiet-hours", morning=dates.weekday_and_time(request, morning)),
-        buttons=lambda draft: [
-            Button(label, callbacks.SendInTheMorning(draft.version, day.isoformat()))
-        ],
-    )
-
-
-def _submit_label(request: Request, answers: Answers) -> Text:
-    send_at = forms.from_answers(answers, request.now).send_at
-    at_once = by_channel(chat=Text("send-now"), elsewhere=Text("form-send-announcement"))
-    return sending_time.label_button(request, send_at, at_once)
-
-
 @routes.form(
     callbacks.NewAnnouncement,
     forms.ANNOUNCEMENT_FORM,
@@ -312,8 +272,8 @@ def _submit_label(request: Request, answers: Answers) -> Text:
     command_place=CommandPlace(60),
     refresh=show_announcements,
     initial=forms.initial_answers,
-    preview=describe_sending,
-    submit_label=_submit_label,
+    preview=review.describe_sending,
+    submit_label=review.label_submit_button,
     email_preview=EmailPreview(job=services.SEND_JOB),
 )
 def submit_announcement(request: Request, answers: Answers) -> Screen:
@@ -322,12 +282,55 @@ def submit_announcement(request: Request, answers: Answers) -> Screen:
     return created(request, ANNOUNCEMENT, announcement_id)
 
 
-@routes.button(callbacks.SendInTheMorning, permission=Permission.MANAGE, refresh=show_announcements)
-def send_in_the_morning(request: Request, callback: callbacks.SendInTheMorning) -> Screen:
-    """Answer the draft's "When?" and submit it. If that morning has passed, the form asks again."""
+def _get_draft(request: Request, callback: StepCallback) -> Draft:
     draft = request.store.drafts.find_by_version(request.actor.id, callback.version)
     if draft is None or draft.form != forms.ANNOUNCEMENT_FORM.name:
         raise Refusal("form-out-of-date")
+    return draft
+
+
+@routes.button(callbacks.KeepNewText, permission=Permission.MANAGE, refresh=show_open_form)
+def keep_new_text(request: Request, callback: callbacks.KeepNewText) -> Screen:
+    draft = _get_draft(request, callback)
+    at_text = jump_to_question(forms.ANNOUNCEMENT_FORM, draft, forms.TEXT)
+    return handle_answer(request, at_text, draft.answers.get(ADDED_KEY, ""))
+
+
+@routes.part(SendToOrganisers)
+def offer_to_announce(request: Request, inbox_item_id: int) -> Screen:
+    """Offer staff to announce a message that no form expects, unless it had a secret code."""
+    if not request.actor.is_organiser or request.has_masked_code:
+        return screen()
+    announce = Button(Text("shortcut-announce"), callbacks.AnnounceMessage(inbox_item_id))
+    return screen(Text("announcement-offer"), buttons=[announce.as_primary()])
+
+
+@routes.button(
+    callbacks.AnnounceMessage,
+    permission=Permission.MANAGE,
+    refresh=show_open_form,
+    authorise=check_own_message,
+)
+def announce_message(request: Request, inbox_item: InboxItem) -> Screen:
+    """Open the review of a message with its files. An earlier draft stays as it is."""
+    if inbox_item.state is not ItemState.HELD:
+        raise Refusal("button-expired")
+    form = forms.ANNOUNCEMENT_FORM
+    subject = forms.separate_subject(inbox_item.id)
+    opened = open_form_with_defaults(request, form, subject, {forms.FILES: inbox_item.files})
+    if not inbox_item.html:
+        return opened
+    draft = get_resumable_draft(request, form.name, subject)
+    request.store.typed_messages.move_to_draft(
+        request.actor.id, Subject.of(inbox_item), draft, forms.TEXT
+    )
+    return handle_answer(request, draft, inbox_item.html)
+
+
+@routes.button(callbacks.SendInTheMorning, permission=Permission.MANAGE, refresh=show_announcements)
+def send_in_the_morning(request: Request, callback: callbacks.SendInTheMorning) -> Screen:
+    """Answer the draft's "When?" and submit it. If that morning has passed, the form asks again."""
+    draft = _get_draft(request, callback)
     try:
         day = date.fromisoformat(callback.day)
         morning = request.app.calendar.start_of_day(day).astimezone(UTC)
@@ -357,13 +360,21 @@ def write_to_selection(request: Request, selection: Selection) -> Screen:
 
 
 def open_form_for(request: Request, organisations: Sequence[Organisation]) -> Screen:
-    """Open the form with a filter's organisations chosen. It offers no group."""
+    """Open the form with a filter's organisations chosen, or offer the draft of a letter to them.
+
+    It offers no group.
+    """
     recipient_ids = [organisation.id for organisation in organisations]
     if not recipient_ids:
         raise Refusal("directory-filter-empty")
-    answers = {forms.ORGANISATIONS: to_picked(recipient_ids), HIDDEN_KEY: forms.GROUPS}
-    # It opens as for the first of them, so that a draft for everybody is not replaced.
-    return open_form_with_defaults(request, forms.ANNOUNCEMENT_FORM, recipient_ids[0], answers)
+    form = forms.ANNOUNCEMENT_FORM
+    picked = to_picked(recipient_ids)
+    subject = forms.separate_subject(crc32(picked.encode()), min(recipient_ids))
+    saved = request.store.drafts.find(request.actor.id, form.name, subject)
+    if saved and forms.TEXT in saved.answers:
+        return open_form_with_defaults(request, form, subject)
+    answers = {forms.ORGANISATIONS: picked, HIDDEN_KEY: forms.GROUPS}
+    return open_form_with_defaults(request, form, subject, answers)
 
 
 @routes.part(ShowOrganisation)
@@ -452,4 +463,11 @@ def undo_acknowledgement(
     return show_call_list(request, announcement)
 
 
-FEATURE = routes.feature(ANNOUNCEMENT)
+def build_overview(request: Request) -> Overview:
+    """Let staff announce from the website's start page."""
+    if not request.actor.is_organiser:
+        return Overview()
+    return Overview(buttons=[Button(Text("announcement-new"), callbacks.NewAnnouncement())])
+
+
+FEATURE = routes.feature(ANNOUNCEMENT, hooks=Feature(overviews=(build_overview,)))

@@ -6,9 +6,11 @@ import re
 from dataclasses import dataclass
 
 from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.text import shorten_line
 from bot.lib.vocabulary.messages import SALUTATION_PATTERN
 
 MAX_SUBJECT_CHARS = 100
+MAX_CHANGED_LINE_CHARS = 200
 MAX_FIRST_WORDS_CHARS = 60
 """The length of the subject of a text that opens with no short line or sentence."""
 
@@ -60,6 +62,15 @@ def find_subject(typed_subject: str, html: str) -> TitledText:
     rest = html[match.end() :]
     is_headline = bool(rest) and "\n" in match["gap"] and not opening.endswith((",", ":"))
     return TitledText(opening.removesuffix(".").rstrip(",:"), rest, is_excerpt=not is_headline)
+
+
+def find_changed_line(html: str, *, other_html: str) -> str:
+    """Return the first line of a text that another version lacks, as plain text; "" if none."""
+    other_lines = strip_html(other_html).splitlines()
+    for line in strip_html(html).splitlines():
+        if line.strip() and line not in other_lines:
+            return shorten_line(line, MAX_CHANGED_LINE_CHARS)
+    return ""
 
 
 def first_words(html: str, limit: int) -> str:

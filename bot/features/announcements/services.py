@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, time
 
-from bot.features.announcements import forms, views
+from bot.features.announcements import forms, rules, views
 from bot.features.announcements.models import Announcement
 from bot.framework.acting import ActingFor
 from bot.framework.forms.engine import Answers
@@ -18,7 +18,7 @@ from bot.framework.records.declaration import GivenAnswer
 from bot.framework.records.filing import Reply
 from bot.framework.records.models import Audience, Change
 from bot.framework.request import Context, Request
-from bot.framework.screen import Markup, NotInChat, Screen, Text
+from bot.framework.screen import ChatOnly, Markup, NotInChat, Screen, Text
 from bot.lib.refusal import refuse_if_cancelled
 
 SEND_JOB = "send announcement"
@@ -131,10 +131,18 @@ def list_answers(
 def amend_correction(
     _context: Context, announcement: Announcement, changes: Sequence[Change], message: Screen
 ) -> Screen:
-    """Give the email the announcement's number, its deadline and any text not yet quoted."""
+    """Give the email the announcement's number, its deadline and any text not yet quoted.
+
+    A chat gets the first changed line of a text that has several, right under the news.
+    """
     message = message.amend_heading(eyebrow=views.number(announcement))
-    if not any(change.field == forms.TEXT for change in changes):
+    old_texts = [change.old_value or "" for change in changes if change.field == forms.TEXT]
+    if not old_texts:
         message = message.append(NotInChat(Text.of("as-is", text=Markup(announcement.html))))
+    elif "\n" in announcement.html:
+        line = rules.find_changed_line(announcement.html, other_html=old_texts[0])
+        news = Text.of("announcement-corrected-line", line=line)
+        message = replace(message, blocks=(ChatOnly(news), *message.blocks[1:]))
     if announcement.acknowledge_by:
         deadline = Text.of("announcement-confirm-by", at=announcement.acknowledge_by)
         message = message.append(NotInChat(deadline))

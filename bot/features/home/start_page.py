@@ -49,7 +49,7 @@ def start_screen(request: Request) -> Screen:
     tasks = my_tasks.list_tasks(request)
     summaries = [overview.summary for overview in overviews if overview.summary]
     blocks: list[Block] = []
-    buttons: list[Button] = []
+    buttons = [button for overview in overviews for button in overview.buttons]
     shown_targets = [overview.question_page for overview in overviews]
 
     urgent = dashboard_sections.find_urgent(request)
@@ -57,9 +57,7 @@ def start_screen(request: Request) -> Screen:
         blocks.append(Section(Text("checklist"), urgent.source))
         shown_targets.append(urgent.primary_button.callback)
         summaries = summaries or [Text("home-setting-up")]
-    else:
-        for overview in overviews:
-            buttons += overview.buttons
+        buttons = [button.demoted() for button in buttons]
     if not request.has_permission(Permission.SEE_MEETINGS):
         blocks += standing.list_outsider_callouts(request)
     elif not summaries:

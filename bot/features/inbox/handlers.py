@@ -19,7 +19,7 @@ from bot.framework.forms.services import fit_to_form, show_step
 from bot.framework.invitation_links import mask_invitations
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
-from bot.framework.policies import authorise_callback, authorise_form
+from bot.framework.policies import authorise, authorise_callback, authorise_form
 from bot.framework.records import access
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
@@ -305,6 +305,14 @@ def submit_message(request: Request, topic: Topic, topic_number: int, answers: A
     return views.receipt(request, item).append_buttons(menu_button())
 
 
+def check_own_message(request: Request, inbox_item_id: int) -> None:
+    """Refuse a button of an offer unless its message is the user's, and has not expired unsent."""
+    try:
+        authorise(request, _ANYBODY, {ITEM.name: inbox_item_id})
+    except Refusal:
+        raise Refusal("inbox-offer-expired") from None
+
+
 def show_offer(request: Request, inbox_item: InboxItem) -> Screen:
     """Ask whether to send a held item, or say that it has been sent."""
     if inbox_item.state is ItemState.HELD:
@@ -314,7 +322,9 @@ def show_offer(request: Request, inbox_item: InboxItem) -> Screen:
     return replace(shown, edit_in_place=True)
 
 
-@routes.button(callbacks.SendToOrganisers, permission=_ANYBODY, refresh=show_offer)
+@routes.button(
+    callbacks.SendToOrganisers, permission=_ANYBODY, refresh=show_offer, authorise=check_own_message
+)
 def send_held(request: Request, inbox_item: InboxItem) -> Screen:
     if inbox_item.state is ItemState.HELD:
         receipt = views.receipt(request, services.send(request, inbox_item))

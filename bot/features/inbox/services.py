@@ -164,7 +164,11 @@ def hold(request: Request, message: FreeMessage) -> InboxItem:
     limit = STRANGER_DAILY_HELD_MESSAGES if is_stranger(request) else DAILY_HELD_MESSAGES
     _use_quota(request, "held message", limit)
     item = find_earlier_parts(request, message) or new_item(request, request.actor.id)
-    return request.store.inbox.save(_with_content(request, item, _content_of(request, message)))
+    # Staff word their own announcements, so a forward of theirs does not name its author.
+    content = message.content if request.actor.is_organiser else _content_of(request, message)
+    item = request.store.inbox.save(_with_content(request, item, content))
+    request.link_message(item, sanitise_html(content.html))
+    return item
 
 
 def offer(request: Request, message: FreeMessage) -> Screen:
@@ -172,8 +176,18 @@ def offer(request: Request, message: FreeMessage) -> Screen:
 
     The offer stays in the chat, so that one can answer an invitation first and send it afterwards.
     """
-    shown = views.offer(request, hold(request, message))
-    return replace(shown, permanent=True)
+    return replace(views.offer(request, hold(request, message)), permanent=True)
+
+
+def is_held(record: object) -> bool:
+    """Return whether a record is a message that nobody has got yet."""
+    return isinstance(record, InboxItem) and record.state is ItemState.HELD
+
+
+def mend_held(request: Request, held: InboxItem, html: str) -> Screen:
+    """Give a held message the words to which its sender has edited it, and offer it again."""
+    mended = request.store.inbox.save(replace(held, html=html))
+    return replace(views.offer(request, mended), permanent=True)
 
 
 def offer_in_form(request: Request, message: FreeMessage) -> Screen:
@@ -196,6 +210,7 @@ def send(request: Request, item: InboxItem) -> InboxItem:
         limit = STRANGER_DAILY_ITEMS if is_stranger(request) else DAILY_ITEMS
         _use_quota(request, "item", limit)
     item = request.store.inbox.save(replace(item, state=ItemState.OPEN, changed_at=request.now))
+    request.link_message(item)
     if is_new:
         request.audit("organisers written to", inbox_item=item.id)
     request.store.jobs.schedule_no_later(NOTIFY_JOB, str(item.id), request.now + PARTS_DELAY)
@@ -342,6 +357,7 @@ def answer(request: Request, item: InboxItem, content: RichText) -> Screen:
     )
     set_state(request, item, ItemState.CLOSED)
     subject = Subject("inbox_answer", answer_id)
+    request.link_message(subject)
     answer_card = created(request, type_of(request, subject), answer_id)
     if item.email_ids:
         request.store.emails.prefer_channel_about(item.person_id, EMAIL, subject)

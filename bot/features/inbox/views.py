@@ -334,22 +334,27 @@ def send_button(held: InboxItem) -> Button:
 def offer(request: Request, held: InboxItem) -> Screen:
     """Ask whether to send a held item. What its words mean makes no difference.
 
-    The offer has no page of its own, so its `PagePart`s are declared for `SendToOrganisers`.
+    The offer has no page of its own, so its `PagePart`s are declared for `SendToOrganisers`. One
+    with a primary button offers that in place of sending, and words the question itself.
     """
-    blocks = [Text("inbox-offer")]
-    buttons = [send_button(held).as_primary()]
-    buttons += page_parts(request, callbacks.SendToOrganisers(held.id)).buttons
+    parts = page_parts(request, callbacks.SendToOrganisers(held.id))
+    if parts.primary_button:
+        blocks = list(parts.blocks)
+        buttons = list(parts.buttons)
+        marker = Marker.ANNOUNCEMENT
+    else:
+        blocks = [Text("inbox-offer")]
+        buttons = [send_button(held).as_primary(), *parts.buttons]
+        marker = Marker.MESSAGE
 
     task_count = count_tasks(request) if request.has_permission(Permission.READ) else 0
     if task_count:
         buttons.append(Button(Text.of("inbox-tasks", count=task_count), ShowTasks()).as_fallback())
     else:
         buttons.append(menu_button())
-    if request.actor.is_organiser:
-        blocks.append(Text("inbox-offer-staff"))
-    elif task_count:
+    if task_count and not request.actor.is_organiser:
         blocks.append(Text("inbox-offer-tasks"))
-    return screen(*blocks, buttons=buttons).marked(Marker.MESSAGE)
+    return screen(*blocks, buttons=buttons).marked(marker)
 
 
 def receipt(request: Request, item: InboxItem) -> Screen:

@@ -27,6 +27,9 @@ SILENT_KEY = "silent"
 TYPED_DAY_KEY = "typed_day"
 """The entry of `Draft.answers` with the day whose hour is being asked for, until the next move."""
 
+ADDED_KEY = "added"
+"""The entry of `Draft.answers` with what was last added to a formatted text at the review."""
+
 REVIEW_STEP = "review"
 """The step after the last question, where the user checks the answers before submitting."""
 

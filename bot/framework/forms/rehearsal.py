@@ -88,6 +88,10 @@ def rehearse(request: Request, route: FormRoute, draft: Draft, choose: CardChoos
 
 def _render_card(request: Request, screen: Screen) -> Card:
     rendered = request.render_for_chat(screen, request.language, Viewport(is_notice=True))
-    buttons = chain.from_iterable(rendered.buttons)
-    answers = [button.label for button in buttons if button.kind == ButtonKind.OPTION]
+    answers = []
+    for button in chain.from_iterable(rendered.buttons):
+        callback = request.app.renderer.codec.find(button.data)
+        is_answer = callback is not None and request.app.routes[type(callback)].is_answer
+        if is_answer or button.kind == ButtonKind.OPTION:  # a single answer may be blue
+            answers.append(button.label)
     return Card(_QUOTATION_TAG.sub(r"\1\1\2\2", rendered.html).strip(), answers)

@@ -74,12 +74,14 @@ class Review:
     hint: Text | None = None
     """Replaces a chat's usual line under the quotation, "You can still send files here"."""
     buttons: Callable[[Draft], Sequence[Button]] = lambda _draft: ()
-    """Returns further buttons, in the row of the blue one unless they have their own.
+    """Returns further buttons, in the row of "Send" unless they have their own.
 
     Row 2 is free, and the rows of `edits` are numbered from `FIRST_EDIT_ROW`.
     """
     loss: Loss | None = None
     """Replaces the blue button and "Cancel", if these answers take something away."""
+    alternative: Callable[[Draft], Button] | None = None
+    """Returns a button that is as likely as "Send". It stands above that, and neither is blue."""
     refused_key: str = ""
     """A question whose answer would be refused, as a warning says. Its button replaces "Send"."""
 
@@ -163,9 +165,14 @@ def _list_buttons(
     if review.loss:
         submit = replace(submit, label=review.loss.agree).as_confirmation()
         leave = replace(leave, label=review.loss.keep)
-    keyboard = [submit.in_row(1), *(button.in_row(2) for button in others)]
+    submit = submit.in_row(1)
+    keyboard = []
+    if review.alternative:
+        keyboard.append(review.alternative(draft).in_row(1))
+        submit = submit.demoted().in_row(2)
+    keyboard += [submit, *(button.in_row(2) for button in others)]
     keyboard += _list_edit_buttons(form, draft, review)
-    keyboard += [button.in_row(button.row or 1) for button in review.buttons(draft)]
+    keyboard += [button.in_row(button.row or submit.row) for button in review.buttons(draft)]
     if not form.has_single_question:
         label = Text("form-correct-rest") if review.edits else Text("form-correct")
         edit = Button(label, callbacks.ShowAnswers(draft.version))

@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 
 from bot.framework import email_preview
+from bot.framework.email_links import NO_SUBJECT, subject_of
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine, hour_step, pickers, reviews, text_keys, views
 from bot.framework.forms.callbacks import ResumeForm, SubmitForm
@@ -80,6 +81,21 @@ def open_form_with_defaults(
     else:
         draft = replace(draft, version=_initial_version(request))
     return replace(save_and_show_step(request, draft), send_as_new=bool(subject))
+
+
+def prepare_draft(request: Request, form_name: str, subject: int, answers: engine.Answers) -> Draft:
+    """Save a draft for the buttons of another screen, without opening it: typed text passes it by.
+
+    Raises:
+        Refusal: If the user may not fill in the form.
+    """
+    route = _with_questions(request, authorise_form(request, form_name, subject), subject)
+    initial = _initial_answers(request, route, subject)
+    answers = {**initial, **answers}
+    draft = engine.new_draft(route.form, subject_id=subject, answers=answers, initial=initial)
+    draft = replace(draft, version=_initial_version(request))
+    request.store.drafts.save(request.actor.id, draft, request.now, is_open=False)
+    return draft
 
 
 def _initial_answers(request: Request, route: FormRoute, subject: int) -> dict[str, str]:
@@ -446,6 +462,8 @@ def submit_draft(
             result = route.submit(request, submission)
     except engine.QuestionNeededError as needed:
         return ask_needed_question(request, draft, needed)
+    record = subject_of(result.source) if result.source else NO_SUBJECT
+    request.store.typed_messages.move_to_record(request.actor.id, draft, record)
     request.store.drafts.delete(request.actor.id, draft)
     return result
 

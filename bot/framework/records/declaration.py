@@ -81,6 +81,11 @@ class Editing(Generic[R]):
 
     It gets the record as it still is, and the answers that `save` would get. It must not write.
     """
+    offer_new_text: Callable[[Request, R, str], Screen | None] = lambda *_: None
+    """Answers an editor who has edited the chat message that gave the record's formatted text.
+
+    It gets the whole text with that edit, and must not save it. None offers the ordinary Edit.
+    """
     describe_effect: Callable[[Context, R, R], Text | None] = lambda _context, _old, _new: None
     """Returns what the editor should know of a saved edit, given the record before and after."""
     describe_parts: Callable[[Context, R], Callable[[Change], Text | None]] = (

@@ -172,7 +172,8 @@ def html_to_text_with_urls(markup: str) -> str:
 
 def _link_as_text(link: re.Match[str]) -> str:
     url, label = link.groups()
-    if strip_html(label) == html.unescape(url):
+    is_mention = url.startswith("tg://")  # its address works only as a link within Telegram
+    if is_mention or strip_html(label) == html.unescape(url):
         return label
     return f"{label} ({url})"
 

@@ -217,9 +217,8 @@ class Dispatcher:
         address = incoming.sender.address
         if is_new and not incoming.is_from_web:
             incoming = self._pastes.follow(incoming, draft)
-            request = replace(
-                request, first_part_at=self._first_parts.follow(incoming, request.now)
-            )
+            first_part_at = self._first_parts.follow(incoming, request.now)
+            request = replace(request, first_part_at=first_part_at, message_id=incoming.message_id)
         costs_token = self._costs_token(
             incoming, draft, is_new=is_new, is_member=request.has_permission(Permission.READ)
         )

@@ -160,7 +160,10 @@ class OtherContent:
 
 @dataclass(frozen=True)
 class MessageEdit:
-    """A user edited an earlier message, which changes nothing."""
+    """A user edited an earlier message."""
+
+    message: TextMessage
+    """Its new text or caption, without any command before it."""
 
 
 @dataclass(frozen=True)
@@ -194,6 +197,8 @@ class IncomingUpdate:
     sender: Sender
     event: InboundEvent
     is_from_web: bool = field(default=False, compare=False)
+    message_id: int = field(default=0, compare=False, kw_only=True)
+    """The id of the private chat's message that was sent or edited; 0 for any other event."""
 
     @property
     def is_from_group(self) -> bool:
@@ -222,7 +227,7 @@ def max_text_length(event: InboundEvent) -> int:
 def text_length(event: InboundEvent | None) -> int:
     """Return the number of characters in a message, caption or command argument; 0 for others."""
     match event:
-        case TextMessage(text=text) | Command(payload=text):
+        case TextMessage(text=text) | Command(payload=text) | MessageEdit(TextMessage(text=text)):
             return len(text)
         case FileMessage(caption=caption):
             return len(strip_html(caption))

@@ -2,18 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 from datetime import timedelta
 
 from bot.framework.forms import engine
 from bot.framework.forms.callbacks import ResumeForm, StepCallback
-from bot.framework.forms.engine import Draft, Form, InputKind, ParseContext, Question, Widget
+from bot.framework.forms.engine import (
+    Answers,
+    Draft,
+    Form,
+    InputKind,
+    ParseContext,
+    Question,
+    Widget,
+)
 from bot.framework.forms.services import handle_answer, handle_typed_navigation, save_draft
+from bot.framework.forms.typed_messages import TypedMessage, fingerprint
 from bot.framework.permissions import is_outsider
 from bot.framework.request import Request
 from bot.framework.screen import Screen
-from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html
 from bot.lib.refusal import Refusal
 from bot.runtime.file_quota import remaining_bytes
 from bot.runtime.file_store import MAX_FILE_BYTES
@@ -27,6 +37,7 @@ from bot.runtime.inbound.free_messages import to_free_message
 from storage.files import NewFile
 
 FORGOTTEN_REVIEW_AGE = timedelta(days=1)
+_FREE_TEXT_WIDGETS = frozenset({Widget.LINE, Widget.TEXTAREA, Widget.URL})
 
 
 class WrongKindError(Refusal):
@@ -64,6 +75,50 @@ def leave_abandoned_prompt(
     is_in_view = not response.blocks or response.source == ResumeForm(draft.subject, draft.form)
     if not (is_own_button or is_in_view):
         request.store.drafts.leave(request.actor.id, draft)
+
+
+@contextmanager
+def tracking_answer(
+    request: Request, event: InboundEvent, form: Form, draft: Draft
+) -> Iterator[None]:
+    """Record what a message does to a draft within the block, for `message_edits`.
+
+    A refused message is recorded too, since people mend it by editing.
+    """
+    question = _find_text_to_continue(form, draft) or engine.current_question(form, draft)
+    text_key = ""
+    if question and question.input_kind is InputKind.FORMATTED:
+        text_key = question.key
+    match event:
+        case TextMessage(paste=None):
+            html = sanitise_html(event.html)
+        case FileMessage() if text_key:
+            html = sanitise_html(event.caption)
+        case _:  # an edit could not replace what it gives
+            yield
+            return
+
+    typed_messages = request.store.typed_messages
+    typed = TypedMessage(request.message_id, draft.form, draft.subject, draft.step)
+    typed_messages.save(request.actor.id, typed, request.now)  # the block may submit the draft
+    try:
+        yield
+    finally:
+        if updated := request.store.drafts.find(request.actor.id, draft.form, draft.subject):
+            typed = _with_effect(typed, form, draft.answers, updated.answers)
+            if html and html in (typed.given.get(text_key) or ""):
+                typed = replace(typed, step=text_key, fingerprints=fingerprint(html))
+            typed_messages.save(request.actor.id, typed, request.now)
+
+
+def _with_effect(typed: TypedMessage, form: Form, before: Answers, after: Answers) -> TypedMessage:
+    """Add the answers that a message has set, apart from files; if none, that of its question."""
+    file_keys = {question.key for question in form.questions if question.is_file_list}
+    keys = [key for key in after.keys() - file_keys if after[key] != before.get(key)]
+    keys = keys or [typed.step]
+    given = {key: after.get(key) for key in keys}
+    earlier = {key: before.get(key) for key in [*keys, *(before.keys() - after.keys())]}
+    return replace(typed, given=given, earlier=earlier)
 
 
 def apply_form_input(request: Request, event: InboundEvent, form: Form, draft: Draft) -> Screen:
@@ -160,8 +215,8 @@ def _continue_text(
 ) -> Screen:
     """Add a paragraph to a text; raise Refusal if that makes it too long."""
     text = draft.answers.get(question.key, "")
-    if markup not in text:  # every file of an album may carry the same caption
-        text = question.parse(f"{text}\n\n{markup}".strip(), ParseContext({}, request.local_now))
+    text = question.parse(f"{text}\n\n{markup}".strip(), ParseContext({}, request.local_now))
+    draft = replace(draft, answers={**draft.answers, engine.ADDED_KEY: sanitise_html(markup)})
     draft = engine.jump_to_question(form, draft, question.key)
     return handle_answer(request, draft, text)
 
@@ -185,7 +240,7 @@ def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draf
         case TextMessage() if input_kind is InputKind.FORMATTED:
             return handle_answer(request, draft, event.html)
         case TextMessage() if input_kind is not InputKind.FILE:
-            return handle_answer(request, draft, event.text)
+            return handle_answer(request, draft, _to_plain_answer(event, question))
         case FileMessage() as file if question is not None and input_kind is InputKind.FILE:
             check_file(file, question.file_extensions)
             queue_download(request, file, owner_id=request.actor.id)
@@ -193,6 +248,17 @@ def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draf
         case TextMessage(forwarded_from=None):
             raise Refusal(_wrong_input_key(question))
     raise WrongKindError(_wrong_input_key(question))
+
+
+def _to_plain_answer(event: TextMessage, question: Question | None) -> str:
+    if question is None or question.widget in _FREE_TEXT_WIDGETS:
+        return write_out_links(event.text, event.html)
+    return event.text
+
+
+def write_out_links(text: str, html: str) -> str:
+    """Return a message's plain text, with each link under a word as "word (URL)"."""
+    return html_to_text_with_urls(html) if '<a href="http' in html else text
 
 
 def _apply_file_and_caption(
@@ -207,13 +273,15 @@ def _apply_file_and_caption(
     updated_draft = request.store.drafts.find_open(request.actor.id)
     if file_screen.is_refusal or updated_draft is None:
         return file_screen
+    if continued and event.caption in draft.answers.get(continued.key, ""):
+        return file_screen  # every file of an album may carry the same caption
     if continued:
         return _continue_text(request, form, updated_draft, continued, event.caption)
     updated_draft = engine.jump_to_question(form, updated_draft, draft.step)
     question = engine.current_question(form, updated_draft)
     if question is not None and question.input_kind is InputKind.FORMATTED:
         return handle_answer(request, updated_draft, event.caption)
-    return handle_answer(request, updated_draft, strip_html(event.caption))
+    return handle_answer(request, updated_draft, html_to_text_with_urls(event.caption))
 
 
 def _find_attachment_question(form: Form, draft: Draft) -> Question | None:

@@ -29,6 +29,7 @@ from bot.runtime.inbound.events import (
     FileMessage,
     FormPost,
     InboundEvent,
+    MessageEdit,
     OtherContent,
     Paste,
     RepliedTo,
@@ -126,8 +127,10 @@ class CodeMask:
                 changes = {"text": self.text(text), "replied_to": self._quote(quote)}
             case FormPost(texts=texts):
                 changes = {"texts": {key: self.text(text) for key, text in texts.items()}}
-            case Command(name=name, payload=payload) if name != "start":
-                changes = {"payload": self.text(payload)}
+            case Command(name=name, payload=payload, html=html) if name != "start":
+                changes = {"payload": self.text(payload), "html": self._html(html)}
+            case MessageEdit(message=message):
+                changes = {"message": self.event(message)}
             case _:
                 return event
         return replace(event, **changes)  # type: ignore[type-var]

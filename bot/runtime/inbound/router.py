@@ -21,7 +21,7 @@ from bot.framework.request import Request
 from bot.framework.screen import Screen, Text
 from bot.lib.refusal import Refusal
 from bot.runtime.file_store import MAX_FILE_BYTES, is_program_name
-from bot.runtime.inbound import form_input, free_messages, other_content
+from bot.runtime.inbound import form_input, free_messages, message_edits, other_content
 from bot.runtime.inbound.events import (
     ButtonPress,
     EmailReceived,
@@ -67,10 +67,6 @@ class Router:
         event = incoming.event
         if isinstance(event, ButtonPress):
             return self._route_press(request, event, draft, is_new=is_new)
-        if isinstance(event, MessageEdit):
-            if not is_new:
-                return None
-            return Screen((Text("edit-ignored"),), send_as_new=True)
         return self._route_input(request, incoming, draft, is_new=is_new)
 
     def _route_press(
@@ -97,7 +93,9 @@ class Router:
             if response := self._handle_confidential_message(request, unmasked_message):
                 return response
         mask = create_mask(request, event, draft, is_new=is_new)
-        response = self._route_masked(request, mask.event(event), draft, is_new=is_new)
+        masked = mask.event(event)
+        request = replace(request, has_masked_code=masked != event)
+        response = self._route_masked(request, masked, draft, is_new=is_new)
         if response is None:
             return None
         if mask.has_cut_invitation and request.actor.is_organiser:
@@ -113,6 +111,8 @@ class Router:
             event, draft = free_messages.rewind(request, event, draft)
         if isinstance(event, Command):
             return self._handle_command(request, event, is_new=is_new)
+        if isinstance(event, MessageEdit):
+            return _handle_edit(request, event) if is_new else None
         if isinstance(event, FormPost):
             return handle_form_post(request, event, is_new=is_new)
         if rejection := _rejected_file_screen(event):
@@ -195,11 +195,18 @@ class Router:
         if route is None or not is_allowed(request.actor, route.permission):
             return self._show_nearest_page(request, command)
         handler = route.handler if is_new else route.read_only_handler
+        payload = form_input.write_out_links(command.payload, command.html)
         try:
             with request.savepoint():
-                return handler(request, command)
+                response = handler(request, replace(command, payload=payload))
         except Refusal as refusal:
             return self._home_with_message(request, refusal_text(refusal))
+        if not (route.opens_form and command.html and is_new):
+            return response
+        # If an earlier draft is in the way, no form is open, and the text gets the usual offer.
+        draft = request.store.drafts.find_open(request.actor.id)
+        first_answer = TextMessage(command.payload, request.now, command.html)
+        return self._handle_message(request, first_answer, draft, is_new=True) or response
 
     def _show_nearest_page(self, request: Request, command: Command) -> Screen:
         page = self._app.find_nearest_page(request, command.name)
@@ -245,9 +252,9 @@ class Router:
         if draft.step != stored_step:  # the message does not answer what is asked now
             return save_and_show_step(request, draft)
         form = load_route(request, draft).form
+        answer = _with_author_of_forward(request, event, form)
         try:
-            with request.savepoint():
-                answer = _with_author_of_forward(request, event, form)
+            with form_input.tracking_answer(request, answer, form, draft), request.savepoint():
                 return form_input.apply_form_input(request, answer, form, draft)
         except Refusal as refusal:
             return _refuse_form_input(request, event, message, draft, refusal)
@@ -355,6 +362,17 @@ class Router:
         for data in buttons:
             with suppress(Refusal):
                 yield decode_and_authorise(request, data)
+
+
+def _handle_edit(request: Request, edit: MessageEdit) -> Screen:
+    """Answer an edited message. If that changes nothing, the screen above keeps its buttons."""
+    if request.actor.person_id is None:
+        return Screen((Text("edit-ignored"),), send_as_new=True)
+    try:
+        with request.savepoint():
+            return message_edits.handle_edit(request, edit.message)
+    except Refusal as refusal:
+        return replace(_refusal_screen(refusal), send_as_new=True)
 
 
 def _with_author_of_forward(request: Request, event: InboundEvent, form: Form) -> InboundEvent:

@@ -98,6 +98,7 @@ def delete_expired_data(store: Store, now: datetime) -> None:
     store.rate_limits.delete_expired(now)
     store.inbox.delete_expired(now)
     store.drafts.delete_expired_unchanged(now)
+    store.typed_messages.delete_expired(now)
     store.use(ImportErasure).delete_expired(now)
     store.live_cards.delete_expired(now)
     store.outbox.purge(now)

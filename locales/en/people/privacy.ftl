@@ -53,6 +53,7 @@ data-table-applications = Applications
 data-table-invitations = Invitations
 data-table-activity = Activity log
 data-table-drafts = Unfinished forms
+data-table-typed_messages = Recent messages that you can still edit
 data-table-text_targets = Screen awaiting your answer
 data-table-live_cards = Messages kept up to date
 data-table-outbox = Messages to and about you

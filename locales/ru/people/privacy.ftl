@@ -53,6 +53,7 @@ data-table-applications = Заявки
 data-table-invitations = Приглашения
 data-table-activity = Журнал изменений
 data-table-drafts = Незаконченные формы
+data-table-typed_messages = Недавние сообщения, которые ещё можно править
 data-table-text_targets = Экран, который ждёт вашего ответа
 data-table-live_cards = Обновляемые сообщения
 data-table-outbox = Сообщения вам и о вас

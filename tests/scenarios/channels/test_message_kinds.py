@@ -11,7 +11,7 @@ from aiogram.types import Message
 
 from bot.channels.telegram.other_content import SERVICE_FIELDS
 from tests.support.bot_api_samples import MESSAGE_FIELDS, make_sample
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.steps.announcements import ANNA, BORIS, set_up_audience
 from tests.support.steps.application_form import fill_application_until
 from tests.support.steps.inbox import SEND, WRITE, let_staff_hear
@@ -288,7 +288,7 @@ async def test_an_edit_of_any_message_gets_an_answer(cluster: World, content: Js
     await cluster.settle()
     cluster.telegram.edit(ANNA, message.message_id, "")
     await cluster.settle()
-    assert cluster.screen(ANNA) == ru("edit-ignored")
+    assert has_text(cluster.screen(ANNA), "edit-included")
 
 
 @pytest.mark.parametrize("count", [1, 2])

@@ -27,6 +27,7 @@ _BOOKKEEPING = {
     "pending_replies",
     "restore_times",
     "text_targets",
+    "typed_messages",
 }
 """Tables that any request may change: what has been handled, and where text goes."""
 _rendered_files: dict[str, bytes] = {}

@@ -205,6 +205,7 @@ def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessag
         text = f"{message.forwarded_from}: {text}"
     noted = replace(rules.add_note(item, _parse_note(text)), is_reached=True)
     request.store.agenda.update(noted)
+    request.link_message(noted)
     record_business(request, item.meeting_id)
     undo = UndoNote(item.id, rules.notes_digest(noted), rules.notes_lengths(item))
     reply = replace(show_item(request, noted), live=None)  # a refresh would drop "Undo"

@@ -48,10 +48,10 @@ async def cluster(world: World) -> World:
 async def test_a_text_and_one_press_send_it_to_everybody_now(cluster: World) -> None:
     review = await compose_announcement(cluster)
     assert review == (
-        "Отправить объявление?\nЕго сразу получат 2 организации.\n"
-        f"{ANNOUNCEMENT_TEXT}\n{ru('announcement-review-hint')}"
+        f"Отправить объявление?\n📣 {NOTICE}\n"
+        "Всем участникам: 2 организации, сразу. Ответа не просим."
     )
-    answers = await cluster.presses(ORGANISER, ru("form-correct"))
+    answers = await cluster.presses(ORGANISER, ru("form-correct-rest"))
     assert ru("label-announcement_groups") not in answers, "no group is linked"
     await cluster.presses(ORGANISER, ru("form-complete"))
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
@@ -229,7 +229,7 @@ async def test_only_ticked_organisations_get_it_and_can_read_it(cluster: World) 
     await cluster.presses(ORGANISER, BORISS_ORGANISATION)
     await cluster.presses(ORGANISER, ru("form-complete"))
     assert cluster.alert(ORGANISER) == ru("form-not-answered")
-    assert "получит 1 организация" in await cluster.presses(
+    assert "Выбранным: 1 организация" in await cluster.presses(
         ORGANISER, ANNAS_ORGANISATION, ru("form-complete")
     )
     await cluster.presses(ORGANISER, ru("form-send-announcement"))
@@ -270,8 +270,8 @@ async def test_typing_ticks_clear_names_and_filters_by_the_others(cluster: World
     assert "Подходят 2 варианта" in await cluster.says(ORGANISER, "завод")
     assert cluster.labels(ORGANISER)[:2] == ["Завод Альфа", "Завод Бета"]
     review = await cluster.presses(ORGANISER, "Завод Альфа", ru("form-complete"))
-    assert "сразу получат 2 организации" in review
-    assert "Не получат 2 организации: Бета, Завод Альфа." in review
+    assert "Выбранным: 4 организации, сразу" in review
+    assert review.endswith("Не получат (2): Бета\nЗавод Альфа")
 
 
 async def test_the_only_organisation_is_taken_unasked(cluster: World) -> None:
@@ -280,7 +280,7 @@ async def test_the_only_organisation_is_taken_unasked(cluster: World) -> None:
     review = await cluster.presses(
         ORGANISER, ru("label-announcement_audience"), ru("announcement-audience-0")
     )
-    assert f"Организации: {ANNAS_ORGANISATION}\n" in review
+    assert review.endswith(f"Организации: {ANNAS_ORGANISATION}")
 
 
 async def test_an_organisation_that_left_before_submission_is_asked_about(cluster: World) -> None:
@@ -357,7 +357,7 @@ async def test_a_message_or_caption_at_the_review_continues_the_text(cluster: Wo
     await compose_announcement(cluster, "Первый абзац")
     await cluster.says(ORGANISER, "Второй абзац")
     await attach(cluster, "agenda.pdf", caption="Третий абзац")
-    await cluster.presses(ORGANISER, ru("form-send-announcement"))
+    await cluster.presses(ORGANISER, ru("announcement-send-together"))
     assert cluster.screen(ANNA).endswith("Первый абзац\nВторой абзац\n\nТретий абзац")
     assert file_names(cluster, ANNA) == ["agenda.pdf"]
 
@@ -376,14 +376,46 @@ async def test_files_outlast_the_erasure_of_their_sender(cluster: World) -> None
     assert "agenda.pdf" in await open_card(cluster, person=ANNA)
 
 
-async def test_review_has_the_questions_under_one_button(cluster: World):
+async def test_a_further_text_is_set_apart_and_can_stand_alone(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/announce")
+    await attach(cluster, "agenda.pdf", caption="Сбор в среду, в большом зале")
+    review = await cluster.says(ORGANISER, "Сбор в среду")
+    assert review.index("в большом зале") < review.index("Добавлено в конец:\nСбор в среду\n")
+    assert not any(
+        b.get("style") for row in cluster.messages(ORGANISER)[-1]["buttons"] for b in row
+    )
+
+    await cluster.presses_keys(ORGANISER, "announcement-keep-new-text", "send-now")
+    assert cluster.screen(ANNA) == "Сбор в среду"
+    assert file_names(cluster, ANNA) == ["agenda.pdf"]
+
+
+async def test_review_has_named_buttons_that_do_not_move(cluster: World):
     await compose_announcement(cluster, "Зал меняется")
-    review = [ru("send-now"), ru("form-correct"), ru("form-cancel")]
-    assert cluster.labels(ORGANISER) == review
+    keyboard = [
+        ["Отправить сейчас"],
+        ["Текст", "Кому", "Файлы"],
+        ["Подтверждение прочтения"],
+        ["Изменить другое", "Отмена"],
+    ]
+    assert cluster.keyboard(ORGANISER) == keyboard
 
-    await cluster.presses(ORGANISER, ru("form-correct"), ru("label-announcement_confirm"))
+    review = await cluster.presses(ORGANISER, ru("label-announcement_confirm"))
 
-    assert ru("announcement-will-ask") in cluster.screen(ORGANISER)
+    assert "Кнопки ответа: Прочитано" in review
+    assert "Ответа не просим" not in review
+    keyboard[2] = ["✓ Подтверждение прочтения"]
+    assert cluster.keyboard(ORGANISER) == keyboard
+
+
+@pytest.mark.parametrize(("language", "example"), [(ru, "завтра в 10"), (en, "tomorrow at 10")])
+async def test_the_example_of_a_time_works(cluster: World, language, example: str) -> None:
+    await cluster.says(ORGANISER, "/language")
+    await cluster.presses(ORGANISER, language(f"language-{language.__name__}"))
+    await compose_announcement(cluster)
+    assert example in await cluster.presses(ORGANISER, language("label-announcement_send_at"))
+    assert ANNOUNCEMENT_TEXT in await cluster.says(ORGANISER, example)
+    assert "10:00" in cluster.labels(ORGANISER)[0]
 
 
 async def test_at_night_one_press_puts_it_off_until_the_morning(cluster: World) -> None:

@@ -53,9 +53,10 @@ async def open_editor(page: WebClient) -> None:
 async def test_defaults_send_it_to_everybody_after_a_review(
     cluster: World, page: WebClient
 ) -> None:
-    await open_form(page)
+    await page.opens("/")
+    await page.presses(ru("announcement-new"))
     review = await page.attaches("a.pdf", announcement_text=ANNOUNCEMENT_TEXT)
-    assert "получат 2 организации" in review
+    assert "Всем участникам: 2 организации" in review
     assert "«Собрание переносится на пятницу»" in review
     await page.presses(ru("form-send-announcement"))
     await wait(cluster)
@@ -102,7 +103,7 @@ async def test_ticks_are_checked_again_at_submission(cluster: World, page: WebCl
         ru("form-send-announcement")
     )
 
-    assert "получит 1 организация" in await page.fills()
+    assert "Выбранным: 1 организация" in await page.fills()
     await page.presses(ru("form-send-announcement"))
     await wait(cluster)
     assert cluster.labels(ANNA)[0] == ru("announcement-acknowledge")

@@ -212,16 +212,6 @@ async def test_service_message_gets_no_answer(cluster: World, content: Json) -> 
     assert texts(cluster, ANNA) == before
 
 
-async def test_edited_message_changes_nothing_and_says_so(cluster: World) -> None:
-    await cluster.says(ORGANISER, "/announce")
-    message = cluster.telegram.say(ORGANISER, "В пятницу")
-    cluster.telegram.edit(ORGANISER, message.message_id, "В субботу")
-    await cluster.settle()
-    assert "Правка сообщения не учитывается" in cluster.screen(ORGANISER)
-    await cluster.presses(ORGANISER, ru("form-send-announcement"))
-    assert cluster.screen(ANNA).startswith("В пятницу")
-
-
 async def test_reply_to_a_notice_does_not_answer_the_open_form(cluster: World) -> None:
     await announce(cluster)
     notice_id = cluster.messages(ANNA)[-1]["message_id"]
@@ -374,7 +364,7 @@ async def test_a_text_right_after_an_answer_is_only_offered(cluster: World) -> N
     await write_to_organisers(cluster, ANNA, QUESTION)
     await let_staff_hear(cluster)
     await reply_to_newest(cluster, ORGANISER, "Можно.")
-    assert ru("inbox-offer-staff") in await cluster.says(ORGANISER, "долги соседа")
+    assert ru("announcement-offer") == await cluster.says(ORGANISER, "долги соседа")
     assert await cluster.says(ANNA, "банкротство") == ru("inbox-offer")
     assert "банкротство" not in await let_staff_hear(cluster)
     assert not texts(cluster, ANNA, "долги")

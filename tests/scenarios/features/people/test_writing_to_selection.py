@@ -18,6 +18,8 @@ async def test_only_the_selected_get_the_announcement(world: World):
     await press(world, ORGANISER, FilterDirectory(Selection.OBSERVERS))
     await world.presses(ORGANISER, ru("directory-write", count=1))
     await world.says(ORGANISER, "Ждём вас на выставке")
+    await press(world, ORGANISER, WriteToSelection(Selection.OBSERVERS))
+    assert "Ждём вас на выставке" in await world.presses(ORGANISER, ru("form-resume"))
     await world.presses(ORGANISER, ru("form-send-announcement"))
 
     assert "на выставке" in world.screen(VOTER_BASE + OBSERVER)

@@ -185,10 +185,10 @@ def test_caption_is_not_parsed_as_a_command():
     assert isinstance(decoded_event(photo=make_photo(("p", 5)), caption="/start CODE"), FileMessage)
 
 
-@pytest.mark.parametrize("text", ["Суббота", "/start CODE"])
+@pytest.mark.parametrize("text", ["Суббота", "/announce Суббота"])
 def test_edited_message_is_neither_text_nor_a_command(text: str):
     edited = decode_update(make_update(edited_message=make_message(text=text, edit_date=2)))
-    assert edited == IncomingUpdate(7, 201, ANNA_SENDER, MessageEdit())
+    assert edited == IncomingUpdate(7, 201, ANNA_SENDER, MessageEdit(TextMessage("Суббота")))
 
 
 def test_callback_has_its_data_and_message_id():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.announcements.rules import find_subject
+from bot.features.announcements.rules import find_changed_line, find_subject
 
 
 @pytest.mark.parametrize(
@@ -29,3 +29,11 @@ def test_typed_subject_leaves_the_text_whole() -> None:
     text = find_subject("Взносы", "Первая строка\nВторая")
     assert text.subject == "Взносы"
     assert text.html == "Первая строка\nВторая"
+
+
+@pytest.mark.parametrize(
+    ("html", "line"),
+    [("Взнос\n\n<b>До 14 января</b>\nСпасибо", "До 14 января"), ("Взнос\n\nДо 12 января", "")],
+)
+def test_the_first_changed_line_is_found(html: str, line: str) -> None:
+    assert find_changed_line(html, other_html="Взнос\nДо 12 января") == line

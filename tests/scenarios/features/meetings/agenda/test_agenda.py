@@ -74,6 +74,16 @@ async def test_typed_text_becomes_notes_that_can_be_undone_and_mended(world, mee
     assert await list_spoken(world, meeting) == ["Иванов возражал\nКим согласился", "", ""]
 
 
+async def test_an_edited_message_changes_no_note_but_leads_to_its_edit(world, meeting):
+    message = world.telegram.say(ORGANISER, "Иванов возрожал")
+    await world.settle()
+    world.telegram.edit(ORGANISER, message.message_id, "Иванов возражал")
+    await world.settle()
+    assert world.screen(ORGANISER).startswith(ru("edit-already-saved"))
+    assert await list_spoken(world, meeting) == ["Иванов возрожал", "", ""]
+    assert "возрожал" in await world.presses(ORGANISER, ru("edit-correct"), ru("label-item_spoke"))
+
+
 async def test_a_text_that_telegram_split_is_noted_whole(world, meeting):
     world.telegram.say(ORGANISER, "а" * 4096)
     world.telegram.say(ORGANISER, "и конец")

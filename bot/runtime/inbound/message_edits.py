@@ -1,0 +1,136 @@
+"""Answers an edited message: it mends a draft or an unsent offer, and never a saved thing."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.inbox import services as inbox
+from bot.framework.forms import engine
+from bot.framework.forms.engine import Draft
+from bot.framework.forms.services import (
+    get_resumable_draft,
+    handle_answer,
+    load_route,
+    save_draft,
+    show_step,
+)
+from bot.framework.forms.typed_messages import TypedMessage, fingerprint, replace_part
+from bot.framework.records import access
+from bot.framework.records.callbacks import EditRecord
+from bot.framework.records.declaration import type_of
+from bot.framework.records.models import Record
+from bot.framework.request import Request
+from bot.framework.screen import Button, Closing, Heading, Screen, Text, screen
+from bot.lib.parsing.rich_text import sanitise_html
+from bot.lib.refusal import Refusal
+from bot.runtime.inbound import form_input
+from bot.runtime.inbound.events import TextMessage
+
+_INCLUDED = Closing(Text("edit-included"))
+
+
+def handle_edit(request: Request, message: TextMessage) -> Screen:
+    """Return the answer to the new words of the message `Request.message_id`.
+
+    Raises:
+        Refusal: If they change nothing, with the reason.
+    """
+    typed = request.store.typed_messages.find(request.actor.id, request.message_id)
+    if typed is None:
+        raise Refusal("edit-ignored")
+    if typed.form is None:
+        return replace(_edit_saved(request, typed, message), send_as_new=True)
+
+    try:
+        draft = get_resumable_draft(request, typed.form, typed.subject or 0)
+    except Refusal:  # it has been discarded
+        raise Refusal("edit-ignored") from None
+    if typed.fingerprints:
+        response = _replace_part(request, typed, draft, message)
+    else:
+        response = _answer_again(request, typed, draft, message)
+    if not response.is_refusal:
+        return response.append(_INCLUDED)
+    # The question may be far above, so the reason alone would not do.
+    refused = request.store.drafts.find_open(request.actor.id)
+    if refused is None:
+        return response
+    return replace(show_step(request, refused).prepend(response.blocks[0]), is_refusal=True)
+
+
+def _reopen(request: Request, draft: Draft, key: str) -> Draft:
+    if draft.step != key:
+        draft = engine.jump_to_question(load_route(request, draft).form, draft, key)
+    save_draft(request, draft)
+    return draft
+
+
+def _replace_part(
+    request: Request, typed: TypedMessage, draft: Draft, message: TextMessage
+) -> Screen:
+    """Replace the paragraphs that the message gave to a formatted text."""
+    text = _with_new_words(request, typed, draft.answers.get(typed.step, ""), message)
+    if text is None:
+        raise Refusal("edit-replaced")
+    return handle_answer(request, _reopen(request, draft, typed.step), text)
+
+
+def _answer_again(
+    request: Request, typed: TypedMessage, draft: Draft, message: TextMessage
+) -> Screen:
+    """Take back the answers that the message gave, and answer its question with the new words."""
+    if any(draft.answers.get(key) != value for key, value in typed.given.items()):
+        raise Refusal("edit-replaced")
+    draft = _reopen(request, draft, typed.step)
+    others = {key: value for key, value in draft.answers.items() if key not in typed.given}
+    draft = replace(draft, answers=engine.merge({}, {**typed.earlier, **others}))
+    save_draft(request, draft)
+    form = load_route(request, draft).form
+    with form_input.tracking_answer(request, message, form, draft):
+        return form_input.apply_form_input(request, message, form, draft)
+
+
+def _with_new_words(
+    request: Request, typed: TypedMessage, html: str, message: TextMessage
+) -> str | None:
+    """Return a text with the edit in it; None if it no longer has what the message gave.
+
+    The new words may be refused or never saved, so the next edit looks for both versions.
+    """
+    new_part = sanitise_html(message.html)
+    versions = f"{fingerprint(new_part)} {typed.fingerprints}"
+    remembered = replace(typed, fingerprints=versions)
+    request.store.typed_messages.save(request.actor.id, remembered, request.now)
+    return replace_part(html, typed.fingerprints, new_part)
+
+
+def _edit_saved(request: Request, typed: TypedMessage, message: TextMessage) -> Screen:
+    """Say that the message is saved already, and offer the ordinary way to correct that."""
+    heading = Heading(Text("edit-already-saved"))
+    record_type = request.app.features.record_types.get(typed.record_type)
+    if record_type is None:
+        return screen(heading, buttons=request.app.list_ways_out(request))
+    record = record_type.get(request, typed.record_id)
+    if inbox.is_held(record):
+        html = _with_new_words(request, typed, record.html, message)
+        if html is None:
+            raise Refusal("edit-ignored")
+        return inbox.mend_held(request, record, html).append(_INCLUDED)
+    if not access.may_edit(request, record) or access.is_cancelled(request, record):
+        return screen(heading, buttons=request.app.list_ways_out(request))
+    if offer := _offer_new_text(request, typed, record, message):
+        return offer
+    correct = Button(Text("edit-correct"), EditRecord.of(record)).as_primary()
+    return screen(replace(heading, summary=record_type.title(record)), buttons=[correct])
+
+
+def _offer_new_text(
+    request: Request, typed: TypedMessage, record: Record, message: TextMessage
+) -> Screen | None:
+    """Offer the edited words as a record's correction, if its type can and it has the old ones."""
+    record_type = type_of(request, record)
+    old_text = record_type.read_answers(request, record).get(typed.step, "")
+    new_text = _with_new_words(request, typed, old_text, message)
+    if new_text is None or new_text == old_text:
+        return None
+    return record_type.editing.offer_new_text(request, record, new_text)

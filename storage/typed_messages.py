@@ -1,0 +1,51 @@
+"""Storage of what users' recent chat messages gave."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import asdict
+from datetime import datetime
+from sqlite3 import Row
+
+from bot.framework.forms.engine import Draft
+from bot.framework.forms.typed_messages import TypedMessage
+from bot.framework.records.models import Subject
+from storage.message_retention import TYPED_MESSAGE_TTL
+from storage.sql import Repository, from_row
+
+
+class TypedMessageRepository(Repository):
+    """A message that answered a draft is forgotten with it, unless the draft is submitted."""
+
+    def find(self, person_id: int, message_id: int) -> TypedMessage | None:
+        return self._sql.find(
+            "find_typed_message", _from_row, person_id=person_id, message_id=message_id
+        )
+
+    def save(self, person_id: int, message: TypedMessage, now: datetime) -> None:
+        params = asdict(message)
+        params["given"] = json.dumps(message.given, ensure_ascii=False)
+        params["earlier"] = json.dumps(message.earlier, ensure_ascii=False)
+        self._sql.change("upsert_typed_message", **params, person_id=person_id, now=now)
+
+    def move_to_record(self, person_id: int, draft: Draft, record: Subject) -> None:
+        """Note that the messages which answered a draft have been saved as this record."""
+        params = {"form": draft.form, "subject": draft.subject, **_record_params(record)}
+        self._sql.change("move_typed_messages_to_record", person_id=person_id, **params)
+
+    def move_to_draft(self, person_id: int, record: Subject, draft: Draft, step: str) -> None:
+        """Note that the text of a record has become a draft's answer to the question `step`."""
+        params = {"form": draft.form, "subject": draft.subject, **_record_params(record)}
+        self._sql.change("move_typed_messages_to_draft", person_id=person_id, step=step, **params)
+
+    def delete_expired(self, now: datetime) -> None:
+        self._sql.change("delete_expired_typed_messages", before=now - TYPED_MESSAGE_TTL)
+
+
+def _record_params(record: Subject) -> dict[str, str | int]:
+    return {"record_type": record.type, "record_id": record.id}
+
+
+def _from_row(row: Row) -> TypedMessage:
+    given = json.loads(row["given"])
+    return from_row(TypedMessage, row, given=given, earlier=json.loads(row["earlier"]))
