@@ -21,6 +21,7 @@ from tests.support.steps.meetings import (
     fill_meeting_form,
     open_meeting,
 )
+from tests.support.steps.minutes import issue_minutes, read_minutes
 from tests.support.steps.records import wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
@@ -37,6 +38,10 @@ async def cluster(world: World) -> World:
     await add_voters(world, 2, 3, 4)
     await assembly.add_body(world, GROUP, [1, 2], notice_days=3)
     return world
+
+
+def quoted(prompt: str) -> list[str]:
+    return re.findall("[«“](.+?)[»”]", prompt)
 
 
 async def answer_up_to_the_day(world: World) -> None:
@@ -87,7 +92,8 @@ async def test_the_examples_work_as_they_are_written(
         await cluster.execute("UPDATE people SET language = 'en'")
     await answer_up_to_the_day(cluster)
     period = re.findall(r": (17 .+?16:00)", text("question-meeting_start"))
-    hours = re.findall("[«“](.+?)[»”]", text("meeting-hour-hint") + text("form-hour-hint"))
+    hours = quoted(text("meeting-hour-hint") + text("form-hour-hint"))
+    corrections = quoted(text("meeting-agenda-how-to-correct"))
     for answers in (period, *(("17.03", hour) for hour in hours)):
         shown = await cluster.says(ORGANISER, *answers)
         assert text("question-meeting_format") in shown
@@ -96,6 +102,14 @@ async def test_the_examples_work_as_they_are_written(
     await cluster.says(ORGANISER, *period, text("meeting-mode-online"))
     link = text("meeting-link-shape").split()[-1]
     assert text("question-meeting_agenda") in await cluster.says(ORGANISER, link)
+
+    for example in (*quoted(text("question-meeting_agenda")), *corrections):
+        review = await cluster.says(ORGANISER, example)
+        await cluster.presses(ORGANISER, text("label-meeting_agenda"))
+    await cluster.presses(ORGANISER, text("form-back"), text("label-meeting_guests"))
+    assert f"2. {corrections[-1].removeprefix('+ ')}" in review
+    [guest] = quoted(text("question-meeting_guests"))
+    assert guest in await cluster.says(ORGANISER, guest)
 
 
 @pytest.mark.essential
@@ -136,6 +150,19 @@ async def test_a_pasted_video_invitation_is_no_hall(cluster: World) -> None:
     calendar = file.content.decode().replace("\r\n ", "")
     assert "\nURL:https://zoom.us/j/1?pwd=a&b=c\r" in calendar
     assert "482913" in calendar
+
+
+@pytest.mark.parametrize("place", [PLACE, ru("meeting-say-later")])
+async def test_minutes_name_only_a_hall_that_was_named(cluster: World, place: str) -> None:
+    await call_meeting(cluster, when="сегодня 15:00", place=place, link=VIDEO_INVITATION)
+    await wait(cluster, hours=6)
+    meeting = await cluster.app.database.read(lambda store: store.meetings.get(1))
+    await assembly.check_in(cluster, meeting)
+    await issue_minutes(cluster, meeting)
+    minutes = " ".join(await read_minutes(cluster, meeting))
+    assert (ru("minutes-doc-where") in minutes) is (place == PLACE)
+    assert "zoom" not in minutes
+    assert "482913" not in minutes
 
 
 async def test_where_asks_again_without_losing_what_was_typed(cluster: World) -> None:

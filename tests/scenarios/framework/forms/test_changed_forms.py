@@ -9,7 +9,8 @@ import pytest
 
 from bot.channels.web.urls import form_path
 from bot.features.announcements.callbacks import NewAnnouncement
-from bot.features.assembly.callbacks import NewMeeting
+from bot.features.assembly.callbacks import CallMeeting
+from bot.features.assembly.models import ASSEMBLY_ID
 from bot.framework.forms import engine, questions
 from bot.framework.forms.callbacks import ResumeForm, StepBack, SubmitForm
 from bot.framework.forms.engine import HIDDEN_KEY, REVIEW_STEP, Answers, Draft, Question
@@ -101,7 +102,7 @@ async def test_answer_to_a_lost_question_is_not_submitted(world: World, client: 
 
 
 async def stop_at_a_question_that_vanishes(world: World, client: Client) -> Draft:
-    await client.send(NewMeeting())
+    await client.send(CallMeeting(ASSEMBLY_ID))
     await as_organiser(world, edit_draft(lambda draft: replace(draft, step="vanished")))
     return await client.find_draft()
 
