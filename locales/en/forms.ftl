@@ -31,6 +31,7 @@ form-review = Is everything right?
 form-what-to-change = <b>What should change?</b>
 form-review-question = <b>{ $question }</b>
 form-correct-rest = Edit the rest
+form-share-number = Share my number
 review-card = What they will get
 review-answers = <b>Their answers:</b> { $answers }
 review-audience = <b>{ $name }</b> { $count ->

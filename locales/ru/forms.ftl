@@ -31,6 +31,7 @@ form-review = Всё верно?
 form-what-to-change = <b>Что изменить?</b>
 form-review-question = <b>{ $question }</b>
 form-correct-rest = Изменить другое
+form-share-number = Отправить мой номер
 review-card = Что они получат
 review-answers = <b>Кнопки ответа:</b> { $answers }
 review-audience = <b>{ $name }</b> { $count ->

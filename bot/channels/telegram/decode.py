@@ -342,8 +342,17 @@ def _message_event(message: Message) -> InboundEvent | None:
     if other_content.is_service_message(fields):
         return None
     kind, text = other_content.describe(fields)
-    phone = message.contact.phone_number if message.contact else ""
-    return OtherContent(kind, _replace_surrogates(text), phone, replied_to, author)
+    return OtherContent(kind, _replace_surrogates(text), _shared_phone(message), replied_to, author)
+
+
+def _shared_phone(message: Message) -> str:
+    """Return a contact's number. One's own is international, but some apps leave out its "+"."""
+    contact = message.contact
+    if contact is None:
+        return ""
+    if contact.user_id == message.chat.id:
+        return "+" + contact.phone_number.removeprefix("+")
+    return contact.phone_number
 
 
 def _rich_event(message: Message) -> TextMessage | FileMessage | None:

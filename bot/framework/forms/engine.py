@@ -243,6 +243,8 @@ class Question:
     """Replaces the message `question-<key>` in the same way."""
     choice_labels: Mapping[str, Text] = field(default_factory=dict, hash=False)
     """Replace the messages `<label_prefix>-<choice>` in the same way."""
+    asks_own_number: bool = False
+    """Whether it asks for the user's own telephone, which a chat can then share with one press."""
     is_always_submitted: bool = False
     """Whether its answer is submitted even if another answer has since made `when` false."""
 

@@ -44,7 +44,8 @@ def question_screen(
         paragraphs += question.notes(draft.answers)
         paragraphs.append(Closing(question.correction_hint))
     paragraphs.append(Closing(question.suggest(draft.answers).hint))
-    return screen(*paragraphs, buttons=_question_buttons(form, draft, question, refusal))
+    step = screen(*paragraphs, buttons=_question_buttons(form, draft, question, refusal))
+    return replace(step, asks_for_contact=question.asks_own_number)
 
 
 def prompt_block(request: Request, form: Form, draft: Draft, question: Question) -> Block:

@@ -25,6 +25,7 @@ from bot.framework.records.copies import reopen_address
 from bot.framework.request import Context, Request, Sender
 from bot.framework.screen import Marker, Screen, Text, screen
 from bot.lib.address import EMAIL, Address, telegram_address
+from bot.runtime.inbound import contact_keyboard
 from bot.runtime.inbound.events import (
     ButtonPress,
     EmailReceived,
@@ -243,6 +244,7 @@ class Dispatcher:
         unguarded_reply = self._build_reply(request, response, incoming.event)
         reply = self._double_tap_guard.adjust_reply(incoming, unguarded_reply, request.now)
         if not incoming.is_from_web:  # a page leaves the chat as it is
+            reply = contact_keyboard.adjust_reply(request, draft, response, reply)
             track_live_cards(request, incoming.event, reply)
         track_text_target(request, incoming, response)
         return reply

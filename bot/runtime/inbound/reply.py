@@ -65,6 +65,10 @@ class Reply:
     """Whether this is a side note that leaves the previous screen usable."""
     takes_text: bool = False
     """Whether the screen has a `TextInput`."""
+    contact_keyboard: tuple[tuple[str, ...], ...] | None = None
+    """Rows of labels for under the input field; the first shares a contact. () removes them."""
+    keyboard_removal: RenderedScreen | None = None
+    """A line to send before this message, which removes those rows."""
 
     @property
     def live_callback(self) -> str:

@@ -29,6 +29,9 @@ field-applicant_name = <b>Your name</b>
 question-applicant_position = <b>Your position</b>
 question-applicant_phone = <b>Which number should we call?</b>
 
+    Type it, preferably a work number, or press the button below. Other organisations will not see it.
+field-applicant_phone = <b>Which number should we call?</b>
+
     A work number is best. Other organisations will not see it.
 label-applicant_organisation = Organisation
 label-applicant_full_name = Full name

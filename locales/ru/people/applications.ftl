@@ -29,6 +29,9 @@ field-applicant_name = <b>Ваши фамилия, имя и отчество</b
 question-applicant_position = <b>Ваша должность</b>
 question-applicant_phone = <b>По какому телефону вам звонить?</b>
 
+    Напишите номер, лучше рабочий, или нажмите кнопку внизу. Другие организации его не увидят.
+field-applicant_phone = <b>По какому телефону вам звонить?</b>
+
     Лучше рабочий. Другие организации его не увидят.
 label-applicant_organisation = Название
 label-applicant_full_name = Полное название

@@ -211,7 +211,7 @@ APPLICATION_FORM = Form(
             suggest=_suggest_head,
         ),
         questions.optional_text(POSITION, name_parser(MAX_POSITION_CHARS)),
-        phone_question(PHONE),
+        replace(phone_question(PHONE), asks_own_number=True),
     ),
 )
 

@@ -166,8 +166,7 @@ async def test_revisited_answer_can_be_left_unchanged(world: World) -> None:
         APPLICANT, ru("cluster-role-supplier"), "Анна Демидова", "+7 383 000-00-02"
     )
     assert "+7 383 000-00-02" in await world.presses(APPLICANT, ru("label-applicant_phone"))
-    assert world.labels(APPLICANT)[-1] == ru("form-back")
-    assert ru("form-cancel") not in world.labels(APPLICANT)
+    assert world.input_keyboard(APPLICANT) == [[ru("form-share-number")], [ru("form-back")]]
     assert review.endswith(await world.says(APPLICANT, ru("form-back")))
 
 
