@@ -28,12 +28,15 @@ MARK_LABELS = {
     Mark.LATE: Text("action-stage-overdue"),
     Mark.REPORTED: Text("action-stage-reported"),
     Mark.DONE: Text("action-stage-done"),
+    Mark.DATE_ONLY: Text.of("as-is", text=""),
 }
 
 
 def mark_on_paper(milestone: ActionItem, today: date) -> Mark:
     """Return the mark for a paper of the staff. It says what is late, and not what is in hand."""
     stage = stage_on_paper(milestone, today)
+    if stage is None:
+        return Mark.DATE_ONLY
     if stage is Stage.SOON:
         return Mark.AHEAD
     return _MARKS[stage]

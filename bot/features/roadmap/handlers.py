@@ -504,7 +504,8 @@ def export_roadmap(context: Context, language: Language) -> spreadsheet_writer.T
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
     rows = []
     for item in context.store.action_items.list_milestones():
-        stage = translate(STAGE_LABELS[stage_on_paper(item, context.today)])
+        stated = stage_on_paper(item, context.today)
+        stage = translate(STAGE_LABELS[stated]) if stated else ""
         assignee = translate(views.assignee_text(item))
         phase = translate(Text.of("as-is", text=views.phase_text(item)))
         rows.append((item.text, item.due, stage, assignee, phase, item.done_on))

@@ -16,11 +16,14 @@ from bot.framework.request import Request
 StageFinder = Callable[[ActionItem], Stage]
 
 
-def stage_on_paper(item: ActionItem, today: date) -> Stage:
-    """Return the stage for a paper of the staff, which never calls an observer late."""
+def stage_on_paper(item: ActionItem, today: date) -> Stage | None:
+    """Return the stage for a paper of the staff; None if the paper shows the date alone.
+
+    That is so for an observer's past-due item, which is neither called late nor still planned.
+    """
     stage = item.stage(today)
     if stage is Stage.OVERDUE and item.is_for_observer:
-        return Stage.PLANNED
+        return None
     return stage
 
 

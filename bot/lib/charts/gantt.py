@@ -70,6 +70,8 @@ class Mark(StrEnum):
     UNDER_WAY = "under_way"
     AHEAD = "ahead"
     LATE = "late"
+    DATE_ONLY = "date_only"
+    """No state is claimed, so it has no words and no place in the legend."""
 
 
 @dataclass(frozen=True)
@@ -91,6 +93,7 @@ _LOOKS = {
     Mark.UNDER_WAY: _Look("diamond", _BLUE, _BLUE, "#bcd3e8"),
     Mark.AHEAD: _Look("diamond", WHITE, GREY, "#d3dbd7"),
     Mark.LATE: _Look("square", _AMBER, _AMBER, "#f3dca6"),
+    Mark.DATE_ONLY: _Look("square", WHITE, GREY, "#d3dbd7"),
 }
 
 
@@ -322,7 +325,7 @@ class _Layout:
         x = _MARGIN
         states = {row.mark: row.state for row in self.chart.rows}
         for mark in Mark:
-            if mark in states:
+            if states.get(mark):
                 drawing.add(_marker(mark, Point(x + _MARGIN, y)))
                 drawing.add(Label(states[mark], x + _LEGEND_INDENT, y, SMALL, GREY))
                 x += _LEGEND_INDENT + SMALL.measure(states[mark]) + _LEGEND_GAP

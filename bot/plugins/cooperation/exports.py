@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 
 from bot.features.people.models import Organisation
-from bot.features.roadmap.lateness import StageFinder
-from bot.features.roadmap.models import ActionItem
+from bot.features.roadmap.models import ActionItem, Stage
 from bot.features.roadmap.views import assignee_on_paper
 from bot.framework.i18n import Language
 from bot.framework.letterhead import cluster_letterhead
@@ -129,12 +128,15 @@ def links_table(context: Context, language: Language) -> Table:
 
 
 def passport_files(
-    context: Context, projects: Sequence[Project], language: Language, find_stage: StageFinder
+    context: Context,
+    projects: Sequence[Project],
+    language: Language,
+    find_stage: Callable[[ActionItem], Stage | None],
 ) -> list[LazyFile]:
     """Read the projects now and return their passports, named by id, to render later.
 
     Args:
-        find_stage: Gives the stage of a milestone as the reader may see it.
+        find_stage: Gives the stage of a milestone as the reader may see it, or None to omit it.
     """
     translate = context.app.renderer.translator.for_language(language)
     today = context.today
@@ -209,17 +211,20 @@ def _text_sections(project: Project, translate: Translate) -> list[Block]:
 
 
 def _milestone_section(
-    milestones: Sequence[ActionItem], find_stage: StageFinder, translate: Translate
+    milestones: Sequence[ActionItem],
+    find_stage: Callable[[ActionItem], Stage | None],
+    translate: Translate,
 ) -> list[Block]:
     if not milestones:
         return []
     rows: list[Row] = []
     for milestone in milestones:
+        stage = find_stage(milestone)
         values = (
             milestone.text,
             assignee_on_paper(milestone),
             TableDate(milestone.due),
-            Text.of("action-on-paper", stage=str(find_stage(milestone))),
+            Text.of("action-on-paper", stage=str(stage)) if stage else "",
         )
         rows.append(tuple(translate("as-is", text=value) for value in values))
     columns = (

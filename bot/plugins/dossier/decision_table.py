@@ -124,6 +124,8 @@ def _words_cell(meeting: ReportedMeeting, reported: ReportedDecision, translate:
         for section in meeting.minutes.content.sections:
             if section.item.id == decision.agenda_item_id:
                 notes.append(translate("proceedings-item", title=section.item.title))
+    if force := meeting.find_earlier_force(decision):
+        notes.append(translate("proceedings-earlier-force", force=str(force)))
     if minuted := _list_minuted_dissents(meeting, reported):
         notes.append(translate("proceedings-dissents-minuted", count=len(minuted)))
     elif reported.has_dissent:

@@ -14,7 +14,7 @@ from functools import cached_property
 
 from bot.features.assembly.counting.models import VoteTotals
 from bot.features.assembly.counting.rules import count_totals
-from bot.features.assembly.models import Decision, Outcome
+from bot.features.assembly.models import Decision, LegalForce, Outcome
 from bot.features.minutes.files import IssuedMinutes
 from bot.features.minutes.models import FORMAT
 from bot.framework.request import Context
@@ -51,6 +51,17 @@ class ReportedMeeting:
     """None for an absentee vote that has final decisions, while its minutes await a signature."""
     decisions: Sequence[ReportedDecision]
     """In the order of its minutes."""
+    present_force: LegalForce = LegalForce.ADVISORY
+    """The legal force that the body's rules now give to its decisions."""
+
+    def find_earlier_force(self, decision: Decision) -> LegalForce | None:
+        """Return the force with which a decision was taken, if the rules have changed since."""
+        force = self.present_force
+        if decision.ballot:
+            force = decision.ballot.terms.legal_force
+        elif self.minutes:
+            force = self.minutes.content.legal_force
+        return None if force is self.present_force else force
 
     @property
     def lacked_quorum(self) -> bool:
@@ -103,6 +114,7 @@ def load_proceedings(
         valid_minutes: All that `list_valid_minutes` returns, of any period.
     """
     decisions_by_meeting = _load_decisions(context, all_decisions, period.last)
+    forces = {body.id: body.terms.legal_force for body in context.store.bodies.list_all()}
     meetings = {}
     for issued in valid_minutes:
         meetings[issued.edition.meeting_id] = ReportedMeeting(
@@ -112,6 +124,7 @@ def load_proceedings(
             is_remote=issued.content.is_remote,
             minutes=issued,
             decisions=decisions_by_meeting.get(issued.edition.meeting_id, ()),
+            present_force=forces[issued.edition.body_id],
         )
     for meeting_id, decisions in decisions_by_meeting.items():
         if meeting_id not in meetings:
@@ -123,6 +136,7 @@ def load_proceedings(
                 is_remote=True,  # nothing else is final without a signature
                 minutes=None,
                 decisions=decisions,
+                present_force=forces[first.body_id],
             )
 
     unsigned_count = 0

@@ -13,7 +13,7 @@ from bot.features.roadmap.models import ActionItem, Stage
 
 @dataclass(frozen=True, kw_only=True)
 class Progress:
-    """The four counts add up to `total`."""
+    """The four counts add up to `total`, less the past-due milestones of observers."""
 
     total: int
     done_count: int

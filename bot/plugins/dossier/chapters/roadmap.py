@@ -47,7 +47,9 @@ def _lead(contents: Contents) -> str:
     }
     parts = [translate(key, count=count) for key, count in counts.items() if count]
 
-    if len(parts) > 1:
+    if not parts:
+        lead = translate("dossier-roadmap-count", total=progress.total)
+    elif progress.total not in counts.values():
         lead = translate("dossier-roadmap-lead", total=progress.total, parts=", ".join(parts))
     else:
         mark = gantt.mark_on_paper(contents.milestones[0], contents.today)

@@ -25,7 +25,7 @@ from bot.sandbox.demo.cluster import ORGANISERS
 from tests.plugins.dossier.steps import download_dossier
 from tests.support.demo import open_demo
 from tests.support.labels import ru
-from tests.support.samples.minutes import take_notes
+from tests.support.samples.minutes import take_notes, vote_by_hands
 from tests.support.steps import absentee, assembly, minutes, voting
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import participant
@@ -214,3 +214,16 @@ async def test_the_english_counts_agree_with_their_numbers(world: World, count: 
     translate = world.app.context.renderer.translator.for_language(Language.EN)
 
     assert words in describe_counts(Proceedings([meeting] * count, 0), translate)
+
+
+async def test_decision_keeps_the_legal_force_under_which_it_was_taken(cluster: World) -> None:
+    meeting = await begin_meeting(cluster, 1, 2, 3)
+    await vote_by_hands(cluster, meeting, "Утвердить план", "+++")
+    await minutes.issue_minutes(cluster, meeting)
+    await minutes.sign_minutes(cluster, meeting, FIRST)
+    note = ru("proceedings-earlier-force", force="advisory")
+    assert note not in (await download_dossier(cluster)).text
+
+    await cluster.execute("UPDATE bodies SET legal_force = 'statutory'")
+
+    assert note in (await download_dossier(cluster)).text

@@ -254,7 +254,10 @@ async def test_dossier_does_not_call_an_observer_late(cluster: World) -> None:
         " WHERE id IN (SELECT organisation_id FROM action_items)"
     )
 
-    assert ru("action-stage-overdue") not in (await download_dossier(cluster)).text
+    text = (await download_dossier(cluster)).text
+    assert "05.02.2026" in text
+    assert ru("action-stage-overdue") not in text
+    assert not re.search(rf"05\.02\.2026\s*{ru('gantt-ahead')}|оно в плане", text)
 
 
 async def test_one_press_saves_the_archive_on_the_website(cluster: World) -> None:

@@ -59,6 +59,10 @@ dossier-as-of = as of { $day }
 
 dossier-roadmap = Road map
 dossier-roadmap-lead = The road map has { $total } milestones: { $parts }.
+dossier-roadmap-count = The road map has { $total } { $total ->
+        [one] milestone
+       *[other] milestones
+    }.
 dossier-roadmap-done = { $count } done
 dossier-roadmap-reported = { $count } reported as done
 dossier-roadmap-ahead = { $count } planned

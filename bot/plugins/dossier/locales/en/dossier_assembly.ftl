@@ -93,6 +93,11 @@ proceedings-no-decisions = No decision was adopted.
 proceedings-no-voted-decisions = No decision was adopted by a vote. The minutes record the outcome of the discussion.
 proceedings-repealed = Repealed ({ $source }).
 proceedings-item = Agenda item: { $title }.
+proceedings-earlier-force = Taken under earlier rules: { $force ->
+       *[advisory] it is advisory
+        [founding_preparatory] it prepares the founding of an organisation without replacing its founders’ own decision
+        [statutory] the body acted under a charter
+    }.
 proceedings-dissents-minuted = { $count ->
         [1] A dissent is recorded in the minutes.
        *[other] Dissents are recorded in the minutes.

@@ -60,6 +60,7 @@ dossier-as-of = по состоянию на { $day }
 
 dossier-roadmap = Дорожная карта
 dossier-roadmap-lead = Мероприятий в дорожной карте — { $total }: { $parts }.
+dossier-roadmap-count = Мероприятий в дорожной карте — { $total }.
 dossier-roadmap-done = выполненных — { $count }
 dossier-roadmap-reported = с представленным отчётом — { $count }
 dossier-roadmap-ahead = в плане — { $count }

@@ -82,6 +82,11 @@ proceedings-no-decisions = Решения не приняты.
 proceedings-no-voted-decisions = Решений, принятых голосованием, нет. Итоги обсуждения записаны в протоколе.
 proceedings-repealed = Отменено ({ $source }).
 proceedings-item = Вопрос: { $title }.
+proceedings-earlier-force = Принято по прежним правилам: { $force ->
+       *[advisory] носит рекомендательный характер
+        [founding_preparatory] готовит учреждение организации, не заменяя решения её учредителей
+        [statutory] орган действовал по уставу
+    }.
 proceedings-dissents-minuted = { $count ->
         [1] В протокол внесено особое мнение.
        *[other] В протокол внесены особые мнения.
