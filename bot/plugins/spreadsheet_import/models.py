@@ -143,6 +143,8 @@ class OtherColumn:
     title: str
     has_people: bool = False
     """Whether it is a second column of people's names."""
+    stated_units: Sequence[str] = field(default_factory=list)
+    """The units that the sheet states outside the heading, which may be those of its numbers."""
 
 
 @dataclass(frozen=True)

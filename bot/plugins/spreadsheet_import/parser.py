@@ -32,6 +32,7 @@ from bot.plugins.spreadsheet_import.models import (
     ParsedList,
 )
 from bot.plugins.spreadsheet_import.own_columns.headings import ColumnFinder
+from bot.plugins.spreadsheet_import.own_columns.stated_units import add_stated_units
 from bot.plugins.spreadsheet_import.reading.sheets import ExcludedCell, Row, UnreadableReason
 from bot.plugins.spreadsheet_import.repairs import is_placeholder, split_inn_and_kpp
 from bot.plugins.spreadsheet_import.vocabulary import DITTO_MARKS, DITTO_WORDS, TOTAL_LABELS
@@ -80,6 +81,8 @@ def parse_sheets(
 
     body, skipped = _split_rows(rows, header, keys, layout)
     others = other_columns.list_other_columns(header, body, keys, layout, own_numbers)
+    skipped_numbers = {number for number, _cells in skipped}
+    others = add_stated_units(others, list(sheets)[sheet - 1], rows[:MAX_ROWS], skipped_numbers)
     # Values for participants that the register has need only their numbers.
     is_keyed_by_number = bool(others) and not {"inn", "ogrn"}.isdisjoint(keys.values())
 

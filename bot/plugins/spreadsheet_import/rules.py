@@ -120,6 +120,12 @@ class OrganisationPlan:
         new = vars(self.organisation.details)
         return [key for key in ORGANISATION_COLUMNS if old[key] != new[key]]
 
+    def list_further_voters(self) -> list[str]:
+        """Name the new people who may vote for it, although somebody else does already."""
+        voters = [person for person in self.people if person.role is not ListingRole.CONTACT]
+        voters.sort(key=lambda person: (not person.listing, person.role is not ListingRole.MAIN))
+        return [each.details.name or each.address for each in voters[1:] if not each.listing]
+
     @property
     def is_completed(self) -> bool:
         """Whether it exists already, and gains a field, a person or a person's field."""

@@ -192,7 +192,7 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     if pending.file or split_table(join_messages(pending.messages)):  # plain lines have no columns
         meanings, samples = _describe_layout(parsed, column_views.describe_sources(plan.columns))
         blocks.append(meanings)
-    blocks.append(_drop_zeros(figures))
+    blocks += [_drop_zeros(figures), *_describe_new_votes(plan)]
     if warnings := _list_warnings(plan):
         blocks.append(Callout("warning", Text("import-warnings"), text=lines(*warnings)))
     if callout := column_views.new_columns_callout(plan.columns, import_without):
@@ -275,6 +275,32 @@ def _new_organisations_figure(plan: Plan) -> Figure:
 
 def _drop_zeros(figures: Sequence[Figure]) -> Figures:
     return Figures([figure for figure in figures if figure.number])
+
+
+def _describe_new_votes(plan: Plan) -> list[Text]:
+    """Name the authorities and the further people who would get a vote (product rule 10)."""
+    authorities = []
+    without_role_count = 0
+    for planned in plan.new:
+        role = planned.organisation.details.cluster_role
+        has_status = any("status" in row.values for row in planned.rows)
+        if planned.organisation.votes and role == "authority":
+            authorities.append(planned.organisation.name)
+        elif planned.organisation.votes and not (role or has_status):
+            without_role_count += 1
+    further = [name for planned in plan.organisations for name in planned.list_further_voters()]
+
+    notes = []
+    if authorities:
+        names = "; ".join(authorities)
+        notes.append(Text.of("import-authorities-vote", count=len(authorities), names=names))
+    if without_role_count:
+        notes.append(Text.of("import-vote-without-role", count=without_role_count))
+    if further:
+        notes.append(
+            Text.of("import-further-voters", count=len(further), names=_join_first(further))
+        )
+    return notes
 
 
 def _list_warnings(plan: Plan) -> list[Text]:

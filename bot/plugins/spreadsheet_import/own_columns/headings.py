@@ -32,16 +32,16 @@ _MARKED = re.compile(
 )
 """A heading to which the export has added that it is one of staff's own."""
 
-_MULTIPLIERS = "|".join(MULTIPLIER_PATTERNS.values())
-_CURRENCIES = "|".join(UNIT_PATTERNS[name] for name in ("rouble", "dollar", "euro", "pound"))
+MULTIPLIERS = "|".join(MULTIPLIER_PATTERNS.values())
+CURRENCIES = "|".join(UNIT_PATTERNS[name] for name in ("rouble", "dollar", "euro", "pound"))
 _UNIT_START = re.compile(
     rf"[$€£₽%]|(?!{words.NOT_A_UNIT})"
-    rf"(?:{_MULTIPLIERS}|{'|'.join(UNIT_PATTERNS.values())}|{words.MEASURES})(?![\w-])",
+    rf"(?:{MULTIPLIERS}|{'|'.join(UNIT_PATTERNS.values())}|{words.MEASURES})(?![\w-])",
     re.IGNORECASE,
 )
 _PLAIN_UNIT_START = re.compile(
     rf"[$€£₽%]|(?!{words.NOT_A_UNIT})"
-    rf"(?:{_MULTIPLIERS}|{_CURRENCIES}|{words.ABBREVIATED_UNITS})(?![\w-])",
+    rf"(?:{MULTIPLIERS}|{CURRENCIES}|{words.ABBREVIATED_UNITS})(?![\w-])",
     re.IGNORECASE,
 )
 """A unit that needs no comma or bracket before it. "Number of employees" has none."""

@@ -38,6 +38,11 @@ class Fit(Enum):
     """The column is by year, and the heading names none."""
     HAS_YEAR = auto()
     """The heading names a year, and the column is not by year."""
+    STATED_UNIT = auto()
+    """The heading has no unit, and the sheet states another than the column's somewhere else.
+
+    Such an offer only asks which of them is meant. The answer adds the offer with the values.
+    """
 
 
 @dataclass(frozen=True)
@@ -69,6 +74,8 @@ class Offer:
     """The answer in force; None while staff have to give one."""
     column: RegisterColumn | None
     """The column that gets the values; None if they are left out. A new one has a negative id."""
+    is_converted: bool = False
+    """Whether the numbers are converted from `unit` to that of the column."""
 
     @property
     def is_new(self) -> bool:

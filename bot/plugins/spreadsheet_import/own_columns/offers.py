@@ -19,6 +19,7 @@ from bot.plugins.spreadsheet_import.own_columns.headings import (
     shorten_name,
 )
 from bot.plugins.spreadsheet_import.own_columns.models import Answer, Fit, Offer, Source
+from bot.plugins.spreadsheet_import.own_columns.stated_units import find_differing
 from bot.plugins.spreadsheet_import.rules import to_digest
 
 
@@ -30,6 +31,7 @@ class _Group:
     sources: list[Source]
     cells: list[OtherCell]
     has_people: bool
+    stated_units: list[str]
 
 
 def list_offers(
@@ -48,6 +50,13 @@ def list_offers(
     offers = []
     for group in _group_columns(parsed, ColumnFinder(columns), this_year):
         digest = to_digest(repr([(source.number, source.title) for source in group.sources]))
+        unit_answer = None
+        if question := _ask_about_stated_unit(group, digest, answers):
+            offers.append(question)
+            unit_answer = question.answer
+            if unit_answer in {None, Answer.LEAVE_OUT}:
+                continue
+            group.match = _with_answered_unit(group.match, question)
         new_column = _describe_new_column(group, taken)
         taken.append(new_column)  # even if it is left out: an answer renames no other column
         options = _list_options(group, new_column, this_year)
@@ -78,9 +87,41 @@ def list_offers(
                 options=options,
                 answer=answer,
                 column=column,
+                is_converted=Answer.CONVERT in {answer, unit_answer},
             )
         )
     return offers
+
+
+def _ask_about_stated_unit(group: _Group, digest: int, answers: Mapping[str, int]) -> Offer | None:
+    """Return the question about a unit that the sheet states elsewhere, if the column's differs."""
+    column = group.match.column
+    if column is None or group.match.heading.unit:
+        return None
+    unit = find_differing(group.stated_units, column.unit)
+    if unit is None:
+        return None
+    options: list[int] = [Answer.FILL, Answer.LEAVE_OUT]
+    if find_conversion_factor(unit, column.unit):
+        options.insert(0, Answer.CONVERT)
+    digest = to_digest(f"{digest} {unit}")
+    answer = answers.get(str(digest))
+    return Offer(
+        digest=digest,
+        sources=group.sources,
+        fit=Fit.STATED_UNIT,
+        namesake=column,
+        unit=unit,
+        options=options,
+        answer=answer if answer in options else None,
+        column=None,
+    )
+
+
+def _with_answered_unit(match: Match, question: Offer) -> Match:
+    if question.answer != Answer.CONVERT:
+        return match
+    return replace(match, heading=replace(match.heading, unit=question.unit))
 
 
 def _group_columns(parsed: ParsedList, finder: ColumnFinder, this_year: int) -> list[_Group]:
@@ -110,10 +151,13 @@ def _add_to_group(
         if _are_years_of_one_column(group.match, match):
             group.sources.append(source)
             group.cells += own_cells
+            group.stated_units += column.stated_units
             if group.match.heading.unit is None:
                 group.match = match
             return
-    groups.append(_Group(match, [source], list(own_cells), column.has_people))
+    groups.append(
+        _Group(match, [source], list(own_cells), column.has_people, list(column.stated_units))
+    )
 
 
 def _are_years_of_one_column(one: Match, other: Match) -> bool:

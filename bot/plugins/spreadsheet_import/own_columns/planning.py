@@ -17,7 +17,6 @@ from bot.plugins.spreadsheet_import.own_columns import cells
 from bot.plugins.spreadsheet_import.own_columns.cells import UnreadableCellError
 from bot.plugins.spreadsheet_import.own_columns.models import (
     READING_ANSWERS,
-    Answer,
     ColumnsPlan,
     Offer,
     ReadingQuestion,
@@ -158,7 +157,7 @@ class _Planner:
                 return value
         column = found.column
         factor = None
-        if found.offer.answer == Answer.CONVERT:
+        if found.offer.is_converted:
             factor = find_conversion_factor(found.offer.unit, column.unit)
             column = replace(column, unit=found.offer.unit)
         try:
@@ -185,7 +184,7 @@ class _Planner:
 
     def _leave_out(self, key: CellKey, found: _Found, text: str, problem: str) -> None:
         unit = found.column.unit
-        if found.offer.answer == Answer.CONVERT:
+        if found.offer.is_converted:
             unit = found.offer.unit
         values = {
             "title": found.source.title,

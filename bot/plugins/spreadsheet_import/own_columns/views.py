@@ -141,6 +141,10 @@ def _offer_row(import_id: int, plan: ColumnsPlan, offer: Offer) -> Row:
         details += [_describe_target(offer, offer.column), _describe_changes(changes)]
     elif offer.answer is None and offer.namesake:
         details.append(_describe_question(offer, offer.namesake))
+    elif offer.answer == Answer.CONVERT:
+        details.append(Text.of("import-column-in-stated-unit", unit=offer.unit))
+    elif offer.answer == Answer.FILL:
+        details.append(Text("import-column-in-own-unit"))
     else:
         details.append(Text("import-column-left-out"))
 
@@ -161,6 +165,8 @@ def _answer_label(offer: Offer, option: int) -> Text:
         return Text("import-column-as-it-was")
     if option == Answer.FILL and offer.fit is Fit.HAS_YEAR:
         return Text("import-column-fill-named")
+    if option == Answer.FILL and offer.fit is Fit.STATED_UNIT:
+        return Text("import-column-fill-as-is")
     if option in _ANSWER_LABELS:
         return _ANSWER_LABELS[option]
     return Text.of("import-column-for-year", year=str(option))
@@ -169,6 +175,8 @@ def _answer_label(offer: Offer, option: int) -> Text:
 def _describe_question(offer: Offer, namesake: RegisterColumn) -> Text:
     if offer.fit is Fit.LACKS_YEAR:
         return Text.of("import-column-which-year", name=namesake.name)
+    if offer.fit is Fit.STATED_UNIT:
+        return Text.of("import-column-stated-unit", label=column_label(namesake), unit=offer.unit)
     return Text.of("import-column-other-unit", label=column_label(namesake), unit=offer.unit)
 
 
@@ -181,7 +189,7 @@ def _describe_target(offer: Offer, column: RegisterColumn) -> Text:
         )
     if offer.is_new:
         return Text.of(_NEW_COLUMN_TEXT_KEYS[column.kind], label=label)
-    if offer.answer == Answer.CONVERT:
+    if offer.is_converted:
         return Text.of("import-column-converted", label=label)
     return Text.of("import-column-filled", label=label)
 

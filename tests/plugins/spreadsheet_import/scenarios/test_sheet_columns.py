@@ -13,6 +13,7 @@ import pytest
 from bot.features.people.exports import participants_table
 from bot.features.people.models import OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations.services import add_organisation
+from bot.features.people.sheet_labels import HEADING_TEXT_KEYS
 from bot.framework.i18n import Language
 from bot.framework.request import Request
 from bot.lib.reports.spreadsheet_writer import render_csv, render_xlsx
@@ -39,7 +40,7 @@ from tests.plugins.spreadsheet_import.steps import (
     paste_list,
     upload_spreadsheet,
 )
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.steps.emails import email_text, link_email, open_email_world
 from tests.support.steps.files import last_file, read_xlsx
 from tests.support.steps.people import as_organiser, register_organisers
@@ -134,6 +135,50 @@ async def test_a_known_column_is_filled_and_an_empty_cell_clears_nothing(
     assert "было 10, станет 11,5" in preview
     await cluster.presses(ORGANISER, ru("import-confirm"))
     assert await list_values(cluster) == ["11.5", "20"]
+
+
+@pytest.mark.parametrize(
+    ("text", "answers", "values"),
+    [
+        (
+            "Все суммы в тысячах рублей;\nНазвание;Выручка 2025\nЛад;1500",
+            ["convert"],
+            ["1.5", "20"],
+        ),
+        ("Название;Выручка 2025\n;тыс. руб.\nЛад;1500", ["convert"], ["1.5", "20"]),
+        ("Название;Выручка 2025;Ед. изм.\nЛад;1500;тыс. руб.", ["convert"], ["1.5", "20"]),
+        ("Название;Выручка 2025\nЛад;1500\n* RUB thousand;", ["convert"], ["1.5", "20"]),
+        ("Взносы в долларах;\nНазвание;Выручка 2025\nЛад;15", ["fill-as-is"], ["15", "20"]),
+        ("В тыс. руб.;\nНазвание;Выручка\nЛад;1500", ["convert", "for-year"], ["10", "1.5", "20"]),
+        ("Суммы в млн руб.;\nНазвание;Выручка 2025\nЛад;15", [], ["15", "20"]),
+    ],
+)
+async def test_another_unit_outside_the_heading_is_asked_about(
+    cluster: World, text: str, answers: list[str], values: list[str]
+) -> None:
+    await import_list(cluster, FIRST_LIST)
+    preview = await paste_list(cluster, text)
+    assert has_text(preview, "import-column-questions", count=1) == bool(answers)
+
+    labels = [ru(f"import-column-{answer}", year="2026") for answer in answers]
+    await cluster.presses(ORGANISER, *labels, ru("import-confirm"))
+    assert [value for value in await list_values(cluster) if value != "тыс. руб."] == values
+
+
+async def test_preview_says_who_would_get_a_vote_unasked(cluster: World) -> None:
+    rows = [
+        ("Название", ru(HEADING_TEXT_KEYS["cluster_role"]), "Статус", "ФИО"),
+        ("Минпромторг", ru("cluster-role-authority"), "голосует", "Степной Эдуард"),
+        ("Минздрав", ru("cluster-role-authority"), "", ""),
+        ("ООО «Лад»", "", "", "Иванова Анна"),
+        ("ООО «Лад»", "", "", "Петров Пётр"),
+    ]
+    await paste_list(cluster, "\n".join(map(";".join, rows)))
+
+    shown = cluster.unfolded(ORGANISER)
+    assert has_text(shown, "import-authorities-vote", count=1, names="Минпромторг")
+    assert has_text(shown, "import-vote-without-role", count=1)
+    assert has_text(shown, "import-further-voters", count=1, names="Петров Пётр")
 
 
 @pytest.mark.parametrize(

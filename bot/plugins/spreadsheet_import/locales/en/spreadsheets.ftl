@@ -40,6 +40,15 @@ import-count-completed = Cards completed
 import-count-unchanged = Unchanged
 import-count-skipped = Rows left out
 import-warnings = What to check
+import-authorities-vote = ⚠️ <b>{ $count ->
+        [1] A public authority gets
+       *[other] Public authorities get
+    } a vote,</b> as the list says: { $names }.
+import-vote-without-role = <b>With a vote, although neither a role nor a status is given: { $count }.</b> If one is a public authority that should not vote, make it an observer on its card after the import.
+import-further-voters = <b>Besides the main representatives, { $count } more { $count ->
+        [one] person
+       *[other] people
+    } can vote:</b> { $names }. After the import, a person’s role can be changed on their card.
 import-layout = How the list was read
 import-unread = { $count } { $count ->
         [one] value
@@ -203,6 +212,10 @@ import-column-filled = It fills your column { $label }.
 import-column-converted = It is converted, and fills your column { $label }.
 import-column-left-out = This column is left out.
 import-column-other-unit = You already have the column “{ $label }”, but this one has another unit, “{ $unit }”. What should be done with it?
+import-column-stated-unit = Your column is “{ $label }”, but the list says “{ $unit }”. Does that apply to these numbers? If not, import them as they are.
+import-column-in-stated-unit = The unit of these numbers is “{ $unit }”.
+import-column-in-own-unit = These numbers have the unit of your column.
+import-column-fill-as-is = Import as they are
 import-column-which-year = Your column “{ $name }” is by year. Which year are these values for? For an earlier one, add it to the heading and send the list again.
 import-column-no-changes = It has no new values.
 import-column-added = { $count } { $count ->

@@ -40,6 +40,16 @@ import-count-completed = Дополнено карточек
 import-count-unchanged = Без изменений
 import-count-skipped = Пропущено строк
 import-warnings = На что обратить внимание
+import-authorities-vote = ⚠️ <b>{ $count ->
+        [1] Орган власти получит
+       *[other] Органы власти получат
+    } право голоса,</b> как указано в списке: { $names }.
+import-vote-without-role = <b>С правом голоса, хотя ни роль, ни статус не указаны: { $count }.</b> Если здесь есть орган власти, который не должен голосовать, после загрузки сделайте его наблюдателем в его карточке.
+import-further-voters = <b>Кроме основных представителей, голосовать { $count ->
+        [one] сможет ещё { $count } человек
+        [few] смогут ещё { $count } человека
+       *[other] смогут ещё { $count } человек
+    }:</b> { $names }. Роль можно сменить после загрузки в карточке человека.
 import-layout = Как прочитан список
 import-unread = Не удалось прочитать { $count } { $count ->
         [one] значение
@@ -208,6 +218,10 @@ import-column-filled = Заполнит ваш столбец { $label }.
 import-column-converted = После пересчёта заполнит ваш столбец { $label }.
 import-column-left-out = Этот столбец не загрузится.
 import-column-other-unit = У вас уже есть столбец «{ $label }», а здесь другая единица измерения — «{ $unit }». Как поступить?
+import-column-stated-unit = Ваш столбец — «{ $label }», а в списке сказано «{ $unit }». Это относится к этим числам? Если нет, загрузите их как есть.
+import-column-in-stated-unit = Единица этих чисел — «{ $unit }».
+import-column-in-own-unit = Единица этих чисел та же, что в вашем столбце.
+import-column-fill-as-is = Загрузить как есть
 import-column-which-year = Ваш столбец «{ $name }» ведётся по годам. За какой год эти значения? Если за более ранний, допишите его в заголовок и пришлите список ещё раз.
 import-column-no-changes = Новых значений нет.
 import-column-added = { $count ->
