@@ -80,13 +80,13 @@ def rehearse(request: Request, route: FormRoute, draft: Draft, choose: CardChoos
         with rolled_back(collecting):
             reply = run_with_jobs(collecting, preview, lambda: route.submit(collecting, submission))
             screens = choose(Rehearsal(collecting, reply, notifications))
-            cards = [_render_card(collecting, screen) for screen in screens]
+            cards = [render_card(collecting, screen) for screen in screens]
     except (Refusal, engine.QuestionNeededError):
         return []
     return cards
 
 
-def _render_card(request: Request, screen: Screen) -> Card:
+def render_card(request: Request, screen: Screen) -> Card:
     rendered = request.render_for_chat(screen, request.language, Viewport(is_notice=True))
     answers = []
     for button in chain.from_iterable(rendered.buttons):

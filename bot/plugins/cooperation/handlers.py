@@ -68,6 +68,7 @@ from bot.plugins.cooperation import (
     forms,
     map_by_roles,
     policies,
+    reviews,
     rules,
     services,
     views,
@@ -356,7 +357,9 @@ def show_link(request: Request, link: Link) -> Screen:
     )
 
 
-@routes.form(callbacks.NewLink, forms.LINK_FORM, refresh=show_cooperation)
+@routes.form(
+    callbacks.NewLink, forms.LINK_FORM, refresh=show_cooperation, preview=reviews.review_link
+)
 def submit_link(request: Request, answers: Answers) -> Screen:
     link = forms.link_from_answers(answers)
     services.answer_survey(request, link)
@@ -501,7 +504,13 @@ def hide_priority(request: Request) -> Answers:
     return {HIDDEN_KEY: forms.PRIORITY}
 
 
-@routes.form(callbacks.NewProject, forms.PROJECT_FORM, refresh=show_projects, initial=hide_priority)
+@routes.form(
+    callbacks.NewProject,
+    forms.PROJECT_FORM,
+    refresh=show_projects,
+    initial=hide_priority,
+    preview=reviews.review_project,
+)
 def submit_project(request: Request, answers: Answers) -> Screen:
     return created(request, PROJECT, services.add_project(request, answers))
 

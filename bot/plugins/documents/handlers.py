@@ -12,13 +12,12 @@ from bot.features.assembly.callbacks import ShowBallot
 from bot.features.assembly.models import Ballot
 from bot.features.ballots.callbacks import ShowBallotSubject
 from bot.features.home.views import menu_button
-from bot.features.people.reachability import count_reached
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import until_day
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import BallotSubject, Feature, MenuSection, merge_features
 from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft
-from bot.framework.forms.questions import YES, list_participants, yes_or_no
+from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.menu import list_tabs
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
@@ -57,7 +56,7 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.refusal import Refusal, refuse_if_cancelled
-from bot.plugins.documents import callbacks, forms, policies, services, uploads, views
+from bot.plugins.documents import callbacks, form_reviews, forms, policies, services, uploads, views
 from bot.plugins.documents.models import (
     Document,
     DocumentVersion,
@@ -303,7 +302,11 @@ def _next_steps(request: Request, version: DocumentVersion) -> list[Button]:
 
 
 @routes.form(
-    callbacks.NewDocument, forms.DOCUMENT_FORM, permission=Permission.MANAGE, refresh=show_documents
+    callbacks.NewDocument,
+    forms.DOCUMENT_FORM,
+    permission=Permission.MANAGE,
+    refresh=show_documents,
+    preview=form_reviews.review_document,
 )
 def submit_document(request: Request, answers: Answers) -> Screen:
     drafter_id = forms.read_drafter_id(answers)
@@ -379,19 +382,6 @@ def prepare_upload(request: Request, document: Document) -> Answers:
     return {HIDDEN_KEY: forms.SEND}
 
 
-def describe_upload(request: Request, document: Document, answers: Answers) -> Text:
-    if answers.get(forms.SEND) == YES:
-        return _describe_publishing(request, document.title, answers[forms.FILE])
-    return Text.of("version-preview-draft", title=document.title)
-
-
-def _describe_publishing(request: Request, title: str | Text, file: str) -> Text:
-    name = services.file_name(request, file)
-    count, unreached = count_reached(request, list_participants(request))
-    question = Text.of("version-preview-sending", title=title, name=name, count=count)
-    return Text.of("lines", lines=(question, *unreached))
-
-
 def _is_sent_at_once(_request: Request, draft: Draft) -> bool:
     return draft.answers.get(forms.SEND) == YES
 
@@ -402,7 +392,7 @@ def _is_sent_at_once(_request: Request, draft: Draft) -> bool:
     permission=Permission.REPRESENT,
     refresh=show_document,
     initial=prepare_upload,
-    preview=describe_upload,
+    preview=form_reviews.review_upload,
     email_preview=EmailPreview(when=_is_sent_at_once),
 )
 def submit_version(request: Request, document: Document, answers: Answers) -> Screen:
@@ -447,10 +437,10 @@ def upload_notice(version: DocumentVersion) -> Screen:
 def confirm_publishing(request: Request, document_version: DocumentVersion) -> Confirmation | None:
     version = document_version
     refuse_if_cancelled(version)
-    question = _describe_publishing(request, views.version_title(version), version.file)
     if version.is_sent:
         return None
-    return Confirmation([question], Text("version-publish-yes"), is_destructive=False)
+    blocks = form_reviews.describe_publishing(request, version)
+    return Confirmation(blocks, Text("version-publish-yes"), is_destructive=False)
 
 
 @routes.button(
@@ -517,26 +507,13 @@ def prepare_review(request: Request, document_version: DocumentVersion) -> Answe
     return {forms.DUE: reviews.default_due(request).isoformat()}
 
 
-def describe_review(request: Request, document_version: DocumentVersion) -> Text:
-    version = document_version
-    asked_ids = reviews.list_asked_ids(request, version.drafter_id)
-    title = views.version_title(version)
-    name = services.file_name(request, version.file)
-    count, unreached = count_reached(request, asked_ids)
-    lines = [Text.of("review-preview", title=title, name=name, count=count)]
-    versions = request.store.use(DocumentRepository).list_versions(version.document_id)
-    if any(other.is_in_review for other in versions):
-        lines.append(Text("review-will-close-earlier"))
-    return Text.of("lines", lines=(*lines, *unreached))
-
-
 @routes.form(
     callbacks.NewReview,
     forms.REVIEW_FORM,
     permission=Permission.MANAGE,
     refresh=show_version,
     initial=prepare_review,
-    preview=describe_review,
+    preview=form_reviews.review_request_for_comments,
     email_preview=EmailPreview(),
 )
 def submit_review(request: Request, document_version: DocumentVersion, answers: Answers) -> Screen:

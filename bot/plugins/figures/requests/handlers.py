@@ -11,6 +11,7 @@ from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature
 from bot.framework.forms.engine import Answers
+from bot.framework.forms.reviews import Review
 from bot.framework.forms.subjects import pack_ids
 from bot.framework.permissions import Permission
 from bot.framework.records import responses
@@ -125,9 +126,9 @@ def _default_answers(request: Request, column: int) -> Answers:
     return forms.default_answers(request)
 
 
-def _describe_sending(request: Request, answers: Answers) -> Text:
+def _describe_sending(request: Request, answers: Answers) -> Review:
     figure_request = forms.from_answers(request, answers)
-    return views.preview(request, figure_request, forms.list_chosen_ids(request, answers))
+    return views.review(request, figure_request, forms.list_chosen_ids(request, answers))
 
 
 @routes.form(

@@ -4,12 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from functools import reduce
 
-from bot.features.people.reachability import list_unable_to_vote, unreachable_names_lines
+from bot.features.people.reachability import (
+    describe_audience,
+    warn_of_missed,
+)
 from bot.framework.dates import deadline_meta, local_day, short_day
+from bot.framework.forms.rehearsal import Rehearsal, commonest_notice
+from bot.framework.forms.reviews import Review
 from bot.framework.records.models import Change, Response
-from bot.framework.request import Context
+from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Button,
     Heading,
@@ -21,10 +25,10 @@ from bot.framework.screen import (
     Status,
     Table,
     Text,
-    lines,
     screen,
 )
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
+from bot.plugins.figures.requests import forms
 from bot.plugins.figures.requests.callbacks import (
     AskForFigures,
     GiveFigures,
@@ -34,7 +38,7 @@ from bot.plugins.figures.requests.callbacks import (
 from bot.plugins.figures.requests.models import COLUMNS_KEY, AskedColumn, FigureRequest
 from bot.plugins.figures.requests.policies import list_asked_ids
 from bot.plugins.figures.requests.repository import FigureRequestRepository
-from bot.plugins.figures.requests.wording import PROMISES, PROMISES_FOR_STAFF, question_label, title
+from bot.plugins.figures.requests.wording import PROMISES, question_label, title
 
 
 def status(context: Context, figure_request: FigureRequest) -> Status:
@@ -110,27 +114,36 @@ def entry_button(figure_request: FigureRequest, response: Response) -> Button | 
     return Button(label, GiveFigures(figure_request.id, response.organisation_id))
 
 
-def preview(context: Context, figure_request: FigureRequest, asked_ids: Collection[int]) -> Text:
-    """Say who will be asked, what they will see and what they will be promised."""
-    promises = []
-    for asked in figure_request.asked_columns:
-        promise = PROMISES_FOR_STAFF[asked.printing]
-        promises.append(Text.of("figures-preview-promise", name=asked.column.name, promise=promise))
-    unreached_names = list_unable_to_vote(context, asked_ids)
-    paragraphs = [
-        Text.of("figures-preview", count=len(asked_ids) - len(unreached_names)),
-        Text.of("figures-warning", count=_count_values(context, figure_request, asked_ids)),
-        lines(*promises),
+def review(request: Request, figure_request: FigureRequest, asked_ids: Collection[int]) -> Review:
+    """Quote the request, say who will be asked, and warn of what they will see."""
+    warnings = [Text.of("figures-warning", count=_count_values(request, figure_request, asked_ids))]
+    for other in request.store.use(FigureRequestRepository).list_running(request.now):
+        if _overlaps(request, figure_request, asked_ids, other):
+            warnings.append(Text.of("figures-already-asked", title=title(other)))
+    able_ids = request.store.organisations.filter_answering(asked_ids, request.app.channels)
+    warnings += warn_of_missed(request, set(asked_ids).difference(able_ids))
+    return Review(
+        Text("figures-preview"),
+        summary=describe_audience(request, Text("figures-audience"), len(asked_ids), request.now),
+        cards=_choose_notice,
+        quoted_keys=(forms.COLUMNS, forms.YEAR, forms.DEADLINE, forms.TEXT, forms.IN_TOTAL),
+        edits=(
+            {forms.COLUMNS: Text("label-figure_columns"), forms.YEAR: Text("label-figure_year")},
+            {
+                forms.AUDIENCE: Text("label-figure_audience"),
+                forms.DEADLINE: Text("label-figure_until"),
+            },
+        ),
+        warnings=warnings,
+    )
+
+
+def _choose_notice(rehearsal: Rehearsal) -> list[Screen]:
+    """Return the request's notice, with its button marked as the answer that a review lists."""
+    return [
+        replace(notice, buttons=tuple(button.as_option() for button in notice.buttons))
+        for notice in commonest_notice(rehearsal)
     ]
-    for other in context.store.use(FigureRequestRepository).list_running(context.now):
-        if _overlaps(context, figure_request, asked_ids, other):
-            paragraphs.append(Text.of("figures-already-asked", title=title(other)))
-    paragraphs += unreachable_names_lines(unreached_names)
-    return reduce(_with_next_paragraph, paragraphs)
-
-
-def _with_next_paragraph(first: Text, second: Text) -> Text:
-    return Text.of("figures-paragraphs", first=first, second=second)
 
 
 def _count_values(

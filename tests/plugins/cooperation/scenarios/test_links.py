@@ -92,6 +92,7 @@ async def test_link_is_stated_and_confirmed_on_the_page(cluster: World) -> None:
     await page.opens("/participants/3/links")
     await page.presses(ru("link-new"))
     await page.fills(link_supplier="3", link_customer="1", link_subject=SUBJECT, link_kind="rnd")
+    await page.presses(ru("form-send-link"))
     page = await telegram_user_browser(cluster, CUSTOMER)
     await page.opens("/links/1")
     assert f"{CUSTOMER_NAME} подтверждает" in await page.presses(ru("link-confirm"))

@@ -392,6 +392,7 @@ async def test_a_review_works_on_the_web_page(world: World):
     await staff.opens("/documents")
     await staff.presses(ru("document-new"))
     await staff.fills(document_title="Устав", document_drafter="1")
+    await staff.presses(ru("form-send-document"))
     await drafter.opens("/documents/1")
     await drafter.presses(ru("version-new"))
     await drafter.attaches("a.docx", content=sent_file(), version_note="Первый проект")

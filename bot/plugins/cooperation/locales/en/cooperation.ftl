@@ -20,6 +20,8 @@ record-name-link = Link
     .record-delete-sure = Delete the link?
 form-name-link = link with a participant
 form-send-link = Add the link
+link-review = Add the link?
+link-review-audience = Both sides get the message at once.
 link-new = Add a link
 link-new-another = Add another
 label-link_supplier = Supplier
@@ -203,6 +205,8 @@ record-name-project = Joint project
 search-kind-project = Projects
 form-name-project = new project
 form-send-project = Create project
+project-review = Create the project?
+project-review-audience = To its participants:
 label-project_title = Title
 question-project_title = <b>What is the project called?</b>
 

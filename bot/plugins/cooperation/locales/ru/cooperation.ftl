@@ -21,6 +21,8 @@ record-name-link = Связь участников
     .record-delete-sure = Удалить связь?
 form-name-link = связь с участником
 form-send-link = Указать связь
+link-review = Указать связь?
+link-review-audience = Сообщение сразу получат обе стороны.
 link-new = Указать связь
 link-new-another = Указать ещё одну
 label-link_supplier = Поставщик
@@ -208,6 +210,8 @@ record-name-project = Совместный проект
 search-kind-project = Проекты
 form-name-project = новый проект
 form-send-project = Создать проект
+project-review = Создать проект?
+project-review-audience = Участникам проекта:
 label-project_title = Название
 question-project_title = <b>Как называется проект?</b>
 

@@ -14,6 +14,9 @@ search-kind-document = Documents
 document-new = Add a document
 form-name-document = a new document
 form-send-document = Add
+document-review = Add the document?
+document-tells-drafter = Only the drafter is told.
+document-tells-nobody = Nothing is sent to anybody yet.
 question-document_title = <b>What is the document called?</b>
 label-document_title = Title
 question-document_file = <b>Send the file</b>
@@ -67,12 +70,11 @@ question-version_note = <b>What has changed?</b>
 label-version_note = Note
 question-version_send = <b>Send to all participants</b>
 label-version_send = Send to all
-version-preview-draft = <b>Save this version of “{ $title }” as a draft?</b>
-version-preview-sending = <b>Send out the file “{ $name }”?</b>
-    { $title }. It goes to { $count ->
-        [one] { $count } organisation
-       *[other] { $count } organisations
-    }.
+version-preview-draft = Save this version of “{ $title }” as a draft?
+version-preview-sending = Send out this version?
+version-audience = To the participants:
+version-with-file = The file “{ $name }” goes with the message.
+version-tells-staff = Only the organisers are told.
 version-publish = Publish
 version-publish-yes = Yes, send it
 version-uploaded = Uploaded on { $day }
@@ -157,11 +159,7 @@ question-review_note = <b>Covering note</b>
 
     For example, what to look at.
 label-review_note = Note
-review-preview = <b>Send the file “{ $name }” for review?</b>
-    { $title }. It goes to { $count ->
-        [one] { $count } organisation
-       *[other] { $count } organisations
-    }.
+review-preview = Send it for review?
 review-will-close-earlier = The review of the earlier version will be closed.
 review-too-long = The deadline can be at most six months ahead. Give a day no later than { $latest }.
 review-exists = This version has already been sent for review. To extend the review, open it and edit its deadline.

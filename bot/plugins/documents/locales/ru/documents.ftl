@@ -14,6 +14,9 @@ search-kind-document = Документы
 document-new = Добавить документ
 form-name-document = новый документ
 form-send-document = Добавить
+document-review = Добавить документ?
+document-tells-drafter = Сообщение получит только разработчик.
+document-tells-nobody = Пока ничего никому не разошлём.
 question-document_title = <b>Как называется документ?</b>
 label-document_title = Название
 question-document_file = <b>Пришлите файл</b>
@@ -67,13 +70,11 @@ question-version_note = <b>Что изменилось?</b>
 label-version_note = Пояснение
 question-version_send = <b>Разослать всем участникам</b>
 label-version_send = Разослать всем
-version-preview-draft = <b>Сохранить редакцию документа «{ $title }» как черновик?</b>
-version-preview-sending = <b>Разослать файл «{ $name }»?</b>
-    { $title }. Его { $count ->
-        [one] получит { $count } организация
-        [few] получат { $count } организации
-       *[other] получат { $count } организаций
-    }.
+version-preview-draft = Сохранить редакцию документа «{ $title }» как черновик?
+version-preview-sending = Разослать редакцию?
+version-audience = Участникам:
+version-with-file = Вместе с сообщением придёт файл «{ $name }».
+version-tells-staff = Сообщение получат только организаторы.
 version-publish = Опубликовать
 version-publish-yes = Да, разослать
 version-uploaded = Загружена { $day }
@@ -161,12 +162,7 @@ question-review_note = <b>Сопроводительный текст</b>
 
     Например, на что обратить внимание.
 label-review_note = Пояснение
-review-preview = <b>Разослать на обсуждение файл «{ $name }»?</b>
-    { $title }. Его { $count ->
-        [one] получит { $count } организация
-        [few] получат { $count } организации
-       *[other] получат { $count } организаций
-    }.
+review-preview = Разослать на обсуждение?
 review-will-close-earlier = Обсуждение прежней редакции будет завершено.
 review-too-long = Срок должен быть в пределах полугода. Укажите день не позднее { $latest }.
 review-exists = Эту редакцию уже разослали на обсуждение. Чтобы продлить его, откройте обсуждение и измените срок.

@@ -55,20 +55,13 @@ label-figure_text = Covering text
 question-figure_text = <b>What are the figures for?</b>
 
     The message will begin with this text.
-figures-preview = <b>Check the request.</b> { $count ->
-        [0] Nobody will get it yet.
-        [one] It goes to { $count } organisation.
-       *[other] It goes to { $count } organisations.
-    }
+figures-preview = Send the request?
+figures-audience = Asked to answer:
 figures-warning = Representatives will see their organisation’s values in these columns, including those that you entered{ $count ->
         [0] .
         [one] : there is { $count } value now.
        *[other] : there are { $count } values now.
     }
-figures-paragraphs = { $first }
-
-    { $second }
-figures-preview-promise = <b>{ $name }.</b> { $promise }
 figures-already-asked = Another request is already collecting these figures: “{ $title }”.
 figures-nobody-to-ask = There is nobody to send the request to: no participant has a vote. Pick organisations by name.
 figures-needs-column = Add a column first

@@ -55,22 +55,14 @@ label-figure_text = Сопроводительный текст
 question-figure_text = <b>Зачем нужны сведения?</b>
 
     С этого текста начнётся сообщение.
-figures-preview = <b>Проверьте запрос.</b> { $count ->
-        [0] Его пока никто не получит.
-        [one] Его получит { $count } организация.
-        [few] Его получат { $count } организации.
-       *[many] Его получат { $count } организаций.
-    }
+figures-preview = Отправить запрос?
+figures-audience = Просим ответить:
 figures-warning = Представители увидят значения своей организации в этих столбцах, в том числе внесённые вами{ $count ->
         [0] .
         [one] : сейчас там { $count } значение.
         [few] : сейчас там { $count } значения.
        *[many] : сейчас там { $count } значений.
     }
-figures-paragraphs = { $first }
-
-    { $second }
-figures-preview-promise = <b>{ $name }.</b> { $promise }
 figures-already-asked = Эти сведения уже собирает другой запрос — «{ $title }».
 figures-nobody-to-ask = Запрос некому отправить: нет участников с правом голоса. Выберите организации по названию.
 figures-needs-column = Сначала добавьте столбец

@@ -90,7 +90,8 @@ async def test_the_page_asks_with_two_ticks_and_warns_of_what_they_will_see(clus
     await page.presses(ru("figures-ask"))
 
     preview = await page.fills(figure_columns=["1", "2"])
-    assert "Его получат 3 организации" in preview
+    assert "3 организации, сразу" in preview
+    assert ru("figures-promise-total") in preview
     assert "в том числе внесённые вами: сейчас там 1 значение" in preview
     assert TITLE in await page.presses(ru("form-send-figure_request"))
     assert "0 из 3 ответили" in await page.opens("/")
