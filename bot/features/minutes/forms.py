@@ -10,8 +10,9 @@ from typing import cast
 from zoneinfo import ZoneInfo
 
 from bot.features.assembly.ballot_words import show_question
+from bot.features.assembly.callbacks import GetMinutesFile
 from bot.features.assembly.models import Meeting
-from bot.features.minutes import chairs, signers, views
+from bot.features.minutes import chairs, signers
 from bot.features.minutes.content import collect, minutes_date
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
@@ -173,7 +174,7 @@ def _name_meeting(request: Request, draft: Draft) -> Text:
 def _offer_draft(request: Request, draft: Draft) -> list[Button]:
     if request.store.minutes.find_latest(draft.subject):
         return []
-    return [views.draft_button(draft.subject, request.language)]
+    return [Button(Text("minutes-get-draft"), GetMinutesFile(draft.subject, 0, request.language))]
 
 
 def read_time(answers: Answers, key: str) -> datetime | None:
