@@ -96,6 +96,7 @@ async def _call_meeting(cluster: Cluster, id_: int) -> Meeting:
         meeting_form.BODY: str(COUNCIL if id_ == FOREIGN else ASSEMBLY_ID),
         meeting_form.START: (cluster.clock.now() + lead).isoformat(),
         meeting_form.END: "",
+        meeting_form.FORMAT: "hall",
         meeting_form.PLACE: f"{prefix}Place",
         meeting_form.LINK: "",
         AGENDA: f"{prefix}Agenda\nРазное",
