@@ -3,7 +3,7 @@
 bodies = Council, groups
 bodies-only-assembly = So far there is only the general assembly
 bodies-hint = A council or a working group has its own members and rules: only its members are invited, and they make its quorum.
-body-new = Create a body
+body-new = Create a council or group
 body-size = { $count ->
         [0] no members yet
         [one] { $count } organisation
@@ -17,13 +17,13 @@ question-body = <b>Which body?</b>
 
     Only its members are notified.
 
-record-name-body = Body
-form-name-body = a new body
+record-name-body = Council or group
+form-name-body = a new council or group
 body-form-summary = It will have its own meetings, ballots and minutes.
 body-review = { $name }: create it with these rules?
 form-send-body = Create
 label-body_name = Name
-question-body_name = <b>What is the body called?</b>
+question-body_name = <b>What is the council or group called?</b>
 
     For example, “Cluster council” or “Charter working group”.
 field-body_name = <b>Name</b> For example, “Cluster council” or “Charter working group”.
@@ -58,7 +58,7 @@ question-body_notice_days = <b>How many days ahead should a meeting be called?</
     One can still be called later, after a warning.
 label-body_ballot_days = Days to vote
 question-body_ballot_days = <b>For at least how many working days is a remote ballot open?</b>
-body-name-is-taken = There is already a body called “{ $name }”. Choose another name.
+body-name-is-taken = The name “{ $name }” is taken. Choose another.
 body-days-shape = Enter a number of days from { $least } to { $most }.
 label-body_legal_force = Status of decisions
 question-body_legal_force = <b>What is the status of its decisions?</b>
@@ -67,7 +67,7 @@ question-body_legal_force = <b>What is the status of its decisions?</b>
 body-legal-force-advisory = Advisory
 body-legal-force-founding_preparatory = Preparing the founding
 body-legal-force-statutory = Under the charter
-body-charter-note = For a body under a charter we propose the quorum “More than half” (Russian Law No. 7-FZ, art. 29): check it against the charter, and change it if need be. Every result is final only when its minutes are signed.
+body-charter-note = For decisions under a charter we propose the quorum “More than half” (Russian Law No. 7-FZ, art. 29): check it against the charter, and change it if need be. Every result is final only when its minutes are signed.
 
 body-dissolved-because = The reason given: { $reason }
 body-cancelled-title = It has been dissolved
@@ -133,13 +133,13 @@ body-is-dissolved = “{ $name }” is dissolved.
 body-assembly-not-elected = The general assembly is not elected: every participant belongs to it.
 
 body-cancel = Dissolve
-body-cancelling = Dissolving a body
-question-body_reason = <b>Why is the body being dissolved?</b>
+body-cancelling = Dissolving a council or group
+question-body_reason = <b>Why is it being dissolved?</b>
 
     Its meetings and minutes stay, and all participants can see the reason.
 body-cancel-sure = Dissolve “{ $title }”?
 body-cancel-yes = Yes, dissolve
-body-cancelled = The body is dissolved.
+body-cancelled = It is dissolved.
 body-cancelled-by = Dissolved { $at }, { $name }
 
 body-joined = { $organisation } is now a member of “{ $name }”. You will get its invitations and ballots.

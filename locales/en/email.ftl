@@ -18,7 +18,7 @@ email-kind = { $type ->
         [action_item] Road map
         [application] Joining the cluster
         [ballot] Ballot
-        [body] Governing bodies
+        [body] Council, groups
         [group_chat] Telegram group
         [inbox_answer] Correspondence
         [inbox_item] Correspondence

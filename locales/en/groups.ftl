@@ -6,8 +6,8 @@ group-chats = Telegram group
 group-chats-how = In a connected group the bot posts meetings, polls, ballots and their results. Posts do not show who answered what, contacts or video links, since a group may hold outsiders.
 group-chats-none = No groups yet
 group-chats-none-hint = Press “Connect a group” and choose it in Telegram. If you are not its administrator, pass a link on to one.
-group-links = Each body can have a group of its own
-group-links-caption = Link for a body’s group
+group-links = A council or working group can have its own chat
+group-links-caption = Links for a council or working group
 group-connect = Connect a group
 group-connect-channel = Connect a channel
 group-link-for = Link: { $body }
@@ -31,7 +31,7 @@ group-chat-problem-refused = Telegram refused a post. Check the bot’s rights a
 
 group-greeting = This is the bot of “{ $cluster }”. It will post meetings, polls and results here as soon as an organiser’s link has connected the group.
 
-    If no confirmation follows, the link has lost its code. An organiser then opens “Settings”, “Telegram group” and the body in the private chat with the bot, and an administrator of the group sends the command shown there to this chat.
+    If no confirmation follows, the link has lost its code. An organiser then opens “Settings”, “Telegram group” and whom the group is for in the private chat with the bot, and an administrator of the group sends the command shown there to this chat.
 group-reply-in-private = Replies here do not reach the organisers’ inbox: please write to the bot privately.
 group-only-private = Here the bot posts the general news of “{ $cluster }”. For your own matters, write to it privately.
 group-open-private = Open a private chat

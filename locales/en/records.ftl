@@ -74,7 +74,7 @@ record-delete-sure = Delete the { $type ->
         [agenda_item] agenda item
         [announcement] announcement
         [ballot] ballot
-        [body] body
+        [body] council or group
         [inbox_answer] answer
         [inbox_item] message
         [listing] person from the list

@@ -3,7 +3,7 @@
 bodies = Совет и группы
 bodies-only-assembly = Пока есть только общее собрание
 bodies-hint = У совета или рабочей группы свой состав и свои правила: на их собрания зовут только их членов, и кворум считается от них.
-body-new = Создать орган
+body-new = Создать совет или группу
 body-size = { $count ->
         [0] состав не определён
         [one] { $count } организация
@@ -18,18 +18,18 @@ question-body = <b>Какой орган?</b>
 
     Сообщения получат только его члены.
 
-record-name-body = Орган
-form-name-body = новый орган
-body-form-summary = У него будут свои собрания, голосования и протоколы.
+record-name-body = Совет или группа
+form-name-body = совет или группа
+body-form-summary = У совета или группы будут свои собрания, голосования и протоколы.
 body-review = { $name }: создать с такими правилами?
 form-send-body = Создать
 label-body_name = Название
-question-body_name = <b>Как называется орган?</b>
+question-body_name = <b>Как назвать совет или группу?</b>
 
     Например, «Совет кластера» или «Рабочая группа по уставу».
 field-body_name = <b>Название</b> Например, «Совет кластера» или «Рабочая группа по уставу».
 label-body_members = Состав
-question-body_members = <b>Кто в него входит?</b>
+question-body_members = <b>Кто входит в состав?</b>
 
     Отметьте организации. Если состав будут избирать, никого не отмечайте.
 field-body_members = <b>Состав</b> Если его будут избирать, никого не отмечайте.
@@ -59,7 +59,7 @@ question-body_notice_days = <b>За сколько дней созывать с�
     Созвать позже тоже можно, но мы об этом предупредим.
 label-body_ballot_days = Заочное голосование, дней
 question-body_ballot_days = <b>Сколько рабочих дней, самое меньшее, идёт заочное голосование?</b>
-body-name-is-taken = Орган «{ $name }» уже есть. Выберите другое название.
+body-name-is-taken = Название «{ $name }» уже занято. Выберите другое.
 body-days-shape = Напишите число дней от { $least } до { $most }.
 label-body_legal_force = Статус решений
 question-body_legal_force = <b>Какой статус у решений?</b>
@@ -68,10 +68,10 @@ question-body_legal_force = <b>Какой статус у решений?</b>
 body-legal-force-advisory = Рекомендательные
 body-legal-force-founding_preparatory = Подготовка к учреждению
 body-legal-force-statutory = По уставу
-body-charter-note = Для органа по уставу предлагаем кворум «Больше половины» (статья 29 закона № 7-ФЗ): сверьте его с уставом и при необходимости измените. Любой итог станет окончательным только после подписания протокола.
+body-charter-note = Для решений по уставу предлагаем кворум «Больше половины» (статья 29 закона № 7-ФЗ): сверьте его с уставом и при необходимости измените. Любой итог станет окончательным только после подписания протокола.
 
 body-dissolved-because = Причина — { $reason }
-body-cancelled-title = Орган распущен
+body-cancelled-title = Состав распущен
 body-list-register = В него входят все участники кластера.
 body-voters = { $count ->
         [0] Права голоса пока ни у кого нет
@@ -131,28 +131,28 @@ ballot-subject-body = Состав
 ballot-is-election = Состав избирается целиком: в нём будут только избранные.
 ballot-is-election-round = Состав избирается целиком: в нём будут только избранные во всех турах.
 ballot-is-by-election = Довыборы: избранные дополнят нынешний состав.
-body-is-dissolved = Орган «{ $name }» распущен.
+body-is-dissolved = «{ $name }»: состав распущен.
 body-assembly-not-elected = Общее собрание не избирают: в него входят все участники.
 
 body-cancel = Распустить
-body-cancelling = Роспуск органа
-question-body_reason = <b>Почему орган распускается?</b>
+body-cancelling = Роспуск совета или группы
+question-body_reason = <b>Какова причина роспуска?</b>
 
-    Его собрания и протоколы останутся, а причину увидят все участники.
+    Собрания и протоколы останутся, а причину увидят все участники.
 body-cancel-sure = Распустить «{ $title }»?
 body-cancel-yes = Да, распустить
-body-cancelled = Орган распущен.
+body-cancelled = Состав распущен.
 body-cancelled-by = Распущен { $at }, { $name }
 
-body-joined = { $organisation } теперь входит в состав органа «{ $name }». Вам будут приходить его приглашения и голосования.
-body-left = { $organisation } больше не входит в состав органа «{ $name }».
+body-joined = { $name }: { $organisation } теперь входит в состав. Вам будут приходить приглашения и голосования.
+body-left = { $name }: { $organisation } больше не входит в состав.
 body-deleted-notice = Организаторы удалили совет или группу, куда входила ваша организация ({ $organisation }). Собраний там не было.
 
-activity-body_added = Новый орган кластера: { $value }
-activity-body_renamed = Орган переименован: { $value }
+activity-body_added = Новый совет или группа: { $value }
+activity-body_renamed = Новое название совета или группы: { $value }
 activity-body_rules_changed = { $value }: изменены правила
 activity-body_joined = { $value }: в состав внесена организация { $organisation }
 activity-body_elected = { $value }: в состав избрана организация { $organisation }
 activity-body_left = { $value }: из состава выбыла организация { $organisation }
-activity-body_dissolved = { $value }: орган распущен
-activity-body_deleted = { $value }: орган удалён
+activity-body_dissolved = { $value }: состав распущен
+activity-body_deleted = { $value }: запись удалена

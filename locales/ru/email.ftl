@@ -18,7 +18,7 @@ email-kind = { $type ->
         [action_item] Дорожная карта
         [application] Вступление в кластер
         [ballot] Голосование
-        [body] Органы кластера
+        [body] Совет и группы
         [group_chat] Группа в Telegram
         [inbox_answer] Переписка
         [inbox_item] Переписка
@@ -121,7 +121,7 @@ email-title-questions = { $count ->
     }
 email-title-code = Код подтверждения
 email-title-body-members = Изменение состава: { $name }
-email-title-body-dissolved = Орган распущен: { $name }
+email-title-body-dissolved = Состав распущен: { $name }
 email-title-body-deleted = Удаление совета или рабочей группы
 email-title-inbox-receipt = Ваше письмо получено секретариатом
 email-title-file-not-saved = Файл не сохранён: { $name }
@@ -137,7 +137,7 @@ email-code-opening = Направляем код, чтобы подтверди�
 email-application = Поступила заявка на вступление в кластер. Просим рассмотреть её.
 email-application-refused = Благодарим за интерес к кластеру. К сожалению, мы не можем принять вашу заявку.
 email-appointed = Сообщаем, что вы назначены организатором кластера.
-email-body-dissolved = Сообщаем, что этот орган кластера, в который входила ваша организация, завершил работу.
+email-body-dissolved = Сообщаем, что работа совета или группы, куда входила ваша организация, завершена.
 email-colleague-listed = Сообщаем, что у вашей организации в кластере появился ещё один представитель.
 email-dismissed = Сообщаем, что ваши полномочия организатора кластера прекращены.
 email-dissent = Сообщаем, что по этому вопросу заявлено особое мнение.

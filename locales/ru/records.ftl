@@ -76,7 +76,7 @@ record-delete-sure = Удалить { $type ->
         [agenda_item] вопрос повестки
         [announcement] объявление
         [ballot] голосование
-        [body] орган
+        [body] совет или группу
         [inbox_answer] ответ
         [inbox_item] сообщение
         [listing] человека из списка

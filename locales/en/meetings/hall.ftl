@@ -73,7 +73,7 @@ hall-mark-for = for
 hall-mark-against = against
 hall-mark-abstain = abstains
 hall-mark-absent = away
-hall-mark-pressed = voted itself
+hall-mark-pressed = voted themselves
 hall-amend = Amend
 hall-others = { $count ->
         [1] The last one

@@ -37,7 +37,7 @@ ballot-seats = Нужно заполнить { $seats ->
         [few] { $seats } места
        *[other] { $seats } мест
     }.
-ballot-seats-in-body = Это выборы в орган «{ $body }», на { $seats ->
+ballot-seats-in-body = { $body }: выборы на { $seats ->
         [one] { $seats } место
         [few] { $seats } места
        *[other] { $seats } мест
@@ -49,7 +49,7 @@ ballot-quorum = { $needed ->
 ballot-quorum-and-majority = { $quorum } Для решения нужно { $majority }.
 ballot-needs-majority = Для решения нужно { $majority }.
 ballot-most-votes-overruled = <b>По нынешним правилам «Больше голосов» не действует.</b> Для решения нужно { $majority }.
-ballot-ranking-must-change = Голосовать по предпочтению нельзя: по нынешним правилам органа простого большинства мало. Измените вид на «Выбор варианта», а если это следующий тур — удалите его и назначьте заново.
+ballot-ranking-must-change = Голосовать по предпочтению нельзя: по нынешним правилам простого большинства мало. Измените вид на «Выбор варианта», а если это следующий тур — удалите его и назначьте заново.
 ballot-marked-procedural = { $question } (поправка или порядок ведения)
 ballot-choice-for = За
 ballot-choice-against = Против

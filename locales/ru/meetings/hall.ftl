@@ -73,7 +73,7 @@ hall-mark-for = за
 hall-mark-against = против
 hall-mark-abstain = воздержались
 hall-mark-absent = не было
-hall-mark-pressed = свой голос
+hall-mark-pressed = проголосовали сами
 hall-amend = Внести поправку
 hall-others = { $count ->
         [1] Ещё одна

@@ -151,9 +151,9 @@ async def test_body_that_has_met_is_dissolved_and_leaves_the_pickers(cluster: Wo
     await assembly.add_meeting(cluster, body_id=COUNCIL_ID)
     await open_body(cluster, "Совет")
     assert ru("record-delete") not in await cluster.all_labels(ORGANISER)
-    assert "Почему орган распускается" in await cluster.presses(ORGANISER, ru("body-cancel"))
+    assert "причина роспуска" in await cluster.presses(ORGANISER, ru("body-cancel"))
     await cluster.says(ORGANISER, "Задача выполнена")
-    assert "Орган распущен" in await cluster.presses(ORGANISER, ru("body-cancel-yes"))
+    assert "Состав распущен" in await cluster.presses(ORGANISER, ru("body-cancel-yes"))
 
     assert count_messages(cluster, PEOPLE[0], "Причина — Задача выполнена") == 1
     await open_body(cluster, "Совет")
@@ -164,7 +164,7 @@ async def test_body_that_has_met_is_dissolved_and_leaves_the_pickers(cluster: Wo
         ru("form-back"),
     ]
     log = await read_log(cluster)
-    assert "Совет: орган распущен" in log
+    assert "Совет: состав распущен" in log
     assert "Задача выполнена" not in log
     await cluster.says(ORGANISER, "/poll Где?\nТут\nТам")
     await cluster.presses_keys(ORGANISER, "poll-kind-opinion", "poll-names-shown")

@@ -321,7 +321,7 @@ async def test_a_link_that_loses_its_code_leads_to_the_command(cluster: World, k
     greeting = await open_link(
         cluster, ORGANISER, await get_link(cluster), chat.id, loses_code=True
     )
-    assert "«Настройки», «Группа в Telegram», выбрать орган" in plain_spaces(greeting)
+    assert "«Настройки», «Группа в Telegram», выбрать, для кого она" in plain_spaces(greeting)
     await cluster.says(ORGANISER, "/menu")
     screen = await cluster.presses(ORGANISER, "Настройки", "Группа в Telegram", "Общее собрание")
     cluster.telegram.say(ORGANISER, screen.splitlines()[-1], chat_id=chat.id)
