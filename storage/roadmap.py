@@ -20,6 +20,7 @@ class ActionItemRepository(Repository):
     def update(self, item: ActionItem) -> None:
         flags = {
             "is_unassigned": int(item.is_unassigned),
+            "is_move_public": int(item.is_move_public),
             "is_for_everybody": int(item.is_for_everybody),
             "is_assignee_notified": int(item.is_assignee_notified),
             "has_owner_left_project": int(item.has_owner_left_project),
@@ -80,7 +81,7 @@ class ActionItemRepository(Repository):
         return int(self._sql.value("insert_report", **columns))
 
     def update_report(self, report: Report) -> None:
-        self._sql.change("update_report", id=report.id, html=report.html, files=report.files)
+        self._sql.change("update_report", **asdict(report))
 
     def delete_report(self, report_id: int) -> None:
         self._sql.change("delete_report", id=report_id)

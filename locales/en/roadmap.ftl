@@ -40,6 +40,8 @@ gantt-summary-of-page = This page shows milestones { $first }–{ $last } of { $
 gantt-next = Next page
 gantt-previous = Previous page
 gantt-alt = A Gantt chart. The road map’s list of milestones has the same dates.
+gantt-item = Milestone
+# The same heading in papers.
 gantt-milestone = Milestone
 gantt-day = Date
 gantt-ahead = planned
@@ -87,8 +89,7 @@ action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — by { $due }
 action-other-owner = Somebody else…
 action-done = Mark it done
-action-marked = <b>✓ Marked as done</b>
-action-marked-toast = Marked as done
+action-marked = <b>✓ Done on { $day }</b>
 action-correct = Correct the result or date
 action-delete-effect = It will leave the road map.
 action-reminder-news = Reminder: please report { $by }
@@ -99,14 +100,10 @@ action-awaits-staff = The organisers have yet to read the report and mark it as 
 action-needs-no-report = This no longer needs doing
 action-unpublished = This action item waits for the minutes
 action-told-with-minutes = Whoever is responsible will hear of it with the minutes.
-action-will-be-announced = The milestone is reached. Participants will hear within ten minutes.
 action-told-at = Participants will hear on { $day } at { $time }.
 action-tell-now = Tell them now
 action-told = The message to the participants has been sent.
 action-no-news-waits = No message about this milestone is waiting any more.
-action-result-will-be-announced = If the result turned out otherwise, press “Edit” before then. It now reads: { $result }
-action-result-may-be-entered = To tell them the result too, press “Edit” and enter it before then.
-action-done-late = It is recorded as done on { $day }. To correct the day, press “Edit” on its card.
 action-is-done = This is already done. If that is a mistake, an organiser can reopen it.
 action-is-cancelled = This is cancelled and needs no report.
 action-not-theirs = Another organisation is responsible for this, so the message cannot be filed as a report.
@@ -124,6 +121,10 @@ form-name-meeting_action_item = action item
 form-send-meeting_action_item = Save the action item
 form-name-milestone_result = milestone reached
 form-send-milestone_result = Mark it done
+roadmap-item-review = Add “{ $text }”?
+roadmap-item-review-told = Only those responsible get this message, at once.
+action-tell-of-move = <b>Tell all participants of the new date?</b> Its owner is told in any case.
+action-tell-of-result = <b>Send the participants the news again?</b> Otherwise their chats and emails keep the old text.
 label-action_text = What to do
 question-action_text = <b>What is to be done?</b>
 label-action_for = Assigned to
@@ -144,28 +145,29 @@ question-action_due = <b>By when?</b>
     For example: 11 July. Give a past date with its year.
 field-action_due = <b>Due</b>
 label-action_done_on = Done on
-question-action_done_on = <b>When was it done?</b>
+question-action_done_on = <b>On which day was it done?</b>
 
-    For example: 15 January 2026.
-field-action_done_on = <b>When was it done?</b>
+    That day goes into the reports. If it was earlier, type it: for example, 15 December.
+action-today = Today
+action-yesterday = Yesterday
+action-as-reported = As reported: { $day }
+field-action_done_on = <b>On which day was it done?</b> That day goes into the reports.
 label-action_result = Expected result
 question-action_result = <b>What should it produce?</b>
 
     For example: minutes, a list of projects.
 label-action_achieved_result = Achieved result
-question-action_achieved_result = <b>What came of it?</b>
-
-    Participants see a milestone’s result, and reports may quote it.
-action-ask-result = <b>What came of it?</b>
-    { $title }
+question-action_achieved_result = <b>What was the result?</b>
 
     Type it in your own words. Participants see the result, and reports may quote it.
+action-result-echo = { $title }
+    <blockquote>{ $result }</blockquote>
 action-was-expected = Expected: { $result }
 action-as-expected = As expected
 label-action_phase = Phase
 question-action_phase = <b>Which phase is the milestone in?</b>
 
-    All participants hear of milestones; of an action item, only those responsible.
+    All participants hear when a milestone is reached. An action item concerns only its owner.
 phase-none = None (an action item)
 phase-project = Project “{ $title }”
 phase-development = Developing the cluster
@@ -210,6 +212,7 @@ field-report_files = <b>Files</b> Documents or photos, up to 20 MB each.
 news-paragraph = <b>{ $heading }</b>
     { $lines }
 news-several = News of the road map
+news-reached = Done: { $title }
 news-due-soon = Due soon: { $day }
 news-due-reminder = Reminder: due on { $day }
 news-was-due = This was due on { $day }
@@ -224,7 +227,7 @@ news-details-no-owner = { $event ->
 news-details = { $event ->
         [assigned] Due on { $due }
         [moved] Now due on { $due }
-        [done] Responsible: { $who }
+        [done] Done on { $due } ({ $who })
         [closed] It was due on { $due }
         [cancelled] It was due on { $due }
        *[other] Due on { $due } ({ $who })
@@ -356,6 +359,8 @@ label-template_authority = Public authority
 question-template_authority = <b>Who is responsible for approving the programme and for official registration?</b>
 
     Usually a public authority.
+roadmap-template-review = Create the road map from this date?
+roadmap-template-told = Each owner gets such a message about its own milestones.
 roadmap-redate = Recalculate the dates
 roadmap-has-template = The template has already been applied. You can add milestones one by one.
 roadmap-template-applied = The road map is ready. Its dates are the template’s proposals: please check them.
@@ -368,7 +373,7 @@ template-founding_decision = Decision to create the cluster
 template-initiative_group = Initiative group and rationale
 template-register = Questionnaires and register of potential participants
 template-assembly = General assembly of potential participants
-template-legal_form = Poll on the legal form
+template-legal_form = Ballot on the legal form
 template-cluster_map = Map of cooperation links and cluster map
 template-project_selection = Selection of joint cluster projects
 template-draft_programme = Draft development programme (strategy) of the cluster
@@ -382,7 +387,7 @@ template-result-founding_decision = Minutes of the body that made the decision
 template-result-initiative_group = Analysis of the conditions and competitive advantages; list of potential participants
 template-result-register = Participant questionnaires; register of potential participants
 template-result-assembly = Minutes of the assembly; attendance list; list of action items
-template-result-legal_form = Comparative note on legal forms; poll summary
+template-result-legal_form = Comparative note on legal forms; result of the ballot
 template-result-cluster_map = Matrix of cooperation links; functional map of the cluster
 template-result-project_selection = List of priority projects; project summaries
 template-result-draft_programme = Draft development programme

@@ -81,7 +81,7 @@ record-delete-sure = Удалить { $type ->
         [inbox_item] сообщение
         [listing] человека из списка
         [meeting] собрание
-        [milestone] мероприятие
+        [milestone] пункт дорожной карты
         [organisation] организацию
         [poll] опрос
         [report] отчёт

@@ -1,9 +1,9 @@
 # The road map: milestones, action items and the reports on them.
 
-roadmap-empty = Мероприятий пока нет
-roadmap-empty-for-staff = Начните с образца: в нём 14 типовых мероприятий, от решения о создании кластера до включения в реестр. Или добавляйте свои по одному.
+roadmap-empty = В дорожной карте пока пусто
+roadmap-empty-for-staff = Начните с образца: в нём 14 типовых пунктов, от решения о создании кластера до включения в реестр. Или добавляйте свои по одному.
 roadmap-empty-for-members = Когда организаторы составят план, здесь будет видно, что уже сделано и что впереди.
-roadmap-new = Добавить мероприятие
+roadmap-new = Добавить пункт
 roadmap-add = Добавить
 roadmap-export = Скачать в Excel
 roadmap-show = Открыть дорожную карту
@@ -16,15 +16,15 @@ roadmap-earlier = Завершено больше года назад
 roadmap-done = Выполнено
 roadmap-progress = Выполнено { $done } из { $total }
 roadmap-of-total = из { $total } { $total ->
-        [one] мероприятия
-       *[other] мероприятий
+        [one] пункта
+       *[other] пунктов
     }
 roadmap-next-due = Ближайший срок
 roadmap-last-due = Завершение
 roadmap-unit = { $count ->
-        [one] мероприятие
-        [few] мероприятия
-       *[other] мероприятий
+        [one] пункт
+        [few] пункта
+       *[other] пунктов
     }
 roadmap-late-count = { $count ->
         [1] У одного прошёл срок
@@ -34,13 +34,15 @@ table-roadmap = Дорожная карта
 
 ## The Gantt chart
 
-gantt-title = График мероприятий
+gantt-title = График дорожной карты
 gantt-open = График
 gantt-summary = Сроки дорожной карты на диаграмме Ганта.
-gantt-summary-of-page = На этой странице — мероприятия { $first }–{ $last } из { $total }.
+gantt-summary-of-page = На этой странице — пункты { $first }–{ $last } из { $total }.
 gantt-next = Следующая страница
 gantt-previous = Предыдущая страница
-gantt-alt = Диаграмма Ганта. Те же сроки есть в перечне мероприятий дорожной карты.
+gantt-alt = Диаграмма Ганта. Те же сроки есть в перечне пунктов дорожной карты.
+gantt-item = Пункт
+# The same heading in papers.
 gantt-milestone = Мероприятие
 gantt-day = Дата
 gantt-ahead = в плане
@@ -51,8 +53,8 @@ gantt-quarters = I кв.,II кв.,III кв.,IV кв.
 
 ## One item
 
-record-name-action_item = Мероприятие или поручение
-search-kind-action_item = Мероприятия и поручения
+record-name-action_item = Пункт плана или поручение
+search-kind-action_item = Дорожная карта и поручения
 action-what = Что сделать
 action-state = Состояние
 action-who = Ответственный
@@ -88,10 +90,9 @@ action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — до { $due }
 action-other-owner = Кто-то другой…
 action-done = Отметить выполнение
-action-marked = <b>✓ Выполнение отмечено</b>
-action-marked-toast = Отмечено
+action-marked = <b>✓ Выполнено { $day } года</b>
 action-correct = Исправить результат или дату
-action-delete-effect = Оно исчезнет из дорожной карты.
+action-delete-effect = Запись исчезнет из дорожной карты.
 action-reminder-news = Напоминаем: ждём отчёта { $by }
 action-reopen = Вернуть в работу
 action-is-yours = За это отвечаете вы
@@ -100,14 +101,10 @@ action-awaits-staff = Осталось, чтобы организаторы пр
 action-needs-no-report = Делать это больше не нужно
 action-unpublished = Поручение ждёт протокола
 action-told-with-minutes = Ответственный узнает о нём вместе с протоколом.
-action-will-be-announced = Мероприятие выполнено. Участники узнают об этом в течение десяти минут.
 action-told-at = Участники узнают { $day } в { $time }.
 action-tell-now = Сообщить сейчас
 action-told = Сообщение участникам отправлено.
-action-no-news-waits = Сообщение об этом мероприятии уже не ждёт отправки.
-action-result-will-be-announced = Если результат вышел иным, исправьте его до отправки кнопкой «Изменить». Сейчас он такой: { $result }
-action-result-may-be-entered = Чтобы сообщить и результат, впишите его до отправки кнопкой «Изменить».
-action-done-late = Дата выполнения — { $day }. Её можно исправить кнопкой «Изменить».
+action-no-news-waits = Сообщение об этом пункте уже не ждёт отправки.
 action-is-done = Это уже выполнено. Если отметка ошибочна, организатор может вернуть это в работу.
 action-is-cancelled = Это отменено, отчёт не нужен.
 action-not-theirs = За это отвечает другая организация, поэтому записать сообщение как отчёт нельзя.
@@ -119,12 +116,16 @@ task-late-advice = Отметить выполнение или перенест
 
 ## Its form
 
-form-name-action_item = мероприятие или поручение
+form-name-action_item = пункт дорожной карты или поручение
 form-send-action_item = Записать
 form-name-meeting_action_item = поручение
 form-send-meeting_action_item = Записать поручение
-form-name-milestone_result = выполнение мероприятия
+form-name-milestone_result = выполнение пункта дорожной карты
 form-send-milestone_result = Отметить выполнение
+roadmap-item-review = Записать «{ $text }»?
+roadmap-item-review-told = Это сообщение сразу получат только те, кто отвечает.
+action-tell-of-move = <b>Сообщить о новом сроке всем участникам?</b> Исполнитель узнает о нём в любом случае.
+action-tell-of-result = <b>Сообщить участникам о выполнении заново?</b> Иначе в их чатах и письмах останется прежний текст.
 label-action_text = Что сделать
 question-action_text = <b>Что нужно сделать?</b>
 label-action_for = Кто отвечает
@@ -145,10 +146,13 @@ question-action_due = <b>До какого числа?</b>
     Например: 11 июля. Прошедшую дату пишите с годом.
 field-action_due = <b>Срок</b>
 label-action_done_on = Выполнено
-question-action_done_on = <b>Когда это выполнено?</b>
+question-action_done_on = <b>В какой день это выполнено?</b>
 
-    Например: 15.01.2026.
-field-action_done_on = <b>Когда это выполнено?</b>
+    Он войдёт в отчёты. Если раньше, напишите дату: например, 15 декабря.
+action-today = Сегодня
+action-yesterday = Вчера
+action-as-reported = Как в отчёте: { $day }
+field-action_done_on = <b>В какой день это выполнено?</b> Он войдёт в отчёты.
 label-action_result = Ожидаемый результат
 question-action_result = <b>Какой нужен результат?</b>
 
@@ -156,17 +160,15 @@ question-action_result = <b>Какой нужен результат?</b>
 label-action_achieved_result = Достигнутый результат
 question-action_achieved_result = <b>Что получилось в итоге?</b>
 
-    Результат мероприятия увидят участники, и он может войти в отчёты.
-action-ask-result = <b>Что получилось в итоге?</b>
-    { $title }
-
     Напишите своими словами. Результат увидят участники, и он может войти в отчёты.
+action-result-echo = { $title }
+    <blockquote>{ $result }</blockquote>
 action-was-expected = Ожидали: { $result }
 action-as-expected = Как и ожидали
 label-action_phase = Этап
-question-action_phase = <b>К какому этапу относится мероприятие?</b>
+question-action_phase = <b>К какому этапу относится пункт?</b>
 
-    О мероприятиях узнают все участники, о поручении — только ответственный.
+    О выполнении пункта дорожной карты узнают все участники. Поручение касается только ответственного.
 phase-none = Без этапа (поручение)
 phase-project = Проект «{ $title }»
 phase-development = Развитие кластера
@@ -211,6 +213,7 @@ field-report_files = <b>Файлы</b> Документы или фото, до 
 news-paragraph = <b>{ $heading }</b>
     { $lines }
 news-several = Новости дорожной карты
+news-reached = Выполнено: { $title }
 news-due-soon = Скоро срок: { $day }
 news-due-reminder = Напоминаем о сроке: { $day }
 news-was-due = Срок прошёл { $day }
@@ -225,7 +228,7 @@ news-details-no-owner = { $event ->
 news-details = { $event ->
         [assigned] Срок — { $due }
         [moved] Новый срок — { $due }
-        [done] Исполнитель — { $who }
+        [done] Выполнено { $due }, исполнитель — { $who }
         [closed] Срок был назначен на { $due }
         [cancelled] Срок был назначен на { $due }
        *[other] Срок — { $due }, исполнитель — { $who }
@@ -242,8 +245,8 @@ news-next = <b>Дальше, до { $due }</b>
     { $text }
 news-next-undated = <b>Дальше</b>
     { $text }
-news-last = Это было последнее мероприятие в плане кластера. Спасибо всем, кто участвовал!
-news-last-of-project = Это было последнее мероприятие в плане проекта.
+news-last = Это был последний пункт в плане кластера. Спасибо всем, кто участвовал!
+news-last-of-project = Это был последний пункт в плане проекта.
 news-fact-result = Результат
 news-fact-report = Из отчёта исполнителя
 news-fact-new-due = Новый срок
@@ -270,36 +273,36 @@ news-says-soon = { $count ->
     }
 news-says-reminder = Срок уже близко. Если всё готово, просим сообщить о выполнении.
 news-milestone-reminder = { $count ->
-        [1] Напоминание о мероприятии
-       *[other] Напоминание о мероприятиях
+        [1] Напоминание о пункте дорожной карты
+       *[other] Напоминание о пунктах дорожной карты
     }
 news-milestone-assigned = { $count ->
-        [1] Вы отвечаете за мероприятие
-       *[other] Вы отвечаете за мероприятия
+        [1] Вы отвечаете за пункт дорожной карты
+       *[other] Вы отвечаете за пункты дорожной карты
     }
 news-milestone-done = { $count ->
-        [1] Мероприятие выполнено
-       *[other] Мероприятия выполнены
+        [1] Пункт дорожной карты выполнен
+       *[other] Пункты дорожной карты выполнены
     }
 news-milestone-reopened = { $count ->
-        [1] Мероприятие возвращено в работу
-       *[other] Мероприятия возвращены в работу
+        [1] Пункт дорожной карты возвращён в работу
+       *[other] Пункты дорожной карты возвращены в работу
     }
 news-milestone-cancelled = { $count ->
-        [1] Мероприятие отменено
-       *[other] Мероприятия отменены
+        [1] Пункт дорожной карты отменён
+       *[other] Пункты дорожной карты отменены
     }
 news-milestone-moved = { $count ->
-        [1] Срок мероприятия перенесён
-       *[other] Сроки мероприятий перенесены
+        [1] Срок в дорожной карте перенесён
+       *[other] Сроки в дорожной карте перенесены
     }
 news-milestone-overdue = { $count ->
-        [1] Срок мероприятия прошёл
-       *[other] Сроки мероприятий прошли
+        [1] Срок в дорожной карте прошёл
+       *[other] Сроки в дорожной карте прошли
     }
 news-milestone-soon = { $count ->
-        [1] Скоро срок мероприятия
-       *[other] Скоро сроки мероприятий
+        [1] Скоро срок в дорожной карте
+       *[other] Скоро сроки в дорожной карте
     }
 news-action-assigned = { $count ->
         [1] Вам дано поручение
@@ -329,7 +332,7 @@ news-reassigned-title = Ответственный сменился
 news-reassigned = Отчёт от вас больше не нужен.
 news-deleted-title = Отозвано: { $text }
 news-deleted = Поручение со сроком { $due } удалено. Выполнять его и отчитываться не нужно.
-news-milestone-deleted = Мероприятие со сроком { $due } удалено. Выполнять его и отчитываться не нужно.
+news-milestone-deleted = Пункт дорожной карты со сроком { $due } удалён. Выполнять его и отчитываться не нужно.
 
 ## The template
 
@@ -338,14 +341,14 @@ form-send-roadmap_template = Составить
 label-template_date = День собрания
 question-template_date = <b>Когда общее собрание?</b>
 
-    От этого дня отсчитываются сроки. Прошедший день пишите с годом: мероприятие о собрании сразу будет отмечено выполненным. Иначе — когда собрание состоится.
-field-template_date = <b>День общего собрания</b> От него отсчитываются сроки. Он может быть и в прошлом. Мероприятие о собрании будет отмечено выполненным, когда общее собрание этого дня состоится, а если день уже позади — сразу.
+    От этого дня отсчитываются сроки. Прошедший день пишите с годом: пункт о собрании сразу будет отмечен выполненным. Иначе — когда собрание состоится.
+field-template_date = <b>День общего собрания</b> От него отсчитываются сроки. Он может быть и в прошлом. Пункт о собрании будет отмечен выполненным, когда общее собрание этого дня состоится, а если день уже позади — сразу.
 template-meeting-day = Собрание { $day }
 template-ballot = { $day }: { $question }
 label-template_ballot = Выбор формы
 question-template_ballot = <b>Какое голосование завершает выбор правовой формы?</b>
 
-    Его окончательное решение закроет это мероприятие.
+    Его окончательное решение закроет этот пункт.
 label-template_host = Якорная организация
 question-template_host = <b>Кто отвечает за собрание, отбор проектов и учреждение?</b>
 
@@ -358,20 +361,22 @@ label-template_authority = Орган власти
 question-template_authority = <b>Кто отвечает за утверждение программы и официальное оформление?</b>
 
     Обычно орган власти.
+roadmap-template-review = Составить дорожную карту от этого дня?
+roadmap-template-told = Каждый ответственный получит такое сообщение о своих пунктах.
 roadmap-redate = Пересчитать сроки
-roadmap-has-template = Дорожная карта по образцу уже составлена. Мероприятия можно добавлять по одному.
+roadmap-has-template = Дорожная карта по образцу уже составлена. Пункты можно добавлять по одному.
 roadmap-template-applied = Дорожная карта составлена. Сроки предложены по образцу: проверьте их.
 roadmap-template-omitted = Подготовительные шаги, время которых уже позади, в неё не вошли. Их можно добавить с настоящими датами.
 roadmap-template-done = { $count ->
-        [one] { $count } мероприятие уже позади и отмечено как выполненное.
-        [few] { $count } мероприятия уже позади и отмечены как выполненные.
-       *[other] { $count } мероприятий уже позади и отмечены как выполненные.
+        [one] { $count } пункт уже позади и отмечен как выполненный.
+        [few] { $count } пункта уже позади и отмечены как выполненные.
+       *[other] { $count } пунктов уже позади и отмечены как выполненные.
     } Участникам об этом писать не будем.
 template-founding_decision = Принципиальное решение о создании кластера
 template-initiative_group = Инициативная группа и обоснование целесообразности
 template-register = Анкетирование и реестр потенциальных участников
 template-assembly = Общее собрание потенциальных участников
-template-legal_form = Опрос об организационно-правовой форме
+template-legal_form = Голосование об организационно-правовой форме
 template-cluster_map = Матрица функциональной связанности и карта кластера
 template-project_selection = Отбор совместных кластерных проектов
 template-draft_programme = Проект программы (стратегии) развития кластера
@@ -385,7 +390,7 @@ template-result-founding_decision = Протокол органа, которы�
 template-result-initiative_group = Аналитическая записка о факторах и конкурентных преимуществах; перечень потенциальных участников
 template-result-register = Анкеты участников; реестр потенциальных участников
 template-result-assembly = Протокол собрания; лист регистрации; перечень поручений
-template-result-legal_form = Сравнительная справка о формах; сводка итогов опроса
+template-result-legal_form = Сравнительная справка о формах; итоги голосования
 template-result-cluster_map = Матрица кооперационных связей; функциональная карта кластера
 template-result-project_selection = Перечень приоритетных проектов; паспорта проектов
 template-result-draft_programme = Проект программы развития

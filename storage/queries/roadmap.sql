@@ -9,7 +9,7 @@ UPDATE action_items SET text = :text, due = :due, result = :result, organisation
     is_for_everybody = :is_for_everybody, phase = :phase, state = :state, done_on = :done_on, decision_id = :decision_id,
     published_on = :published_on, is_assignee_notified = :is_assignee_notified, notified_stage = :notified_stage, notified_due = :notified_due,
     changed_by = :changed_by, has_owner_left_project = :has_owner_left_project, achieved_result = :achieved_result,
-    is_unassigned = :is_unassigned
+    is_unassigned = :is_unassigned, is_move_public = :is_move_public
 WHERE id = :id;
 
 -- name: delete_action_item!
@@ -63,12 +63,12 @@ WHERE published_on IS NOT NULL AND (state = 'open' OR state <> COALESCE(notified
 
 -- name: insert_report$
 -- Insert a report on an action item and return its id.
-INSERT INTO reports (action_item_id, organisation_id, html, files, is_entered, at)
-VALUES (:action_item_id, :organisation_id, :html, :files, :is_entered, :at) RETURNING id;
+INSERT INTO reports (action_item_id, organisation_id, html, files, is_entered, at, done_on)
+VALUES (:action_item_id, :organisation_id, :html, :files, :is_entered, :at, :done_on) RETURNING id;
 
 -- name: update_report!
--- Overwrite a report's text and files.
-UPDATE reports SET html = :html, files = :files WHERE id = :id;
+-- Overwrite a report's text, files and day.
+UPDATE reports SET html = :html, files = :files, done_on = :done_on WHERE id = :id;
 
 -- name: delete_report!
 -- Delete a report.

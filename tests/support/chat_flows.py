@@ -20,6 +20,8 @@ from tests.support.world import World
 
 STAFF = ORGANISERS[0]
 MEMBER = REPRESENTATIVE_ID_BASE + 20
+CENTRE = REPRESENTATIVE_ID_BASE + 23
+"""Represents the owner of the next milestone."""
 CHAIR = REPRESENTATIVE_ID_BASE + 1
 _ANNOUNCEMENT_TEXTS = {
     "ru": (
@@ -146,7 +148,8 @@ class ChatFlows:
         await self._press_at("milestone-card", STAFF, 0)
         await self._press("milestone-delete", STAFF, "record-delete")
         await self._press("milestone-result", STAFF, "confirm-keep", "action-done")
-        await self._press_at("milestone-marked", STAFF, 0)
+        await self._press_at("milestone-when", STAFF, 0)
+        await self._press("milestone-marked", STAFF, "action-today")
         await self._world.presses_keys(STAFF, "action-tell-now")
         self._keep("milestone-reached", MEMBER)
 
@@ -199,7 +202,7 @@ class ChatFlows:
 
     async def _hold_the_meeting(self) -> None:
         await self._wait(days=1)
-        self._keep_notice("milestone-soon", MEMBER, "news-due-soon", day=...)
+        self._keep_notice("milestone-soon", CENTRE, "news-due-soon", day=...)
         meeting_id = await self._find_last_id("meetings")
         await self._open("meeting-day", STAFF, callbacks.ShowMeeting(meeting_id))
         await self._press_at("check-in", STAFF, 0)

@@ -166,8 +166,12 @@ class WebClient:
         return await self.submits(self.input_form, **values)
 
     async def saves(self, **values: str) -> str:
-        """Change these fields of an edit, and confirm its review, telling as few as it allows."""
+        """Change these fields of an edit, and confirm its review."""
         await self.fills(**values)
+        return await self.confirms_edit()
+
+    async def confirms_edit(self) -> str:
+        """Press the button of an edit's review that tells as few as it allows, if there is one."""
         for key in SAVE_KEYS:
             if any(form.label == ru(key) for form in self.forms):
                 return await self.presses(ru(key))

@@ -31,7 +31,7 @@ from storage.database import Database
 from storage.store import Store
 from tests.support import engines
 from tests.support.extended_telegram import ExtendedTelegram
-from tests.support.labels import SAVE_KEYS, has_text
+from tests.support.labels import SAVE_KEYS, en, has_text, ru
 
 TOKEN = "4200000000:AAtest-token-of-the-stand-in-opens-nothing"
 TELEGRAM_STATE_ATTRIBUTES = ("data", "log", "accepted_messages", "faults", "rate_limits")
@@ -243,10 +243,10 @@ class World(ChatDriver):
 
     async def _find_button(self, user_id: int, label: str) -> tuple[int, str]:
         """Let "Save" stand for the button of an edit's review that tells as few as it allows."""
-        if label == button_label(self, "record-save"):
-            offered = set(self.labels(user_id))
-            labels = (button_label(self, key) for key in SAVE_KEYS)
-            label = next((each for each in labels if each in offered), label)
+        for translate in (ru, en):
+            if label == translate("record-save"):
+                offered = set(self.labels(user_id))
+                label = next((each for each in map(translate, SAVE_KEYS) if each in offered), label)
         return await super()._find_button(user_id, label)
 
     def find_message_with_button(self, user_id: int, label: str) -> int:

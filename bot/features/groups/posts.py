@@ -341,12 +341,12 @@ def milestone_news(context: Context, news: News) -> Screen:
 
 
 def _describe_milestone(context: Context, event: Event, item: ActionItem) -> Text | None:
-    """Return a milestone's project, and its date if it is near or its result if it is reached."""
+    """Return a milestone's project, and its near or new date, or its result if it is reached."""
     project = None
     if item.project:
         project = Text.of("phase-project", title=_public(item.project))
     detail = None
-    if event is Event.SOON:
+    if event in {Event.SOON, Event.MOVED}:
         detail = Text.of("group-milestone-due", due=item.due)
     elif event is Event.DONE and (result := milestone_notices.describe_result(context, item)):
         detail = Text.of("news-result", result=_public(context.app.in_default_language(result)))

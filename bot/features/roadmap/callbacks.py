@@ -62,7 +62,7 @@ class SetDone(Callback, tag="actdone"):
 
 
 class MarkReached(Callback, tag="actreach"):
-    """Ask for a milestone's result, and then close it."""
+    """Ask for a milestone's result and day, and then close it."""
 
     action_item_id: int
 

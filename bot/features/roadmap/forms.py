@@ -15,6 +15,7 @@ from bot.framework.forms import questions
 from bot.framework.forms.engine import (
     PRESET_KEY,
     Answers,
+    Draft,
     Form,
     ParseContext,
     Question,
@@ -23,8 +24,8 @@ from bot.framework.forms.engine import (
     Widget,
 )
 from bot.framework.forms.questions import in_user_language, to_picked_id
-from bot.framework.request import Context
-from bot.framework.screen import Text
+from bot.framework.request import Context, Request
+from bot.framework.screen import Text, Value
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.text import line_parser, paragraph_parser
 from bot.lib.refusal import Refusal
@@ -57,6 +58,9 @@ TEMPLATE_OWNERS = {
 
 PUBLIC_REPORT = "public"
 """The preset of the draft of a report that all members will read."""
+
+REPORTED_DAY = "reported_day"
+"""An entry of the draft that closes a milestone, not a question: the day in its latest report."""
 
 _MEETING_DAYS = "general_meeting_days"
 """An entry of the template's draft, not a question: the days of the first general meetings."""
@@ -141,6 +145,21 @@ def _suggest_expected_result(answers: Answers) -> Suggestions:
     return Suggestions(((Text("action-as-expected"), expected),), hint)
 
 
+def _suggest_days(answers: Answers) -> Suggestions:
+    suggested = [(Text("action-today"), "today"), (Text("action-yesterday"), "yesterday")]
+    if day := answers.get(REPORTED_DAY):
+        suggested.append((Text.of("action-as-reported", day=date.fromisoformat(day)), day))
+    return Suggestions(tuple(suggested))
+
+
+def _echo_result(_request: Request, draft: Draft) -> Value:
+    """Name the milestone, and keep her own words in view while she gives the day."""
+    title = draft.answers[TEXT]
+    if draft.step == DONE_ON and draft.answers.get(ACHIEVED_RESULT):
+        return Text.of("action-result-echo", title=title, result=draft.answers[ACHIEVED_RESULT])
+    return title
+
+
 def _warn_of_public_report(answers: Answers) -> Suggestions:
     if answers.get(PRESET_KEY) == PUBLIC_REPORT:
         return Suggestions(hint=Text("report-is-public"))
@@ -161,7 +180,9 @@ def _is_for_person(answers: Answers) -> bool:
 
 # A new owner or date is always told, but by `bot.features.roadmap.news`, which joins several items.
 DUE_QUESTION = replace(_any_date_question(DUE), tell=Tell.NEVER)
-DONE_ON_QUESTION = questions.past_date_question(DONE_ON)
+DONE_ON_QUESTION = replace(
+    questions.past_date_question(DONE_ON), suggest=_suggest_days, tell=Tell.NEVER
+)
 _TEXT_QUESTION = questions.text_question(TEXT, line_parser(MAX_TEXT_CHARS))
 _OWNER_KINDS = tuple(kind.value for kind in AssigneeKind if kind is not AssigneeKind.NOBODY)
 _DETAIL_QUESTIONS = (
@@ -210,9 +231,11 @@ RESULT_FORM = Form(
                 ACHIEVED_RESULT, paragraph_parser(MAX_RESULT_CHARS), Widget.TEXTAREA, optional=True
             ),
             suggest=_suggest_expected_result,
-            chat_prompt=lambda answers: Text.of("action-ask-result", title=answers.get(TEXT, "")),
         ),
+        DONE_ON_QUESTION,
     ),
+    is_sent_at_once=True,
+    echo=_echo_result,
 )
 REPORT_FORM = Form(
     "report",
@@ -221,6 +244,7 @@ REPORT_FORM = Form(
             questions.formatted_text(REPORT_TEXT, limit=MAX_REPORT_CHARS),
             suggest=_warn_of_public_report,
         ),
+        DONE_ON_QUESTION,
         questions.files(REPORT_FILES),
     ),
 )
@@ -288,6 +312,10 @@ def to_answers(item: ActionItem) -> Answers:
     return answers
 
 
+def read_done_on(answers: Answers) -> date | None:
+    return date.fromisoformat(answers[DONE_ON]) if DONE_ON in answers else None
+
+
 def from_answers(context: Context, answers: Answers, old: ActionItem | None = None) -> ActionItem:
     """Return a new or edited item, unsaved.
 
@@ -308,13 +336,12 @@ def from_answers(context: Context, answers: Answers, old: ActionItem | None = No
 
     text = answers[TEXT]
     due = date.fromisoformat(answers[DUE])
-    done_on = date.fromisoformat(answers[DONE_ON]) if DONE_ON in answers else None
     item = old or ActionItem(text=text, due=due, code=answers.get(PRESET_KEY))
     return replace(
         item,
         text=text,
         due=due,
-        done_on=done_on,
+        done_on=read_done_on(answers),
         result=answers.get(RESULT) or None,
         achieved_result=answers.get(ACHIEVED_RESULT) or None,
         phase=_PHASES[int(answers.get(PHASE, 0))],
@@ -326,4 +353,7 @@ def from_answers(context: Context, answers: Answers, old: ActionItem | None = No
 
 
 def report_to_answers(report: Report) -> Answers:
-    return {REPORT_TEXT: report.html, REPORT_FILES: report.files}
+    answers = {REPORT_TEXT: report.html, REPORT_FILES: report.files}
+    if report.done_on:
+        answers[DONE_ON] = report.done_on.isoformat()
+    return answers

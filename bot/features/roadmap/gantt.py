@@ -71,7 +71,7 @@ class Schedule:
             rows=tuple(self._row(position) for position in page),
             today=self.today.toordinal(),
             today_text=TableDate(self.today),
-            title_header=Text("gantt-milestone"),
+            title_header=Text("gantt-item"),
             day_header=Text("gantt-day"),
             month_names=Text("gantt-months"),
             quarter_names=Text("gantt-quarters"),

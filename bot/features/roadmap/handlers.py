@@ -32,10 +32,14 @@ from bot.features.roadmap.lateness import stage_on_paper
 from bot.features.roadmap.models import ActionItem, Report, Stage, State
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.dates import local_day, short_day
+from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import CommandPlace, Feature, MenuSection
 from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, ParseContext
 from bot.framework.forms.fields import as_typed
 from bot.framework.forms.questions import list_participants
+from bot.framework.forms.rehearsal import commonest_notice
+from bot.framework.forms.reviews import Review
+from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.i18n import Language
 from bot.framework.permissions import Permission
 from bot.framework.records import editing
@@ -67,6 +71,7 @@ from bot.framework.screen import (
     NotInChat,
     Row,
     Screen,
+    ShortDate,
     Table,
     Text,
     by_channel,
@@ -129,7 +134,13 @@ ACTION_ITEM = RecordType[ActionItem](
         is_relied_on=services.is_relied_on,
         cancel=services.cancel,
     ),
-    messages=Messages(audience=_audience, amend_correction=_amend_correction),
+    messages=Messages(
+        audience=_audience,
+        amend_correction=_amend_correction,
+        news_job=news.JOB,
+        offer_to_tell_more=services.offer_to_tell_everybody,
+        tell_more=services.tell_everybody,
+    ),
     responding=Responding(
         answered_label="reports",
         entry_button=views.entry_button,
@@ -324,11 +335,18 @@ def _initial_template_answers(request: Request) -> Answers:
     return {}
 
 
+def _review_template(_request: Request) -> Review:
+    told = Text("roadmap-template-told")
+    return Review(Text("roadmap-template-review"), cards=commonest_notice, under_answers=told)
+
+
 @routes.form(
     callbacks.ApplyTemplate,
     forms.TEMPLATE_FORM,
     refresh=show_roadmap,
     initial=_initial_template_answers,
+    preview=_review_template,
+    email_preview=EmailPreview(job=news.JOB),
 )
 def submit_template(request: Request, answers: Answers) -> Screen:
     """Add the template's milestones or, if they are there, count their dates from another day."""
@@ -352,6 +370,7 @@ def submit_template(request: Request, answers: Answers) -> Screen:
     forms.ITEM_FORM,
     refresh=show_roadmap,
     initial=lambda _request: {HIDDEN_KEY: f"{forms.DONE_ON} {forms.ACHIEVED_RESULT}"},
+    preview=services.review_item,
     email_preview=services.EMAIL_PREVIEW,
 )
 def submit_item(request: Request, answers: Answers) -> Screen:
@@ -406,39 +425,28 @@ def show_place(request: Request, action_item: ActionItem, place: Place) -> Scree
 def set_done(request: Request, action_item: ActionItem, enabled: int, place: Place) -> Screen:
     if not action_item.published_on:
         raise Refusal("button-expired")
-    if enabled:
-        return _mark_done(request, action_item, place)
-    lifecycle.reopen(request, action_item)
+    if not enabled:
+        lifecycle.reopen(request, action_item)
+    elif action_item.is_milestone:  # papers print its day, which is never assumed
+        return open_form_with_defaults(request, forms.RESULT_FORM, action_item.id)
+    else:
+        lifecycle.close(request, action_item)
     item = ACTION_ITEM.get(request, action_item.id)
     return show_place(request, item, place).prepend(Text("record-saved"))
 
 
-def _mark_done(request: Request, item: ActionItem, place: Place) -> Screen:
-    services.mark_done(request, item)
-    item = ACTION_ITEM.get(request, item.id)
-    receipt = [Text("record-saved")]
-    if news.find_telling_time(request, item):
-        receipt = [Text("action-will-be-announced")]
-        if result := notices.describe_result(request, item):
-            receipt.append(Text.of("action-result-will-be-announced", result=result))
-        else:
-            receipt.append(Text("action-result-may-be-entered"))
-        if notices.quote_report(request, item):
-            receipt.append(Text("report-will-be-quoted"))
-    if item.done_on is not None and item.due < item.done_on:
-        receipt.append(Text.of("action-done-late", day=short_day(request, item.done_on)))
-    if place is Place.TABLE or item.state is not State.DONE:
-        return show_place(request, item, place).prepend(*receipt)
-    marked = item_card(request, item, Text("action-marked"))
-    return marked.prepend(NotInChat(*receipt)).with_toast(Text("action-marked-toast"))
-
-
-def prepare_result(_request: Request, action_item: ActionItem) -> Answers:
-    """Refuse a milestone that is closed, and give the form its title and expected result."""
+def prepare_result(request: Request, action_item: ActionItem) -> Answers:
+    """Refuse a closed milestone; give the form its title, expected result and reported day."""
     if not action_item.published_on:
         raise Refusal("button-expired")
     services.check_is_open(action_item)
-    return {PRESET_KEY: action_item.result or "", forms.TEXT: action_item.text}
+    reports = request.store.action_items.list_reports(action_item.id)
+    days = [report.done_on.isoformat() for report in reports if report.done_on]
+    return {
+        PRESET_KEY: action_item.result or "",
+        forms.TEXT: action_item.text,
+        forms.REPORTED_DAY: max(days, default=""),
+    }
 
 
 @routes.form(
@@ -446,8 +454,13 @@ def prepare_result(_request: Request, action_item: ActionItem) -> Answers:
 )
 def submit_result(request: Request, action_item: ActionItem, answers: Answers) -> Screen:
     prepare_result(request, action_item)
-    reached = replace(action_item, achieved_result=answers[forms.ACHIEVED_RESULT] or None)
-    return _mark_done(request, reached, Place.CARD)
+    services.mark_reached(request, action_item, answers)
+    item = ACTION_ITEM.get(request, action_item.id)
+    receipt = Text.of("action-marked", day=ShortDate(item.day, "d MMMM yyyy"))
+    on_page = [receipt]
+    if news.find_telling_time(request, item) and notices.quote_report(request, item):
+        on_page.append(Text("report-will-be-quoted"))
+    return item_card(request, item, receipt).prepend(NotInChat(*on_page))
 
 
 @routes.button(callbacks.TellNow, refresh=show_action_item)
@@ -464,6 +477,9 @@ def tell_now(request: Request, action_item: ActionItem) -> Screen:
 
 
 def prepare_report(_request: Request, action_item: ActionItem) -> Answers:
+    """Ask for the day only for a milestone: no paper prints that of an action item."""
+    if not action_item.is_milestone:
+        return {HIDDEN_KEY: forms.DONE_ON}
     return {PRESET_KEY: forms.PUBLIC_REPORT} if action_item.has_public_reports else {}
 
 
@@ -480,7 +496,9 @@ def submit_report(
 ) -> Screen:
     files = tuple(answers[forms.REPORT_FILES].split())
     reply = Reply(answers[forms.REPORT_TEXT], files, request.now)
-    report = services.add_report(request, action_item, acting_for, reply)
+    report = services.add_report(
+        request, action_item, acting_for, reply, forms.read_done_on(answers)
+    )
     awaits_staff = action_item.is_milestone and not request.actor.is_organiser
     receipt = Text("report-to-confirm") if awaits_staff else Text("report-saved")
     return editing.created(request, REPORT, report.id).prepend(receipt)
@@ -491,6 +509,9 @@ def show_report(request: Request, report: Report) -> Screen:
     item = ACTION_ITEM.get(request, report.action_item_id)
     day = short_day(request, local_day(request, report.at))
     meta = [Meta(Icon.MILESTONE, item.text), Meta(Icon.CALENDAR, day)]
+    if report.done_on:
+        done = Text.of("action-done-on", day=short_day(request, report.done_on))
+        meta.append(Meta(Icon.CLOCK, done))
     if report.is_entered:
         meta.append(Meta(Icon.INFO, Text("report-is-entered")))
     text = None

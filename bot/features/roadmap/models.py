@@ -78,6 +78,8 @@ class ActionItem:
     """The stage of which people last heard. Their next message tells the difference."""
     notified_due: date | None = None
     """The due date of which people last heard."""
+    is_move_public: bool = False
+    """Whether staff chose to tell everybody of the new date that is still to be told."""
     changed_by: int | None = None
     """Who made the last change, and so need not hear of it."""
 
@@ -116,6 +118,11 @@ class ActionItem:
     @property
     def is_for_staff(self) -> bool:
         return not (self.organisation_id or self.is_for_everybody)
+
+    @property
+    def concerns_everybody(self) -> bool:
+        """Whether it is everybody's or has no owner, so that all hear when its date is near."""
+        return self.is_for_everybody or self.is_unassigned
 
     @property
     def has_public_reports(self) -> bool:
@@ -157,5 +164,7 @@ class Report:
     is_entered: bool
     """Whether staff entered it for the organisation."""
     at: datetime
+    done_on: date | None = None
+    """The day on which the work was done. Only the form of a milestone's report asks for it."""
     organisation: str = ""
     """The name of the organisation. Read only."""

@@ -174,7 +174,8 @@ def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
         news = news_by_person[person.person_id]
         _event, first_item = news[0]
         about = first_item if len(news) == 1 else ROADMAP
-        kind = SOON if all(event is Event.SOON for event, _item in news) else NEWS
+        is_silent = all(event is Event.SOON and item.concerns_everybody for event, item in news)
+        kind = SOON if is_silent else NEWS
         reader = Reader.OTHER
         if person.person_id in list_reporter_ids(first_item):
             reader = Reader.OWNER
@@ -277,7 +278,7 @@ def _find_private_events(context: Context, item: ActionItem) -> dict[int, Event]
         return dict.fromkeys(context.store.organisers.list_ids(), event)
     if not item.is_assignee_notified:
         return {}
-    if event is Event.MOVED:
+    if event in {Event.MOVED, Event.SOON}:
         return _for_owner_or_staff(context, item, event)
     return _for_assignees(context, item, event)
 
@@ -329,6 +330,7 @@ def _mark_notified(context: Context, item: ActionItem, stage: Stage) -> None:
         is_assignee_notified=not item.is_backdated,
         notified_stage=stage,
         notified_due=item.due,
+        is_move_public=False,
     )
     if notified != item:
         context.store.action_items.update(notified)

@@ -39,6 +39,7 @@ from bot.framework.screen import (
     Text,
     Unfolded,
     Value,
+    joined,
     lines,
     screen,
 )
@@ -135,10 +136,15 @@ def _details(event: Event, item: ActionItem) -> Text:
     """Say whose an item is and when it is due."""
     if _names_old_date(event, item):
         return Text.of("news-moved", old=item.notified_due, due=item.due)
-    if item.is_unassigned:
+    if not _names_owner(item):
         return Text.of("news-details-no-owner", event=str(event), day=item.day)
     who = assignee_in_sentence(replace(item, person=None))
-    return Text.of("news-details", event=str(event), due=item.due, who=who)
+    return Text.of("news-details", event=str(event), due=item.day, who=who)
+
+
+def _names_owner(item: ActionItem) -> bool:
+    """Return False if it has no owner, or a decision completed it: that is the voters' work."""
+    return not (item.is_unassigned or item.decision_id)
 
 
 def _names_old_date(event: Event, item: ActionItem) -> bool:
@@ -215,23 +221,28 @@ def _list_next_steps(
 def _describe_in_chat(
     context: Context, event: Event, item: ActionItem, reader: Reader
 ) -> list[Block | None]:
-    first_line = caption(event, [item])
-    due = None
+    first_line: Text | None = caption(event, [item])
+    title: Value = Capitalised(item.text)
+    day = None
     if event in _DATED_NEWS_KEYS:
         first_line = Text.of(_DATED_NEWS_KEYS[event], day=item.due)
+    elif event is Event.DONE and item.is_milestone:
+        first_line = None
+        title = Text.of("news-reached", title=title)
+        day = joined(Text("menu-roadmap"), item.done_on)
     elif item.is_open and not _is_reopened_in_public(event, item):
-        due = _details(event, item)
+        day = _details(event, item)
     blocks: list[Block | None] = [
         first_line,
-        Heading(Capitalised(item.text)),
-        Unfolded(lines(due, views.project_text(item))),
+        Heading(title),
+        Unfolded(lines(day, views.project_text(item))),
     ]
     if event is Event.DONE:
         blocks += views.captioned(Text("news-fact-result"), describe_result(context, item))
         blocks += views.captioned(Text("news-fact-report"), quote_report(context, item))
     elif item.is_open:
         blocks += views.captioned(Text("action-expected"), item.result)
-    if reader is not Reader.OWNER:
+    if reader is not Reader.OWNER and _names_owner(item):
         blocks.append(views.owner_line(replace(item, person=None)))
     if event is Event.OVERDUE:
         blocks.append(Closing(_LATE_PROMPTS[reader]))
@@ -251,7 +262,7 @@ def _describe_in_letter(context: Context, event: Event, item: ActionItem) -> lis
     if _names_old_date(event, item):
         facts["news-fact-old-due"] = item.notified_due
     facts["news-fact-project"] = item.project
-    if not item.is_unassigned:
+    if _names_owner(item):
         facts["news-fact-owner"] = assignee_on_paper(item)
     if event in {Event.ASSIGNED, Event.SOON, Event.REMINDER}:
         facts["action-expected"] = item.result

@@ -278,9 +278,9 @@ def find_event(item: ActionItem, today: date) -> Event | None:
 def find_public_event(item: ActionItem, today: date) -> Event | None:
     """Return what all participants and the group hear of an item, besides its owner.
 
-    They hear that a milestone is due within a week, is reached, or was not reached after all. They
-    never hear that it is late or has a new date. One that is put off by more than a week is
-    announced again when its week comes.
+    They hear that a milestone is reached, or was not reached after all, and of its new date if
+    staff say so. That it is due within a week they hear only if it is everybody's or has no owner,
+    and again if it is put off by more than a week. They never hear that it is late.
     """
     event = find_event(item, today)
     if event is None or not item.is_milestone:
@@ -289,7 +289,10 @@ def find_public_event(item: ActionItem, today: date) -> Event | None:
         return event
     if event is Event.REOPENED and item.notified_stage is Stage.DONE:
         return event
-    if item.stage(today) is Stage.SOON and item.notified_stage is Stage.PLANNED:
+    if event is Event.MOVED and item.is_move_public:
+        return event
+    has_come_near = item.stage(today) is Stage.SOON and item.notified_stage is Stage.PLANNED
+    if has_come_near and item.concerns_everybody:
         return Event.SOON
     return None
 

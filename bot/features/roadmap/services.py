@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import date
 
+from bot.features.people.reachability import warn_of_unreached
 from bot.features.roadmap import forms, lifecycle, news, rules
 from bot.features.roadmap.models import ActionItem, Report, Stage, State
 from bot.framework.acting import ActingFor
 from bot.framework.email_preview import EmailPreview
 from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.rehearsal import commonest_notice
+from bot.framework.forms.reviews import Review
 from bot.framework.records import editing, responses
 from bot.framework.records.declaration import type_of
 from bot.framework.records.filing import Reply
-from bot.framework.records.models import Subject
+from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Screen, Text
 from bot.lib.refusal import Refusal
@@ -27,6 +31,19 @@ def may_tell_assignees(_request: Request, draft: Draft) -> bool:
 
 
 EMAIL_PREVIEW = EmailPreview(job=news.JOB, when=may_tell_assignees)
+
+
+def review_item(request: Request, answers: Answers) -> Review:
+    """Word the review of a new item, with the message that its owners will get, if any."""
+    item = forms.from_answers(request, answers)
+    owner_ids = [item.organisation_id] if item.organisation_id else []
+    return Review(
+        Text.of("roadmap-item-review", text=item.text),
+        cards=commonest_notice,
+        under_answers=Text("roadmap-item-review-told"),
+        quoted_keys=(forms.TEXT, forms.DUE, forms.RESULT),
+        warnings=warn_of_unreached(request, owner_ids),
+    )
 
 
 def create(request: Request, item: ActionItem, *, is_published: bool = True) -> Screen:
@@ -68,16 +85,49 @@ def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
     lifecycle.save(request, new)
 
 
-def mark_done(request: Request, item: ActionItem) -> None:
-    """Close an item today, or on its date if staff gave that date for something in the past."""
-    changes = request.store.changes.list_for(Subject.of(item))
-    was_date_edited = any(change.field == forms.DUE for change in changes)
-    # The template only guesses its dates, apart from that of the assembly, which staff typed.
-    is_date_estimated = item.code not in {None, rules.ASSEMBLY_CODE} and not was_date_edited
-    if item.is_backdated and not is_date_estimated:
-        lifecycle.close(request, item, day=item.due)
-    else:
-        lifecycle.close(request, item)
+def offer_to_tell_everybody(context: Context, item: ActionItem, changed: Answers) -> Text | None:
+    """Ask whether all are to hear of a milestone's new date, or of its corrected result or day."""
+    if _is_moved(context, item, changed):
+        return Text("action-tell-of-move")
+    if _corrects_news(item, changed):
+        return Text("action-tell-of-result")
+    return None
+
+
+def tell_everybody(request: Request, old: ActionItem, changed: Answers) -> None:
+    """Make the news of a saved edit go to everybody; see `offer_to_tell_everybody`."""
+    item = request.store.action_items.get(old.id)
+    if _is_moved(request, old, changed):
+        request.store.action_items.update(replace(item, is_move_public=True))
+    elif _corrects_news(old, changed):
+        request.store.action_items.update(replace(item, notified_stage=Stage.REPORTED))
+
+
+def _is_moved(context: Context, item: ActionItem, changed: Answers) -> bool:
+    """Return whether a milestone gets a coming date, of which otherwise not all would hear."""
+    is_coming = changed.get(forms.DUE, "") >= context.today.isoformat()
+    is_planned = item.is_milestone and item.awaits_report and not item.is_backdated
+    return is_coming and is_planned and not item.is_for_everybody
+
+
+def _corrects_news(item: ActionItem, changed: Answers) -> bool:
+    was_told = item.is_milestone and item.notified_stage is Stage.DONE
+    is_corrected = bool(changed.keys() & {forms.DONE_ON, forms.ACHIEVED_RESULT})
+    return was_told and is_corrected and not rules.is_history(item)
+
+
+def mark_reached(request: Request, item: ActionItem, answers: Answers) -> None:
+    """Close a milestone with its result and day. Its history keeps when they were entered."""
+    reached = replace(item, achieved_result=answers[forms.ACHIEVED_RESULT] or None)
+    lifecycle.close(request, reached, day=forms.read_done_on(answers))
+    request.store.changes.add(
+        Subject.of(item),
+        Action.EDITED,
+        request.actor.id,
+        request.now,
+        field=forms.DONE_ON,
+        new_value=answers[forms.DONE_ON],
+    )
 
 
 def is_relied_on(context: Context, item: ActionItem) -> bool:
@@ -113,7 +163,13 @@ def list_reporting_ids(context: Context, action_item: ActionItem) -> list[int]:
     return news.list_owner_ids(context, action_item)
 
 
-def add_report(request: Request, item: ActionItem, acting_for: ActingFor, reply: Reply) -> Report:
+def add_report(
+    request: Request,
+    item: ActionItem,
+    acting_for: ActingFor,
+    reply: Reply,
+    done_on: date | None = None,
+) -> Report:
     """Save a report and return it."""
     report = Report(
         action_item_id=item.id,
@@ -122,6 +178,7 @@ def add_report(request: Request, item: ActionItem, acting_for: ActingFor, reply:
         files=" ".join(reply.files),
         is_entered=acting_for.is_entered,
         at=reply.sent_at,
+        done_on=done_on,
     )
     report = replace(report, id=request.store.action_items.add_report(report))
     mark_reported(request, item, acting_for)
@@ -171,7 +228,12 @@ def file_reply(
 
 
 def save_report(request: Request, report: Report, answers: Answers) -> None:
-    edited = replace(report, html=answers[forms.REPORT_TEXT], files=answers[forms.REPORT_FILES])
+    edited = replace(
+        report,
+        html=answers[forms.REPORT_TEXT],
+        files=answers[forms.REPORT_FILES],
+        done_on=forms.read_done_on(answers),
+    )
     request.store.action_items.update_report(edited)
 
 

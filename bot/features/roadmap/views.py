@@ -176,10 +176,10 @@ def item_table(request: Request, items: Sequence[ActionItem]) -> Table[ActionIte
 def state_buttons(item: ActionItem, place: callbacks.Place) -> list[Button]:
     """Return the buttons with which staff close the item, or return it to its owner.
 
-    Closing a milestone asks for its result, except in the table, where many are ticked off.
+    Closing a milestone asks for its result and its day.
     """
     close = Button(Text("action-done"), callbacks.SetDone(item.id, 1, place))
-    if item.is_milestone and place is callbacks.Place.CARD:
+    if item.is_milestone:
         close = replace(close, callback=callbacks.MarkReached(item.id))
     reopen = Button(Text("action-reopen"), callbacks.SetDone(item.id, 0, place))
     if not item.is_open:

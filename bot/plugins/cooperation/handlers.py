@@ -13,7 +13,7 @@ from bot.features.roadmap import forms as item_forms
 from bot.features.roadmap.callbacks import ShowActionItem
 from bot.features.roadmap.lateness import visible_stages
 from bot.features.roadmap.models import ActionItem
-from bot.features.roadmap.services import EMAIL_PREVIEW
+from bot.features.roadmap.services import EMAIL_PREVIEW, review_item
 from bot.features.roadmap.services import create as create_item
 from bot.features.roadmap.views import item_table
 from bot.framework.acting import Acting, ActingFor
@@ -482,7 +482,7 @@ def show_project(request: Request, project: Project) -> Screen:
     milestones = request.store.use(ProjectRepository).list_milestones(project.id)
     blocks: list[Block] = [
         views.describe_project(project),
-        Heading(Text("project-plan"), link=add),
+        Heading(Text("project-roadmap"), link=add),
         item_table(request, milestones) if milestones else Text("project-no-milestones"),
         views.project_aside(request, project),
     ]
@@ -528,6 +528,7 @@ def assign_to_lead(request: Request, project: Project) -> Answers:
     permission=Permission.MANAGE,
     refresh=show_project,
     initial=assign_to_lead,
+    preview=review_item,
     email_preview=EMAIL_PREVIEW,
 )
 def submit_milestone(request: Request, project: Project, answers: Answers) -> Screen:

@@ -21,9 +21,9 @@ front-decisions-unit = { $count ->
     }
 front-reached = Выполнено
 front-reached-unit = из { $total } { $total ->
-        [one] мероприятия
-        [few] мероприятий
-       *[other] мероприятий
+        [one] пункта плана
+        [few] пунктов плана
+       *[other] пунктов плана
     }
 front-who = Кто участвует
 front-makers = Производители

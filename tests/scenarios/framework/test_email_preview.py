@@ -12,7 +12,6 @@ from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.people import callbacks as people
 from bot.features.polls.callbacks import ClosePoll
 from bot.features.roadmap import forms as action_item
-from bot.features.roadmap.callbacks import NewRoadmapItem
 from bot.framework.email_preview import PreviewEmail
 from bot.framework.records.callbacks import RemindByHand, ShowCallList
 from tests.support.labels import ru
@@ -132,25 +131,10 @@ async def test_sending_takes_one_press_with_or_without_the_preview(cluster):
     assert cluster.app.mailer.emails.keys() == set(READERS.values())
 
 
-async def test_a_page_without_a_review_previews_what_is_typed(cluster):
-    secretary = await OnPage.connect(cluster, ORGANISER)
-    await secretary.send(NewRoadmapItem())
-    page = secretary.page
-    button = page.button(ru("email-preview-button"))
-    typed = {action_item.TEXT: "Прислать справку", action_item.ASSIGNEE: "everybody"}
+async def test_a_new_action_item_is_previewed(secretary):
+    await secretary.create(TYPES["action_item"], given={action_item.ASSIGNEE: answer("everybody")})
 
-    await page.submits(button, **typed)
-    assert action_item.DUE in page.errors
-
-    button = page.button(ru("email-preview-button"))
-    await page.submits(button, **{action_item.DUE: "2026-04-20", action_item.PHASE: "0"})
-    assert "Прислать справку" in (await page.client.get(find_frame(page.html))).text
-
-    await page.presses(ru("form-back"))
-    assert page.input_form.fields[action_item.TEXT] == "Прислать справку"
-    await page.presses(ru("email-preview-button"), ru("form-send-action_item"))
-    await cluster.settle()
-    assert cluster.app.mailer.emails.keys() == set(READERS.values())
+    await secretary.assert_sent_as_previewed()
 
 
 async def list_newcomer(world: World) -> int:

@@ -49,7 +49,7 @@ async def double_tap(world: World, label: str, *people: int) -> None:
 async def fill_in_report(world: World) -> None:
     await open_item(world, ANNA, "Каталог")
     await world.presses(ANNA, ru("report-new"))
-    await world.says(ANNA, "Издан")
+    await world.says(ANNA, "Издан", "сегодня")
 
 
 async def count_journal_entries(world: World, name: str) -> int:
@@ -69,11 +69,11 @@ async def test_report_is_saved_once(cluster: World) -> None:
 async def test_milestone_closed_by_two_organisers_is_told_once(cluster: World) -> None:
     for organiser in (ORGANISER, SECOND_ORGANISER):
         await open_item(cluster, organiser, "Каталог")
-        await cluster.presses(organiser, ru("action-done"))
-    await double_tap(cluster, ru("form-skip"), ORGANISER, SECOND_ORGANISER)
+        await cluster.presses(organiser, ru("action-done"), ru("form-skip"))
+    await double_tap(cluster, ru("action-today"), ORGANISER, SECOND_ORGANISER)
     await wait(cluster, days=1)
     assert await count_journal_entries(cluster, "action_item done") == 1
-    assert count_messages(cluster, VERA, "Мероприятие выполнено") == 1
+    assert count_messages(cluster, VERA, "Выполнено: ") == 1
 
 
 async def start_meeting(world: World) -> Meeting:

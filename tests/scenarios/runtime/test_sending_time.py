@@ -26,7 +26,16 @@ from tests.support.steps.meetings import (
 from tests.support.steps.people import register_organisers
 from tests.support.steps.polls import edit_poll, send_date_poll, send_poll
 from tests.support.steps.records import edit_fields, wait
-from tests.support.steps.roadmap import OTHER, OTHER_NAME, OWNER, OWNER_NAME, add_item, open_item
+from tests.support.steps.roadmap import (
+    MARK_DONE,
+    NOBODY,
+    OTHER,
+    OTHER_NAME,
+    OWNER,
+    OWNER_NAME,
+    add_item,
+    open_item,
+)
 from tests.support.steps.voters import add_voters
 from tests.support.steps.voting import open_card
 from tests.support.users import ORGANISER
@@ -182,7 +191,7 @@ async def test_chosen_time_is_on_the_button_and_on_the_card_with_send_now(
 
 async def reach_milestone(world: World, text: str) -> str:
     await add_item(world, text, OWNER_NAME, "30.04.2026", PHASE)
-    return await world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    return await world.presses(ORGANISER, *MARK_DONE)
 
 
 async def test_reached_milestones_are_told_together_at_the_time_on_their_cards(cluster: World):
@@ -226,10 +235,12 @@ async def test_new_milestone_is_told_at_once_but_that_it_is_near_only_in_the_mor
     group = await groups.connect_group(cluster)
     await wait_until(cluster, FRIDAY_NIGHT)
     await add_item(cluster, "Устав", OWNER_NAME, "20.03.2026", PHASE)
+    await add_item(cluster, "Сайт", NOBODY, "20.03.2026", PHASE)
     assert "Устав" in cluster.screen(OWNER)
-    assert "Устав" not in cluster.screen(OTHER)
+    assert "Сайт" not in cluster.screen(OTHER)
     [soon] = await wait_until(cluster, MONDAY_MORNING, OTHER)
-    assert "Устав" in soon["text"]
+    assert "Сайт" in soon["text"]
+    assert "Устав" not in soon["text"]
     assert soon["is_silent"]
     assert groups.list_messages(cluster, group)[-1]["is_silent"]
 
@@ -311,7 +322,7 @@ async def test_owner_who_got_a_milestone_at_dawn_is_not_reminded_that_morning(cl
     await wait_until(cluster, "2026-03-16 08:00")
     await add_item(cluster, "Устав", OWNER_NAME, "19.03.2026", PHASE)
     assert await wait_until(cluster, MONDAY_MORNING) == []
-    assert "Устав" in cluster.screen(OTHER)
+    assert "Устав" in cluster.screen(OWNER)
 
 
 async def test_secretary_sees_when_a_move_is_told_and_that_its_notice_is_short(cluster: World):

@@ -110,7 +110,7 @@ FORM_CASES = (
     FormCase(
         "a report",
         ("/roadmap", "Каталог", ru("report-new")),
-        (("formatted", "Каталог издан"),),
+        (("formatted", "Каталог издан", "вчера"),),
         "Каталог издан",
         MEMBER,
     ),

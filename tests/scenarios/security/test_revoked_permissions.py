@@ -162,7 +162,7 @@ async def _start_report(world: World) -> None:
 
 async def _fill_report(world: World) -> None:
     await _start_report(world)
-    await world.says(ANNA, "Издан")
+    await world.says(ANNA, "Издан", "вчера")
 
 
 async def _make_former(world: World) -> None:

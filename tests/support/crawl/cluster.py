@@ -385,6 +385,8 @@ async def _add_roadmap(cluster: Cluster) -> None:
                 item.REPORT_TEXT: f"{prefix}Report",
                 item.REPORT_FILES: f"{prefix}Enclosure.pdf",
             }
+            if entered is milestone:
+                report[item.DONE_ON] = "today"
             await main.send(roadmap.NewReport(item_id, OWN))
             await main.fill(to_samples(report))
             await main.submit()

@@ -348,7 +348,7 @@ class Activity:
             answers = {"action_text": text, "action_due": due.isoformat(), "action_for": "nobody"}
             await self.submit(NewRoadmapItem(), answers | {"action_phase": "0"})
         await self.press(MarkReached(await self.find_latest_id("action_items")))
-        await self.world.says(SECRETARY, "Осмотрены три площадки")
+        await self.world.says(SECRETARY, "Осмотрены три площадки", "сегодня")
 
     async def _add_edited_poll(self) -> None:
         """Take away an option that was chosen, so that the poll keeps a dropped answer."""

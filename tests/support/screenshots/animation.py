@@ -77,7 +77,7 @@ FRAMES = (
         "road-map-site",
         "milestone-chat",
         "Everybody hears that a milestone is reached",
-        "Все узнают, что мероприятие выполнено",
+        "Все узнают, что пункт плана выполнен",
     ),
     Frame(
         "dossier-site",

@@ -315,7 +315,9 @@ class TimingSimulation:
             action_phase="1",
         )
         item_id = self.cluster.last_id("action_items")
-        self.cluster.press(ORGANISER, roadmap.SetDone(item_id, 1, roadmap.Place.CARD))
+        self._submit(
+            roadmap.MarkReached(item_id), action_achieved_result="Готово", action_done_on="today"
+        )
         self._expect(milestone, self.now + GATHERING)
         self.wait(GATHERING)
 

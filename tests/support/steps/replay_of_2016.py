@@ -35,6 +35,7 @@ from tests.support.steps.meetings import fill_meeting_form, open_meeting
 from tests.support.steps.people import register_organisers
 from tests.support.steps.roadmap import (
     HEAD,
+    MARK_DONE,
     METHODIST,
     STAFF,
     add_item,
@@ -203,7 +204,7 @@ async def create_assembly_roadmap(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-05 13:00")
     await fill_roadmap_template(world)
     roadmap = await world.presses(users.ORGANISER, ru("form-send-roadmap_template"))
-    assert "1 мероприятие уже позади" in roadmap
+    assert "1 пункт уже позади" in roadmap
     assert "30 декабря" in await open_milestone(world, HEAD, 14)
     for key, day in (
         ("template-founding_decision", "09.12.2014"),
@@ -211,7 +212,7 @@ async def create_assembly_roadmap(world: World) -> None:
         ("template-register", "01.07.2016"),
     ):
         await add_item(world, ru(key), STAFF, day, ru("phase-initiation"))
-        await world.presses(users.ORGANISER, ru("action-done"), ru("form-skip"))
+        await world.presses(users.ORGANISER, *MARK_DONE)
 
 
 async def hold_first_round(world: World) -> None:
@@ -226,7 +227,7 @@ async def hold_first_round(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-20 11:00")
     await world.settle()
     roadmap = await world.says(METHODIST, "/roadmap")
-    assert roadmap.index("Опрос об организационно-правовой форме") < roadmap.index("Матрица")
+    assert roadmap.index("Голосование об организационно-правовой форме") < roadmap.index("Матрица")
     assert "Срок прошёл" not in roadmap
 
 

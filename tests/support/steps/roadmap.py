@@ -17,6 +17,9 @@ HOST, CENTRE, AUTHORITY = 1, 23, 25
 HEAD, METHODIST, OFFICIAL = 2001, 2023, 2025
 ASSEMBLY_TIME = datetime(2016, 7, 5, 5, 0, tzinfo=UTC)  # 11:00 in Novosibirsk
 EVERYBODY, STAFF = ru("action-for-everybody"), ru("action-for-staff")
+NOBODY = ru("action-for-nobody")
+MARK_DONE = (ru("action-done"), ru("form-skip"), ru("action-today"))
+"""The presses on a milestone's card that close it today, without a result."""
 OWNER, OWNER_NAME = VOTER_BASE + 2, "Обь-Имплант"
 OTHER, OTHER_NAME = VOTER_BASE + 3, users.participant(3).short_name
 """After `add_voters(world, 2, 3)`."""
@@ -49,12 +52,12 @@ async def create_roadmap(world: World) -> str:
 async def start_item(world: World, text: str, owner: str, due: str) -> str:
     """Fill in the form of a new item as the organiser, up to the question about its phase.
 
-    `owner` is a part of an organisation's name, EVERYBODY or STAFF.
+    `owner` is a part of an organisation's name, EVERYBODY, STAFF or NOBODY.
     """
     await world.says(users.ORGANISER, "/roadmap")
     await world.presses(users.ORGANISER, ru("roadmap-add"))
     await world.says(users.ORGANISER, text)
-    if owner in {EVERYBODY, STAFF}:
+    if owner in {EVERYBODY, STAFF, NOBODY}:
         await world.presses(users.ORGANISER, owner)
     else:
         await world.presses(users.ORGANISER, ru("action-for-organisation"))
@@ -80,6 +83,8 @@ async def send_report(world: World, person: int, text: str = "Сделано, п
     """Report on the item whose card the person saw last, and return the report's card."""
     await world.presses(person, ru("report-new"))
     await world.says(person, text)
+    if ru("action-today") in world.labels(person):  # only a milestone's report asks for the day
+        await world.presses(person, ru("action-today"))
     return await world.presses(person, ru("form-send-report"))
 
 
@@ -95,7 +100,7 @@ async def complete_milestone(world: World, person: int, number: int) -> str:
     await open_milestone(world, person, number)
     await send_report(world, person)
     await open_milestone(world, users.ORGANISER, number)
-    return await world.presses(users.ORGANISER, ru("action-done"), ru("form-skip"))
+    return await world.presses(users.ORGANISER, *MARK_DONE)
 
 
 async def list_messages_of_days(world: World, days: int, *people: int) -> list[list[str]]:

@@ -219,6 +219,7 @@ async def test_milestone_can_be_reported_with_the_keyboard_only(open_page: OpenP
     await expect(page.locator("h1")).to_be_focused()
     await page.keyboard.press("Tab")
     await page.keyboard.type("Каталог готов")
+    await page.get_by_role("button", name=ru("action-today")).press("Enter")
     await page.get_by_role("button", name=ru("form-send-report")).press("Enter")
     await expect(page.locator("main")).to_contain_text("Каталог готов")
 

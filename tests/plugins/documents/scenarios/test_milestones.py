@@ -45,7 +45,9 @@ async def test_only_adopting_a_document_completes_its_milestone(
     planned: World, votes: tuple[str, ...], done: list[tuple[str]]
 ) -> None:
     await documents.add_document(planned, strategy_file())
-    assert "Мероприятие: Утверждение программы" not in await documents.draft_adoption(planned)
+    assert "Пункт дорожной карты: Утверждение программы" not in await documents.draft_adoption(
+        planned
+    )
     await planned.presses(ORGANISER, ru("label-ballot_milestone"))
     await planned.says(ORGANISER, "Утверждение программы")
     await hold_vote(planned, *votes)

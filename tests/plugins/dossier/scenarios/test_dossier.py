@@ -24,7 +24,7 @@ from tests.support.statements import count_statements
 from tests.support.steps import absentee, assembly, minutes, roadmap, voting
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import register_organisers
-from tests.support.steps.roadmap import OWNER_NAME, add_item
+from tests.support.steps.roadmap import MARK_DONE, OWNER_NAME, add_item
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER, participant
 from tests.support.web_client import find_saved_file, telegram_user_browser
@@ -194,7 +194,7 @@ async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_the_text(cluster: 
     await roadmap.add_item(
         cluster, "Устав", participant(2).short_name, "01.12.2026", ru("phase-initiation")
     )
-    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    await cluster.presses(ORGANISER, *MARK_DONE)
     await roadmap.add_item(cluster, "Реестр", roadmap.STAFF, "01.03.2027", ru("phase-initiation"))
     await roadmap.add_item(cluster, "Заказать пропуска", roadmap.STAFF, "01.04.2026")
 

@@ -239,7 +239,7 @@ CASES = {
     GapKind.LATE_MILESTONES: Case(
         by_service(lambda request: add_milestone(request, "Опрос", days=-3)),
         "gap-late-mend",
-        pressing("action-done", "form-send-milestone_result"),
+        pressing("action-done", "action-today", "form-send-milestone_result"),
         "Опрос",
     ),
     GapKind.LINKS: Case(
@@ -321,13 +321,13 @@ async def test_the_site_returns_to_the_list_after_each_record_is_mended(cluster:
 
     await page.presses(mend)
     assert re.findall(r'name="(\w+)"[^>]* autofocus', page.html) == ["organisation_address"]
-    shown = await page.fills(organisation_address="Томск")
+    shown = await page.saves(organisation_address="Томск")
     assert ru("record-saved") in shown
     assert ru("gap-address", count=1) in shown
     assert ru("record-edit") not in shown
 
     await page.presses(mend)
-    assert ru("gap-mended") in await page.fills(organisation_address="Омск")
+    assert ru("gap-mended") in await page.saves(organisation_address="Омск")
 
 
 async def test_the_chat_reaches_every_gap_of_a_new_cluster_within_six_rows(world: World):
@@ -368,7 +368,7 @@ async def test_a_column_is_printed_as_she_chooses_but_a_promise_is_kept(cluster:
     assert "Штат" in (await download_dossier(cluster)).text
 
     await page.presses(ru("record-edit"))
-    assert "Штат Не печатается" in await page.fills(column_printing="not_printed")
+    assert "Штат Не печатается" in await page.saves(column_printing="not_printed")
     assert "Штат" not in (await download_dossier(cluster)).text
 
 

@@ -117,7 +117,7 @@ async def test_fixing_a_typo_keeps_the_formatting(cluster: World, page: WebClien
     await open_editor(page)
     assert "Вы ничего не изменили" in await page.fills()
     await open_editor(page)
-    assert "Сохранено" in await page.fills(announcement_text="Собрание в пятницу в зале")
+    assert "Сохранено" in await page.saves(announcement_text="Собрание в пятницу в зале")
     await wait(cluster)
     assert formatting(cluster, ANNA)[0] == ("bold", "в пятницу")
 
@@ -127,6 +127,7 @@ async def test_a_wrong_file_is_replaced_in_one_post(cluster: World, page: WebCli
     await open_editor(page)
     [(reference,)] = await cluster.rows("SELECT files FROM announcements")
     await page.attaches("agenda.pdf", remove=str(reference))
+    await page.confirms_edit()
     await wait(cluster)
     assert file_names(cluster, ANNA) == ["agenda.pdf"]
 

@@ -80,7 +80,7 @@ async def test_page_shows_the_proposed_quorum_and_lets_it_be_changed_back(cluste
     staff = await PageClient.connect(cluster, ORGANISER)
     await staff.send(EditRecord.of(await load_assembly(cluster)))
     assert ru("form-fields-filled") in await staff.page.fills(body_legal_force="statutory")
-    await staff.page.fills(body_quorum="gte_half")
+    await staff.page.saves(body_quorum="gte_half")
 
     terms = (await load_assembly(cluster)).terms
     assert (terms.legal_force, terms.quorum) == ("statutory", QuorumRule.GTE_HALF)

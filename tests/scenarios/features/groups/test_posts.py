@@ -33,6 +33,7 @@ from tests.support.steps.records import (
     list_person,
     wait,
 )
+from tests.support.steps.roadmap import MARK_DONE
 from tests.support.users import STRANGER
 from tests.support.world import World
 
@@ -222,7 +223,7 @@ async def reach_milestone(world: World) -> None:
     await roadmap.add_item(
         world, "Устав готов", ANNAS_ORGANISATION, "01.04.2026", ru("phase-initiation")
     )
-    await world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    await world.presses(ORGANISER, *MARK_DONE)
     await wait(world, days=1)
 
 
@@ -231,7 +232,7 @@ async def test_a_reached_milestone_is_posted_with_the_members_news(
 ) -> None:
     await reach_milestone(cluster)
     assert list_posts(cluster, group) == [
-        f"Мероприятие выполнено\nУстав готов\n\n{ru('news-last')}"
+        f"Пункт дорожной карты выполнен\nУстав готов\n\n{ru('news-last')}"
     ]
     await cluster.presses(ORGANISER, ru("action-reopen"))
     await wait(cluster)
@@ -242,12 +243,10 @@ async def test_milestones_of_one_week_make_one_post_and_their_lateness_none(
     cluster: World, group: int
 ) -> None:
     for title in ("Каталог", "Сайт www.example.org/draft"):
-        await roadmap.add_item(
-            cluster, title, ANNAS_ORGANISATION, "12.03.2026", ru("phase-initiation")
-        )
+        await roadmap.add_item(cluster, title, roadmap.NOBODY, "12.03.2026", ru("phase-initiation"))
     await roadmap.list_messages_of_days(cluster, 14)
     [post] = list_posts(cluster, group)
-    assert post.startswith("Скоро сроки мероприятий")
+    assert post.startswith("Скоро сроки в дорожной карте")
     assert "• Каталог\nСрок — 12 марта" in post
     assert "example" not in post
     assert "Каталог" in await press_in_group(cluster, group, BORIS, ru("roadmap-show"))
@@ -256,9 +255,7 @@ async def test_milestones_of_one_week_make_one_post_and_their_lateness_none(
 async def test_a_milestones_post_never_shows_a_new_date_and_goes_with_it(
     cluster: World, group: int
 ) -> None:
-    await roadmap.add_item(
-        cluster, "Каталог", ANNAS_ORGANISATION, "06.03.2026", ru("phase-initiation")
-    )
+    await roadmap.add_item(cluster, "Каталог", roadmap.NOBODY, "06.03.2026", ru("phase-initiation"))
     await wait(cluster, days=1)
     posted = list_posts(cluster, group)
     await edit_fields(cluster, ORGANISER, {ru("label-action_due"): "20.04.2026"})

@@ -142,12 +142,12 @@ async def test_milestone_from_planning_to_completion(detector: RussianTextDetect
     await add_milestone(world, "Catalogue", "01.08.2026")
     await world.says(ANNA, "/roadmap")
     await world.presses(ANNA, "Catalogue", en("report-new"))
-    await world.says(ANNA, "Printed")
+    await world.says(ANNA, "Printed", "yesterday")
     await world.presses(ANNA, en("form-send-report"))
-    await world.presses(ORGANISER, en("action-done"), en("form-skip"))
+    await world.presses(ORGANISER, en("action-done"), en("form-skip"), en("action-today"))
     world.clock.tick(days=1)
     await world.settle()
-    assert "Milestone reached" in world.screen(VERA)
+    assert "Done: Catalogue" in world.screen(VERA)
     await assert_no_russian(detector, since)
 
 

@@ -12,6 +12,7 @@ from tests.support.steps.announcements import send_announcement
 from tests.support.steps.callbacks import send_callback
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import wait
+from tests.support.steps.roadmap import MARK_DONE
 from tests.support.steps.unasked_messages import Chat, live_until
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.steps.voting import vote
@@ -59,7 +60,7 @@ async def live_twelve_weeks(world: World, director: Chat, secretary: Chat) -> No
         await live_until(world, day)
         with secretary.acting():
             await roadmap.open_milestone(world, ORGANISER, number)
-            await world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+            await world.presses(ORGANISER, *MARK_DONE)
 
     with secretary.acting():
         await roadmap.fill_roadmap_template(world, day="23.03.2026")
@@ -108,7 +109,7 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
 
     await live_twelve_weeks(world, director, secretary)
     unasked = director.take_unasked()
-    assert len(unasked) <= 23, unasked
+    assert len(unasked) <= 18, unasked
     assert sum(text.startswith("Напоминаем") and FORGOTTEN in text for text in unasked) == 2
     assert sum(text.startswith("Ждём вас") and meetings.TITLE in text for text in unasked) == 1
     assert FORGOTTEN in await world.says(DIRECTOR, "/desk")
@@ -123,7 +124,7 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
 
     director = Chat(world, DIRECTOR)
     await live_until(world, LAST_DEADLINE + timedelta(days=1))  # it is told as overdue
-    assert {read_news(text) for text in director.take_unasked()} == {SOON}
+    assert director.take_unasked() == [], "the deadlines are other people's"
     for_observer = "Напоминаем о сроке"  # staff get it in the observer's place
     assert {read_news(text) for text in secretary.take_unasked()} == {SOON, LATE, for_observer}
 

@@ -22,6 +22,7 @@ from tests.support.steps.announcements import send_announcement
 from tests.support.steps.assembly import check_in
 from tests.support.steps.people import as_organiser, list_by_email
 from tests.support.steps.records import wait
+from tests.support.steps.roadmap import MARK_DONE
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.steps.voting import vote
 from tests.support.users import ORGANISER
@@ -116,7 +117,7 @@ class Quarter:
 
     async def reach_milestone(self, text: str) -> None:
         await roadmap.open_item(self.world, ORGANISER, text)
-        await self.world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+        await self.world.presses(ORGANISER, *MARK_DONE)
 
     async def answer_poll(self) -> None:
         await self._in_chat(self.world.presses(IN_CHAT, "В зале"))
@@ -234,6 +235,6 @@ async def test_a_director_gets_at_most_28_unasked_messages(tmp_path: Path) -> No
             listing = describe(unasked)
             assert len(unasked) <= MAX_UNASKED_MESSAGES, listing
             for text in MILESTONES:
-                assert sum(text in line for line in listing.splitlines()) >= 2, listing
+                assert sum(text in line for line in listing.splitlines()) >= 1, listing
             assert listing.count("Утвердить смету") == 2 * len(BALLOT_DAYS), listing
             assert listing.count("Протокол") >= len(MEETING_DAYS), listing

@@ -364,7 +364,7 @@ async def test_a_form_on_the_page_leaves_the_chat_card_its_buttons(cluster: Worl
     await call_meeting(cluster)
     await page.opens("/meetings/1")
     await page.presses(ru("record-edit"))
-    await page.fills(meeting_place="Зал 2")
+    await page.saves(meeting_place="Зал 2")
     await wait(cluster)
     assert "Зал 2" in cluster.screen(ORGANISER)
     assert ru("record-edit") in cluster.labels(ORGANISER)

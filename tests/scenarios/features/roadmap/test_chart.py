@@ -17,7 +17,7 @@ from tests.support.drawings import list_texts
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
-from tests.support.steps.roadmap import OTHER, OWNER, OWNER_NAME, add_item
+from tests.support.steps.roadmap import MARK_DONE, OTHER, OWNER, OWNER_NAME, add_item
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
@@ -102,7 +102,7 @@ async def test_only_the_owner_and_staff_see_that_a_milestone_is_late(cluster: Wo
 async def test_reached_milestone_does_not_show_the_date_that_it_missed(cluster: World):
     await add_item(cluster, "Каталог", OWNER_NAME, "03.03.2026", PHASE)
     cluster.clock.tick(days=3)
-    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    await cluster.presses(ORGANISER, *MARK_DONE)
 
     await press(cluster, OTHER, ShowGantt(1))
 

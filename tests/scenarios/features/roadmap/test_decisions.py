@@ -38,7 +38,7 @@ async def planned(cluster: World) -> World:
 @pytest.mark.essential
 async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -> None:
     review = await draft_legal_form_ballot(planned)
-    assert "Мероприятие: Опрос об организационно-правовой форме" in review
+    assert "Пункт дорожной карты: Голосование об организационно-правовой форме" in review
     await hold_vote(
         planned, ru("guide-option-ano"), ru("guide-option-ano"), ru("guide-option-fund")
     )
@@ -49,9 +49,10 @@ async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -
         OWNER, ru("action-open-decision")
     )
     [messages] = await list_messages_of_days(planned, 30, OWNER)
-    [news] = [text for text in messages if "Опрос об" in text]
-    assert "Мероприятие выполнено" in news
+    [news] = [text for text in messages if "Голосование об орг" in text]
+    assert "Выполнено: " in news
     assert "в форме автономной некоммерческой организации" in news
+    assert "Исполнитель" not in news
     assert "\nМатрица" in news.partition("Дальше, до ")[2]
 
 

@@ -24,6 +24,7 @@ from tests.support.steps.people import as_organiser, change_status
 from tests.support.steps.records import edit_fields, file_names, texts, wait
 from tests.support.steps.roadmap import (
     EVERYBODY,
+    MARK_DONE,
     OTHER,
     OTHER_NAME,
     OWNER,
@@ -104,15 +105,15 @@ async def test_reported_milestone_waits_for_staff_and_is_not_reminded_of(cluster
     await cluster.presses(OWNER, ru("report-new"))
     await cluster.says(OWNER, "Издан")
     await cluster.sends_file(OWNER, "Каталог.pdf", b"%PDF-1.7", mime="application/pdf")
-    await cluster.presses(OWNER, ru("form-send-report"))
+    await cluster.presses(OWNER, ru("action-today"), ru("form-send-report"))
 
     assert await list_messages_of_days(cluster, 8, OWNER, OTHER) == [[], []]
     assert "Каталог\nПришёл отчёт" in await cluster.says(SECOND_ORGANISER, "/desk")
     await open_item(cluster, ORGANISER, "Каталог")
-    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    await cluster.presses(ORGANISER, *MARK_DONE)
     assert "Каталог" not in await cluster.says(SECOND_ORGANISER, "/desk")
     [news], echo = await list_messages_of_days(cluster, 3, OTHER, ORGANISER)
-    assert news.startswith("Мероприятие выполнено\nКаталог")
+    assert news.startswith("Выполнено: Каталог")
     assert echo == []
     await cluster.presses(
         OTHER, ru("task-reported-button"), ru_prefix("report-title", "name"), "Каталог.pdf"
@@ -128,7 +129,10 @@ async def test_staff_return_a_reported_milestone_and_it_is_reported_again(cluste
     await cluster.presses(ORGANISER, ru("action-reopen"))
 
     [news], others = await list_messages_of_days(cluster, 1, OWNER, OTHER)
-    assert (news.splitlines()[:2], others) == (["Мероприятие возвращено в работу", "Каталог"], [])
+    assert (news.splitlines()[:2], others) == (
+        ["Пункт дорожной карты возвращён в работу", "Каталог"],
+        [],
+    )
     await send_report(cluster, OWNER, "Доделано")
     assert "есть отчёт" in await open_item(cluster, ORGANISER, "Каталог")
 
@@ -137,14 +141,14 @@ async def test_milestone_is_renamed_and_deleted(cluster: World) -> None:
     await add_item(cluster, "Коталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await edit_fields(cluster, ORGANISER, {ru("label-action_text"): "Каталог"})
     assert await list_messages_of_days(cluster, 1, OWNER) == [[]]
-    assert cluster.screen(OWNER).startswith("Вы отвечаете за мероприятие\nКоталог")
+    assert cluster.screen(OWNER).startswith("Вы отвечаете за пункт дорожной карты\nКоталог")
 
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     await wait(cluster)
     [recall] = texts(cluster, OWNER, "Каталог")
     assert recall.startswith("Отозвано: Каталог")
     assert "Выполнять его и отчитываться не нужно" in cluster.screen(OWNER)
-    assert "Мероприятий пока нет" in await cluster.says(OWNER, "/roadmap")
+    assert "В дорожной карте пока пусто" in await cluster.says(OWNER, "/roadmap")
     assert await list_messages_of_days(cluster, 55, OWNER, OTHER) == [[], []]
 
 
@@ -159,7 +163,7 @@ async def test_item_with_a_report_is_cancelled_and_can_be_reopened(cluster: Worl
     await cluster.presses(ORGANISER, ru("record-cancel-yes"))
 
     [[news]] = await list_messages_of_days(cluster, 1, OWNER)
-    assert news.startswith("Мероприятие отменено\nКаталог")
+    assert news.startswith("Пункт дорожной карты отменён\nКаталог")
     assert "Нет бумаги" in news
     assert "Каталог" not in await cluster.says(OTHER, "/roadmap")
     await open_item(cluster, ORGANISER, "Каталог")
@@ -195,7 +199,7 @@ async def test_staff_enter_a_report_that_came_by_telephone(cluster: World) -> No
 async def test_staff_are_not_told_that_staff_will_read_their_report(cluster: World) -> None:
     await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await cluster.presses(ORGANISER, ru("report-enter"))
-    await cluster.says(ORGANISER, "Передали курьером")
+    await cluster.says(ORGANISER, "Передали курьером", "вчера")
     receipt = await cluster.presses(ORGANISER, ru("form-send-report"))
     assert ru("report-saved") in receipt
     assert ru("report-to-confirm") not in receipt
@@ -285,7 +289,8 @@ async def test_date_owner_and_state_are_edited_in_the_table(cluster: World) -> N
     assert await cluster.rows("SELECT due, organisation_id FROM action_items") == [
         ("2026-05-05", 2)
     ]
-    assert "Выполнено 1 из 1" in await page.presses(ru("action-done"))
+    await page.presses(ru("action-done"), ru("action-today"), ru("form-send-milestone_result"))
+    assert "Выполнено 1 из 1" in await page.opens("/roadmap")
     assert "Выполнено 15 января" in await page.submits(
         page.button(ru("record-save")), date="2026-01-15"
     )

@@ -19,6 +19,7 @@ from tests.support.steps.milestone_ballots import (
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import edit_fields, wait
 from tests.support.steps.roadmap import (
+    MARK_DONE,
     OTHER,
     OWNER,
     OWNER_NAME,
@@ -72,7 +73,7 @@ async def test_open_ballot_is_not_late_and_its_result_is_told(cluster: World) ->
     await close_ballot(cluster)
 
     assert "legal_form" in await list_done(cluster)
-    [news] = [each["text"] for each in cluster.messages(OTHER) if "выполнено" in each["text"]]
+    [news] = [each["text"] for each in cluster.messages(OTHER) if "Выполнено: " in each["text"]]
     assert "автономной некоммерческой" in news
 
 
@@ -80,7 +81,7 @@ async def test_open_ballot_is_not_late_and_its_result_is_told(cluster: World) ->
 async def test_only_an_entered_result_is_announced(cluster: World, entered: str) -> None:
     await start_template(cluster, "20.05.2026")
     await open_milestone(cluster, ORGANISER, 3)
-    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    await cluster.presses(ORGANISER, *MARK_DONE)
     if entered:
         await cluster.presses(ORGANISER, ru("action-correct"), ru("label-action_achieved_result"))
         await cluster.says(ORGANISER, entered)
@@ -150,8 +151,8 @@ async def test_step_is_not_late_while_its_ballot_runs_longer_or_awaits_a_signatu
 
     assert await cluster.rows("SELECT count(*) FROM ballots WHERE final_at IS NULL") == [(1,)]
     assert "legal_form" not in await list_done(cluster)
-    assert not [text for text in for_staff if "Срок мероприятия прошёл" in text]
-    assert not [text for text in for_member if "Мероприятие выполнено" in text]
+    assert not [text for text in for_staff if "Срок прошёл" in text]
+    assert not [text for text in for_member if "Выполнено: " in text]
 
 
 async def test_called_meeting_gives_the_date_and_takes_it_along(cluster: World) -> None:

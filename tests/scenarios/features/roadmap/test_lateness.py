@@ -58,7 +58,7 @@ async def test_only_the_owner_and_staff_are_told_or_shown_that_an_item_is_late(l
     paths = ["/roadmap", "/action-items/1", "/action-items/2"]
     for person, is_shown in ((OWNER, True), (ORGANISER, True), (OTHER, False)):
         texts = str([message["text"] for message in late.messages(person)])
-        assert ("Сроки мероприятий прошли" in texts) is is_shown
+        assert ("Сроки в дорожной карте прошли" in texts) is is_shown
         assert bool(LATE.search(await late.says(person, "/roadmap"))) is is_shown
 
         page = await telegram_user_browser(late, person)
@@ -129,7 +129,7 @@ async def test_item_for_everybody_is_late_only_to_those_who_owe_a_report(cluster
 async def test_milestone_entered_days_before_its_date_is_still_announced(cluster: World) -> None:
     await add_item(cluster, "Каталог", OWNER_NAME, "06.03.2026", PHASE)
 
-    [[news]] = await list_messages_of_days(cluster, 10, OTHER)
+    [[news, *_later]] = await list_messages_of_days(cluster, 10, OWNER)
 
     assert news.startswith("Скоро срок: 6 марта\nКаталог")
 
@@ -138,10 +138,10 @@ async def test_reached_milestone_is_told_with_its_result_and_the_next_one(late: 
     await add_item(late, "Выставка", OWNER_NAME, "20.05.2026", PHASE)
     await add_item(late, "Сайт", OWNER_NAME, "20.04.2026", PHASE)
     await late.presses(ORGANISER, ru("action-done"))
-    await late.says(ORGANISER, "Открыт cluster.example")
+    await late.says(ORGANISER, "Открыт cluster.example", "сегодня")
 
     [[news]] = await list_messages_of_days(late, 2, OTHER)
 
-    assert news.startswith("Мероприятие выполнено\nСайт")
+    assert news.startswith("Выполнено: Сайт")
     assert "Результат\nОткрыт" in news
     assert "Дальше, до 20 мая\nВыставка" in news, "and not the late one"

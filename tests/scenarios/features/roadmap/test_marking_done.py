@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.features.roadmap.callbacks import ShowMilestonesInProgress
-from tests.support.labels import ru
+from tests.support.labels import en, ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.records import edit_fields, wait
 from tests.support.steps.roadmap import (
@@ -38,7 +38,8 @@ async def test_expected_result_is_announced_only_if_she_chooses_it(
     await press(planned, ORGANISER, ShowMilestonesInProgress())
     await planned.presses(ORGANISER, "Каталог", ru("action-done"))
     assert EXPECTED in planned.unfolded(ORGANISER)
-    assert ru("action-marked") in await planned.presses(ORGANISER, ru(key))
+    card = await planned.presses(ORGANISER, ru(key), ru("action-today"))
+    assert ru("action-marked", day="2 марта 2026") in card
     await wait(planned, minutes=10)
 
     assert ru("roadmap-progress", done=1, total=1) in planned.screen(OTHER)
@@ -51,6 +52,8 @@ async def test_page_does_not_fill_in_the_expected_result(planned: World) -> None
     await page.opens("/action-items/1")
     assert EXPECTED in await page.presses(ru("action-done"))
     await page.presses(ru("form-send-milestone_result"))
+    assert list(page.errors) == ["action_done_on"]
+    await page.presses(ru("action-yesterday"), ru("form-send-milestone_result"))
     assert await planned.rows(RESULTS) == [("done", None)]
 
 
@@ -58,16 +61,62 @@ async def test_second_organiser_is_told_that_her_result_came_too_late(planned: W
     for organiser in (ORGANISER, SECOND_ORGANISER):
         await open_item(planned, organiser, "Каталог")
         await planned.presses(organiser, ru("action-done"))
-    await planned.says(ORGANISER, "Издан")
-    assert ru("action-is-done") in await planned.says(SECOND_ORGANISER, "Напечатан")
+    await planned.says(ORGANISER, "Издан", "сегодня")
+    assert ru("action-is-done") in await planned.says(SECOND_ORGANISER, "Напечатан", "сегодня")
     assert await planned.rows(RESULTS) == [("done", "Издан")]
 
 
 async def test_each_reader_gets_the_buttons_that_they_can_use(planned: World) -> None:
     await list_messages_of_days(planned, 3)
-    assert planned.labels(OTHER) == [ru("menu-roadmap")]
     assert planned.labels(SECOND_ORGANISER) == [ru("action-done"), ru("record-edit")]
     assert planned.labels(OWNER) == [ru("report-new"), ru("inbox-write")]
 
     await planned.presses(OWNER, ru("report-new"))
     assert ru("report-is-public") in planned.unfolded(OWNER)
+
+
+async def test_the_day_is_asked_and_never_read_out_of_the_result(planned: World) -> None:
+    await planned.presses(ORGANISER, ru("action-done"))
+    question = await planned.says(ORGANISER, "Издан 20 февраля")
+    assert "Каталог\nИздан 20 февраля" in question
+    assert "ещё не наступил" in await planned.says(ORGANISER, "03.03.2026")
+
+    await planned.says(ORGANISER, "27 февраля")
+    await wait(planned, minutes=10)
+
+    assert await planned.rows("SELECT done_on FROM action_items") == [("2026-02-27",)]
+    assert planned.screen(OTHER).startswith("Выполнено: Каталог\nДорожная карта · 27 февраля")
+
+
+@pytest.mark.parametrize("translate", [ru, en])
+async def test_the_example_of_a_day_is_understood(planned: World, translate) -> None:
+    example = translate("question-action_done_on").rstrip(".").rpartition(", ")[2]
+    await planned.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    await planned.says(ORGANISER, example)
+    assert await planned.rows("SELECT done_on FROM action_items") == [("2025-12-15",)]
+
+
+async def test_the_day_in_the_owners_report_is_offered_to_staff(planned: World) -> None:
+    await open_item(planned, OWNER, "Каталог")
+    await planned.presses(OWNER, ru("report-new"))
+    await planned.says(OWNER, "Издан", "26 февраля")
+    await planned.presses(OWNER, ru("form-send-report"))
+
+    await open_item(planned, ORGANISER, "Каталог")
+    as_reported = ru("action-as-reported", day="26 февраля")
+    await planned.presses(ORGANISER, ru("action-done"), ru("form-skip"), as_reported)
+
+    assert await planned.rows("SELECT done_on FROM action_items") == [("2026-02-26",)]
+
+
+async def test_a_corrected_result_goes_to_everybody_if_she_says_so(planned: World) -> None:
+    await planned.presses(ORGANISER, ru("action-done"))
+    await planned.says(ORGANISER, "Издано 50 штук", "вчера")
+    await wait(planned, minutes=10)
+    await planned.presses(ORGANISER, ru("action-correct"), ru("label-action_achieved_result"))
+    await planned.says(ORGANISER, EXPECTED)
+
+    await planned.presses(ORGANISER, ru("record-save-and-tell"))
+    await wait(planned, minutes=10)
+
+    assert EXPECTED in planned.screen(OTHER)

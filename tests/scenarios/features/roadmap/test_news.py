@@ -19,7 +19,9 @@ from tests.support.steps.roadmap import (
     ASSEMBLY_TIME,
     EVERYBODY,
     HEAD,
+    MARK_DONE,
     METHODIST,
+    NOBODY,
     OFFICIAL,
     OTHER,
     OTHER_NAME,
@@ -32,6 +34,7 @@ from tests.support.steps.roadmap import (
     open_item,
     open_milestone,
     send_report,
+    start_item,
 )
 from tests.support.steps.voters import add_representative
 from tests.support.users import ORGANISER, SECOND_ORGANISER
@@ -58,14 +61,14 @@ async def test_milestones_of_one_day_share_their_messages_and_then_there_is_sile
 
     messages, staff, owner = await list_messages_of_days(cluster, 120, OTHER, ORGANISER, OWNER)
 
-    assert headings(messages) == ["Скоро сроки мероприятий"]
-    assert all(title in text for text in messages for title in ("Каталог", "Сайт", "Выставка"))
-    assert headings(staff) == ["Скоро сроки мероприятий", "Сроки мероприятий прошли"]
+    assert messages == []
+    assert all(title in text for text in owner for title in ("Каталог", "Сайт", "Выставка"))
+    assert headings(staff) == ["Сроки в дорожной карте прошли"]
     assert headings(owner) == [
-        "Скоро сроки мероприятий",
-        "Напоминание о мероприятиях",
-        "Напоминание о мероприятиях",
-        "Сроки мероприятий прошли",
+        "Скоро сроки в дорожной карте",
+        "Напоминание о пунктах дорожной карты",
+        "Напоминание о пунктах дорожной карты",
+        "Сроки в дорожной карте прошли",
     ]
     states = await cluster.rows(f"SELECT DISTINCT state FROM jobs WHERE kind = '{REMIND_JOB}'")
     assert ("waiting",) not in states
@@ -75,9 +78,9 @@ async def test_changes_within_ten_minutes_are_gathered_without_those_undone(clus
     for title in ("Каталог", "Сайт", "Выставка"):
         await add_item(cluster, title, OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await wait(cluster, days=1)
-    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"), ru("action-reopen"))
+    await cluster.presses(ORGANISER, *MARK_DONE, ru("action-reopen"))
     await open_item(cluster, ORGANISER, "Каталог")
-    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    await cluster.presses(ORGANISER, *MARK_DONE)
     await open_item(cluster, ORGANISER, "Сайт")
     for due in ("21.05.2026", "21.04.2026"):
         await edit_fields(cluster, ORGANISER, {ru("label-action_due"): due})
@@ -85,18 +88,18 @@ async def test_changes_within_ten_minutes_are_gathered_without_those_undone(clus
     [news], for_owner = await list_messages_of_days(cluster, 3, OTHER, OWNER)
 
     [moved] = [text for text in for_owner if text != news]
-    assert moved.startswith("Срок мероприятия перенесён\nСайт")
+    assert moved.startswith("Срок в дорожной карте перенесён\nСайт")
     assert "21 апреля вместо 20 апреля" in moved
     assert "Выставка" not in moved
-    assert news.startswith("Мероприятие выполнено\nКаталог")
+    assert news.startswith("Выполнено: Каталог")
     assert "Сайт" not in news
 
 
 async def test_the_last_editor_of_a_milestone_is_reminded_like_everybody(cluster: World) -> None:
     await add_representative(cluster, 3, ORGANISER)
-    await add_item(cluster, "Каталог", OWNER_NAME, "19.03.2026", ru("phase-initiation"))
+    await add_item(cluster, "Каталог", OTHER_NAME, "19.03.2026", ru("phase-initiation"))
 
-    for_editor, for_colleague = await list_messages_of_days(cluster, 15, ORGANISER, OTHER)
+    for_editor, for_colleague = await list_messages_of_days(cluster, 10, ORGANISER, OTHER)
 
     assert len(for_editor) == 1
     assert "Каталог" in for_editor[0]
@@ -107,9 +110,9 @@ async def test_organiser_who_is_also_a_representative_gets_no_echo(cluster: Worl
     await add_representative(cluster, 3, ORGANISER)
     await add_item(cluster, "Каталог", OTHER_NAME, "20.04.2026", ru("phase-initiation"))
     assert await list_messages_of_days(cluster, 1, ORGANISER) == [[]]
-    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    await cluster.presses(ORGANISER, *MARK_DONE)
     echo, others = await list_messages_of_days(cluster, 1, ORGANISER, OTHER)
-    assert (echo, kinds(others)) == ([], ["Мероприятие выполнено"])
+    assert (echo, headings(others)) == ([], ["Выполнено: Каталог"])
     assert ru("news-last") in others[0]
 
 
@@ -119,17 +122,17 @@ async def test_template_takes_a_past_assembly_as_held_and_sends_each_owner_one_m
 ) -> None:
     world.clock.current_time = ASSEMBLY_TIME + timedelta(days=1)
     receipt = await create_roadmap(world)
-    assert "1 мероприятие уже позади" in receipt
+    assert "1 пункт уже позади" in receipt
     assert "прош" not in receipt
     assert "Выполнено 5 июля" in await open_milestone(world, ORGANISER, 4)
 
     assert not texts(world, OFFICIAL, "Вы отвечаете"), "the ministry is an observer"
     for owner in (HEAD, METHODIST):
-        [message] = texts(world, owner, "Вы отвечаете за мероприяти")
+        [message] = texts(world, owner, "Вы отвечаете за пункт")
         assert "Общее собрание" not in message
     assert await list_messages_of_days(world, 7, HEAD, METHODIST, OFFICIAL) == [[], [], []]
     await open_milestone(world, ORGANISER, 5)
-    await world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    await world.presses(ORGANISER, *MARK_DONE)
     await press(world, ORGANISER, ApplyTemplate())
     assert "уже составлена" in world.alert(ORGANISER)
 
@@ -178,7 +181,7 @@ async def test_the_pages_of_the_roadmap_have_every_milestone(world: World) -> No
 
 async def test_template_works_in_an_empty_cluster(world: World) -> None:
     await register_organisers(world)
-    assert "Мероприятий пока нет" in await world.says(ORGANISER, "/roadmap")
+    assert "В дорожной карте пока пусто" in await world.says(ORGANISER, "/roadmap")
     await world.presses(ORGANISER, ru("roadmap-template"))
     await world.says(ORGANISER, "20 апреля 2026")
     assert "Выполнено 0 из 14" in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
@@ -193,9 +196,8 @@ async def test_history_is_recorded_with_its_dates_and_without_messages(cluster: 
     )
     await add_item(cluster, "Справка", EVERYBODY, "20.01.2026")
     await add_item(cluster, "Каталог", OWNER_NAME, "15.01.2026", ru("phase-initiation"))
-    assert "Выполнено 15 января" in await cluster.presses(
-        ORGANISER, ru("action-done"), ru("form-skip")
-    )
+    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    assert "Выполнено 15 января" in await cluster.says(ORGANISER, "15 января")
 
     await list_messages_of_days(cluster, 50)
 
@@ -205,9 +207,7 @@ async def test_history_is_recorded_with_its_dates_and_without_messages(cluster: 
 async def test_day_of_completion_is_corrected(cluster: World) -> None:
     await add_item(cluster, "Каталог", OWNER_NAME, "03.03.2026", ru("phase-initiation"))
     await wait(cluster, days=7)
-    assert "Выполнено 9 марта" in await cluster.presses(
-        ORGANISER, ru("action-done"), ru("form-skip")
-    )
+    assert "Выполнено 9 марта" in await cluster.presses(ORGANISER, *MARK_DONE)
     await cluster.presses(ORGANISER, ru("action-correct"), ru("label-action_done_on"))
     assert "ещё не наступил" in await cluster.says(ORGANISER, "10.03.2026")
     await cluster.says(ORGANISER, "29 декабря")
@@ -216,20 +216,6 @@ async def test_day_of_completion_is_corrected(cluster: World) -> None:
     await cluster.presses(ORGANISER, ru("action-correct"), ru("label-action_done_on"))
     await cluster.says(ORGANISER, "02.03.2026")
     assert "Выполнено 2 марта" in await cluster.presses(ORGANISER, ru("record-save"))
-
-
-async def test_estimate_of_the_template_is_never_the_day_of_completion(
-    world: World,
-) -> None:
-    world.clock.current_time = ASSEMBLY_TIME
-    await create_roadmap(world)
-    await open_milestone(world, ORGANISER, 5)
-    await edit_fields(world, ORGANISER, {ru("label-action_due"): "09.12.2014"})
-    assert "Выполнено 9 декабря 2014" in await world.presses(
-        ORGANISER, ru("action-done"), ru("form-skip")
-    )
-    await open_milestone(world, ORGANISER, 6)
-    assert "Выполнено 5 июля" in await world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
 
 
 @pytest.mark.parametrize("absence", ["no owner", "left", "unreachable"])
@@ -251,13 +237,13 @@ async def test_staff_get_the_reminders_and_new_dates_that_no_owner_can(
     staff, others = await list_messages_of_days(cluster, 24, SECOND_ORGANISER, OTHER)
 
     assert kinds(staff) == [
-        "Срок мероприятия перенесён",
+        "Срок в дорожной карте перенесён",
         "Скоро срок: 26 марта",
         "Напоминаем о сроке: 26 марта",
         "Напоминаем о сроке: 26 марта",
         "Срок прошёл 26 марта",
     ]
-    assert kinds(others) == ["Скоро срок: 26 марта"]
+    assert kinds(others) == []
 
 
 @pytest.mark.parametrize(
@@ -268,16 +254,35 @@ async def test_staff_get_the_reminders_and_new_dates_that_no_owner_can(
         ("05.03.2026", "20.03.2026", 2),  # its week comes again
     ],
 )
-async def test_moved_milestone_is_announced_in_its_week_and_never_as_moved(
+async def test_moved_milestone_without_an_owner_is_announced_in_its_week(
     cluster: World, old_due: str, new_due: str, expected_count: int
 ) -> None:
-    await add_item(cluster, "Каталог", OWNER_NAME, old_due, PHASE)
+    await add_item(cluster, "Каталог", NOBODY, old_due, PHASE)
     [before] = await list_messages_of_days(cluster, 1, OTHER)
     await edit_fields(cluster, ORGANISER, {ru("label-action_due"): new_due})
     [after] = await list_messages_of_days(cluster, 20, OTHER)
     assert [kind.partition(":")[0] for kind in kinds(before + after)] == [
         "Скоро срок"
     ] * expected_count
+
+
+@pytest.mark.parametrize("key", ["record-save-and-tell", "record-save-silently"])
+async def test_new_date_goes_to_the_owner_and_to_everybody_if_staff_say_so(
+    cluster: World, key: str
+) -> None:
+    await start_item(cluster, "Каталог", OWNER_NAME, "20.04.2026")
+    review = await cluster.presses(ORGANISER, PHASE)
+    await cluster.presses(ORGANISER, ru("form-send-action_item"))
+    await wait(cluster)
+    assert cluster.screen(OWNER) in review
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-action_due"))
+    review = await cluster.says(ORGANISER, "27.04.2026")
+
+    await cluster.presses(ORGANISER, ru(key))
+    [for_owner], others = await list_messages_of_days(cluster, 2, OWNER, OTHER)
+
+    assert "27 апреля вместо 20 апреля" in for_owner
+    assert [text in review for text in others] == [True] * (key == "record-save-and-tell")
 
 
 async def test_downtime_that_ends_at_night_sends_nothing_that_is_undone_by_morning(
@@ -296,8 +301,6 @@ async def test_reached_milestone_quotes_the_owners_report(cluster: World) -> Non
     await send_report(cluster, OWNER, "Издан тиражом 500 штук")
     assert "Издан тиражом 500 штук" in await open_item(cluster, OTHER, "Каталог")
     await open_item(cluster, ORGANISER, "Каталог")
-    assert ru("report-will-be-quoted") in await cluster.presses(
-        ORGANISER, ru("action-done"), ru("form-skip")
-    )
+    assert ru("report-will-be-quoted") in await cluster.presses(ORGANISER, *MARK_DONE)
     [[news]] = await list_messages_of_days(cluster, 2, OTHER)
     assert "Издан тиражом 500 штук" in news

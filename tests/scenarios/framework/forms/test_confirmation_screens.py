@@ -32,7 +32,7 @@ async def test_cancelling_a_meeting_needs_confirmation(cluster: World) -> None:
     review = await cluster.says(ORGANISER, "нет")
     assert f"Отменить собрание «{TITLE}» со всеми его голосованиями?" in review
     assert ru("record-will-be-recalled") in review
-    assert "Причина: нет" in review
+    assert f"{TITLE}\n\nнет" in review
     assert cluster.labels(ORGANISER) == [ru("form-back"), ru("meeting-cancel-yes")]
     assert "отменено" not in chat_transcript(cluster, ANNA)
     assert TITLE in await cluster.presses(ORGANISER, ru("form-back"))
@@ -43,7 +43,7 @@ async def test_cancelling_a_meeting_needs_confirmation(cluster: World) -> None:
 async def test_cancellation_reason_can_be_retyped_before_confirming(cluster: World) -> None:
     await cluster.presses(ORGANISER, ru("meeting-cancel"))
     await cluster.says(ORGANISER, "Зал знаят")
-    assert "Причина: Зал занят" in await cluster.says(ORGANISER, "Зал занят")
+    assert "Зал занят" in await cluster.says(ORGANISER, "Зал занят")
     restarted = await cluster.restart()
     try:
         assert "Собрание отменено" in await restarted.presses(ORGANISER, ru("meeting-cancel-yes"))

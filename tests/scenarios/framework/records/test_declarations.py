@@ -112,6 +112,8 @@ def words(text: str) -> Text:
 
 
 def save(request: Request, visit: Visit, answers: Answers) -> None:
+    if request.rehearsed is not None:  # unlike a database, VISITS is not rolled back
+        return
     VISITS[visit.id] = Visit(visit.id, answers)
     day = date.fromisoformat(answers["visit_day"])
     due_at = request.app.calendar.start_of_day(day) + timedelta(hours=9)
@@ -282,7 +284,7 @@ async def test_only_changed_fields_are_checked_on_the_page(cluster: World) -> No
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/visits/1")
     await page.presses(ru("record-edit"))
-    assert "Сохранено" in await page.fills(visit_title="Осмотр")
+    assert "Сохранено" in await page.saves(visit_title="Осмотр")
     saved = {"visit_title": "Осмотр", "visit_day": "2026-03-03", "visit_host": "1"}
     assert VISITS[1].answers == saved
     await page.presses(ru("record-edit"))

@@ -273,6 +273,7 @@ project-leave-effect = The lead will be told. It or the organisers can add you a
 project-left-notice = { $name } has left the project “{ $title }”.
 project-milestone = Milestone
 project-plan = Milestones
+project-roadmap = Milestones
 project-no-milestones = There are no milestones yet. The organisers add them, and their dates go on the road map.
 project-add-milestone = Add a milestone
 project-download-passport = Download in Word

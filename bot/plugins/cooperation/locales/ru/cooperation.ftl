@@ -278,8 +278,9 @@ project-leave-effect = Ведущая организация получит со
 project-left-notice = { $name } больше не участвует в проекте «{ $title }».
 project-milestone = Мероприятие
 project-plan = Мероприятия
-project-no-milestones = Мероприятий пока нет. Их вносят организаторы, а сроки попадают на дорожную карту.
-project-add-milestone = Добавить мероприятие
+project-roadmap = План проекта
+project-no-milestones = Пунктов пока нет. Их вносят организаторы, а сроки попадают на дорожную карту.
+project-add-milestone = Добавить пункт
 project-download-passport = Скачать паспорт
 project-passport = Паспорт проекта
 project-passport-title = Паспорт проекта: { $title }
@@ -314,8 +315,8 @@ action-on-paper = { $stage ->
         [overdue] срок прошёл
        *[planned] запланировано
     }
-form-name-project_milestone = мероприятие проекта
-form-send-project_milestone = Добавить мероприятие
+form-name-project_milestone = пункт плана проекта
+form-send-project_milestone = Добавить пункт
 
 paper-annex-subtitle = { $cluster } · по состоянию на { $day }
 merge-moves-cooperation = Связи и проекты тоже перейдут.

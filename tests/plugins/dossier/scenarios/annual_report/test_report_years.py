@@ -38,6 +38,7 @@ from tests.support.steps import assembly, minutes, roadmap
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser, change_status
 from tests.support.steps.records import edit_fields
+from tests.support.steps.roadmap import MARK_DONE
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
 from tests.support.word_text import text_lines
@@ -125,7 +126,7 @@ async def add_milestone(world: World, text: str, due: str) -> None:
 
 async def reach(world: World, text: str) -> None:
     await roadmap.open_item(world, ORGANISER, text)
-    await world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    await world.presses(ORGANISER, *MARK_DONE)
 
 
 async def add_headcount(world: World, values: dict[int, dict[int, int]]) -> None:

@@ -210,8 +210,9 @@ async def test_another_unit_cannot_change_what_an_organisation_answered(cluster:
     await page.presses(ru("record-edit"))
 
     for unit in ("тыс. руб.", "млн долл.", ""):
-        assert ru("column-unit-is-answered") in await page.fills(column_unit=unit)
-    assert "Выручка, миллионов рублей" in await page.fills(column_unit="миллионов рублей")
+        assert ru("column-unit-is-answered") in await page.saves(column_unit=unit)
+        await page.presses(ru("form-correct"))
+    assert "Выручка, миллионов рублей" in await page.saves(column_unit="миллионов рублей")
 
 
 async def test_staff_never_replace_an_answer_that_came_while_they_typed(cluster: World):
