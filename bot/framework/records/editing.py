@@ -11,7 +11,16 @@ from bot.framework import dates
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirmation
 from bot.framework.forms import engine, pickers, text_keys
-from bot.framework.forms.engine import HIDDEN_KEY, SILENT_KEY, Answers, Draft, Form, Tell, Widget
+from bot.framework.forms.engine import (
+    HIDDEN_KEY,
+    SILENT_KEY,
+    Answers,
+    Draft,
+    Form,
+    Question,
+    Tell,
+    Widget,
+)
 from bot.framework.forms.questions import YES, text_question
 from bot.framework.forms.services import open_form_with_defaults, save_and_show_step
 from bot.framework.policies import authorise_callback
@@ -202,7 +211,7 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
 
     keys_to_tell: set[str] = set()
     if was_read:
-        keys_to_tell = list_keys_to_tell(record_type.editing.form, draft) & changed.keys()
+        keys_to_tell = list_keys_to_tell(record_type, draft) & changed.keys()
     if SILENT_KEY not in draft.answers:
         record_type.messages.tell_more(request, record, changed)
     _add_to_history(request, subject, old=current, changed=changed, keys_to_tell=keys_to_tell)
@@ -235,14 +244,21 @@ def _with_whom_to_call(request: Request, saved: Record, response: Screen) -> Scr
     return response.prepend(Text("record-saved-to-tell"))
 
 
-def list_keys_to_tell(form: Form, draft: Draft) -> set[str]:
-    """Return the keys of the questions whose change, in this edit, recipients would hear of."""
+def list_keys_to_tell(record_type: RecordType[Any], draft: Draft) -> set[str]:
+    """Return the keys of the questions whose change, in this edit, a correction would name."""
     is_requested = SILENT_KEY not in draft.answers
     keys = set()
-    for question in form.questions:
+    for question in record_type.editing.form.questions:
+        if resends_notice(record_type, question):
+            continue
         if question.tell is Tell.ALWAYS or (question.tell is Tell.ON_REQUEST and is_requested):
             keys.add(question.key)
     return keys
+
+
+def resends_notice(record_type: RecordType[Any], question: Question) -> bool:
+    """Return whether a new answer sends the notice again: Telegram cannot edit its files."""
+    return record_type.messages.notice is not None and question.accepts_files
 
 
 def _add_to_history(

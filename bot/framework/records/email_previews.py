@@ -37,5 +37,5 @@ def _may_be_told(record_type: RecordType[Any], request: Request, draft: Draft) -
     """Return whether recipients will hear of this edit, if the editor says so."""
     if not _has_reached_several(record_type, request, draft):
         return False
-    keys = editing.list_keys_to_tell(record_type.editing.form, draft)
+    keys = editing.list_keys_to_tell(record_type, draft)
     return any(draft.answers.get(key) != draft.initial_answers.get(key) for key in keys)

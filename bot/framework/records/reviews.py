@@ -72,15 +72,14 @@ def _ask_whether_to_tell(
     submit_silently = SubmitSilently(draft.version, draft.subject, draft.form)
     choices = [tell, Button(Text("record-save-silently"), submit_silently).in_row(2)]
 
-    messages = type_of(request, record).messages
+    record_type = type_of(request, record)
+    messages = record_type.messages
     if offer := messages.offer_to_tell_more(request, record, changed):
         return offer, choices
     told = [question for question in questions if question.tell is not Tell.NEVER]
     if not told or not editing.has_readers(request, record):
         return None, [Button(Text("record-save"), submit).as_primary().in_row(1)]
-    # Telegram cannot change the files of a message, so the notice is sent again.
-    is_resent = messages.notice and any(question.accepts_files for question in told)
-    if is_resent or any(question.tell is Tell.ALWAYS for question in told):
+    if any(each.tell is Tell.ALWAYS or editing.resends_notice(record_type, each) for each in told):
         return None, [tell.as_primary()]
     return Text("record-tell-of-notice" if messages.notice else "record-tell-of-card"), choices
 
