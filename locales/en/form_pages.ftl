@@ -18,3 +18,4 @@ form-unchanged = You have not changed anything.
 form-has-errors = The form has not been sent yet. Please check:
 form-changed-elsewhere = The draft was changed in the chat or in another tab. Check the answers and send it again.
 form-page-expired = The page had expired. Your text is still here: send the form again, and choose any new files again.
+form-change-answer = Choose another

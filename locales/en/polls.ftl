@@ -1,7 +1,6 @@
 # Polls: the form, the notice, the results and entering an answer.
 
 polls = Polls
-poll-new = Run a poll
 
 record-name-poll = Poll
 search-kind-poll = Polls

@@ -1,7 +1,6 @@
 # Polls: the form, the notice, the results and entering an answer.
 
 polls = Опросы
-poll-new = Провести опрос
 
 record-name-poll = Опрос
 search-kind-poll = Опросы

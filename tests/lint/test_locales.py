@@ -49,6 +49,12 @@ ALTERNATIVE_PROMPT_KEYS = {
     "question-listing_email_without_mail",
     "question-minutes_remote_chair",
     "question-paper_rankings",
+    "question-absentee_electors",
+    "question-absentee_text",
+    "question-ballot_motion",
+    "question-ballot_people",
+    "question-ballot_post",
+    "question-ballot_question",
 }
 """What a `Question.prompt_key` selects only after certain answers, which this test cannot guess."""
 

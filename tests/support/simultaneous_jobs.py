@@ -26,7 +26,6 @@ ANNOUNCEMENT_NOTICE, MEETING_REMINDER, ACTION_ITEM_REMINDER = (
     ru_prefix("action-reminder-news", "by"),
 )
 CHOICE_FIELDS = {
-    ru("label-ballot_kind"): ru("ballot-kind-choice"),
     ru("label-ballot_options"): "Бердск\nКольцово\nОмск",
 }
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 from bot.framework import email_preview
 from bot.framework.forms import engine, fields, pickers, services, text_keys, views
-from bot.framework.forms.callbacks import LeaveForm
+from bot.framework.forms.callbacks import EditAnswer, LeaveForm
 from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
 from bot.framework.forms.questions import NO
 from bot.framework.phones import spell_out_extension
@@ -49,6 +49,8 @@ class FormView:
 
     form: Form
     draft: Draft
+    earlier_answers: Mapping[str, Text]
+    """The answers given on pages of their own, by the data of the button that changes each."""
     fields: list[Field]
     folded_keys: Collection[str]
     """The questions that stand in the fold, below the others."""
@@ -66,7 +68,7 @@ class FormView:
     has_email_preview: bool
     """Whether the fields have "Preview the email". A form with a review offers it there."""
     last_step: RenderedScreen | None
-    """The confirmation to show instead of the fields."""
+    """The review, or a question with a page of its own, to show instead of the fields."""
 
 
 def load_form_view(
@@ -95,6 +97,7 @@ def load_form_view(
     return FormView(
         route.form,
         draft,
+        _list_earlier_answers(request, route.form, draft),
         [_load_field(request, route.form, draft, question, entered) for question in questions],
         folded_keys,
         _describe_defaults(request, route.form, draft, folded_keys),
@@ -107,6 +110,15 @@ def load_form_view(
         has_email_preview=not route.needs_confirmation and email_preview.is_offered(request, draft),
         last_step=render_last_step(request, draft),
     )
+
+
+def _list_earlier_answers(request: Request, form: Form, draft: Draft) -> dict[str, Text]:
+    answer_lines = {}
+    for question in engine.applicable_questions(form, draft.answers):
+        if fields.is_asked_apart(form, question):
+            data = request.app.renderer.codec.encode(EditAnswer(draft.version, question.key))
+            answer_lines[data] = views.answer_line(question, draft.answers.get(question.key, ""))
+    return answer_lines
 
 
 def _list_retyped_keys(
@@ -127,6 +139,7 @@ def _describe_defaults(
     """State the answers to these questions or, if all are empty or off, name the questions."""
     defaults = []
     labels = []
+    in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
     for question in engine.applicable_questions(form, draft.answers):
         if question.key not in keys:
             continue
@@ -134,7 +147,7 @@ def _describe_defaults(
         labels.append(label)
         answer = draft.answers.get(question.key, "")
         if answer not in {"", NO}:
-            value = question.display(pickers.in_words(request, question, answer, draft.subject))
+            value = question.display(in_words[question.key])
             defaults.append(Text.of("form-listed-answer", label=label, value=value))
     return joined(*(defaults or labels))
 
@@ -162,17 +175,8 @@ def _load_field(
     value = fields.field_text(question, draft, request.app.zone) or question.preselected
     labels = pickers.list_draft_options(request, question, draft)
     options = {str(id_): Text.of("as-is", text=label) for id_, label in labels.items()}
-    option_conditions = {}
-    for choice in question.list_choices(draft.answers):
-        options[choice] = text_keys.choice_label(question, choice)
-        if condition := fields.find_choice_condition(form, question, choice, draft.answers):
-            option_conditions[choice] = condition
-    for key, choice in form.find_unusable_choices(request, draft):
-        if key != question.key:
-            continue
-        option_conditions[choice] = _find_allowing_answers(request, draft, key, choice)
-        if not option_conditions[choice]:
-            del options[choice]
+    choice_labels, option_conditions = _list_choices(request, form, draft, question)
+    options |= choice_labels
     if question.widget is Widget.PHONE and value:
         translator = request.app.renderer.translator
         value = translator.to_plain_text(spell_out_extension(value), request.language)
@@ -198,6 +202,25 @@ def _load_field(
     )
 
 
+def _list_choices(
+    request: Request, form: Form, draft: Draft, question: Question
+) -> tuple[dict[str, Text], dict[str, Mapping[str, list[str]]]]:
+    """Return the labels of the choices that the page can make usable, and their conditions."""
+    labels = {}
+    conditions = {}
+    for choice in question.list_choices(draft.answers):
+        if condition := fields.find_choice_condition(form, question, choice, draft.answers):
+            conditions[choice] = condition
+        if condition or question.offers(choice, draft.answers):
+            labels[choice] = text_keys.choice_label(question, choice)
+    for key, choice in form.find_unusable_choices(request, draft):
+        if key == question.key and choice in labels:
+            conditions[choice] = _find_allowing_answers(request, draft, key, choice)
+            if not conditions[choice]:
+                del labels[choice]
+    return labels, conditions
+
+
 def _find_allowing_answers(
     request: Request, draft: Draft, key: str, choice: str
 ) -> dict[str, list[str]]:
@@ -218,9 +241,11 @@ def _find_allowing_answers(
 
 
 def render_last_step(request: Request, draft: Draft) -> RenderedScreen | None:
-    """Return the review that a page shows in place of the fields; None if it is not due."""
+    """Return the review or the single question that a page shows in place of the fields, if any."""
     route = services.load_route(request, draft)
     question = engine.current_question(route.form, draft)
+    if question and fields.is_asked_apart(route.form, question):
+        return request.render(services.show_step(request, draft), request.language)
     is_ready = draft.has_changes or not route.form.needs_changes
     if question is None and route.needs_confirmation and is_ready:
         return request.render(services.show_confirmation(request, draft), request.language)

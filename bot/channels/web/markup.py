@@ -53,7 +53,7 @@ SECTION_TEXT_KEYS = {
     "/organisation": "menu-organisation",
     "/organisers": "menu-organisers",
     "/participants": "menu-participants",
-    "/poll": "poll-new",
+    "/poll": "absentee-new",
     "/roadmap": "menu-roadmap",
     "/settings": "cluster-settings",
     "/start": "page-home",

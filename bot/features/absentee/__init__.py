@@ -5,6 +5,8 @@ is scheduled, opened with one notice for all its questions, and closed by a job.
 Telegram was down for over an hour of its last day, it runs one more working day, once.
 
 * `forms`, `services`, `views` and `handlers`: the vote from its form to its result.
+  The form's first question is also the way to the forms of polls.
+* `review`: the last screen of those forms, with each voter's card.
 * `cards`: its page. A vote on one question has no page but that of its ballot.
 * `rules`: deadlines, and how a typed list becomes several questions.
 * `proposals`: lets other packages open the form with a ballot that is already worded.

@@ -16,7 +16,8 @@ from bot.features.assembly.models import (
     Option,
 )
 from bot.features.ballots import forms as ballot_forms
-from bot.features.bodies.forms import pick_body
+from bot.features.ballots import review
+from bot.features.bodies.forms import ask_body, list_body_names
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
     HIDDEN_KEY,
@@ -28,10 +29,11 @@ from bot.framework.forms.engine import (
     Question,
     Tell,
     UnusableChoices,
+    Widget,
 )
 from bot.framework.forms.questions import NOW
 from bot.framework.request import Context
-from bot.framework.screen import Text
+from bot.framework.screen import Text, Value
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 
@@ -47,9 +49,12 @@ ITEM = "absentee_item"
 COVERING_TEXT = "absentee_covering_text"
 USUAL = "usual"
 """The deadline that follows from the opening and the body."""
+DATE_POLL = "date_poll"
+OPINION_POLL = "opinion_poll"
+"""The answers about the kind that lead to the form of a poll."""
 
 
-def _parse_text(text: str, _context: ParseContext) -> str:
+def parse_text(text: str) -> str:
     text = paragraph_parser(MAX_TEXT_CHARS)(text)
     motions = rules.split_questions(text)
     if len(motions) > MAX_QUESTIONS:
@@ -59,30 +64,38 @@ def _parse_text(text: str, _context: ParseContext) -> str:
     return text
 
 
-def _deadline_question() -> Question:
-    time_question = questions.now_or_later(DEADLINE)
+def _parse_deadline(text: str, context: ParseContext) -> str:
+    if text == USUAL:
+        return text
+    return questions.parse_deadline(DEADLINE, text, context)
 
-    def parse(text: str, context: ParseContext) -> str:
-        if text == NOW:
-            raise Refusal("date-shape", typed=text)
-        if text == USUAL:
-            return text
-        return time_question.parse(text, context)
 
-    def display(answer: str) -> Text | datetime:
-        if answer == USUAL:
-            return Text("absentee-deadline-usual")
-        return datetime.fromisoformat(answer)
+def _resolve_deadline(context: Context, answers: Answers) -> str:
+    """Return the deadline as a time, also if it is the usual one."""
+    if answers[DEADLINE] != USUAL:
+        return answers[DEADLINE]
+    opens_at = answers.get(OPENS_AT, NOW)
+    starts_at = context.now if opens_at == NOW else datetime.fromisoformat(opens_at)
+    bodies = context.store.bodies
+    body = bodies.find(read_body_id(answers, ASSEMBLY_ID)) or bodies.get(ASSEMBLY_ID)
+    return rules.usual_deadline(context.app.calendar, starts_at, body.min_ballot_days).isoformat()
 
-    return replace(
-        time_question,
-        parse=parse,
-        choices=(USUAL,),
-        label_prefix="absentee-deadline",
-        display=display,
-        default=USUAL,
-        tell=Tell.ALWAYS,
-    )
+
+def _display_deadline(answer: str) -> Text | datetime:
+    if answer == USUAL:
+        return Text("absentee-deadline-usual")
+    return datetime.fromisoformat(answer)
+
+
+def _choose_body_prompt(answers: Answers) -> str:
+    return "absentee_electors" if answers.get(ballot_forms.KIND) == ballot_forms.ELECTION else BODY
+
+
+def _echo(context: Context, draft: Draft) -> Value:
+    body = None
+    if draft.step not in {BODY, ballot_forms.ELECTS} and BODY in draft.answers:
+        body = list_body_names(context).get(int(draft.answers[BODY]))
+    return review.echo(context, draft, body)
 
 
 def _list_coming_items(context: Context) -> dict[int, str]:
@@ -93,7 +106,7 @@ def _list_coming_items(context: Context) -> dict[int, str]:
 
 
 def _unless_at_meeting(question: Question) -> Question:
-    return replace(question, when=lambda answers: not answers.get(ITEM))
+    return replace(question, when=lambda answers: question.when(answers) and not answers.get(ITEM))
 
 
 def _find_unusable_choices(context: Context, draft: Draft) -> UnusableChoices:
@@ -115,19 +128,32 @@ def _find_unusable_choices(context: Context, draft: Draft) -> UnusableChoices:
 
 
 _BALLOT_QUESTIONS = (*ballot_forms.CONTENT_QUESTIONS, ballot_forms.REMOTE_PROCEDURE_QUESTION)
+_BODY_QUESTION = replace(
+    ask_body(BODY, counts_voters=True, tell=Tell.NEVER), prompt_key=_choose_body_prompt
+)
 _VOTE_QUESTIONS = (
-    _deadline_question(),
-    pick_body(BODY, tell=Tell.NEVER),
+    Question(
+        DEADLINE,
+        _parse_deadline,
+        choices=(USUAL,),
+        label_prefix="absentee-deadline",
+        widget=Widget.DATETIME,
+        display=_display_deadline,
+        resolve=_resolve_deadline,
+        default=USUAL,
+        tell=Tell.ALWAYS,
+    ),
     replace(questions.now_or_later(OPENS_AT), tell=Tell.NEVER),
     questions.files(FILES),
 )
-_TEXT_QUESTION = replace(
-    ballot_forms.TEXT_QUESTION, parse=_parse_text, prompt_key=lambda _answers: "absentee_text"
-)
+_TEXT_QUESTION = ballot_forms.build_text_question(parse_text, "absentee_text")
 
 ABSENTEE_FORM = Form(
     "absentee_vote",
     (
+        ballot_forms.build_kind_question((DATE_POLL, OPINION_POLL), "absentee_kind"),
+        *ballot_forms.ELECTION_QUESTIONS,
+        _BODY_QUESTION,
         _TEXT_QUESTION,
         ballot_forms.CORRECTION_QUESTION,
         *_BALLOT_QUESTIONS,
@@ -135,30 +161,41 @@ ABSENTEE_FORM = Form(
         *ballot_forms.RULE_QUESTIONS,
         questions.covering_text(COVERING_TEXT),
     ),
+    echo=_echo,
     find_unusable_choices=_find_unusable_choices,
-    short_title=Text("record-name-ballot"),
 )
 PROPOSAL_FORM = Form(
     "proposal",
     (
+        ballot_forms.build_kind_question(),
+        *ballot_forms.ELECTION_QUESTIONS,
+        questions.pick(ITEM, options=_list_coming_items, optional=True),
+        _unless_at_meeting(_BODY_QUESTION),
         _TEXT_QUESTION,
         *_BALLOT_QUESTIONS,
-        questions.pick(ITEM, options=_list_coming_items, optional=True),
         *map(_unless_at_meeting, _VOTE_QUESTIONS),
         *ballot_forms.RULE_QUESTIONS,
         _unless_at_meeting(questions.covering_text(COVERING_TEXT)),
     ),
+    echo=_echo,
     find_unusable_choices=_find_unusable_choices,
 )
 """The form of a prefilled ballot, which may also go to an item of a coming meeting."""
 QUESTION_FORM = Form(
     "absentee_question",
-    (ballot_forms.TEXT_QUESTION, *_BALLOT_QUESTIONS, *ballot_forms.RULE_QUESTIONS),
+    (
+        ballot_forms.build_kind_question(),
+        *ballot_forms.ELECTION_QUESTIONS,
+        ballot_forms.build_text_question(),
+        *_BALLOT_QUESTIONS,
+        *ballot_forms.RULE_QUESTIONS,
+    ),
+    echo=_echo,
     find_unusable_choices=_find_unusable_choices,
 )
 
 
-def prefill(ballot: Ballot, body_id: int) -> dict[str, str]:
+def prefill(ballot: Ballot) -> dict[str, str]:
     """Return the answers to PROPOSAL_FORM for an unsaved ballot.
 
     What its subject or previous round has fixed is not asked, and is carried in the preset.
@@ -169,14 +206,15 @@ def prefill(ballot: Ballot, body_id: int) -> dict[str, str]:
     answers = {key: value for key, value in ballot_forms.to_answers(ballot).items() if value}
     return {
         ballot_forms.KIND: str(ballot.kind),
+        ballot_forms.ELECTS: ballot_forms.ORGANISATIONS,
+        ballot_forms.RESOLUTION: "",
         **answers,
-        BODY: str(body_id),
         HIDDEN_KEY: " ".join(hidden),
-        PRESET_KEY: _write_preset(ballot, body_id),
+        PRESET_KEY: _write_preset(ballot),
     }
 
 
-def _write_preset(ballot: Ballot, body_id: int) -> str:
+def _write_preset(ballot: Ballot) -> str:
     """Return as JSON what the draft must remember of a ballot, although the form may not ask it."""
     preset = {
         "question": ballot.question,
@@ -187,7 +225,6 @@ def _write_preset(ballot: Ballot, body_id: int) -> str:
         "subject_kind": ballot.subject_kind,
         "subject_id": ballot.subject_id,
         "options": [(option.key, option.title) for option in ballot.options],
-        "body_id": body_id,
     }
     return json.dumps(preset)
 
@@ -210,8 +247,7 @@ def _read_base(answers: Answers) -> Ballot:
 
 
 def read_body_id(answers: Answers, default: int) -> int:
-    preset = json.loads(answers.get(PRESET_KEY, "{}"))
-    return int(answers.get(BODY) or preset.get("body_id", default))
+    return int(answers.get(BODY) or default)
 
 
 def read_ballots(context: Context, answers: Answers) -> list[Ballot]:

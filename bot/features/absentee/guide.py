@@ -9,13 +9,12 @@ from bot.features.absentee.callbacks import (
     ShowLegalForm,
 )
 from bot.features.absentee.legal_forms import LegalForm, load_guide
-from bot.features.absentee.proposals import propose
+from bot.features.absentee.proposals import propose_kind
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import LEGAL_FORM_TITLES
 from bot.features.assembly.models import Ballot
-from bot.features.ballots import legal_form
+from bot.features.ballots.forms import LEGAL_FORM
 from bot.features.ballots.links import card_button
-from bot.framework.forms.engine import Answers
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -172,14 +171,9 @@ def show_compared_form(request: Request, ballot: Ballot, index: int) -> Screen:
     )
 
 
-@routes.form(
-    NewLegalFormBallot,
-    legal_form.ABSENTEE_FORM,
-    permission=Permission.MANAGE,
-    refresh=show_guide,
-)
-def propose_legal_forms(request: Request, answers: Answers) -> Screen:
-    return propose(request, legal_form.build_ballot(request, legal_form.read_keys(answers)))
+@routes.button(NewLegalFormBallot, permission=Permission.MANAGE, refresh=show_guide)
+def propose_legal_forms(request: Request) -> Screen:
+    return propose_kind(request, LEGAL_FORM)
 
 
 FEATURE = routes.feature()

@@ -2,42 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from dataclasses import replace
 from functools import partial
 
-from bot.features.absentee import cards, forms, guide, overview, services, views
+from bot.features.absentee import cards, forms, guide, overview, review, services, views
 from bot.features.absentee.callbacks import AddQuestion, CloseEarly, SendNow
-from bot.features.absentee.proposals import propose
+from bot.features.absentee.proposals import propose, propose_kind
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     show_question,
-    show_title,
 )
 from bot.features.assembly.counting.majorities import fit_to_body
-from bot.features.assembly.models import AbsenteeVote, Ballot, Body, LegalForce
+from bot.features.assembly.models import AbsenteeVote, Ballot, Body
 from bot.features.assembly.operations import ballots
-from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.policies import MEETING_POLICY
-from bot.features.assembly.views import body_as_object
-from bot.features.ballots import election_form, record, status_and_terms
+from bot.features.ballots import election_form, record
 from bot.features.ballots import forms as ballot_forms
-from bot.features.ballots.election_form import CANDIDATES
 from bot.features.ballots.links import entry_button
 from bot.features.ballots.new_body import add_new_body
-from bot.features.decisions.wording import voted_resolution
-from bot.features.people.reachability import (
-    list_unable_to_vote,
-    names_after_count,
-    unreachable_names_lines,
-)
-from bot.framework import dates, sending_time
+from bot.features.polls.callbacks import NewDatePoll, NewOpinionPoll
+from bot.features.polls.forms import POLL_FORM
+from bot.features.polls.forms import QUESTION as POLL_QUESTION
 from bot.framework.confirmation import Confirmation
 from bot.framework.email_preview import EmailPreview
-from bot.framework.feature import Feature, merge_features
-from bot.framework.forms.engine import Answers, Draft, answers_to_submit
-from bot.framework.forms.reviews import Review
-from bot.framework.i18n import refusal_text
+from bot.framework.feature import CommandPlace, Feature, merge_features
+from bot.framework.forms.engine import Answers, Draft, jump_to_question
+from bot.framework.forms.services import get_resumable_draft, handle_answer, open_form_with_defaults
 from bot.framework.parts import notice_parts
 from bot.framework.permissions import Permission
 from bot.framework.records import access, copies
@@ -55,12 +46,9 @@ from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
-    Heading,
     Marker,
     Screen,
     Text,
-    Unfolded,
-    by_channel,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -136,7 +124,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
 )
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowBallots, marker=Marker.BALLOT)
-routes.shortcut(callbacks.NewAbsenteeVote(), "shortcut-ballot", 4)
+routes.shortcut(callbacks.NewAbsenteeVote(), "absentee-new", 4)
 
 
 # The card
@@ -155,92 +143,36 @@ def show_vote(request: Request, absentee_vote: AbsenteeVote) -> Screen:
 # Creating
 
 
-def describe_sending(request: Request, answers: Answers) -> Review:
-    """Say what will be asked, of how many and until when, and name those it will not reach."""
-    vote = services.draft_vote(request, answers_to_submit(forms.PROPOSAL_FORM, answers))
-    first = vote.ballots[0]
-    lines = [by_channel(elsewhere=line) for line in _describe_fixed_content(first)]
-    lines += _describe_round_and_resolution(request, first)
-    subject = ballots.find_subject(request, first)
-    if subject:
-        lines += subject.list_preview_notes(request, first)
-    review = _quote_questions(vote.ballots)
-    if answers.get(forms.ITEM):
-        return replace(review, summary=Text("absentee-preview-at-meeting"), warnings=lines)
-
-    roll = build_roll(request, vote, first)
-    voter_ids = [entry.organisation_id for entry in roll if not entry.is_left_out]
-    preview = Text.of(
-        "absentee-preview", count=len(voter_ids), until=dates.until_time(request, vote.ends_at)
-    )
-    if len(vote.ballots) > 1:
-        lines.append(Text.of("absentee-preview-questions", count=len(vote.ballots)))
-    if request.store.bodies.get(vote.body_id).terms.legal_force is LegalForce.STATUTORY:
-        lines.append(Text("absentee-preview-charter"))
-    summary = Text.of("lines", lines=(preview, sending_time.describe(request, vote.starts_at)))
-    unable_names = list_unable_to_vote(request, voter_ids)
-    if unable_names and first.is_secret:
-        names = names_after_count(unable_names)
-        lines.append(
-            Text.of("absentee-preview-no-secret-vote", count=len(unable_names), names=names)
-        )
-    else:
-        lines += unreachable_names_lines(unable_names)
-    if refusal := services.find_length_refusal(request, vote):
-        lines.append(refusal_text(refusal))
-        review = replace(review, refused_key=forms.DEADLINE)
-    elif forms.is_plain_motion(first) and not first.is_secret:
-        review = replace(review, hint=Text("absentee-review-hint"))
-    return replace(review, summary=summary, warnings=lines)
+_POLL_BUTTONS = {forms.DATE_POLL: NewDatePoll(), forms.OPINION_POLL: NewOpinionPoll()}
 
 
-def _quote_questions(questions: Sequence[Ballot]) -> Review:
-    """Return a review that quotes the words to be voted on, and the options."""
-    first = questions[0]
-    wording = forms.join_questions(questions) if questions[1:] else show_question(first.question)
-    options = Text.of("lines", lines=tuple(_list_options(first)))
-    return Review(
-        Text("absentee-review"),
-        quotation=[Unfolded(Heading(wording), options)],
-        quoted_keys=(
-            ballot_forms.QUESTION,
-            ballot_forms.OPTIONS,
-            CANDIDATES,
-            forms.DEADLINE,
-            forms.OPENS_AT,
-        ),
-    )
+def _hand_over_to_poll(request: Request, draft: Draft, kind: str) -> Screen | None:
+    """Open the form of a poll in place of this one, if that is the kind.
+
+    A question and options that have been typed already go along.
+    """
+    button = _POLL_BUTTONS.get(kind)
+    if button is None:
+        return None
+    request.store.drafts.delete(request.actor.id, draft)
+    open_poll_form = partial(request.app.routes[type(button)].handler, request, button)
+    typed = [draft.answers.get(key, "") for key in (ballot_forms.QUESTION, ballot_forms.OPTIONS)]
+    if not any(typed):
+        return open_poll_form()
+    request.store.drafts.delete(request.actor.id, Draft(POLL_FORM.name))  # an earlier one
+    open_poll_form()
+    poll_draft = get_resumable_draft(request, POLL_FORM.name, 0)
+    poll_draft = jump_to_question(POLL_FORM, poll_draft, POLL_QUESTION)
+    return handle_answer(request, poll_draft, "\n".join(typed).strip())
 
 
-def _list_options(ballot: Ballot) -> list[Text]:
-    return [Text.of("ballot-listed-option", option=show_title(option)) for option in ballot.options]
-
-
-def _submit_label(usual_label: Text, request: Request, answers: Answers) -> Text:
-    vote = services.draft_vote(request, answers_to_submit(forms.PROPOSAL_FORM, answers))
-    return sending_time.label_button(request, vote.starts_at, usual_label)
-
-
-def _describe_round_and_resolution(context: Context, ballot: Ballot) -> list[Text]:
-    """Say that it is a next round, and give an example of the options' own resolutions."""
-    lines = []
-    if round_note := status_and_terms.round_note(context, ballot):
-        lines.append(round_note)
-    if ballot.has_option_resolutions:
-        example = voted_resolution(ballot, ballot.options[:1])
-        lines.append(Text.of("absentee-preview-resolutions", example=example))
-    return lines
-
-
-def _describe_fixed_content(ballot: Ballot) -> list[Text]:
-    """Return the question and options that the form does not ask for, and a page would not list."""
-    fixed_keys = ballot_forms.list_fixed_keys(ballot)
-    lines = []
-    if ballot_forms.QUESTION in fixed_keys:
-        lines.append(show_question(ballot.question))
-    if ballot_forms.OPTIONS in fixed_keys:
-        lines += _list_options(ballot)
-    return lines
+@routes.command("ballot", place=CommandPlace(61), refresh=overview.show_ballots)
+def start_from_command(request: Request, payload: str) -> Screen:
+    """Ask for the kind. A text after the command is kept, and is read as that kind needs."""
+    answers = {}
+    if payload:
+        answers[ballot_forms.QUESTION] = forms.parse_text(payload)
+    return open_form_with_defaults(request, forms.ABSENTEE_FORM, answers=answers)
 
 
 @routes.form(
@@ -248,8 +180,9 @@ def _describe_fixed_content(ballot: Ballot) -> list[Text]:
     forms.ABSENTEE_FORM,
     refresh=overview.show_ballots,
     initial=ballot_forms.initial_answers,
-    preview=describe_sending,
-    submit_label=partial(_submit_label, Text("form-send-absentee_vote")),
+    preview=review.review_vote,
+    submit_label=review.label_submit_button,
+    checks={ballot_forms.KIND: _hand_over_to_poll},
     email_preview=EmailPreview(job=services.OPEN_JOB),
 )
 def submit_vote(request: Request, answers: Answers) -> Screen:
@@ -266,8 +199,8 @@ def _is_remote(_request: Request, draft: Draft) -> bool:
     forms.PROPOSAL_FORM,
     refresh=overview.show_ballots,
     initial=ballot_forms.initial_answers,
-    preview=describe_sending,
-    submit_label=partial(_submit_label, Text("form-send-proposal")),
+    preview=review.review_vote,
+    submit_label=review.label_submit_button,
     email_preview=EmailPreview(job=services.OPEN_JOB, when=_is_remote),
 )
 def submit_proposal(request: Request, answers: Answers) -> Screen:
@@ -289,7 +222,13 @@ def _initial_question(request: Request, absentee_vote: AbsenteeVote) -> Answers:
     return ballot_forms.initial_answers(request)
 
 
-@routes.form(AddQuestion, forms.QUESTION_FORM, refresh=show_vote, initial=_initial_question)
+@routes.form(
+    AddQuestion,
+    forms.QUESTION_FORM,
+    refresh=show_vote,
+    initial=_initial_question,
+    preview=review.review_question,
+)
 def submit_question(request: Request, absentee_vote: AbsenteeVote, answers: Answers) -> Screen:
     services.check_is_unsent(request, absentee_vote)
     answers = add_new_body(request, answers)
@@ -353,7 +292,7 @@ def propose_corrected(request: Request, ballot: Ballot) -> Screen:
     draft = replace(ballot, question=question, correction=None, opened_at=None)
     draft = fit_to_body(draft, ballots.get_body_terms(request, ballot))
     kept = {forms.FILES: vote.files, forms.COVERING_TEXT: vote.covering_text}
-    return propose(request, draft, body_id=vote.body_id, answers=kept, ask=ballot_forms.QUESTION)
+    return propose(request, draft, body_id=vote.body_id, answers=kept, asks_wording=True)
 
 
 def show_body(request: Request, body: Body) -> Screen:
@@ -364,10 +303,11 @@ def show_body(request: Request, body: Body) -> Screen:
 def propose_election(request: Request, body: Body) -> Screen:
     if not body.is_electable:
         raise Refusal("button-expired")
-    title = Text.of("absentee-election", body=body_as_object(body.name or ""))
-    question = request.app.in_default_language(title)
-    answers = {ballot_forms.KIND: ballot_forms.ELECTION, election_form.ELECTED_BODY: str(body.id)}
-    return propose(request, Ballot(question=question), answers=answers)
+    answers = {
+        ballot_forms.ELECTS: ballot_forms.ORGANISATIONS,
+        election_form.ELECTED_BODY: str(body.id),
+    }
+    return propose_kind(request, ballot_forms.ELECTION, answers)
 
 
 routes.job(

@@ -237,7 +237,6 @@ def _list_screen(request: Request, tab: Callback, blocks: Sequence[Block]) -> Sc
     buttons = []
     if request.actor.is_organiser:
         buttons.append(Button(Text("absentee-new"), callbacks.NewAbsenteeVote()).as_primary())
-        buttons.append(Button(Text("poll-new"), callbacks.NewPoll()))
     buttons += list_tabs(request, tab)
     buttons.append(menu_button())
     return screen(Heading(Text("menu-ballots")), *blocks, buttons=buttons, source=tab)

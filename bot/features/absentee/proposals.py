@@ -8,10 +8,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.absentee import forms, services
-from bot.features.assembly.models import ASSEMBLY_ID, Ballot, Procedure
-from bot.framework.forms import engine
+from bot.features.assembly.models import Ballot, Procedure
+from bot.features.ballots import forms as ballot_forms
 from bot.framework.forms.engine import Answers
-from bot.framework.forms.services import open_form_with_defaults, save_and_show_step
+from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.request import Request
 from bot.framework.screen import Screen
 
@@ -20,18 +20,18 @@ def propose(
     request: Request,
     ballot: Ballot,
     *,
-    body_id: int = ASSEMBLY_ID,
+    body_id: int | None = None,
     answers: Answers | None = None,
-    ask: str | None = None,
+    asks_wording: bool = False,
 ) -> Screen:
     """Open the form with an unsaved ballot, to be sent or put under an item of a coming meeting.
 
     The words and options of a ballot with a subject cannot be changed there.
 
     Args:
-        body_id: The body that is proposed to vote.
+        body_id: The body that votes. Without it, the form asks.
         answers: Replace those that follow from the ballot.
-        ask: The key of a question to show with its answer, instead of the review.
+        asks_wording: Whether to show the question of its words, if they can be changed.
 
     Raises:
         Refusal: If the user is not staff, or the subject cannot be put to a vote now.
@@ -39,15 +39,16 @@ def propose(
     services.check_may_propose(request, ballot)
     if ballot.is_on_paper:
         ballot = replace(ballot, procedure=Procedure.SECRET)
-    form = forms.PROPOSAL_FORM
-    prefilled = forms.prefill(ballot, body_id)
-    if answers:
-        prefilled.update(answers)
-    first_screen = open_form_with_defaults(request, form, answers=prefilled)
+    prefilled = forms.prefill(ballot) | dict(answers or {})
+    if body_id is not None:
+        prefilled[forms.BODY] = str(body_id)
+    step = ""
+    if asks_wording and ballot_forms.QUESTION not in ballot_forms.list_fixed_keys(ballot):
+        step = ballot_forms.QUESTION
+    return open_form_with_defaults(request, forms.PROPOSAL_FORM, answers=prefilled, step=step)
 
-    draft = request.store.drafts.find_open(request.actor.id)
-    if draft and ask:
-        keys = {question.key for question in engine.applicable_questions(form, draft.answers)}
-        if ask in keys:
-            return save_and_show_step(request, engine.jump_to_question(form, draft, ask))
-    return first_screen
+
+def propose_kind(request: Request, kind: str, answers: Answers | None = None) -> Screen:
+    """Open the same form with only its kind chosen, and with any other `answers`."""
+    chosen = ballot_forms.start_answers(request, kind) | dict(answers or {})
+    return open_form_with_defaults(request, forms.PROPOSAL_FORM, answers=chosen)

@@ -14,6 +14,8 @@ LAST_DAY = timedelta(hours=24)
 TOLERATED_DOWNTIME_MINUTES = 60
 CHECK_INTERVAL = timedelta(minutes=5)
 """How often the last day is checked for an outage."""
+ADVICE_LIFETIME = timedelta(hours=1)
+"""How long the sender may take to follow the advice about a deadline."""
 
 _MINUTE = timedelta(minutes=1)
 _NUMBER = re.compile(rf"(?i:{QUESTION_LABEL_PATTERN})?([0-9]{{1,2}})([.):])(?![0-9]) ?")
@@ -58,6 +60,17 @@ def earliest_deadline(calendar: WorkCalendar, sent_at: datetime, working_days: i
     return datetime.combine(day, time(start.hour, start.minute), calendar.zone).astimezone(UTC)
 
 
+def advised_deadline(calendar: WorkCalendar, sent_at: datetime, working_days: int) -> datetime:
+    """Return an early deadline, on a full hour, that is still allowed if the notice goes later."""
+    return _round_up_hour(
+        calendar, earliest_deadline(calendar, sent_at + ADVICE_LIFETIME, working_days)
+    )
+
+
+def _round_up_hour(calendar: WorkCalendar, at: datetime) -> datetime:
+    return at + timedelta(minutes=-at.astimezone(calendar.zone).minute % 60)
+
+
 def usual_deadline(calendar: WorkCalendar, sent_at: datetime, min_working_days: int) -> datetime:
     """Return the end of the fifth working day after the notice, or of a later one if need be."""
     usual_day = earliest_deadline(calendar, sent_at, USUAL_WORKING_DAYS).astimezone(calendar.zone)
@@ -74,9 +87,7 @@ def round_up_deadline(calendar: WorkCalendar, at: datetime) -> datetime:
 
 def extended_deadline(calendar: WorkCalendar, deadline: datetime, now: datetime) -> datetime:
     """Return the full hour one working day after the deadline, or after now if that is later."""
-    later = earliest_deadline(calendar, max(deadline, now), 1).astimezone(calendar.zone)
-    to_full_hour = timedelta(minutes=-later.minute % 60)
-    return (later + to_full_hour).astimezone(UTC)
+    return _round_up_hour(calendar, earliest_deadline(calendar, max(deadline, now), 1))
 
 
 def count_down_minutes(

@@ -28,7 +28,7 @@ from bot.framework.records import copies
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import Attachments, Button, Marker
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, require_target
 
 OPEN_JOB = "open absentee vote"
 WATCH_JOB = "watch absentee vote"
@@ -55,6 +55,10 @@ def find(context: Context, vote_id: int) -> AbsenteeVote | None:
     if not isinstance(vote, AbsenteeVote):
         return None
     return replace(vote, ballots=tuple(context.store.ballots.list_for_meeting(vote_id)))
+
+
+def get(context: Context, vote_id: int) -> AbsenteeVote:
+    return require_target(find(context, vote_id))
 
 
 def _reload(context: Context, vote: AbsenteeVote) -> AbsenteeVote:
@@ -113,11 +117,11 @@ def _earliest_deadline(context: Context, vote: AbsenteeVote) -> datetime:
 
 def find_length_refusal(context: Context, vote: AbsenteeVote) -> Refusal | None:
     """Return the refusal of a vote that would be shorter than its body's minimum."""
-    earliest = _earliest_deadline(context, vote)
-    if vote.ends_at >= earliest:
+    if vote.ends_at >= _earliest_deadline(context, vote):
         return None
     days = context.store.bodies.get(vote.body_id).min_ballot_days
-    return Refusal("absentee-too-short", days=days, earliest=earliest)
+    advised = rules.advised_deadline(context.app.calendar, vote.starts_at, days)
+    return Refusal("absentee-too-short", days=days, advised=advised)
 
 
 def _check_length(context: Context, vote: AbsenteeVote) -> None:

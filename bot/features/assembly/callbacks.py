@@ -120,13 +120,7 @@ class NewElection(Callback, tag="elect"):
 
 
 class NewAbsenteeVote(Callback, tag="absnew"):
-    pass
-
-
-class AddLegalFormBallot(Callback, tag="formitem"):
-    """Prepare the ready-made ballot under an item of a meeting."""
-
-    agenda_item_id: int
+    """Start a poll or a remote ballot. The first question is which."""
 
 
 class CompareLegalForms(Callback, tag="bltforms"):

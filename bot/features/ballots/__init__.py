@@ -12,8 +12,10 @@ Their parts, which notices and minutes show too: `options_panel`, `status_and_te
 
 The steps:
 
-* `forms` and `record`: preparing, editing, deleting and cancelling it. `resolutions` reads the
-  resolution of a choice, and `legal_form` is the ready-made ballot.
+* `forms` and `record`: preparing, editing, deleting and cancelling it. The form begins with the
+  kind, and asks only that kind's questions. `hall_form` is the one under an agenda item.
+  `resolutions` reads the resolution of a choice, and `legal_form` is the ready-made ballot.
+* `review`: what the form shows of its answers, above each question and at its end.
 * `sending_to_phones`: sends an open ballot to the representatives who are in the hall.
 * `voting`: casting a vote. `voters` says what a user may see and cast.
 * `withdrawal`: tells the roll that one of several remote questions was deleted or cancelled.

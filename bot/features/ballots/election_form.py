@@ -6,11 +6,12 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from bot.features.assembly.models import Ballot, BallotSubjectKind, Body
+from bot.features.assembly.views import body_as_object
 from bot.features.bodies import winners
 from bot.features.bodies.forms import MAX_NAME_CHARS, list_body_names
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Exclusion, Question
-from bot.framework.forms.questions import YES, Condition, in_user_language, to_picked, yes_or_no
+from bot.framework.forms.engine import Answers, Exclusion, ParseContext, Question, Suggestions
+from bot.framework.forms.questions import NO, YES, Condition, in_user_language, to_picked, yes_or_no
 from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
@@ -32,10 +33,13 @@ REPLACE = "replace"
 _HAS_BODIES = "ballot_has_bodies"
 _MAY_ADD_BODY = "ballot_may_add_body"
 _FILLED_BODY_IDS = "ballot_filled_bodies"
+_USUAL_NAME = "ballot_usual_body_name"
+
+_parse_name = name_parser(MAX_NAME_CHARS)
 
 
-def build_questions(is_election: Condition) -> tuple[Question, ...]:
-    """Build the questions about the body, the effect on its list, and the candidates.
+def build_questions(is_election: Condition) -> tuple[Question, Question, Question]:
+    """Build the questions about the body, its name if it is new, and the effect on its list.
 
     The chat asks for the body first. A page shows all that may apply until the body is chosen.
     """
@@ -54,15 +58,36 @@ def build_questions(is_election: Condition) -> tuple[Question, ...]:
             return False
         return ELECTED_BODY not in answers or answers[ELECTED_BODY] in filled_ids
 
+    def take_body(text: str, context: ParseContext) -> Answers:
+        """Take a page's id, or the typed name of a body that does not exist yet."""
+        if context.is_whole_answer or context.answers.get(_MAY_ADD_BODY) != YES:
+            return {ELECTED_BODY: body.parse(text, context)}
+        return {ELECTED_BODY: NEW_BODY, NEW_BODY_NAME: _parse_name(text)}
+
     body = questions.pick(ELECTED_BODY, options=_list_options, labels=_list_labels, when=asks_body)
-    effect = questions.choice_question(EFFECT, (ADD, REPLACE), when=asks_effect)
-    candidates = questions.pick_organisation(CANDIDATES, many=True, when=is_election)
+    name = questions.text_question(NEW_BODY_NAME, _parse_name, when=asks_name)
     return (
-        replace(body, look_up=_look_up_bodies),
-        questions.text_question(NEW_BODY_NAME, name_parser(MAX_NAME_CHARS), when=asks_name),
-        replace(effect, preselected=ADD),  # which takes nobody's seat
-        replace(candidates, exclusions=_exclude_sitting_members),
+        replace(body, look_up=_look_up_bodies, parse_many=take_body, chat_prompt=_ask_for_body),
+        replace(name, suggest=_suggest_name),
+        questions.choice_question(EFFECT, (ADD, REPLACE), when=asks_effect),
     )
+
+
+def build_candidates_question(is_election: Condition) -> Question:
+    candidates = questions.pick_organisation(CANDIDATES, many=True, when=is_election)
+    return replace(candidates, exclusions=_exclude_sitting_members)
+
+
+def _ask_for_body(answers: Answers) -> Text | None:
+    return Text("ballot-elected-body-or-new") if answers.get(_MAY_ADD_BODY) == YES else None
+
+
+def _suggest_name(answers: Answers) -> Suggestions:
+    """Propose a council as the cluster's first body."""
+    if answers.get(_HAS_BODIES) != NO:
+        return Suggestions()
+    name = answers[_USUAL_NAME]
+    return Suggestions(((Text.of("as-is", text=name), name),))
 
 
 def is_possible(answers: Answers) -> bool:
@@ -93,6 +118,7 @@ def _look_up_bodies(context: Context) -> Answers:
         _HAS_BODIES: yes_or_no(bodies),
         _MAY_ADD_BODY: yes_or_no(_may_add_body(context)),
         _FILLED_BODY_IDS: to_picked(filled_ids),
+        _USUAL_NAME: context.app.in_default_language(Text("ballot-usual-body-name")),
     }
 
 
@@ -100,7 +126,7 @@ def _list_options(context: Context) -> dict[int, str]:
     """Return {id: name}. While there is no body to choose, the form only asks for a name."""
     options = {body.id: body.name or "" for body in list_electable_bodies(context)}
     if options and _may_add_body(context):
-        options[int(NEW_BODY)] = in_user_language(context, Text("body-new"))
+        options[int(NEW_BODY)] = in_user_language(context, Text("ballot-another-body"))
     return options
 
 
@@ -148,3 +174,16 @@ def read_subject_kind(answers: Answers) -> BallotSubjectKind:
 def read_body_id(answers: Answers) -> int | None:
     """Return None for a new body that `add_new_body` has not created yet, as in a preview."""
     return int(answers.get(ELECTED_BODY) or NEW_BODY) or None
+
+
+def read_body_name(context: Context, answers: Answers) -> str:
+    """Return the name of the body to elect, which may be a new one; "" while it is not known."""
+    body_id = read_body_id(answers)
+    if body_id is None:
+        return answers.get(NEW_BODY_NAME, "")
+    return list_body_names(context).get(body_id, "")
+
+
+def word_question(context: Context, answers: Answers) -> Text:
+    """Return the ready-made title of an election."""
+    return Text.of("absentee-election", body=body_as_object(read_body_name(context, answers)))

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from itertools import count
 
+from bot.features.assembly.ballot_words import LEGAL_FORM_QUESTION
 from bot.features.assembly.counting.choices import MAX_OPTIONS
 from bot.features.assembly.counting.majorities import allows_most_votes
 from bot.features.assembly.models import (
@@ -28,18 +30,20 @@ from bot.features.assembly.operations.ballots import (
 from bot.features.assembly.operations.roll import list_invited_ids
 from bot.features.ballots import election_form, legal_form, resolutions
 from bot.features.ballots.election_form import CANDIDATES
+from bot.features.ballots.legal_form import OFFERED
+from bot.features.ballots.milestones import list_milestone_titles, list_open_milestones
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
     HIDDEN_KEY,
     Answers,
     Draft,
-    Form,
     ParseContext,
     Question,
     Tell,
     UnusableChoices,
     Widget,
     also_offered_key,
+    merge,
 )
 from bot.framework.forms.questions import (
     YES,
@@ -49,9 +53,14 @@ from bot.framework.forms.questions import (
     to_picked_id,
     yes_or_no,
 )
-from bot.framework.request import Context, Request
+from bot.framework.request import Context
 from bot.framework.screen import Text
-from bot.lib.parsing.text import paragraph_parser, reason_parser, strip_list_markers
+from bot.lib.parsing.text import (
+    has_list_marker,
+    paragraph_parser,
+    reason_parser,
+    strip_list_markers,
+)
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.ballots import BUILT_IN_CHOICE_PATTERN
@@ -64,6 +73,7 @@ MAX_RESOLUTION_CHARS = 1500
 QUESTION = "ballot_question"
 CORRECTION = "ballot_correction"
 KIND = "ballot_kind"
+ELECTS = "ballot_elects"
 OPTIONS = "ballot_options"
 SEATS = "ballot_seats"
 RESOLUTION = "ballot_resolution"
@@ -77,12 +87,19 @@ LEFT_OUT = "ballot_left_out"
 LEFT_OUT_REASON = "ballot_left_out_reason"
 
 ELECTION = "election"
-"""A kind in the form only: a choice among organisations, whose winners get seats in a body."""
+"""A kind in the form only: a choice among people, or among organisations for a body's seats."""
+LEGAL_FORM = "legal_form"
+"""A kind in the form only: the ready-made choice among legal forms."""
+PEOPLE = "people"
+ORGANISATIONS = "organisations"
+"""The answers to ELECTS. Once saved, an election of people is an ordinary choice."""
 NO_SEATS = "order"
 """The answer about seats for a ballot that only puts its options in order."""
 
 _REPLACED_KEY = "ballot_replaced_options"
 """The entry of a draft that keeps typed look-alikes of built-in choices. It is not submitted."""
+_TYPED_KEY = "ballot_typed_text"
+"""The entry that keeps a text from which a question and its options were read. Nor is this."""
 _CONTENT_KEYS = (KIND, OPTIONS, SEATS, *election_form.KEYS, ELECTED_SEATS)
 _STRICTER_THRESHOLDS = {
     "two_thirds": Threshold.TWO_THIRDS,
@@ -107,11 +124,20 @@ _MAJORITIES = {
 """The terms that each answer to the question about the majority asks for."""
 _IMPOSSIBLE_CHOICE_TEXT_KEYS = {
     ELECTION: "ballot-impossible-election",
+    ORGANISATIONS: "ballot-impossible-election",
     "most_votes": "ballot-impossible-most_votes",
     Procedure.PAPER: "ballot-impossible-paper",
 }
+KIND_NAMES: Mapping[str, Text] = {
+    BallotKind.MOTION: Text("ballot-kind-name-motion"),
+    BallotKind.CHOICE: Text("ballot-kind-name-choice"),
+    BallotKind.RANKING: Text("ballot-kind-name-ranking"),
+    LEGAL_FORM: Text("ballot-kind-name-legal_form"),
+    ELECTION: Text("ballot-kind-name-election"),
+}
 _BUILT_IN_LOOK_ALIKE = re.compile(BUILT_IN_CHOICE_PATTERN)
 """Matches the folded words of an option that means "against all" or "abstain"."""
+_LIST_IN_ONE_LINE = re.compile(r".+[,;] .+")
 
 parse_question = paragraph_parser(MAX_QUESTION_CHARS)
 
@@ -161,7 +187,9 @@ def _take_options(text: str, context: ParseContext) -> dict[str, str | None]:
     if not options_text.strip():
         options_text = text
     options = parse_options(options_text, context)
-    answers = {OPTIONS: options, _REPLACED_KEY: "\n".join(replaced_lines) or None}
+    if context.answers.get(KIND) == BallotKind.CHOICE and _LIST_IN_ONE_LINE.fullmatch(options):
+        raise Refusal("ballot-options-in-one-line")
+    answers = {OPTIONS: options, _REPLACED_KEY: "\n".join(replaced_lines) or None, _TYPED_KEY: None}
     resolution = context.answers.get(RESOLUTION)
     old_titles = context.answers.get(OPTIONS, "").splitlines()
     if resolution and old_titles:
@@ -182,8 +210,10 @@ def _parse_resolution(text: str, context: ParseContext) -> str:
     Where the form does not ask for the options, `from_answers` is the first to read the field.
     """
     text = paragraph_parser(MAX_RESOLUTION_CHARS)(text)
+    if text.endswith("?"):
+        raise Refusal("ballot-resolution-is-question")
     titles = context.answers.get(OPTIONS, "").splitlines()
-    if not titles:
+    if not titles or _is_legal_form(context.answers):
         return text
     return resolutions.read_resolutions(text, titles).to_text()
 
@@ -231,21 +261,6 @@ def _leaves_out(answers: Answers) -> bool:
     return answers.get(LEAVES_OUT) == YES
 
 
-def _list_open_milestones(context: Context) -> dict[int, str]:
-    """Return {id: title} of the milestones that a ballot can close.
-
-    Only staff close milestones, so anybody else gets none.
-    """
-    if isinstance(context, Request) and not context.actor.is_organiser:
-        return {}
-    items = context.store.action_items.list_open()
-    return {item.id: item.text for item in items if item.is_milestone}
-
-
-def _list_milestone_titles(context: Context) -> dict[int, str]:
-    return {item.id: item.text for item in context.store.action_items.list_milestones()}
-
-
 def _takes_options(answers: Answers) -> bool:
     """Return whether the form asks for options.
 
@@ -255,22 +270,188 @@ def _takes_options(answers: Answers) -> bool:
 
 
 def _takes_resolution(answers: Answers) -> bool:
-    return _takes_options(answers) and answers.get(SEATS) != NO_SEATS
+    has_winners = _takes_options(answers) and answers.get(SEATS) != NO_SEATS
+    return has_winners or _is_legal_form(answers)
 
 
-_has_options = _is_kind(BallotKind.CHOICE, BallotKind.RANKING)
-_is_election = _is_kind(ELECTION)
+def _elects_people(answers: Answers) -> bool:
+    return answers.get(KIND) == ELECTION and answers.get(ELECTS) == PEOPLE
 
-TEXT_QUESTION = questions.text_question(QUESTION, parse_question, Widget.TEXTAREA)
+
+def elects_organisations(answers: Answers) -> bool:
+    return answers.get(KIND) == ELECTION and not _elects_people(answers)
+
+
+def _has_options(answers: Answers) -> bool:
+    return _is_choice(answers) or _elects_people(answers)
+
+
+def _takes_elected_seats(answers: Answers) -> bool:
+    """Return False for a single person, who stands for one seat and is voted for or against."""
+    has_single_person = _elects_people(answers) and len(answers.get(OPTIONS, "").splitlines()) == 1
+    return answers.get(KIND) == ELECTION and not has_single_person
+
+
+def _takes_text(answers: Answers) -> bool:
+    """Return False where the question is ready-made, unless the user has typed her own."""
+    is_ready_made = _is_legal_form(answers) or elects_organisations(answers)
+    return QUESTION in answers or not is_ready_made
+
+
+def _splits_text(answers: Answers) -> bool:
+    """Return whether a chat takes the question and its options in one message."""
+    return is_new(answers) and _is_shown(OPTIONS)(answers) and _has_options(answers)
+
+
+_is_choice = _is_kind(BallotKind.CHOICE, BallotKind.RANKING)
+_is_legal_form = _is_kind(LEGAL_FORM)
+is_new = _is_shown(OFFERED)
+"""Whether the answers are those of a new ballot. An edit hides the legal forms on offer."""
+
+
+def _split_text(text: str, context: ParseContext) -> dict[str, str | None]:
+    """Read a question, and its options from the lines below it.
+
+    They begin at the first line with a number or a bullet, or else at the second line.
+    """
+    lines = paragraph_parser(MAX_QUESTION_CHARS + MAX_OPTIONS * MAX_OPTION_CHARS)(text).splitlines()
+    if len(lines) == 1:
+        return {QUESTION: parse_question(text), _TYPED_KEY: None}
+    start = next((index for index, line in enumerate(lines) if has_list_marker(line)), 1)
+    question = None
+    if start:
+        question = parse_question("\n".join(lines[:start]))
+    options = _take_options("\n".join(lines[start:]), context)
+    return {QUESTION: question, **options, _TYPED_KEY: text}
+
+
+def _choose_text_prompt(answers: Answers, of_motion: str) -> str:
+    if not is_new(answers):
+        return QUESTION
+    if answers.get(KIND) == BallotKind.MOTION:
+        return of_motion
+    return "ballot_post" if _elects_people(answers) else "ballot_choice"
+
+
+def _ask_with_options(answers: Answers) -> Text | None:
+    if not _splits_text(answers) or OPTIONS in answers:
+        return None
+    if _elects_people(answers):
+        return Text("ballot-ask-post-and-people")
+    return Text("ballot-ask-question-and-options")
+
+
+def build_text_question(
+    parse: Callable[[str], str] = parse_question, motion_prompt: str = "ballot_motion"
+) -> Question:
+    """Build the question for a ballot's words, which is worded and read according to its kind."""
+
+    def take_text(text: str, context: ParseContext) -> Mapping[str, str | None]:
+        if _splits_text(context.answers) and not context.is_whole_answer:
+            return _split_text(text, context)
+        return {QUESTION: parse(text), _TYPED_KEY: None}
+
+    return replace(
+        questions.text_question(QUESTION, parse, Widget.TEXTAREA, when=_takes_text),
+        parse_many=take_text,
+        prompt_key=lambda answers: _choose_text_prompt(answers, motion_prompt),
+        chat_prompt=_ask_with_options,
+    )
+
+
+def _list_kind_defaults(kind: str | None, answers: Answers) -> dict[str, str]:
+    """Return the answers that a kind brings with it, which stand in place of questions."""
+    if kind == ELECTION:
+        return {RESOLUTION: ""}
+    if kind == LEGAL_FORM:
+        return {RESOLUTION: "", MILESTONE: answers[legal_form.MILESTONE_ID]}
+    return {}
+
+
+def _change_kind(kind: str, context: ParseContext) -> dict[str, str | None]:
+    """Return what follows from choosing another kind. What was typed is read again for it."""
+    answers = context.answers
+    old_kind = answers.get(KIND)
+    updates: dict[str, str | None] = {KIND: kind, PROCEDURE: answers.get(PROCEDURE, Procedure.OPEN)}
+    if old_kind == LEGAL_FORM and OFFERED in answers and _is_choice({KIND: kind}):
+        question, options = legal_form.spell_out(answers)
+        return {**updates, QUESTION: answers.get(QUESTION, question), OPTIONS: options}
+    for key in _list_kind_defaults(old_kind, answers):
+        updates[key] = "" if key == MILESTONE else None
+    updates |= _list_kind_defaults(kind, answers)
+    if kind == ELECTION:  # its secrecy is a deciding question
+        updates |= {ELECTS: None, PROCEDURE: None}
+
+    if kind == BallotKind.MOTION:
+        if _TYPED_KEY in answers:
+            updates |= {QUESTION: answers[_TYPED_KEY], OPTIONS: None, _REPLACED_KEY: None}
+    elif QUESTION in answers and (old_kind == BallotKind.MOTION or OPTIONS not in answers):
+        with suppress(Refusal):  # then the options are asked for
+            updates |= _split_text(answers[QUESTION], context)
+    return updates
+
+
+def start_answers(context: Context, kind: str) -> dict[str, str]:
+    """Return the answers of a form that opens with its kind chosen."""
+    facts = ParseContext(legal_form.look_up_facts(context), context.now)
+    return merge({}, _change_kind(kind, facts))
+
+
+def build_kind_question(polls: tuple[str, ...] = (), prompt: str = KIND) -> Question:
+    """Build the first question. The kind is never inferred from a text (product rule 10).
+
+    Args:
+        polls: Choices that come first, and for which the form's route opens another form.
+    """
+    kinds = (BallotKind.MOTION, BallotKind.CHOICE, BallotKind.RANKING, LEGAL_FORM, ELECTION)
+    question = questions.choice_question(KIND, (*polls, *map(str, kinds)))
+
+    def offers(kind: str, answers: Answers) -> bool:
+        if not is_new(answers):
+            may_elect = kind != ELECTION or election_form.is_possible(answers)
+            return may_elect and kind not in {*polls, LEGAL_FORM}
+        return kind != BallotKind.RANKING or bool({OPTIONS, OFFERED} & answers.keys())
+
+    def take_kind(text: str, context: ParseContext) -> Mapping[str, str | None]:
+        answers = context.answers
+        is_blank = not ({KIND, QUESTION} & answers.keys() or context.is_whole_answer)
+        if is_blank and text not in question.choices:  # she has begun with her words
+            return {QUESTION: paragraph_parser(MAX_QUESTION_CHARS)(text)}
+        kind = question.parse(text, context)
+        if not (is_new(answers) or offers(kind, answers)):
+            raise Refusal(_IMPOSSIBLE_CHOICE_TEXT_KEYS.get(kind, "form-choose-button"))
+        if not is_new(answers) or kind in {answers.get(KIND), *polls}:
+            return {KIND: kind}
+        return _change_kind(kind, context)
+
+    return replace(
+        question,
+        offers=offers,
+        parse_many=take_kind,
+        display=lambda kind: KIND_NAMES.get(kind, kind),
+        prompt_key=lambda answers: prompt if is_new(answers) else KIND,
+        has_own_page=True,
+    )
+
+
+ELECTION_QUESTIONS = (
+    replace(
+        _limit_choice(
+            questions.choice_question(
+                ELECTS,
+                (PEOPLE, ORGANISATIONS),
+                when=lambda answers: answers.get(KIND) == ELECTION and _is_shown(KIND)(answers),
+            ),
+            ORGANISATIONS,
+            election_form.is_possible,
+        ),
+        has_own_page=True,
+    ),
+    *election_form.build_questions(elects_organisations),
+)
+"""What an election asks right after the kind."""
 CORRECTION_QUESTION = questions.optional_text(CORRECTION, parse_question, Widget.TEXTAREA)
 CONTENT_QUESTIONS = (
-    _limit_choice(
-        questions.choice_question(
-            KIND, (*map(str, BallotKind), ELECTION), default=str(BallotKind.MOTION)
-        ),
-        ELECTION,
-        election_form.is_possible,
-    ),
     Question(
         OPTIONS,
         parse_options,
@@ -278,21 +459,30 @@ CONTENT_QUESTIONS = (
         when=_takes_options,
         parse_many=_take_options,
         notes=_note_replaced,
+        prompt_key=lambda answers: "ballot_people" if _elects_people(answers) else OPTIONS,
     ),
-    replace(_seats_question(SEATS, ("1", "2", "3", NO_SEATS), _has_options), default="1"),
+    legal_form.build_question(_is_legal_form),
+    replace(_seats_question(SEATS, ("1", "2", "3", NO_SEATS), _is_choice), default="1"),
     Question(
         RESOLUTION,
         _parse_resolution,
         widget=Widget.TEXTAREA,
         when=_takes_resolution,
         optional=True,
-        default="",
+        empty_text_key="ballot-resolution-usual",
+        skip_key="ballot-resolution-usual",
     ),
-    *election_form.build_questions(_is_election),
-    _seats_question(ELECTED_SEATS, ("1", "3", "5", "7"), _is_election),
+    _seats_question(ELECTED_SEATS, ("1", "2", "3", "4", "5", "7", "9"), _takes_elected_seats),
+    election_form.build_candidates_question(elects_organisations),
 )
 REMOTE_PROCEDURE_QUESTION = questions.choice_question(
-    PROCEDURE, (str(Procedure.OPEN), str(Procedure.SECRET)), default=str(Procedure.OPEN)
+    PROCEDURE, (str(Procedure.OPEN), str(Procedure.SECRET))
+)
+"""Only an election asks it. Choosing any other kind answers it with "Open"."""
+HALL_PROCEDURE_QUESTION = _limit_choice(
+    questions.choice_question(PROCEDURE, tuple(map(str, Procedure))),
+    Procedure.PAPER,
+    _is_shown(IS_PROCEDURAL),  # which it is only in a hall
 )
 RULE_QUESTIONS = (
     _limit_choice(
@@ -302,12 +492,12 @@ RULE_QUESTIONS = (
             when=lambda answers: answers.get(KIND) != BallotKind.RANKING,
         ),
         "most_votes",
-        lambda answers: _takes_options(answers) or _is_election(answers),
+        lambda answers: answers.get(KIND) != BallotKind.MOTION or not _is_shown(KIND)(answers),
     ),
     questions.pick(
         MILESTONE,
-        options=_list_open_milestones,
-        labels=_list_milestone_titles,
+        options=list_open_milestones,
+        labels=list_milestone_titles,
         optional=True,
         tell=Tell.NEVER,
     ),
@@ -329,7 +519,7 @@ def list_too_weak_choices(
     """
     is_election = base.is_election
     if _is_shown(KIND)(answers):
-        is_election = _is_election(answers)
+        is_election = elects_organisations(answers)
     unusable = {}
     if not allows_most_votes(body_terms, is_election=False):  # an election is a kind of its own
         unusable[KIND, str(BallotKind.RANKING)] = Refusal("ballot-ranking-too-weak")
@@ -343,33 +533,13 @@ def list_too_weak_choices(
     return unusable
 
 
-def _find_unusable_choices(context: Context, draft: Draft) -> UnusableChoices:
+def find_unusable_choices(context: Context, draft: Draft) -> UnusableChoices:
     """Rule out choices in the form of a new ballot under an agenda item, or in a ballot's edit."""
     if context.app.forms[draft.form].form.is_edit:
         ballot = context.store.ballots.get(draft.subject)
     else:
         ballot = Ballot(meeting_id=context.store.agenda.get(draft.subject).meeting_id, question="")
     return list_too_weak_choices(get_body_terms(context, ballot), draft.answers, ballot)
-
-
-BALLOT_FORM = Form(
-    "ballot",
-    (
-        TEXT_QUESTION,
-        CORRECTION_QUESTION,
-        *CONTENT_QUESTIONS,
-        _limit_choice(
-            questions.choice_question(
-                PROCEDURE, tuple(map(str, Procedure)), default=str(Procedure.OPEN)
-            ),
-            Procedure.PAPER,
-            _is_shown(IS_PROCEDURAL),  # which it is only in a hall
-        ),
-        questions.switch(IS_PROCEDURAL, default=False),
-        *RULE_QUESTIONS,
-    ),
-    find_unusable_choices=_find_unusable_choices,
-)
 
 
 def initial_answers(_context: Context) -> dict[str, str]:
@@ -501,7 +671,7 @@ def from_answers(context: Context, answers: Answers, base: Ballot) -> Ballot:
         ballot = replace(ballot, options=_retitle(base.options, answers[OPTIONS].splitlines()))
     if base.opened_at and not _changes_choice_words(base, answers):
         return replace(ballot, options=base.options)
-    if base.is_on_legal_form and not ballot.subject_kind:
+    if (base.is_on_legal_form or OFFERED in answers) and not ballot.subject_kind:
         ballot = replace(ballot, options=_recognise_legal_forms(context, ballot.options))
     else:
         bare_options = tuple(Option(option.key, option.title) for option in ballot.options)
@@ -559,16 +729,31 @@ def _with_resolutions(ballot: Ballot, text: str) -> Ballot:
 
 
 def _with_content(context: Context, answers: Answers, ballot: Ballot) -> Ballot:
-    """Return the ballot with the kind, options, seats and elected body of the answers."""
+    """Return the ballot with the kind, options, seats and elected body of the answers.
+
+    An election to a body, and the ballot on the legal form, get their question if they have none.
+    """
+    question = ballot.question
     subject_kind = None
     subject_id = None
-    if answers[KIND] == ELECTION:
+    if elects_organisations(answers):
+        title = election_form.word_question(context, answers)
+        question = question or context.app.in_default_language(title)
         kind = BallotKind.CHOICE
         candidate_ids = election_form.follow_merges(context, picked_ids(answers[CANDIDATES]))
         options = _build_candidates(context, candidate_ids)
         seats = _read_seats(answers[ELECTED_SEATS])
         subject_kind = election_form.read_subject_kind(answers)
         subject_id = election_form.read_body_id(answers)
+    elif _elects_people(answers):
+        kind = BallotKind.CHOICE
+        options = _build_options(ballot.options, answers[OPTIONS].splitlines())
+        seats = int(answers.get(ELECTED_SEATS, 1))
+    elif _is_legal_form(answers):
+        question = question or context.app.in_default_language(LEGAL_FORM_QUESTION)
+        kind = BallotKind.CHOICE
+        options = legal_form.build_options(context, answers)
+        seats = 1
     elif answers[KIND] == BallotKind.MOTION:
         kind = BallotKind.MOTION
         options = ()
@@ -584,6 +769,7 @@ def _with_content(context: Context, answers: Answers, ballot: Ballot) -> Ballot:
         max_marks = min(seats, len(options))
     return replace(
         ballot,
+        question=question,
         kind=kind,
         options=options,
         seats=seats,

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -11,12 +10,14 @@ from bot.features.assembly.ballot_words import (
     LEGAL_FORM_TITLES,
     in_both_languages,
 )
-from bot.features.assembly.models import LEGAL_FORM_KEYS, Ballot, BallotKind, Option
+from bot.features.assembly.models import LEGAL_FORM_KEYS, Option
+from bot.features.ballots.milestones import list_open_milestones
 from bot.features.ballots.resolutions import find_title
 from bot.features.roadmap.rules import LEGAL_FORM_CODE
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, QuestionNeededError
-from bot.framework.request import Context, Request
+from bot.framework.forms.engine import Answers, ParseContext, Question
+from bot.framework.forms.questions import Condition
+from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 
@@ -50,6 +51,10 @@ _TEXTS = {
 
 OFFERED = "offered_legal_forms"
 """The question whose answer is positions in `LEGAL_FORM_KEYS`, counted from 1."""
+MILESTONE_ID = "legal_form_milestone"
+"""The entry of a draft with the road map's milestone for this ballot, or "". It is looked up."""
+_WORDS = "legal_form_words"
+"""The entry with the ready-made question and then every title, one on each line. So is this."""
 
 
 def _list_titles(context: Context) -> dict[int, str]:
@@ -59,34 +64,44 @@ def _list_titles(context: Context) -> dict[int, str]:
     return titles
 
 
-_QUESTION = questions.pick(OFFERED, options=_list_titles, many=True)
-ABSENTEE_FORM = Form("legal_forms", (_QUESTION,))
-HALL_FORM = Form("hall_legal_forms", (replace(_QUESTION, prompt=Text("guide-forms-in-hall")),))
-"""Its question names the milestone, because no review follows in the hall."""
+def look_up_facts(context: Context) -> Answers:
+    milestone_id = context.store.action_items.find_id_by_code(LEGAL_FORM_CODE)
+    if milestone_id not in list_open_milestones(context):
+        milestone_id = None
+    words = [LEGAL_FORM_QUESTION, *map(LEGAL_FORM_TITLES.__getitem__, LEGAL_FORM_KEYS)]
+    return {
+        MILESTONE_ID: questions.to_picked_id(milestone_id),
+        _WORDS: "\n".join(map(context.app.in_default_language, words)),
+    }
 
 
-def read_keys(answers: Answers) -> list[str]:
-    """Return the keys of the ticked forms; ask again if they leave nothing to choose from."""
-    numbers = sorted(questions.picked_ids(answers[OFFERED]))
-    if len(numbers) <= 1:
-        raise QuestionNeededError(Refusal("guide-too-few-forms"), {OFFERED: None})
-    return [LEGAL_FORM_KEYS[number - 1] for number in numbers]
+def spell_out(answers: Answers) -> tuple[str, str]:
+    """Return the question and the ticked forms as if they had been typed, to be reworded."""
+    words = answers[_WORDS].splitlines()
+    titles = [words[number] for number in questions.picked_ids(answers[OFFERED])]
+    return words[0], "\n".join(titles)
 
 
-def build_ballot(request: Request, keys: Sequence[str]) -> Ballot:
-    """Return the unsaved ballot, with its question and titles in the cluster's language.
+def build_question(when: Condition) -> Question:
+    """Build the question on which of the forms the ballot offers.
 
-    It completes the road map's milestone only if staff prepare it: nobody else closes milestones.
+    Its answer is always submitted: forms that were spelt out keep their hints and resolutions.
     """
-    milestone_id = None
-    if request.actor.is_organiser:
-        milestone_id = request.store.action_items.find_id_by_code(LEGAL_FORM_CODE)
-    return Ballot(
-        question=request.app.in_default_language(LEGAL_FORM_QUESTION),
-        kind=BallotKind.CHOICE,
-        options=tuple(_build_option(request, key) for key in keys),
-        milestone_id=milestone_id,
-    )
+    picker = questions.pick(OFFERED, options=_list_titles, many=True, when=when)
+
+    def parse(text: str, context: ParseContext) -> str:
+        numbers = picker.parse(text, context)
+        if len(numbers.split()) <= 1:
+            raise Refusal("guide-too-few-forms")
+        return numbers
+
+    return replace(picker, parse=parse, look_up=look_up_facts, is_always_submitted=True)
+
+
+def build_options(context: Context, answers: Answers) -> tuple[Option, ...]:
+    """Return the ticked forms, with their titles in the cluster's language."""
+    numbers = questions.picked_ids(answers[OFFERED])
+    return tuple(_build_option(context, LEGAL_FORM_KEYS[number - 1]) for number in numbers)
 
 
 def find_option(context: Context, title: str) -> Option | None:

@@ -195,6 +195,8 @@ def _find_gist(ballot: Ballot) -> Text | None:
     if not ballot.has_option_resolutions or status_and_terms.find_draft_resolution(ballot):
         return None
     if all(option.resolution and not option.typed_resolution for option in ballot.options):
+        if "existing_organisation" in ballot.option_keys:
+            return Text("guide-resolution-gist-or-existing")
         return Text("guide-resolution-gist")
     return Text("ballot-resolutions-intro")
 

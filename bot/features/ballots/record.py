@@ -12,6 +12,7 @@ from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.operations import absentee, ballots
 from bot.features.assembly.policies import PART_POLICY, limiting_guest_id
 from bot.features.ballots import downloads, forms, withdrawal
+from bot.features.ballots.hall_form import BALLOT_FORM
 from bot.features.ballots.new_body import add_new_body
 from bot.features.ballots.sending_to_phones import correct_sent_ballot
 from bot.framework.forms.engine import Answers
@@ -127,7 +128,7 @@ BALLOT = RecordType[Ballot](
     show_list=callbacks.ShowBallots(),
     editing=Editing(
         permission=Permission.RUN_MEETING,
-        form=forms.BALLOT_FORM,
+        form=BALLOT_FORM,
         to_answers=forms.to_answers,
         related_answers=forms.current_candidates,
         editable=list_editable,

@@ -49,7 +49,7 @@ def list_typed(ballot: Ballot) -> Resolutions:
 
 
 def read_resolutions(text: str, titles: Collection[str]) -> Resolutions:
-    """Take the field apart. If the common text has no place for the winner, it gets one at its end.
+    """Take the field apart. The winner follows a common text that has no place for it.
 
     Raises:
         Refusal: If a line seems to be for one option, but there is no such option.
@@ -68,7 +68,7 @@ def read_resolutions(text: str, titles: Collection[str]) -> Resolutions:
         return Resolutions(None, by_title)
     common = _mark_place(" ".join(common_lines))
     if WINNER_PLACE not in common:
-        common = f"{common.rstrip(' .:—–-')}: {WINNER_PLACE}"
+        common = f"{common.rstrip(' .')} {WINNER_PLACE}"
     if not common.endswith((".", "!", "…")):
         common += "."
     return Resolutions(common, by_title)

@@ -43,21 +43,6 @@ def list_body_names(context: Context) -> dict[int, str]:
     return {body.id: body.name or assembly for body in context.store.bodies.list_all()}
 
 
-def list_active_bodies(context: Context) -> dict[int, str]:
-    assembly = in_user_language(context, Text("body-assembly"))
-    bodies = context.store.bodies.list_all()
-    return {body.id: body.name or assembly for body in bodies if not body.cancel_reason}
-
-
-def pick_body(key: str, *, tell: Tell = Tell.ON_REQUEST) -> Question:
-    """Build the question "Which body?"; read its answer with `picked_body_id`.
-
-    It defaults to the general assembly, and is hidden while there is no other body.
-    """
-    picker = questions.pick(key, options=list_active_bodies, labels=list_body_names, tell=tell)
-    return replace(picker, default=str(ASSEMBLY_ID))
-
-
 def ask_body(key: str, *, counts_voters: bool, tell: Tell = Tell.ON_REQUEST) -> Question:
     """Build "Who meets?" or "Who votes?"; read its answer with `picked_body_id`.
 

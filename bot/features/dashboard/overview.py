@@ -96,7 +96,6 @@ def _list_staff_buttons(request: Request) -> list[Button]:
     return [
         Button(Text("meeting-new"), callbacks.NewMeeting()).as_primary(),
         Button(Text("absentee-new"), callbacks.NewAbsenteeVote()),
-        Button(Text("poll-new"), callbacks.NewPoll()),
     ]
 
 

@@ -123,7 +123,6 @@ POLL = RecordType[Poll](
 )
 
 routes = Routes(Permission.READ, section=callbacks.ShowBallots, marker=Marker.POLL)
-routes.shortcut(callbacks.NewPoll(), "shortcut-ask", 2)
 
 
 def show_polls(request: Request) -> Screen:

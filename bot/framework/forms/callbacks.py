@@ -60,6 +60,13 @@ class EditAnswer(StepCallback, tag="fc"):
     question_key: Annotated[str, 40]
 
 
+class ChangeAnswer(StepCallback, tag="fg"):
+    """Give a question another of its choices, straight from the review."""
+
+    key_and_choice: Annotated[str, 40]
+    """The question's key, a space, and the choice."""
+
+
 class SubmitForm(StepCallback, tag="fd"):
     """Submit the form. It names the form, so that a repeated press can show the subject."""
 

@@ -245,6 +245,13 @@ class Question:
     """Replace the messages `<label_prefix>-<choice>` in the same way."""
     asks_own_number: bool = False
     """Whether it asks for the user's own telephone, which a chat can then share with one press."""
+    has_own_page: bool = False
+    """Whether the website asks it before the fields, since it decides which fields there are.
+
+    An edit has it among the fields.
+    """
+    resolve: Callable[[Context, Answers], str] | None = None
+    """Returns the answer to display if it stands for another, as "usual" does for a date."""
     is_always_submitted: bool = False
     """Whether its answer is submitted even if another answer has since made `when` false."""
 
@@ -303,8 +310,6 @@ class Form:
     """It edits a record, so only the answers that were changed are checked."""
     custom_title: Text | None = None
     """Replaces the message `form-name-<name>` as the title."""
-    short_title: Text | None = None
-    """Replaces the title before the number of a step in a chat."""
     echo: Callable[[Request, Draft], Value] | None = None
     """Returns what has been understood so far, which a chat shows above each question.
 

@@ -16,11 +16,16 @@ def page_questions(form: Form, answers: Answers) -> list[Question]:
     hidden_keys = answers.get(HIDDEN_KEY, "").split()
     questions = []
     for question in form.questions:
-        if question.key in hidden_keys:
+        if question.key in hidden_keys or is_asked_apart(form, question):
             continue
         if question.when(answers) or find_condition(form, question, answers):
             questions.append(question)
     return questions
+
+
+def is_asked_apart(form: Form, question: Question) -> bool:
+    """Return whether a question has a page to itself, and so is not among the fields."""
+    return question.has_own_page and not form.is_edit
 
 
 def list_folded_keys(form: Form, draft: Draft, keys_in_view: Collection[str]) -> list[str]:
@@ -67,6 +72,8 @@ def _find_enabling(
     form: Form, question: Question, holds: Callable[[Answers], bool], answers: Answers
 ) -> Mapping[str, list[str]]:
     for earlier in form.questions[: form.questions.index(question)]:
+        if is_asked_apart(form, earlier):
+            continue
         values = dict.fromkeys((*earlier.choices, "", answers.get(earlier.key, "")))
         enabling = [value for value in values if holds({**answers, earlier.key: value})]
         if earlier.choices and 0 < len(enabling) < len(values):

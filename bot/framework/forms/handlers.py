@@ -89,8 +89,13 @@ def skip_question(request: Request, callback: callbacks.SkipQuestion) -> Screen:
 
 @routes.button(callbacks.KeepAnswer, refresh=services.show_open_form)
 def keep_answer(request: Request, callback: callbacks.KeepAnswer) -> Screen:
-    """Continue the form without changing the current question's answer."""
-    return services.apply_transition(request, _get_draft(request, callback), engine.keep_answer)
+    """Continue the form with the current question's answer, or with a picker's ticks."""
+    draft = _get_draft(request, callback)
+    question = engine.current_question(services.load_route(request, draft).form, draft)
+    if question and question.is_picker and draft.answers.get(question.key):
+        context = engine.ParseContext(draft.answers, request.local_now)
+        question.parse(draft.answers[question.key], context)  # it may refuse too few ticks
+    return services.apply_transition(request, draft, engine.keep_answer)
 
 
 @routes.button(callbacks.LeaveForm, refresh=services.show_open_form)
@@ -128,6 +133,14 @@ def edit_answer(request: Request, callback: callbacks.EditAnswer) -> Screen:
         draft = replace(draft, answers={**draft.answers, question.key: flipped})
         draft = engine.advance(form, draft)
     return services.continue_form(request, draft)
+
+
+@routes.button(callbacks.ChangeAnswer, refresh=services.show_open_form)
+def change_answer(request: Request, callback: callbacks.ChangeAnswer) -> Screen:
+    draft = _get_draft(request, callback)
+    form = services.load_route(request, draft).form
+    key, _, choice = callback.key_and_choice.partition(" ")
+    return services.handle_answer(request, engine.jump_to_question(form, draft, key), choice)
 
 
 def show_draft_or_subject(

@@ -86,6 +86,8 @@ def answers_in_words(
     for question in form.questions:
         if new_label := question.find_new_label(answers):
             readable[question.key] = new_label
+        elif question.resolve and question.key in answers:
+            readable[question.key] = question.resolve(context, answers)
         elif question.key in answers:
             readable[question.key] = in_words(context, question, answers[question.key], subject)
     return readable

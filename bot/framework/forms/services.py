@@ -359,11 +359,17 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
 
 
 def _pick_by_name(request: Request, draft: Draft, question: Question, text: str) -> Screen:
-    """Pick the options that a text names, or show those that fit it if it is ambiguous."""
+    """Pick the options that a text names, or show those that fit it if it is ambiguous.
+
+    A text that names none goes to `Question.parse_many`, if the picker has one.
+    """
     try:
         named_ids, fitting_ids = pickers.match_typed(request, question, draft, text)
     except Refusal as refusal:
-        return show_step(request, draft, refusal=refusal)
+        if question.parse_many is None:
+            return show_step(request, draft, refusal=refusal)
+        form = load_route(request, draft).form
+        return continue_form(request, engine.apply_answer(form, draft, text, now=request.local_now))
     if not named_ids:
         return show_step(request, draft, only_ids=fitting_ids)
     if question.widget is not Widget.CHECKBOXES:

@@ -69,7 +69,7 @@ def _step_position(form: Form, draft: Draft) -> Text | None:
         steps_done = len(draft.answers.keys() & steps[: steps.index(draft.step)])
     else:  # the last text may have answered a later question in place of this one
         steps_done = len(draft.answers.keys() & steps)
-    name = Capitalised(form.short_title or form.title)
+    name = Capitalised(form.title)
     return Text.of("form-step", form=name, number=steps_done + 1, total=len(steps))
 
 

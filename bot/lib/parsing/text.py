@@ -143,6 +143,11 @@ def _parse_paragraph(text: str, *, limit: int) -> str:
     return _validate_length(join_filled("\n", lines), limit=limit)
 
 
+def has_list_marker(line: str) -> bool:
+    """Return whether a line begins with a bullet or an item's number."""
+    return bool(_LIST_MARKER.match(line))
+
+
 def strip_list_markers(lines: Iterable[str]) -> list[str]:
     """Return the items of a pasted list without bullets, numbers and trailing separators."""
     items = [_LIST_MARKER.sub("", line).rstrip(" ,;") for line in lines]

@@ -141,11 +141,11 @@ class AssemblyScript:
     async def open_legal_form_ballot(self) -> None:
         """Send the ballot that a visitor can vote in; ten participants already have."""
         await self._open(NewLegalFormBallot())
-        await self._press(*LEGAL_FORM_VOTES, "form-complete")
+        await self._press("body-assembly", *LEGAL_FORM_VOTES, "form-complete")
         await self._set_deadline(self.dates.ballot_end)
         await self._press("label-absentee_covering_text")
         await self._say(self._content.legal_form_covering_text)
-        await self._press("form-send-proposal")
+        await self._press("absentee-start-choice")
         await self._press_as_voters(LEGAL_FORM_VOTES)
 
     async def send_date_poll(self) -> None:
@@ -248,7 +248,7 @@ class AssemblyScript:
             await self._say("\n".join(f"{name} — {text} — {due}" for name, text in actions))
 
     async def _count_hands(self, item: AgendaItem, script: DemoItem) -> None:
-        await self._press("item-motion")
+        await self._press("item-add-vote", "ballot-kind-motion")
         await self._say(script.motion)
         if not (script.against or script.abstaining):
             await self._press("hall-unanimously")
@@ -269,11 +269,10 @@ class AssemblyScript:
         """Hold a secret election, in which those present vote on their telephones."""
         await self._open(callbacks.NewBallot(item.id))
         await self._say(question)
-        await self._press("label-ballot_kind", "ballot-kind-election")
-        await self._say(self._content.council, "\n".join(self._names(CANDIDATES)))
-        await self._press("form-complete")
-        await self._say(str(len(COUNCIL)))
-        await self._press("label-ballot_procedure", "ballot-procedure-secret")
+        await self._press("ballot-kind-election", "ballot-elects-organisations")
+        await self._say(self._content.council, str(len(COUNCIL)))
+        await self._say("\n".join(self._names(CANDIDATES)))
+        await self._press("form-complete", "ballot-secret-by-phone")
         await self._press("form-send-ballot", "hall-vote")
         ballot = (await self._list_ballots(item.meeting_id))[-1]
         candidate_ids = await self._find_organisation_ids(CANDIDATES)
@@ -288,16 +287,16 @@ class AssemblyScript:
 
     async def _send_absentee_vote(self) -> None:
         """Send a motion and a ranking together. A quorum votes, so they need no signature."""
-        question, *options = self._content.absentee_ranking
         await self._open(callbacks.NewAbsenteeVote())
+        await self._press("ballot-kind-motion", "body-assembly")
         await self._say(self._content.absentee_motion)
         await self._press("label-absentee_opens_at")
         await self._say(f"{self.dates.first_assembly:%d.%m.%Y} 17:00")
         await self._set_deadline(self.dates.council)
-        await self._press("form-send-absentee_vote", "absentee-add-question")
-        await self._say(question)
-        await self._press("label-ballot_kind", "ballot-kind-ranking")
-        await self._say("\n".join(options))
+        await self.driver.presses(self.secretary, self.driver.labels(self.secretary)[0])
+        await self._press("absentee-add-question", "ballot-kind-choice")
+        await self._say("\n".join(self._content.absentee_ranking))
+        await self._press("ballot-resolution-usual", "label-ballot_kind", "ballot-kind-ranking")
         await self._press("form-send-absentee_question", "send-now")
         motion, ranking = await self._list_ballots(await self._find_latest_meeting_id())
         await self._cast_votes(motion, MOTION_VOTES)

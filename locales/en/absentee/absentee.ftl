@@ -19,7 +19,7 @@ ballots-awaits-vote = Awaits your vote
 ballots-has-voted = You have voted
 ballots-awaits-answer = Awaits your answer
 ballots-has-answered = You have answered
-absentee-new = Start a ballot
+absentee-new = Start a poll or ballot
 absentee-state-scheduled = Opens { $at }
 absentee-state-unsent = Not sent
 absentee-state-unsigned = The result awaits a signature
@@ -28,16 +28,20 @@ absentee-state-closed = Closed { $at }
 # The form.
 
 record-name-absentee_vote = Remote ballot
-form-name-absentee_vote = a new ballot
-form-send-absentee_vote = Send
+form-name-absentee_vote = a poll or ballot
+form-send-absentee_vote = Start remotely
+absentee-start-motion = Start remotely: for or against
+absentee-start-choice = Start the remote ballot
 form-name-proposal = a ballot
-form-send-proposal = Put to the vote
 form-name-absentee_question = another question
 form-send-absentee_question = Add
-question-absentee_text = <b>What is put to the vote?</b>
+question-absentee_kind = <b>Ask around, or decide something?</b>
 
-    Word it as it should stand in the minutes: “Approve the budget”. Number several questions. Options or candidates come next.
-field-absentee_text = <b>What is put to the vote?</b> Word it as it should stand in the minutes: “Approve the budget”. Number several questions. For options or an election, change the kind of ballot below.
+    <b>A poll</b> decides nothing.
+    <b>A decision</b> is taken by ballot, with a quorum and minutes.
+
+    This vote is remote. For one at a meeting, open its agenda item.
+question-absentee_text = { question-ballot_motion } Number several motions, and each is voted on by itself.
 absentee-too-many-questions = One vote can have at most { $most } questions. Send the others separately.
 question-absentee_open_until = <b>When does voting close?</b>
 
@@ -48,10 +52,15 @@ absentee-deadline-usual = The usual period
 absentee-too-short = That is too soon. Voters get at least { $days ->
         [one] { $days } working day
        *[other] { $days } working days
-    } after the notice, so the earliest deadline is { $earliest }.
+    } after the notice. Choose { $advised } or later.
 absentee-only-later = Voters were told that the deadline is { $at }. It can only move later. You can close the vote early once all have voted themselves.
-question-absentee_body = <b>Which body votes?</b>
-label-absentee_body = Who decides
+question-absentee_body = <b>Who votes?</b>
+
+    The general assembly is every participant with a vote.
+question-absentee_electors = <b>Who elects them?</b>
+
+    The general assembly is every participant with a vote.
+label-absentee_body = Who votes
 question-absentee_opens_at = <b>When should it be sent?</b>
 
     Choose, or enter the day and time. Until then you can add questions of any kind.
@@ -70,21 +79,21 @@ question-absentee_covering_text = <b>Covering text</b>
 
     The notice opens with it. It is not voted on, and stays out of the minutes. Without one it says “We ask your organisation to vote”.
 absentee-covering-text = We ask your organisation to vote.
-absentee-preview = { $count ->
-        [one] { $count } organisation votes
-       *[other] { $count } organisations vote
-    } { $until }.
-absentee-review = Put it to the vote?
-absentee-review-hint = You can still send files here. To add options, make it secret or choose the deadline, press “Edit”.
-absentee-preview-no-secret-vote = { $count ->
-        [one] { $count } organisation
-       *[other] { $count } organisations
-    } cannot vote{ $names }. A secret vote cannot be taken by phone, so first invite their representatives from “Participants”.
-absentee-preview-questions = There are { $count } questions, each voted on separately.
-absentee-preview-resolutions = Each option has its own resolution. The first one’s is: <i>{ $example }</i>
+absentee-review = { $kind ->
+        [motion] Start a vote for or against?
+        [legal_form] Start the ballot on the legal form?
+        [open_election] Start the open election?
+        [secret_election] Start the secret election?
+       *[choice] Start a choice among { $count } options?
+    }
+absentee-review-several = Start a vote for or against on each of { $count } motions?
+absentee-review-addition = Add this question?
+absentee-review-body = { $body }, remote and { $procedure ->
+        [open] open
+       *[secret] secret
+    }.
+absentee-preview-no-secret-vote = A secret vote cannot be taken by phone, so first invite their representatives from “Participants”.
 absentee-preview-charter = A charter or the law may reserve some questions for a meeting.
-absentee-preview-at-meeting = It will be opened in the hall when its item is reached.
-absentee-election = Election to { $body }
 
 # The notice and the card.
 

@@ -16,19 +16,14 @@ guide-laws = Law
 guide-back = All forms
 guide-column-form = Legal form
 guide-put-to-vote = Put to the vote
-guide-add-ballot = Ballot on the legal form
-form-name-legal_forms = ballot on the legal form
-form-send-legal_forms = Continue
-form-name-hall_legal_forms = ballot on the legal form
-form-send-hall_legal_forms = Add the ballot
-label-offered_legal_forms = Legal forms
-question-offered_legal_forms = <b>Which forms should the ballot offer?</b>
+label-offered_legal_forms = Forms
+question-offered_legal_forms = <b>Which forms do we offer?</b>
 
-    Tick two or more.
-guide-forms-in-hall = { question-offered_legal_forms } If an organiser adds the ballot, its decision completes the road map’s milestone “{ template-legal_form }”. You can change that on the ballot’s card.
+    Mark two or more. The question, hints and resolution are already written.
 guide-too-few-forms = Tick at least two forms, so that there is a choice.
 guide-compare = Compare forms
-guide-resolution-gist = To create the cluster’s specialised organisation in the form that wins, or to assign its functions to an existing one.
+guide-resolution-gist = To create the cluster’s specialised organisation in the form that wins.
+guide-resolution-gist-or-existing = To create the cluster’s specialised organisation in the form that wins, or to assign its functions to an existing one.
 guide-comparison = How the forms differ
 guide-compare-short = Compare
 guide-is-no-advice = This is a guide, not legal advice.

@@ -3,27 +3,65 @@
 record-name-ballot = Ballot
 search-kind-ballot = Ballots
 form-name-ballot = a ballot
-form-send-ballot = Done
+form-send-ballot = Add it to the agenda
 question-ballot_question = <b>What is put to the vote?</b>
 
     Word the decision as it should stand in the minutes: “Approve the budget for 2026”.
+question-ballot_motion = <b>What is to be decided?</b>
+
+    Word it as it should stand in the minutes: “Approve the budget”.
+question-ballot_choice = <b>What is the question?</b>
+question-ballot_post = <b>Which post is to be filled?</b>
+
+    For example: “To elect the chair of the council”.
+ballot-ask-question-and-options = <b>What are the question and its options?</b>
+
+    One on each line. For example:
+    Who should be our auditor?
+    Daisy Audit Ltd
+    Cornflower JSC
+ballot-ask-post-and-people = <b>What is the post, and who is standing?</b>
+
+    The post first, then one candidate on each line. For example:
+    To elect the chair of the council
+    Anna Smith
+    Ben Rivers
 label-ballot_question = Question
 question-ballot_correction = <b>Editorial correction</b>
 
     Words on which somebody has voted never change. Write the text without its typos, and it will stand beside them. If the mistake changes the meaning, cancel the ballot and hold a new one.
 label-ballot_correction = Correction
-question-ballot_kind = <b>What kind of ballot is it?</b>
+question-ballot_kind = <b>What kind of decision is it?</b>
+ballot-ask-kind-in-hall = { question-ballot_kind }
 
-    A motion is adopted or rejected. Options and candidates are marked, or ranked in order of preference. An election decides which organisations sit on a council or a working group.
+    The vote is at the meeting of { $day }.
 label-ballot_kind = Kind
-ballot-kind-motion = Motion
-ballot-kind-choice = Choice
-ballot-kind-ranking = Ranking
-ballot-kind-election = Election
-ballot-impossible-election = Only the organisers can prepare an election here. Please ask them.
-question-ballot_options = <b>What are the options or candidates?</b>
+ballot-kind-date_poll = Poll: find a date
+ballot-kind-opinion_poll = Poll: ask an opinion
+ballot-kind-motion = Decide: for or against
+ballot-kind-choice = Decide: choose one of several
+ballot-kind-ranking = Decide: rank the options
+ballot-kind-legal_form = Decide: the legal form
+ballot-kind-election = Decide: hold an election
+ballot-kind-name-motion = For or against
+ballot-kind-name-choice = One of several
+ballot-kind-name-ranking = Ranking
+ballot-kind-name-legal_form = Legal form
+ballot-kind-name-election = Election
+question-ballot_elects = <b>Are we electing people or organisations?</b>
 
-    One per line, up to 20. “Against all” and “Abstain” are added for you. A single candidate is voted for or against.
+    People are elected to a post, such as the chair. Organisations are elected to a council or a working group.
+label-ballot_elects = Electing
+ballot-elects-people = People, to a post
+ballot-elects-organisations = Organisations, to a council
+ballot-impossible-election = Only the organisers can prepare an election to a council or group here. Please ask them.
+question-ballot_options = <b>What are the options?</b>
+
+    One on each line, up to 20. “Against all” and “Abstain” are added for you.
+question-ballot_people = <b>Who is standing?</b>
+
+    One candidate on each line, up to 20. A single candidate is voted for or against.
+ballot-options-in-one-line = That makes a single option. Write each one on a line of its own.
 label-ballot_options = Options
 ballot-too-many-options = There are too many options: the limit is { $most }. Shorten the list.
 ballot-option-too-long = “{ $option }” is longer than { $most } characters. Shorten it and send the list again.
@@ -34,50 +72,62 @@ ballot-options-are-fixed = The ballot has opened: you can correct the options’
 question-ballot_seats = <b>How many options win?</b>
 
     Choose or type a number. “Order only” puts all the options in order, without a winner.
-label-ballot_seats = Seats
+label-ballot_seats = Winners
 ballot-seats-1 = 1
 ballot-seats-2 = 2
 ballot-seats-3 = 3
+ballot-seats-4 = 4
 ballot-seats-5 = 5
 ballot-seats-7 = 7
+ballot-seats-9 = 9
 ballot-seats-order = Order only
 ballot-seats-shape = Type a number from 1 to { $most }, or press a button.
-question-ballot_resolution = <b>How is the resolution worded?</b>
+question-ballot_resolution = <b>How does the resolution begin?</b>
 
-    Voters see it first, in place of any ready-made one. Mark the winner’s place with a blank: “To entrust the audit to ___”. Word it for one option on a line of its own: “Foundation: To create a development foundation”.
+    The winning option ends the sentence. For example, “To appoint as auditor” becomes “To appoint as auditor Daisy Audit Ltd”. The usual wording is “On the question …, to choose: …”.
 label-ballot_resolution = Resolution
+ballot-resolution-usual = The usual wording
+ballot-resolution-is-question = That is a question. Write how the resolution begins, such as “To appoint as auditor”.
 ballot-resolution-no-option = The resolution has a line for “{ $option }”, but there is no such option. Correct the title or, if the text is for any winner, mark the winner’s place with a blank: ___.
 ballot-resolution-several-seats = Several options win, so they need one resolution. Remove the lines for single options, and mark the winners’ place with a blank: ___.
-question-ballot_elected_body = <b>To which body are they elected?</b>
-label-ballot_elected_body = Body to elect
-question-ballot_new_body = <b>What is the new body called?</b>
+question-ballot_elected_body = <b>What are we electing?</b>
+ballot-elected-body-or-new = { question-ballot_elected_body }
 
-    For example, “Cluster council”. It is created with the ballot, and its rules can be changed on its card.
-field-ballot_new_body = <b>The name of the new body,</b> if it does not exist yet. For example, “Cluster council”.
-label-ballot_new_body = New body
-ballot-body-exists = There is already a body called “{ $name }”. Choose it, or give the new one another name.
-question-ballot_election_effect = <b>Do the winners join the present members, or replace them?</b>
+    For a new council or group, type its name.
+ballot-another-body = A new council or group
+ballot-usual-body-name = Cluster Council
+absentee-election = Election to { $body }
+label-ballot_elected_body = Council or group
+question-ballot_new_body = <b>What is the new council or group called?</b>
 
-    In a by-election the sitting members stay. If the body is elected anew, only the winners will be on it.
-label-ballot_election_effect = The winners
-ballot-election-effect-add = Join the members
-ballot-election-effect-replace = Replace the members
+    Type its name. It is created with the ballot.
+field-ballot_new_body = <b>The name of the new council or group,</b> if it does not exist yet. For example, “Cluster Council”.
+label-ballot_new_body = Name
+ballot-body-exists = “{ $name }” exists already. Choose it from the list, or type another name.
+question-ballot_election_effect = <b>Add to the members, or elect all anew?</b>
+
+    In a by-election the sitting members stay. If all are elected anew, only the winners will be members.
+label-ballot_election_effect = Sitting members
+ballot-election-effect-add = Add to the members
+ballot-election-effect-replace = Elect all anew
 ballot-candidate-is-member = Sitting members do not stand in a by-election: { $names }. Please check the other candidates.
-question-ballot_candidates = <b>Which organisations stand?</b>
+question-ballot_candidates = <b>Who is standing?</b>
 
     Up to 20.
 label-ballot_candidates = Candidates
 question-ballot_elected_seats = <b>How many seats are to be filled?</b>
 
-    Choose or type a number.
-label-ballot_elected_seats = Seats to fill
-question-ballot_procedure = <b>How are votes cast?</b>
+    You can type another number.
+label-ballot_elected_seats = Seats
+question-ballot_procedure = <b>Is the vote open or secret?</b>
 
-    An open ballot’s result shows how each organisation voted. A secret one shows only who took part.
-label-ballot_procedure = Procedure
+    Open: everybody sees who voted how.
+    Secret: they see only who took part.
+label-ballot_procedure = Open or secret
 ballot-procedure-open = Open
 ballot-procedure-secret = Secret
-ballot-procedure-paper = On paper
+ballot-secret-by-phone = Secret, by phone
+ballot-procedure-paper = Secret, on paper
 ballot-impossible-paper = Paper ballots are only possible in a hall. Choose “Open” or “Secret”.
 question-ballot_majority = <b>What majority is needed?</b>
 
@@ -94,11 +144,11 @@ ballot-majority-three_quarters_of_all = Three quarters of all
 ballot-majority-all = Every member
 ballot-impossible-most_votes = “Most votes” only suits a choice among options. Choose another majority.
 ballot-most-votes-too-weak = This body needs more than a simple majority, so “Most votes” only suits an election to a body. Choose “As the rules require” or a stricter majority.
-ballot-ranking-too-weak = This body needs more than a simple majority, and a ranking cannot show that it was reached. Use a “Choice” instead.
-question-ballot_is_procedural = <b>This is not a decision, but an amendment or a point of procedure</b>
+ballot-ranking-too-weak = This body needs more than a simple majority, and a ranking cannot show that it was reached. Press “{ ballot-kind-choice }” instead.
+question-ballot_is_procedural = <b>Procedure, not a decision</b>
 
-    Such a ballot is minuted, but does not enter the register of decisions.
-label-ballot_is_procedural = Only minuted
+    For example, an amendment or a point of order. It is minuted, but does not enter the register of decisions.
+label-ballot_is_procedural = Procedure, not a decision
 question-ballot_milestone = <b>Which milestone does this decision complete?</b>
 
     It is marked as done once the decision is final.
@@ -113,6 +163,33 @@ question-ballot_left_out_reason = <b>Why are they left out?</b>
 
     Participants will see the reason, and it is printed in the minutes.
 label-ballot_left_out_reason = Reason
+ballot-echo-item = Item { $number } · { $title }
+ballot-sitting-members = Members now: { $names }
+ballot-candidate-count = { $count ->
+        [one] { $count } candidate
+       *[other] { $count } candidates
+    }
+ballot-review-for-item = { $kind ->
+        [motion] Add a vote for or against to the agenda?
+        [legal_form] Add the ballot on the legal form to the agenda?
+        [open_election] Add the open election to the agenda?
+        [secret_election] Add the secret election to the agenda?
+       *[choice] Add a choice among { $count } options to the agenda?
+    }
+ballot-review-in-hall = <b>{ $body }, { $day }, item { $number }.</b> Nothing is sent now.
+ballot-review-example = <b>In the minutes, for example:</b> { $resolution }
+ballot-review-milestone = It completes the milestone “{ $title }”.
+ballot-review-force-advisory = The decision is advisory.
+ballot-review-force-founding_preparatory = The decision prepares the founding, which all founders sign separately.
+ballot-review-force-statutory = The decision is taken under the charter.
+ballot-edit-text = Text
+ballot-give-options = Give options
+ballot-warn-no-options = ⚠️ <b>They can only vote for or against.</b> To let them choose, press “{ ballot-give-options }”.
+ballot-warn-single-option = ⚠️ <b>There is only one option,</b> so they vote for or against it.
+ballot-warn-few-candidates = ⚠️ <b>There are fewer candidates than seats:</b> not all { $seats } can be filled.
+ballot-warn-elects-itself = ⚠️ <b>Only the sitting members vote:</b> the body elects itself.
+ballot-warn-unseated = ⚠️ <b>Not standing, and will lose their seats:</b> { $names }
+ballot-warn-no-phone = ⚠️ <b>Cannot vote by phone:</b> { $names }
 ballot-send-corrected = Send a corrected one
 ballot-cancel = Cancel
 ballot-cancelling = Cancelling a ballot

@@ -31,7 +31,7 @@ ballot-round-after-empty-seats = The previous round left seats unfilled.
 ballot-round-after-recount = It was called before the count of the previous round was corrected.
 ballot-single-option = The proposal is <b>{ $option }</b>
 ballot-corrected = <i>Editorial correction: { $text }</i>
-ballot-procedural = <i>An amendment or a point of procedure: for the minutes, not a decision.</i>
+ballot-procedural = <i>Procedure, not a decision.</i>
 ballot-seats = There { $seats ->
         [one] is { $seats } seat
        *[other] are { $seats } seats

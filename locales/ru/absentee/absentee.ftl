@@ -19,7 +19,7 @@ ballots-awaits-vote = Ждём ваш голос
 ballots-has-voted = Голос подан
 ballots-awaits-answer = Ждём вашего ответа
 ballots-has-answered = Вы ответили
-absentee-new = Начать голосование
+absentee-new = Начать опрос или голосование
 absentee-state-scheduled = Откроется { $at }
 absentee-state-unsent = Не отправлено
 absentee-state-unsigned = Итог ждёт подписи
@@ -28,30 +28,39 @@ absentee-state-closed = Завершено { $at }
 # The form.
 
 record-name-absentee_vote = Заочное голосование
-form-name-absentee_vote = новое голосование
-form-send-absentee_vote = Отправить
+form-name-absentee_vote = опрос или голосование
+form-send-absentee_vote = Начать заочно
+absentee-start-motion = Начать заочно: за или против
+absentee-start-choice = Начать заочное голосование
 form-name-proposal = голосование
-form-send-proposal = Поставить на голосование
 form-name-absentee_question = ещё один вопрос
 form-send-absentee_question = Добавить
-question-absentee_text = <b>Что ставится на голосование?</b>
+question-absentee_kind = <b>Опросить или принять решение?</b>
 
-    Напишите решение так, как оно войдёт в протокол: «Утвердить смету». Несколько вопросов пронумеруйте. Варианты или кандидатов добавите дальше.
-field-absentee_text = <b>Что ставится на голосование?</b> Напишите решение так, как оно войдёт в протокол: «Утвердить смету». Несколько вопросов пронумеруйте. Для вариантов или выборов смените ниже вид голосования.
+    <b>Опрос</b> ничего не решает.
+    <b>Решение</b> принимают голосованием, с кворумом и протоколом.
+
+    Здесь голосуют заочно. Для собрания откройте вопрос его повестки.
+question-absentee_text = { question-ballot_motion } Несколько решений пронумеруйте: по каждому проголосуют отдельно.
 absentee-too-many-questions = В одном голосовании может быть не больше { $most } вопросов. Остальные отправьте отдельно.
 question-absentee_open_until = <b>До какого времени голосуют?</b>
 
     Например: 12 марта 18:00. Обычный срок — пять рабочих дней, если орган не требует больше. Потом его можно только продлить.
 field-absentee_open_until = <b>До какого времени голосуют?</b> Обычный срок — пять рабочих дней, если орган не требует больше. Потом его можно только продлить.
 label-absentee_open_until = Срок
-absentee-deadline-usual = Обычный
+absentee-deadline-usual = Обычный срок
 absentee-too-short = Слишком короткий срок. На голосование отводится не меньше { $days ->
         [one] { $days } рабочего дня
        *[other] { $days } рабочих дней
-    } после рассылки, поэтому самый ранний срок: { $earliest }.
+    } после рассылки. Подойдёт { $advised } или позже.
 absentee-only-later = Участникам объявлен срок: { $at }. Его можно только продлить. Закрыть голосование раньше можно, когда все проголосуют сами.
-question-absentee_body = <b>Какой орган голосует?</b>
-label-absentee_body = Кто решает
+question-absentee_body = <b>Кто голосует?</b>
+
+    Общее собрание — это все участники с правом голоса.
+question-absentee_electors = <b>Кто избирает?</b>
+
+    Общее собрание — это все участники с правом голоса.
+label-absentee_body = Кто голосует
 question-absentee_opens_at = <b>Когда разослать?</b>
 
     Выберите или напишите день и время. До рассылки можно добавить вопросы любого вида.
@@ -70,27 +79,21 @@ question-absentee_covering_text = <b>Сопроводительный текст
 
     С него начнётся извещение. На голосование он не ставится и в протокол не входит. Если не указать: «Просим вашу организацию проголосовать».
 absentee-covering-text = Просим вашу организацию проголосовать.
-absentee-preview = { $count ->
-        [one] Голосует { $count } организация
-        [few] Голосуют { $count } организации
-       *[other] Голосуют { $count } организаций
-    }, { $until }.
-absentee-review = Поставить на голосование?
-absentee-review-hint = Файлы можно прислать сюда. Чтобы добавить варианты, сделать голосование тайным или выбрать срок, нажмите «Изменить».
-absentee-preview-no-secret-vote = { $count ->
-        [one] Не сможет проголосовать { $count } организация
-        [few] Не смогут проголосовать { $count } организации
-       *[other] Не смогут проголосовать { $count } организаций
-    }{ $names }. Тайный голос по телефону не принимается: сначала подключите представителей в разделе «Участники».
-absentee-preview-questions = В нём { $count ->
-        [one] { $count } вопрос
-        [few] { $count } вопроса
-       *[other] { $count } вопросов
-    }, по каждому голосуют отдельно.
-absentee-preview-resolutions = У каждого варианта свой текст решения. У первого: <i>{ $example }</i>
+absentee-review = { $kind ->
+        [motion] Начать голосование «за или против»?
+        [legal_form] Начать выбор правовой формы?
+        [open_election] Начать открытые выборы?
+        [secret_election] Начать тайные выборы?
+       *[choice] Начать выбор из { $count } вариантов?
+    }
+absentee-review-several = Начать голосование «за или против» по { $count } вопросам?
+absentee-review-addition = Добавить этот вопрос?
+absentee-review-body = { $body }, заочно и { $procedure ->
+        [open] открыто
+       *[secret] тайно
+    }.
+absentee-preview-no-secret-vote = Тайный голос по телефону не принимается: сначала подключите их представителей в разделе «Участники».
 absentee-preview-charter = Устав или закон могут требовать, чтобы отдельные вопросы решались только на собрании.
-absentee-preview-at-meeting = Голосование откроют в зале, когда дойдёт очередь до вопроса.
-absentee-election = Выборы в { $body }
 
 # The notice and the card.
 

@@ -16,19 +16,14 @@ guide-laws = Закон
 guide-back = Все формы
 guide-column-form = Форма
 guide-put-to-vote = Поставить на голосование
-guide-add-ballot = Голосование о правовой форме
-form-name-legal_forms = голосование о правовой форме
-form-send-legal_forms = Продолжить
-form-name-hall_legal_forms = голосование о правовой форме
-form-send-hall_legal_forms = Добавить голосование
 label-offered_legal_forms = Формы
 question-offered_legal_forms = <b>Какие формы предложить на выбор?</b>
 
-    Отметьте две или больше.
-guide-forms-in-hall = { question-offered_legal_forms } Если голосование добавляет организатор, решение закроет пункт дорожной карты «{ template-legal_form }». Это можно изменить в карточке голосования.
+    Отметьте две или больше. Вопрос, пояснения и решение уже написаны.
 guide-too-few-forms = Отметьте хотя бы две формы, чтобы было из чего выбирать.
 guide-compare = Сравнение форм
-guide-resolution-gist = Создать специализированную организацию кластера в той форме, которая победит, или возложить её функции на действующую.
+guide-resolution-gist = Создать специализированную организацию кластера в той форме, которая победит.
+guide-resolution-gist-or-existing = Создать специализированную организацию кластера в той форме, которая победит, или возложить её функции на действующую.
 guide-comparison = Чем различаются формы
 guide-compare-short = Сравнить
 guide-is-no-advice = Это справка, а не совет юриста.

@@ -3,27 +3,65 @@
 record-name-ballot = Голосование
 search-kind-ballot = Голосования
 form-name-ballot = голосование
-form-send-ballot = Готово
+form-send-ballot = Добавить в повестку
 question-ballot_question = <b>Что ставится на голосование?</b>
 
     Напишите решение так, как оно войдёт в протокол: «Утвердить смету на 2026 год».
+question-ballot_motion = <b>Что предлагается решить?</b>
+
+    Напишите решение так, как оно войдёт в протокол: «Утвердить смету».
+question-ballot_choice = <b>Какой вопрос?</b>
+question-ballot_post = <b>Кого избираем?</b>
+
+    Например: «Избрать председателя совета».
+ballot-ask-question-and-options = <b>Какой вопрос и какие варианты?</b>
+
+    Каждый с новой строки. Например:
+    Кому поручить аудит?
+    ООО «Ромашка»
+    АО «Василёк»
+ballot-ask-post-and-people = <b>Кого избираем и кто выдвинут?</b>
+
+    Сначала должность, затем кандидаты, каждый с новой строки. Например:
+    Избрать председателя совета
+    Анна Смирнова
+    Борис Заречный
 label-ballot_question = Вопрос
 question-ballot_correction = <b>Редакционная поправка</b>
 
     Слова, за которые уже голосовали, не меняются. Напишите текст без опечаток: он встанет рядом с ними. Если ошибка меняет смысл, отмените голосование и проведите новое.
 label-ballot_correction = Поправка
-question-ballot_kind = <b>Какое это голосование?</b>
+question-ballot_kind = <b>Какое нужно решение?</b>
+ballot-ask-kind-in-hall = { question-ballot_kind }
 
-    Предложение принимают или отклоняют. Варианты и кандидатов отмечают или расставляют по предпочтению. Выборы определяют, какие организации войдут в совет или рабочую группу.
+    Голосуют на собрании { $day }.
 label-ballot_kind = Вид
-ballot-kind-motion = Предложение
-ballot-kind-choice = Выбор варианта
-ballot-kind-ranking = По предпочтению
-ballot-kind-election = Выборы в орган
-ballot-impossible-election = Выборы в орган здесь могут подготовить только организаторы. Обратитесь к ним.
-question-ballot_options = <b>Какие варианты или кандидаты?</b>
+ballot-kind-date_poll = Опрос: подобрать дату
+ballot-kind-opinion_poll = Опрос: узнать мнение
+ballot-kind-motion = Решение: за или против
+ballot-kind-choice = Решение: один из вариантов
+ballot-kind-ranking = Решение: по предпочтению
+ballot-kind-legal_form = Решение: правовая форма
+ballot-kind-election = Решение: выборы
+ballot-kind-name-motion = За или против
+ballot-kind-name-choice = Один из вариантов
+ballot-kind-name-ranking = По предпочтению
+ballot-kind-name-legal_form = Правовая форма
+ballot-kind-name-election = Выборы
+question-ballot_elects = <b>Избираем людей или организации?</b>
 
-    Каждый с новой строки, до 20. «Против всех» и «Воздержаться» добавятся сами. За единственного кандидата голосуют «за» и «против».
+    Людей избирают на должность, например председателя. Организации — в совет или рабочую группу.
+label-ballot_elects = Кого избираем
+ballot-elects-people = Людей на должность
+ballot-elects-organisations = Организации в совет или группу
+ballot-impossible-election = Выборы в совет или группу здесь могут подготовить только организаторы. Обратитесь к ним.
+question-ballot_options = <b>Какие варианты?</b>
+
+    Каждый с новой строки, до 20. «Против всех» и «Воздержаться» добавятся сами.
+question-ballot_people = <b>Кто выдвинут?</b>
+
+    Каждый кандидат с новой строки, до 20. За единственного кандидата голосуют «за» и «против».
+ballot-options-in-one-line = Получился один вариант. Напишите каждый с новой строки.
 label-ballot_options = Варианты
 ballot-too-many-options = Вариантов слишком много: не больше { $most }. Сократите список.
 ballot-option-too-long = Вариант «{ $option }» длиннее { $most } знаков. Сократите его и отправьте список ещё раз.
@@ -34,50 +72,62 @@ ballot-options-are-fixed = Голосование уже открыто: наз�
 question-ballot_seats = <b>Сколько вариантов побеждает?</b>
 
     Выберите или напишите число. «Только порядок» расставит все варианты по местам без победителя.
-label-ballot_seats = Мест
+label-ballot_seats = Победителей
 ballot-seats-1 = 1
 ballot-seats-2 = 2
 ballot-seats-3 = 3
+ballot-seats-4 = 4
 ballot-seats-5 = 5
 ballot-seats-7 = 7
+ballot-seats-9 = 9
 ballot-seats-order = Только порядок
 ballot-seats-shape = Напишите число от 1 до { $most } или нажмите кнопку.
-question-ballot_resolution = <b>Как записать решение?</b>
+question-ballot_resolution = <b>С каких слов начнётся решение?</b>
 
-    Участники увидят его до голосования, вместо готового текста. Место победителя обозначьте чертой: «Поручить аудит: ___». Текст для одного варианта пишите отдельной строкой: «Фонд: Создать фонд развития».
-label-ballot_resolution = Текст решения
+    Победивший вариант закончит фразу. Например, из слов «Утвердить аудитором» получится «Утвердить аудитором ООО „Ромашка“». Обычная формулировка: «По вопросу … выбрать: …».
+label-ballot_resolution = Решение
+ballot-resolution-usual = Обычная формулировка
+ballot-resolution-is-question = Это вопрос, а нужно начало решения, например «Утвердить аудитором».
 ballot-resolution-no-option = В тексте решения есть строка для варианта «{ $option }», но такого варианта нет. Исправьте название или, если это общий текст, обозначьте место победителя чертой: ___.
 ballot-resolution-several-seats = Побеждает несколько вариантов, поэтому текст решения должен быть общим. Уберите строки для отдельных вариантов и обозначьте место победителей чертой: ___.
-question-ballot_elected_body = <b>В какой орган избирают?</b>
-label-ballot_elected_body = Куда избирают
-question-ballot_new_body = <b>Как назвать новый орган?</b>
+question-ballot_elected_body = <b>Куда избираем?</b>
+ballot-elected-body-or-new = { question-ballot_elected_body }
 
-    Например, «Совет кластера». Он появится вместе с голосованием, а правила можно будет изменить в его карточке.
-field-ballot_new_body = <b>Название нового органа,</b> если его ещё нет. Например, «Совет кластера».
-label-ballot_new_body = Новый орган
-ballot-body-exists = Орган «{ $name }» уже есть. Выберите его или назовите новый иначе.
-question-ballot_election_effect = <b>Избранные дополнят нынешний состав или заменят его?</b>
+    Для нового совета или группы напишите название.
+ballot-another-body = Новый совет или группа
+ballot-usual-body-name = Совет кластера
+absentee-election = Выборы в { $body }
+label-ballot_elected_body = Куда избираем
+question-ballot_new_body = <b>Как назовём новый совет или группу?</b>
+
+    Напишите название. Совет или группа появится вместе с голосованием.
+field-ballot_new_body = <b>Название нового совета или группы,</b> если их ещё нет. Например, «Совет кластера».
+label-ballot_new_body = Название
+ballot-body-exists = «{ $name }» уже есть. Выберите это название из списка или напишите другое.
+question-ballot_election_effect = <b>Дополнить состав или избрать заново?</b>
 
     На довыборах прежние члены остаются. Если состав избирают заново, в нём будут только избранные.
-label-ballot_election_effect = Избранные
-ballot-election-effect-add = Дополнят состав
-ballot-election-effect-replace = Заменят состав
-ballot-candidate-is-member = Уже в составе органа и потому в довыборах не участвуют: { $names }. Проверьте остальных кандидатов.
-question-ballot_candidates = <b>Какие организации выдвинуты?</b>
+label-ballot_election_effect = Прежние члены
+ballot-election-effect-add = Дополнить состав
+ballot-election-effect-replace = Избрать заново
+ballot-candidate-is-member = Уже в составе и потому в довыборах не участвуют: { $names }. Проверьте остальных кандидатов.
+question-ballot_candidates = <b>Кто выдвинут?</b>
 
     Не больше 20.
 label-ballot_candidates = Кандидаты
 question-ballot_elected_seats = <b>Сколько мест нужно заполнить?</b>
 
-    Выберите или напишите число.
-label-ballot_elected_seats = Сколько избрать
-question-ballot_procedure = <b>Как голосуют?</b>
+    Другое число можно написать.
+label-ballot_elected_seats = Число мест
+question-ballot_procedure = <b>Голосуем открыто или тайно?</b>
 
-    При открытом голосовании в итогах видно, кто как голосовал. При тайном видно только, кто участвовал.
-label-ballot_procedure = Способ
+    Открыто: видно, кто как голосовал.
+    Тайно: видно только, кто участвовал.
+label-ballot_procedure = Открыто/тайно
 ballot-procedure-open = Открыто
 ballot-procedure-secret = Тайно
-ballot-procedure-paper = Бюллетенями
+ballot-secret-by-phone = Тайно, с телефонов
+ballot-procedure-paper = Тайно, на бумаге
 ballot-impossible-paper = Бумажные бюллетени бывают только в зале. Выберите «Открыто» или «Тайно».
 question-ballot_majority = <b>Какое нужно большинство?</b>
 
@@ -94,12 +144,12 @@ ballot-majority-three_quarters_of_all = Три четверти от всех
 ballot-majority-all = Все до одного
 ballot-impossible-most_votes = «Больше голосов» подходит только для выбора среди вариантов. Выберите другое большинство.
 ballot-most-votes-too-weak = По правилам этого органа простого большинства мало, поэтому «Больше голосов» подходит только для выборов в орган. Выберите большинство по правилам органа или более строгое.
-ballot-ranking-too-weak = По правилам этого органа простого большинства мало, а голосование по предпочтению не покажет, набрано ли нужное. Подойдёт «Выбор варианта».
-question-ballot_is_procedural = <b>Это не решение, а поправка или порядок ведения</b>
+ballot-ranking-too-weak = По правилам этого органа простого большинства мало, а голосование по предпочтению не покажет, набрано ли нужное. Выберите «{ ballot-kind-choice }».
+question-ballot_is_procedural = <b>Процедурный вопрос, не решение</b>
 
-    Такое голосование записывается в протокол, но не в реестр решений.
-label-ballot_is_procedural = Только в протокол
-question-ballot_milestone = <b>Какой пункт дорожной карты завершает это решение?</b>
+    Например, поправка или порядок ведения. Такое голосование записывается в протокол, но не в реестр решений.
+label-ballot_is_procedural = Процедурный вопрос, не решение
+question-ballot_milestone = <b>Какой пункт дорожной карты закроет это решение?</b>
 
     Он будет отмечен как выполненный, когда решение станет окончательным.
 label-ballot_milestone = Пункт дорожной карты
@@ -113,6 +163,34 @@ question-ballot_left_out_reason = <b>Почему они не голосуют?<
 
     Причину увидят участники, и она войдёт в протокол.
 label-ballot_left_out_reason = Причина
+ballot-echo-item = Вопрос { $number } · { $title }
+ballot-sitting-members = Сейчас в составе: { $names }
+ballot-candidate-count = { $count ->
+        [one] { $count } кандидат
+        [few] { $count } кандидата
+       *[other] { $count } кандидатов
+    }
+ballot-review-for-item = { $kind ->
+        [motion] Добавить в повестку голосование «за или против»?
+        [legal_form] Добавить в повестку выбор правовой формы?
+        [open_election] Добавить открытые выборы в повестку?
+        [secret_election] Добавить тайные выборы в повестку?
+       *[choice] Добавить в повестку выбор из { $count } вариантов?
+    }
+ballot-review-in-hall = <b>{ $body }, { $day }, вопрос { $number }.</b> Сейчас ничего не рассылаем.
+ballot-review-example = <b>В протоколе, например:</b> { $resolution }
+ballot-review-milestone = Решение закроет пункт дорожной карты «{ $title }».
+ballot-review-force-advisory = Решение рекомендательное.
+ballot-review-force-founding_preparatory = Решение готовит учреждение, которое оформляют и подписывают отдельно.
+ballot-review-force-statutory = Решение принимается по уставу.
+ballot-edit-text = Текст
+ballot-give-options = Дать варианты
+ballot-warn-no-options = ⚠️ <b>Ответить смогут только «за» или «против».</b> Чтобы выбирали из вариантов, нажмите «{ ballot-give-options }».
+ballot-warn-single-option = ⚠️ <b>Вариант один,</b> поэтому голосуют «за» или «против».
+ballot-warn-few-candidates = ⚠️ <b>Кандидатов меньше, чем мест:</b> все { $seats } заполнить не получится.
+ballot-warn-elects-itself = ⚠️ <b>Голосует только нынешний состав:</b> он избирает сам себя.
+ballot-warn-unseated = ⚠️ <b>Не выдвинуты и потеряют места:</b> { $names }
+ballot-warn-no-phone = ⚠️ <b>Не смогут голосовать с телефона:</b> { $names }
 ballot-send-corrected = Отправить исправленное
 ballot-cancel = Отменить
 ballot-cancelling = Отмена голосования

@@ -31,7 +31,7 @@ ballot-round-after-empty-seats = В прошлом туре заняты не в
 ballot-round-after-recount = Его назначили до того, как исправили подсчёт прошлого тура.
 ballot-single-option = Предлагается <b>{ $option }</b>
 ballot-corrected = <i>Редакционная поправка: { $text }</i>
-ballot-procedural = <i>Поправка или порядок ведения: только в протокол, не в реестр решений.</i>
+ballot-procedural = <i>Процедурный вопрос, не решение.</i>
 ballot-seats = Нужно заполнить { $seats ->
         [one] { $seats } место
         [few] { $seats } места

@@ -57,7 +57,7 @@ async def _move_to(world: World, time: str) -> None:
 
 async def _open_and_vote(world: World, *labels: str) -> None:
     """Open the previewed ballot, have everybody press the labels, and pass its deadline."""
-    await world.presses(ORGANISER, ru("form-send-proposal"))
+    await world.presses(ORGANISER, ru("form-send-absentee_vote"))
     for label in labels:
         await world.all_press(dict.fromkeys(_voters(), label))
     await reach_deadline(world, await latest_vote(world))
@@ -125,12 +125,12 @@ async def elect_council_and_fill_in_profile(world: World) -> None:
     await _move_to(world, "2016-12-01 11:00")
     await complete_milestone(world, HEAD, 12)
     await create_body(world, "Совет кластера")
-    await world.presses(ORGANISER, ru("body-elect"))
+    await world.presses(ORGANISER, ru("body-elect"), "3")
     await world.says(ORGANISER, "\n".join((*COUNCIL, "ООО «НейроШаг»")))
     await world.presses(
         ORGANISER,
         ru("form-complete"),
-        "3",
+        ru("ballot-procedure-open"),
         ru("label-ballot_procedure"),
         ru("ballot-procedure-secret"),
     )

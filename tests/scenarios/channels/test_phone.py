@@ -126,7 +126,7 @@ async def test_form_echoes_what_was_chosen(world: World) -> None:
 async def test_primary_and_destructive_buttons_are_coloured(world: World) -> None:
     await add_voters(world, 1, 2)
     await compose_vote(world)
-    assert styles(world, ORGANISER) == {ru("form-send-absentee_vote"): "primary"}
+    assert styles(world, ORGANISER) == {ru("absentee-start-motion"): "primary"}
     await world.presses(ORGANISER, ru("form-send-absentee_vote"), ru("record-delete"))
     assert list(styles(world, ORGANISER).values()) == ["danger"]
 

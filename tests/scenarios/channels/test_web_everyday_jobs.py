@@ -32,7 +32,7 @@ async def test_preparing_a_meeting(world: World):
         world, "/meetings/1", "record-edit", "call-list-button", "sign-in-sheet", "item-new"
     )
     await assert_in_sight(world, "/meetings/1", "papers-invitation")
-    await assert_in_sight(world, "/agenda/1", "record-edit", "item-draft", "item-other-ballot")
+    await assert_in_sight(world, "/agenda/1", "record-edit", "item-add-vote")
 
 
 @pytest.mark.essential
@@ -41,7 +41,7 @@ async def test_running_a_meeting(world: World):
     await call_meeting(world)
     await advance_time(world, days=14)
     await assert_in_sight(world, "/meetings/1", "item-run", "item-finish")
-    await assert_in_sight(world, "/agenda/1", "item-next", "item-motion")
+    await assert_in_sight(world, "/agenda/1", "item-next", "item-add-vote")
 
 
 @pytest.mark.essential

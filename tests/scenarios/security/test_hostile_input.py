@@ -97,7 +97,7 @@ FORM_CASES = (
     ),
     FormCase(
         "a ballot",
-        ("/ballots", ru("absentee-new")),
+        ("/ballots", ru("absentee-new"), ru("ballot-kind-motion")),
         (("text or files", "Провести собрание в Бердске"),),
         "Провести собрание в Бердске",
     ),

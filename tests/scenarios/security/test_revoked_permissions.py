@@ -58,7 +58,7 @@ async def _fill_cancellation(world: World) -> None:
 
 async def _start_ballot(world: World) -> None:
     await world.says(ORGANISER, "/ballots")
-    await world.presses(ORGANISER, ru("absentee-new"))
+    await world.presses(ORGANISER, ru("absentee-new"), ru("ballot-kind-motion"))
 
 
 async def _list_ballot_fields(world: World) -> None:

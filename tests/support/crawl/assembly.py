@@ -232,7 +232,11 @@ async def _add_absentee_vote(cluster: Cluster, id_: int) -> None:
         await client.send(AddQuestion(id_))
         secret = Sample(Procedure.SECRET, Procedure.SECRET)
         await client.fill(
-            {ballot_form.QUESTION: given[ballot_form.QUESTION], ballot_form.PROCEDURE: secret}
+            {
+                ballot_form.KIND: Sample("motion", "motion"),
+                ballot_form.QUESTION: given[ballot_form.QUESTION],
+                ballot_form.PROCEDURE: secret,
+            }
         )
         await client.submit()
     if id_ != UNSENT_VOTE:

@@ -22,7 +22,7 @@ from bot.framework.forms.engine import (
     Widget,
     current_question,
 )
-from bot.framework.forms.fields import as_typed
+from bot.framework.forms.fields import as_typed, is_asked_apart
 from bot.framework.forms.questions import picked_ids
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.records.declaration import RecordType
@@ -307,7 +307,15 @@ class PageClient(Client):
         return max(drafts, key=lambda draft: draft.version, default=None)
 
     async def fill(self, answers: Samples) -> None:
-        self._entered = answers
+        """Answer the questions that have pages of their own, and keep the rest for `submit`."""
+        pending = dict(answers)
+        while draft := await self.find_draft():
+            form = self.world.app.context.forms[draft.form].form
+            question = current_question(form, draft)
+            if question is None or not is_asked_apart(form, question):
+                break
+            await self.press(forms.ChooseAnswer, value=pending.pop(question.key).entered)
+        self._entered = pending
 
     async def submit(self, *, tell: bool = False) -> str:
         for link in (each for each in self.page.links if each.action.endswith("?edit")):

@@ -26,6 +26,8 @@ from tests.support.users import ORGANISER
 from tests.support.world import World
 
 FIXED_FIELDS = {
+    "ballot_elects": "Once saved, an election of people is a choice, and is edited as one.",
+    "offered_legal_forms": "Once saved, they are edited as the options of a choice.",
     "action_achieved_result": "A new item is not done. The road map's scenarios enter it later.",
     "action_done_on": "A new item is not done. The road map's scenarios correct it afterwards.",
     "organisation_same": "It decides whether a record is added at all. A merge corrects it.",
@@ -36,10 +38,15 @@ FIXED_FIELDS = {
 """Question key -> the product's rule by which no state of the record lets it be edited."""
 REPLACING_FIELDS = {"listing_email", "listing_holder"}
 """Another address ends a listing and opens a new one: see people/test_listings.py."""
-ELECTION_FIELDS = {"ballot_new_body", "ballot_election_effect"}
-"""One creates a body, and the other needs candidates from outside it.
+ELECTION_FIELDS = {
+    "ballot_new_body",
+    "ballot_election_effect",
+    "ballot_elects",
+    "offered_legal_forms",
+}
+"""They create a body, need candidates from outside it, or are asked only of a new ballot.
 
-See features/bodies/test_elections.py.
+See features/bodies/test_elections.py and features/absentee/test_starting_a_vote.py.
 """
 LATER_FIELDS = {"ballot_correction"}
 """Asked only once somebody has voted: see features/absentee/test_absentee.py."""

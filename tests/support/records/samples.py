@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from bot.features.ballots import election_form
+from bot.features.ballots import forms as ballot_forms
 from bot.framework.feature import Route
 from bot.framework.forms.engine import Answers, Form, InputKind, ParseContext, Question, Widget
 from bot.framework.forms.fields import as_typed, find_condition
@@ -123,15 +124,22 @@ def _list_candidates(request: Request, question: Question, answers: Answers) -> 
         names = [f"{word}{ext}" for ext in extensions for word in _list_words(question)]
         yield from (Sample(name, name) for name in names)
     elif question.widget in {Widget.RADIO, Widget.SWITCH}:
-        choices = [choice for choice in question.choices if question.offers(choice, answers)]
-        if question.key == election_form.EFFECT:  # no sample could join a body: all are members
-            choices.reverse()
-        yield from (Sample(choice, choice) for choice in choices)
+        yield from (Sample(choice, choice) for choice in _list_choices(question, answers))
     else:
         context = ParseContext(answers, request.local_now, is_whole_answer=True)
         for text in _list_texts(request, question):
             with suppress(Refusal):
                 yield Sample(question.parse(as_typed(question, text), context), text)
+
+
+def _list_choices(question: Question, answers: Answers) -> list[str]:
+    if question.key == ballot_forms.KIND:  # the others are polls, or are saved as one of these
+        return ["motion", "choice"]
+    choices = [choice for choice in question.choices if question.offers(choice, answers)]
+    # No sample could join a body, as all are members. An election of people is saved as a choice.
+    if question.key in {election_form.EFFECT, ballot_forms.ELECTS}:
+        choices.reverse()
+    return choices
 
 
 def _list_words(question: Question) -> list[str]:
@@ -180,7 +188,8 @@ def plan_answers(
 
 def plan_choices_for(form: Form, question: Question, answers: Answers) -> dict[str, Sample]:
     """Return the earlier choice, if any, without which a question would not be asked."""
-    condition = {} if question.when(answers) else find_condition(form, question, answers)
+    one_page = replace(form, is_edit=True)  # on which every question is a field
+    condition = {} if question.when(answers) else find_condition(one_page, question, answers)
     return {key: Sample(choices[0], choices[0]) for key, choices in condition.items()}
 
 

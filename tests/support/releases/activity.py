@@ -53,6 +53,7 @@ VOTERS = tuple(demo.REPRESENTATIVE_ID_BASE + number for number in range(1, 7))
 CHAIR, DISSENTER = VOTERS[:2]
 PLACES = "Технопарк\nУниверситет\nКлиника"
 
+MOTION = {"ballot_kind": "motion", "ballot_procedure": "open", "ballot_resolution": ""}
 KINDS: dict[str, tuple[Answers, Sequence[str]]] = {
     "Утвердить смету": ({}, (FOR, FOR, FOR, FOR, AGAINST, ABSTAIN)),
     "Где провести форум?": ({"ballot_kind": "choice", "ballot_options": PLACES}, "AAAAAB"),
@@ -130,12 +131,8 @@ class Activity:
                 await self.vote(ballot, choices)
                 if question == NEEDS_RUN_OFF:
                     first_rounds.append(ballot)
-        await self.submit(NewLegalFormBallot(), {"offered_legal_forms": "1 2 3 7"})
-        await self.submit_open_form(
-            {"absentee_body": str(self.body_id), "absentee_opens_at": NOW, **timing}
-        )
-        await self.settle()
-        legal_form = await self._find_latest_ballot()
+        forms = {"offered_legal_forms": "1 2 3 7"}
+        legal_form = await self.send_vote(NewLegalFormBallot(), forms | timing)
         await self.vote(legal_form, "AAAAAB")
         for hold_votes in collect("release", "hold_votes"):
             await hold_votes(self, timing)
@@ -185,13 +182,17 @@ class Activity:
 
     async def send_vote(self, opener: Callback, answers: Answers) -> Ballot:
         defaults = {"absentee_body": str(self.body_id), "absentee_opens_at": NOW}
+        if opener == callbacks.NewAbsenteeVote():
+            defaults |= MOTION
         await self.submit(opener, {**defaults, **answers})
         return await self._find_latest_ballot()
 
     async def _ballot_answers(self, question: str, procedure: str) -> dict[str, str]:
-        answers = {"ballot_question": question, "ballot_procedure": procedure, **KINDS[question][0]}
+        answers = {**MOTION, "ballot_question": question, "ballot_procedure": procedure}
+        answers |= KINDS[question][0]
         if answers.get("ballot_kind") == "election":
             number = await self.find_latest_id("bodies")
+            answers["ballot_elects"] = "organisations"
             answers["ballot_elected_body"] = str(await self._add_body(f"Комитет {number}", ()))
             answers["ballot_candidates"] = to_picked(self.member_ids[:3])
         return answers

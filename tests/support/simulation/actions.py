@@ -91,6 +91,7 @@ class Proposal:
         }
         if self.elected_body:
             answers["ballot_kind"] = "election"
+            answers["ballot_elects"] = "organisations"
             answers["ballot_elected_body"] = str(self.elected_body)
             answers["ballot_election_effect"] = "add" if self.is_by_election else "replace"
             answers["ballot_candidates"] = " ".join(map(str, self.candidates))

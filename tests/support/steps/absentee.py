@@ -8,7 +8,7 @@ from bot.features.absentee import services
 from bot.features.absentee.callbacks import NewLegalFormBallot
 from bot.features.assembly.callbacks import ShowAbsenteeVote
 from bot.features.assembly.models import CLOSING_GRACE, LEGAL_FORM_KEYS, AbsenteeVote
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
 from tests.support.users import ORGANISER
@@ -17,11 +17,33 @@ from tests.support.world import World
 QUESTION = "Утвердить смету на 2026 год"
 
 
-async def compose_vote(world: World, text: str = QUESTION, *, person: int = ORGANISER) -> str:
-    """Open the form, type the question and return the review."""
+async def choose_kind(world: World, kind: str, *, person: int = ORGANISER) -> str:
+    """Open the form, and answer its first question. If it asks who votes, the assembly does."""
     await world.says(person, "/ballots")
-    await world.presses(person, ru("absentee-new"))
+    shown = await world.presses(person, ru("absentee-new"), ru(f"ballot-kind-{kind}"))
+    return await let_assembly_vote(world, shown, person=person)
+
+
+async def let_assembly_vote(world: World, shown: str, *, person: int = ORGANISER) -> str:
+    """Answer "Who votes?" if the screen `shown` asks it; return the screen that follows."""
+    if has_text(shown, "question-absentee_body") or has_text(shown, "question-absentee_electors"):
+        return await world.presses(person, ru("body-assembly"))
+    return shown
+
+
+async def compose_vote(world: World, text: str = QUESTION, *, person: int = ORGANISER) -> str:
+    """Type a motion into the form, and return the review."""
+    await choose_kind(world, "motion", person=person)
     return await world.says(person, text)
+
+
+async def compose_choice(world: World, question: str, options: str, resolution: str = "") -> str:
+    """Type a choice into the form, by default with the usual resolution; return the review."""
+    await choose_kind(world, "choice")
+    await world.says(ORGANISER, f"{question}\n{options}")
+    if resolution:
+        return await world.says(ORGANISER, resolution)
+    return await world.presses(ORGANISER, ru("ballot-resolution-usual"))
 
 
 async def answer(world: World, field: str, text: str, *, person: int = ORGANISER) -> str:
@@ -33,15 +55,21 @@ async def answer(world: World, field: str, text: str, *, person: int = ORGANISER
 async def send_vote(
     world: World, text: str = QUESTION, fields: Mapping[str, str] | None = None
 ) -> AbsenteeVote:
-    """Send a vote with these answers, by the label of the field; options follow their kind."""
-    await compose_vote(world, text)
-    for field, value in (fields or {}).items():
-        if field == ru("label-ballot_options"):
-            await world.says(ORGANISER, value)
-        else:
-            await answer(world, field, value)
-    await world.presses(ORGANISER, ru("form-send-absentee_vote"))
+    """Send a vote with these answers, by the label of the field. With options it is a choice."""
+    fields = dict(fields or {})
+    if options := fields.pop(ru("label-ballot_options"), ""):
+        await compose_choice(world, text, options)
+    else:
+        await compose_vote(world, text)
+    for field, value in fields.items():
+        await answer(world, field, value)
+    await start_vote(world)
     return await latest_vote(world)
+
+
+async def start_vote(world: World, person: int = ORGANISER) -> str:
+    """Press the blue button of a review, whose label depends on the kind and the time."""
+    return await world.presses(person, world.labels(person)[0])
 
 
 async def latest_vote(world: World) -> AbsenteeVote:
@@ -67,5 +95,5 @@ async def tick_legal_forms(world: World, person: int = ORGANISER) -> str:
 
 async def draft_legal_form_ballot(world: World) -> str:
     """Return the organiser's review of a ballot that offers every legal form."""
-    await press(world, ORGANISER, NewLegalFormBallot())
+    await let_assembly_vote(world, await press(world, ORGANISER, NewLegalFormBallot()))
     return await tick_legal_forms(world)

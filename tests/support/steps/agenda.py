@@ -26,7 +26,7 @@ async def open_hands(world: World, ballot: Ballot, *, account: int = ORGANISER) 
 
 async def move(world: World, text: str, *, account: int = ORGANISER) -> str:
     """Type a motion under the item that is shown. It is then prepared."""
-    await world.presses_keys(account, "item-motion")
+    await world.presses_keys(account, "item-add-vote", "ballot-kind-motion")
     return await world.says(account, text)
 
 

@@ -32,7 +32,7 @@ async def list_done(world: World) -> dict[str, str]:
 
 
 async def send_ballot_and_vote(world: World, label: str) -> None:
-    await world.presses(ORGANISER, ru("form-send-proposal"))
+    await world.presses(ORGANISER, ru("form-send-absentee_vote"))
     await wait(world)
     for person in (OWNER, OTHER):
         await world.presses(person, label)
@@ -50,7 +50,7 @@ DONE = "SELECT code FROM action_items WHERE state = 'done' AND decision_id IS NO
 
 
 async def hold_vote(world: World, *labels: str) -> None:
-    await world.presses(ORGANISER, ru("form-send-proposal"))
+    await world.presses(ORGANISER, ru("form-send-absentee_vote"))
     await wait(world)
     for person, label in zip(VOTERS, labels, strict=False):
         await world.presses(person, label)

@@ -29,7 +29,7 @@ from tests.support.samples.minutes_of_2016 import (
     assert_docx_matches_reference,
     enter_reference_notes,
 )
-from tests.support.steps.absentee import tick_legal_forms
+from tests.support.steps.absentee import let_assembly_vote, tick_legal_forms
 from tests.support.steps.files import last_file
 from tests.support.steps.meetings import fill_meeting_form, open_meeting
 from tests.support.steps.people import register_organisers
@@ -119,7 +119,7 @@ async def submit_rsvps(world: World) -> None:
 async def prepare_item_ballot(world: World, ballot: ReferenceBallot) -> None:
     title = AGENDA.splitlines()[ballot.item - 1][:20]
     await open_meeting(world, users.ORGANISER, ru("label-meeting_agenda"), title, title=SHORT_TITLE)
-    await world.presses(users.ORGANISER, ru("item-other-ballot"))
+    await world.presses(users.ORGANISER, ru("item-add-vote"), ru("ballot-kind-motion"))
     await world.says(users.ORGANISER, ballot.question)
     await world.presses(users.ORGANISER, ru("label-ballot_majority"))
     await world.says(users.ORGANISER, ballot.threshold_label)  # a share of all has no button
@@ -218,11 +218,12 @@ async def create_assembly_roadmap(world: World) -> None:
 async def hold_first_round(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-11 09:00")
     await world.says(users.ORGANISER, "/ballots")
-    await world.presses(users.ORGANISER, ru("guide"), ru("guide-put-to-vote"))
+    shown = await world.presses(users.ORGANISER, ru("guide"), ru("guide-put-to-vote"))
+    await let_assembly_vote(world, shown)
     await tick_legal_forms(world)
     await world.presses(users.ORGANISER, ru("label-absentee_open_until"))
     await world.says(users.ORGANISER, "22.07.2016 18:00")
-    await world.presses(users.ORGANISER, ru("form-send-proposal"))
+    await world.presses(users.ORGANISER, ru("form-send-absentee_vote"))
     await _cast_votes(world, LEGAL_FORM_BALLOT.votes())
     world.clock.current_time = novosibirsk_time("2016-07-20 11:00")
     await world.settle()
@@ -256,7 +257,7 @@ async def hold_run_off(world: World) -> None:
         ru("label-absentee_open_until"),
     )
     await world.says(users.ORGANISER, "29.07.2016 18:00")
-    await world.presses(users.ORGANISER, ru("form-send-proposal"))
+    await world.presses(users.ORGANISER, ru("form-send-absentee_vote"))
     assert "до 29 июля, 18:00" in world.screen(members()[0].person)
     await _cast_votes(world, LEGAL_FORM_BALLOT.votes(2))
     world.clock.current_time = novosibirsk_time("2016-07-29 18:01")

@@ -163,8 +163,8 @@ async def ask_for_a_date(story: Story) -> None:
     days = [CALENDAR.add_working_days(story.meeting_day, later) for later in range(3)]
     options = "\n".join(f"{day:%d.%m.%Y}" for day in days)
     await secretary.opens_section("menu-ballots")
-    await secretary.presses("poll-new")
-    await secretary.fills(poll_kind="date", poll_question=story.texts.poll, poll_dates=options)
+    await secretary.presses("absentee-new", "ballot-kind-date_poll")
+    await secretary.fills(poll_question=story.texts.poll, poll_dates=options)
     await secretary.presses("page-next", "form-send-poll")
 
 
@@ -230,12 +230,11 @@ async def answer_the_invitation(story: Story, group: Messenger) -> None:
 async def prepare_the_ballot(story: Story) -> None:
     secretary = story.secretary
     await secretary.follows(story.texts.second_item)
-    await secretary.opens_other_actions()
-    await secretary.presses("guide-add-ballot")
+    await secretary.presses("item-add-vote", "ballot-kind-legal_form")
     for form in ("association", "ano", "ooo", "existing_organisation"):
         label = story.label(f"guide-option-{form}")
         await secretary.main.get_by_role("checkbox", name=label).first.check()
-    await secretary.presses("form-send-hall_legal_forms")
+    await secretary.presses("page-next", "form-send-ballot")
     await secretary.sees(story.label("guide-question"))
 
 

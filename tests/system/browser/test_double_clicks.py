@@ -62,7 +62,8 @@ async def test_second_click_does_not_press_a_button_that_has_just_appeared(
     await steps.check_in(world, meeting)
     [item] = await agenda.list_items(world, meeting)
     page = await open_as(world, context, site_url, ORGANISER, f"/agenda/{item.id}")
-    await button(page, ru("item-motion")).click()
+    await button(page, ru("item-add-vote")).first.click()
+    await button(page, ru("ballot-kind-motion")).click()
     await page.locator("#form").get_by_role("textbox").first.fill("Утвердить план")
     await page.locator("#form .actions .primary").click()
 

@@ -315,6 +315,7 @@ async def test_by_election_hides_the_sitting_members(open_page: OpenPage, cluste
     candidates = page.locator("#ballot_candidates-field")
     sitting_member = candidates.get_by_text(users.participant(2).short_name)
     await expect(candidates).to_be_visible()
+    await page.get_by_label(ru("ballot-election-effect-add")).check()
     await expect(sitting_member).to_be_hidden()
     await page.get_by_label(ru("ballot-election-effect-replace")).check()
     await expect(sitting_member).to_be_visible()

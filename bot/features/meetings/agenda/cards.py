@@ -272,17 +272,13 @@ def _ballot_blocks(request: Request, state: ItemState) -> list[Block]:
     blocks: list[Block] = []
     add = None
     if state.is_runner:
-        add = item_buttons.motion_button(request, state)
+        add = item_buttons.add_vote_button(state.item)
     title = Text("item-ballots")
     if state.ballots:
         caption = Heading(title, link=add)
         blocks += [caption, Table(state.ballots, ballot_row, is_numbered=len(state.ballots) > 1)]
     elif add and is_on_web(request):
-        other = Button(Text("item-other-ballot"), callbacks.NewBallot(state.item.id))
-        blocks += [
-            Heading(title),
-            Callout("neutral", Text("item-no-ballots"), buttons=[add, other]),
-        ]
+        blocks += [Heading(title), Callout("neutral", Text("item-no-ballots"), buttons=[add])]
     if state.ballots_left_open:
         blocks.append(Table(state.ballots_left_open, ballot_row, caption=Text("item-left-open")))
     return blocks

@@ -24,12 +24,8 @@ def finish_button(meeting: Meeting) -> Button:
     return Button(Text("item-finish"), FinishMeeting(meeting.id))
 
 
-def motion_button(request: Request, state: ItemState) -> Button:
-    """Return "Move a motion" or, for a meeting that is still being prepared, its draft."""
-    label = Text("item-draft")
-    if state.is_minuting or request.store.minutes.find_latest(state.meeting.id):
-        label = Text("item-motion")
-    return Button(label, callbacks.NewMotion(state.item.id))
+def add_vote_button(item: AgendaItem) -> Button:
+    return Button(Text("item-add-vote"), callbacks.NewBallot(item.id))
 
 
 def merge_buttons(
@@ -68,7 +64,7 @@ def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
         buttons.append(next_round_button(unsettled[-1]))
     if not state.is_current:
         buttons.append(Button(Text("item-current"), _show(state.current)))
-    buttons.append(motion_button(request, state))
+    buttons.append(add_vote_button(item))
     return buttons
 
 
@@ -118,7 +114,7 @@ def reading_buttons(request: Request, state: ItemState) -> list[Button]:
     if has_minutes and item.is_reached:
         buttons.append(Button(Text("item-extract"), callbacks.GetExtract(item.id)))
     if state.is_runner:
-        buttons.append(motion_button(request, state))
+        buttons.append(add_vote_button(item))
     return buttons
 
 
@@ -132,11 +128,6 @@ def other_buttons(request: Request, state: ItemState) -> list[Button | None]:
         buttons.append(Button(Text("item-actions"), ShowActionItems(item.id)))
     elif state.is_runner:
         buttons.append(Button(Text("item-actions"), callbacks.NewActionItems(item.id)))
-    if state.is_runner:
-        buttons.append(Button(Text("item-other-ballot"), callbacks.NewBallot(item.id)))
-    if state.is_runner and not has_legal_form_ballot(state.ballots):
-        legal_form = Button(Text("guide-add-ballot"), callbacks.AddLegalFormBallot(item.id))
-        buttons.append(legal_form.as_rare())
     if state.previous:
         buttons.append(Button(Text("item-previous"), _show(state.previous)))
     if state.is_minuting:
@@ -144,10 +135,6 @@ def other_buttons(request: Request, state: ItemState) -> list[Button | None]:
     if state.is_runner and state.is_running:
         buttons.append(finish_button(state.meeting))
     return buttons
-
-
-def has_legal_form_ballot(ballots: Sequence[Ballot]) -> bool:
-    return any(ballot.is_on_legal_form and not ballot.cancel_reason for ballot in ballots)
 
 
 def _show(item: AgendaItem) -> callbacks.ShowAgendaItem:

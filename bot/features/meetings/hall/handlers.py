@@ -7,24 +7,26 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.counting.rules import count_box
-from bot.features.assembly.models import ABSTAIN, FOR, AgendaItem, Ballot, Meeting, Procedure, Stage
+from bot.features.assembly.models import (
+    ABSTAIN,
+    FOR,
+    AgendaItem,
+    Ballot,
+    BallotKind,
+    Meeting,
+    Procedure,
+    Stage,
+)
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.agenda import make_current
-from bot.features.ballots import legal_form
-from bot.features.ballots.forms import (
-    BALLOT_FORM,
-    from_answers,
-    initial_answers,
-    offer_former_members,
-    parse_question,
-)
+from bot.features.ballots import forms, hall_form
+from bot.features.ballots.hall_form import BALLOT_FORM
 from bot.features.ballots.new_body import add_new_body
 from bot.features.ballots.record import BALLOT
+from bot.features.ballots.review import review_for_item
 from bot.features.ballots.sending_to_phones import send_ballot
-from bot.features.decisions.wording import starts_with_verb
 from bot.features.meetings.agenda import cards, services
 from bot.features.meetings.agenda.handlers import show_item, take_note
-from bot.features.meetings.agenda.item_buttons import has_legal_form_ballot
 from bot.features.meetings.agenda.item_state import is_on_web
 from bot.features.meetings.hall import rules
 from bot.features.meetings.hall.callbacks import (
@@ -41,8 +43,10 @@ from bot.features.meetings.hall.hands_page import hall_page
 from bot.features.meetings.hall.state import Hall, load_hall
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
-from bot.framework.forms.engine import Answers, Form, Suggestions, Widget
+from bot.framework.forms.engine import Answers, Draft, Form, Widget, answers_to_submit
 from bot.framework.forms.questions import text_question
+from bot.framework.forms.reviews import Review
+from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.menu import is_menu_label
 from bot.framework.permissions import Permission
 from bot.framework.records import access
@@ -60,18 +64,8 @@ MAX_NAME_WORDS = 2
 """The longest typed text that counts as a failed search for a name. A longer one is a note."""
 
 
-def _suggest_title(answers: Answers) -> Suggestions:
-    """Offer the item's subject only if it can stand after "Resolved:"."""
-    title = answers.get("title", "")
-    hint = Text.of("hall-title", title=title)
-    if not starts_with_verb(title):
-        return Suggestions(hint=hint)
-    use_title = (Text("hall-use-title"), title)
-    return Suggestions((use_title,), hint)
-
-
-_WORDING_QUESTION = text_question("text", parse_question, Widget.TEXTAREA)
-MOTION_FORM = Form("motion", (replace(_WORDING_QUESTION, suggest=_suggest_title),))
+_WORDING_QUESTION = text_question("text", forms.parse_question, Widget.TEXTAREA)
+MOTION_FORM = Form("motion", (replace(_WORDING_QUESTION, suggest=hall_form.suggest_title),))
 AMENDMENT_FORM = Form("amendment", (_WORDING_QUESTION,))
 
 routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings, marker=Marker.BALLOT)
@@ -124,7 +118,7 @@ def find_voter(request: Request, callback: AskForHands, message: FreeMessage) ->
 
 def offer_title(request: Request, agenda_item: AgendaItem) -> Answers:
     services.check_is_changeable(request, agenda_item)
-    return {"title": agenda_item.title}
+    return {hall_form.ITEM_TITLE: agenda_item.title}
 
 
 @routes.form(callbacks.NewMotion, MOTION_FORM, refresh=show_item, initial=offer_title)
@@ -134,39 +128,44 @@ def submit_motion(request: Request, agenda_item: AgendaItem, answers: Answers) -
     return _show_new(request, request.store.ballots.add(motion))
 
 
-def hide_unused_fields(request: Request, agenda_item: AgendaItem) -> Answers:
+def start_ballot(request: Request, agenda_item: AgendaItem) -> Answers:
     meeting = services.get_meeting(request, agenda_item)
-    return initial_answers(request) | offer_former_members(request, meeting)
+    return hall_form.initial_answers(request, meeting, agenda_item)
 
 
-@routes.form(callbacks.NewBallot, BALLOT_FORM, refresh=show_item, initial=hide_unused_fields)
-def submit_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
-    meeting = services.get_meeting(request, agenda_item)
-    blank = Ballot(meeting_id=meeting.id, agenda_item_id=agenda_item.id, question="")
-    answers = add_new_body(request, answers)
-    return _show_new(request, request.store.ballots.add(from_answers(request, answers, blank)))
+def _skip_review_of_motion(request: Request, draft: Draft, kind: str) -> Screen | None:
+    """Once the meeting has begun, let the text of a motion lead straight to the hands."""
+    if kind != BallotKind.MOTION or forms.QUESTION in draft.answers:
+        return None
+    meeting = services.get_meeting(request, request.store.agenda.get(draft.subject))
+    if meeting.stage(request.now) is Stage.BEFORE:
+        return None
+    request.store.drafts.delete(request.actor.id, draft)
+    return open_form_with_defaults(request, MOTION_FORM, draft.subject)
 
 
-def check_may_add_legal_forms(request: Request, agenda_item: AgendaItem) -> Answers:
-    services.check_is_changeable(request, agenda_item)
-    if has_legal_form_ballot(services.list_ballots(request, agenda_item)):
-        raise Refusal("button-expired")
-    return {}
+def _read_ballot(request: Request, item: AgendaItem, answers: Answers) -> Ballot:
+    blank = Ballot(meeting_id=item.meeting_id, agenda_item_id=item.id, question="")
+    return forms.from_answers(request, answers, blank)
+
+
+def review_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -> Review:
+    answers = answers_to_submit(BALLOT_FORM, answers)
+    ballot = _read_ballot(request, agenda_item, answers)
+    return review_for_item(request, agenda_item, ballot, answers)
 
 
 @routes.form(
-    callbacks.AddLegalFormBallot,
-    legal_form.HALL_FORM,
+    callbacks.NewBallot,
+    BALLOT_FORM,
     refresh=show_item,
-    initial=check_may_add_legal_forms,
+    initial=start_ballot,
+    preview=review_ballot,
+    checks={forms.KIND: _skip_review_of_motion},
 )
-def add_legal_form_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
-    check_may_add_legal_forms(request, agenda_item)
-    ballot = replace(
-        legal_form.build_ballot(request, legal_form.read_keys(answers)),
-        meeting_id=agenda_item.meeting_id,
-        agenda_item_id=agenda_item.id,
-    )
+def submit_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
+    services.check_is_changeable(request, agenda_item)
+    ballot = _read_ballot(request, agenda_item, add_new_body(request, answers))
     return _show_new(request, request.store.ballots.add(ballot))
 
 

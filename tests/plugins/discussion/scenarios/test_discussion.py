@@ -186,7 +186,7 @@ async def test_after_the_close_only_staff_change_anything_and_leave_a_mark(clust
 async def test_many_options_do_not_hide_the_discussion_in_the_chat(world: World):
     await add_voters(world, 1, 2, 3)
     await draft_legal_form_ballot(world)
-    await world.presses(ORGANISER, ru("form-send-proposal"))
+    await world.presses(ORGANISER, ru("form-send-absentee_vote"))
     await write(world, FIRST)
     await press(world, SECOND, ShowBallot(BALLOT))
     assert ru("discussion-start") in world.labels(SECOND)
@@ -197,7 +197,7 @@ async def test_next_round_has_its_own_discussion_and_leads_to_the_previous_one(c
     await write(cluster, FIRST)
     await reach_deadline(cluster, await latest_vote(cluster))
     await press(cluster, ORGANISER, NextRound(BALLOT))
-    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     assert WORDS not in await write(cluster, SECOND, "Попробуем ещё раз", BALLOT + 1)
     assert WORDS in await cluster.presses(SECOND, ru("discussion-of-previous-round"))
 

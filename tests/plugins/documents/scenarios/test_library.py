@@ -71,7 +71,7 @@ async def cast_votes(world: World, choices: dict[int, str]) -> None:
 
 async def vote(world: World, choice: str = ru("ballot-choice-for")) -> None:
     """Open the previewed ballot, have both organisations vote, and wait for the result."""
-    await world.presses(ORGANISER, ru("form-send-proposal"))
+    await world.presses(ORGANISER, ru("form-send-absentee_vote"))
     await cast_votes(world, {1: choice, 2: choice})
     await wait_for_result(world)
 
@@ -93,9 +93,7 @@ async def put_on_agenda(world: World) -> None:
     starts_at = world.clock.now() + timedelta(minutes=30)
     await assembly.add_meeting(world, "О стратегии", starts_at=starts_at)
     await draft_adoption(world)
-    await world.presses(
-        ORGANISER, ru("label-absentee_item"), "О стратегии", ru("form-send-proposal")
-    )
+    await world.presses(ORGANISER, ru("label-absentee_item"), "О стратегии", ru("form-send-ballot"))
 
 
 async def open_prepared(world: World) -> Ballot:
@@ -252,7 +250,7 @@ async def test_the_ballot_adopts_its_own_version_whatever_came_later(cluster: Wo
     assert f"«{STRATEGY_TITLE}» в редакции 1" in preview
     assert "в редакции 1 (файл" not in preview
     assert "(файл" not in preview
-    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     await add_version(cluster, strategy_file(75))
 
     await cluster.presses(MEMBER, ru("ballot-subject-document"), f"{STRATEGY_TITLE}.docx")
@@ -273,7 +271,7 @@ async def test_the_ballot_adopts_its_own_version_whatever_came_later(cluster: Wo
 async def test_a_text_on_a_ballot_or_adopted_can_be_neither_removed_nor_replaced(cluster: World):
     await add_pdf(cluster)
     await draft_adoption(cluster)
-    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     await cast_votes(cluster, {1: ru("ballot-choice-for"), 2: ru("ballot-choice-for")})
     for status in ("on_ballot", "in_force"):
         assert await statuses(cluster) == [status]
@@ -297,7 +295,7 @@ async def test_a_ballot_without_a_decision_changes_nothing_and_its_repeat_can_ad
     await draft_adoption(cluster)
     await vote(cluster, ru("ballot-choice-against"))
     await draft_adoption(cluster)
-    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     await wait_for_result(cluster)
     assert await statuses(cluster) == ["published"]
 
@@ -312,7 +310,7 @@ async def test_entered_votes_adopt_only_once_final_and_never_if_cancelled(
 ):
     await add_pdf(cluster)
     await draft_adoption(cluster)
-    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     await assembly.enter_hands(cluster, await assembly.load_ballot(cluster, 1), {1: "for"})
     await wait_for_result(cluster)
     assert await cluster.rows("SELECT verdict, final_at FROM ballots") == [("adopted", None)]
@@ -362,12 +360,12 @@ async def test_a_ballot_prepared_before_a_change_of_title_cannot_open(cluster: W
 async def test_an_older_version_cannot_displace_the_adopted_one(cluster: World):
     await add_document(cluster, strategy_file())
     await draft_adoption(cluster)
-    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     await wait_for_result(cluster)
     await add_version(cluster, strategy_file(75))
     await add_version(cluster, strategy_file(50))
     assert "в редакции 3" in await draft_adoption(cluster)
-    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     attempts = (
         NextRound(1),
         callbacks.PutVersionToBallot(2),
@@ -402,7 +400,7 @@ async def test_voters_see_what_changed_since_the_version_they_last_saw(cluster: 
     )
 
     await draft_adoption(cluster)
-    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     changes = await cluster.presses(MEMBER, ru("ballot-subject-document"))
     assert "с редакцией 3" in changes
     assert "составляет 75 50 тыс." in changes
@@ -416,7 +414,7 @@ async def test_the_drafter_deletes_a_wrong_draft_and_its_ballot_cannot_be_sent(c
     await cluster.presses(DRAFTER, ru("record-delete"), ru("record-delete-yes"))
 
     assert "редакция 2" in await add_version(cluster, strategy_file(75), person=DRAFTER)
-    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     assert await cluster.rows("SELECT id FROM ballots") == []
 
 

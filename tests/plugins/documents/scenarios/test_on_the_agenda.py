@@ -34,7 +34,7 @@ async def test_a_document_on_the_agenda_is_there_for_those_who_may_read_it(clust
     await call_meeting(cluster, agenda="О стратегии")
     await documents.draft_adoption(cluster)
     await cluster.presses(
-        ORGANISER, ru("label-absentee_item"), "О стратегии", ru("form-send-proposal")
+        ORGANISER, ru("label-absentee_item"), "О стратегии", ru("form-send-ballot")
     )
 
     assert f"1. О стратегии — {documents.STRATEGY_TITLE}.docx" in await download_archive(cluster)

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from bot.features.assembly.counting.choices import choice_from_keys
+from bot.features.assembly.models import BallotKind
 from bot.features.ballots import legal_form
 from bot.features.people.models import OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations import services as organisations
@@ -272,11 +273,11 @@ async def test_the_specialised_organisation_goes_from_ballot_to_registration(wor
     await add_voters(world, 2, 3)
     meeting = await assembly.add_meeting(world)
     await assembly.check_in(world, meeting)
-    ready_made = await as_organiser(
-        world, lambda request: legal_form.build_ballot(request, ["association", "ano"])
+    options = await as_organiser(
+        world, lambda request: legal_form.build_options(request, {legal_form.OFFERED: "1 2"})
     )
     ballot = await assembly.add_ballot(
-        world, meeting, ready_made.question, kind=ready_made.kind, options=ready_made.options
+        world, meeting, ru("guide-question"), kind=BallotKind.CHOICE, options=options
     )
     assert await read_state() == ru("summary-form-put-to-vote")
 

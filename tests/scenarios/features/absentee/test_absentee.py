@@ -35,12 +35,14 @@ from tests.support.steps import assembly
 from tests.support.steps.absentee import (
     QUESTION,
     answer,
+    compose_choice,
     compose_vote,
     draft_legal_form_ballot,
     latest_vote,
     open_vote_card,
     reach_deadline,
     send_vote,
+    start_vote,
 )
 from tests.support.steps.callbacks import press
 from tests.support.steps.counting import CountedChat
@@ -60,7 +62,6 @@ NAMES = tuple(users.participant(number).short_name for number in NUMBERS)
 NEWCOMER = 777
 FOUR_QUESTIONS = "1. Утвердить смету\n2. Принять устав\n3. Открыть счёт\n4. Нанять бухгалтера"
 CHOICE = {
-    ru("label-ballot_kind"): ru("ballot-kind-choice"),
     ru("label-ballot_options"): "Томск\nОмск\nБарнаул",
 }
 
@@ -108,24 +109,24 @@ async def change_role(world: World, role: ListingRole) -> None:
 
 
 @pytest.mark.essential
-async def test_remote_ballot_takes_three_actions_and_a_vote_takes_one(cluster: World):
+async def test_remote_ballot_takes_four_actions_and_a_vote_takes_one(cluster: World):
     await cluster.says(ORGANISER, "/ballots")
     staff = CountedChat(cluster, ORGANISER)
     member = CountedChat(cluster, ANNA)
 
-    await staff.presses(ru("absentee-new"))
+    await staff.presses(ru("absentee-new"), ru("ballot-kind-motion"))
     review = await staff.says(QUESTION)
     card = await staff.presses(ru("form-send-absentee_vote"))
     notice = cluster.screen(ANNA)
     receipt = await member.presses(ru("ballot-choice-for"))
 
-    assert (staff.actions, member.actions) == (3, 1)
-    assert "Голосуют 4 организации, до 10 марта, 18:00" in review
+    assert (staff.actions, member.actions) == (4, 1)
+    assert "заочно и открыто. 4 организации, сразу. Решение рекомендательное." in review
     assert QUESTION in notice
     assert "Голосование до 10 марта, 18:00" in notice
     assert "✓ Голос " in receipt
     assert card.startswith(f"{QUESTION}\nГолосование до ")
-    assert not any("собрани" in text.lower() for text in (review, notice))
+    assert "собрани" not in notice.lower()
 
 
 @pytest.mark.essential
@@ -151,7 +152,7 @@ async def test_own_votes_give_a_final_result_and_minutes_in_one_message(cluster:
 @pytest.mark.essential
 async def test_four_questions_are_one_notice_one_result_and_one_set_of_minutes(cluster: World):
     before = len(cluster.messages(GLEB))
-    assert "В нём 4 вопроса" in await compose_vote(cluster, FOUR_QUESTIONS)
+    assert "по 4 вопросам" in await compose_vote(cluster, FOUR_QUESTIONS)
     await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     vote = await latest_vote(cluster)
     [notice] = cluster.messages(GLEB)[before:]
@@ -260,7 +261,6 @@ async def test_tabs_list_polls_too_and_show_outcomes(cluster: World):
 async def test_ballot_is_sent_and_voted_on_the_website(cluster: World):
     staff = await PageClient.connect(cluster, ORGANISER)
     await staff.send(callbacks.NewAbsenteeVote())
-    assert "собрани" not in staff.text.split("Что ставится")[1].lower()
     typed = {"ballot_question": "Где форум?", "ballot_kind": "choice"}
     typed["ballot_options"] = "Томск\nОмск\nНикто"
     await staff.fill({key: Sample(text, text) for key, text in typed.items()})
@@ -279,7 +279,7 @@ async def test_prefilled_form_is_sent_unchanged_from_the_website(cluster: World)
     await page.presses(ru("guide-put-to-vote"))
     assert ru("guide-too-few-forms") in await page.fills(offered_legal_forms=["2"])
     assert ru("form-correct") in await page.fills(offered_legal_forms=["2", "7"])
-    await page.presses(ru("form-send-proposal"))
+    await page.presses(ru("absentee-start-choice"))
 
     [ballot] = (await latest_vote(cluster)).ballots
     assert [option.key for option in ballot.options] == ["ano", "existing_organisation"]
@@ -302,7 +302,7 @@ async def test_working_group_votes_among_its_own_members(cluster: World):
 async def test_interested_member_is_left_out_told_why_and_not_counted(cluster: World):
     await compose_vote(cluster, "Заключить договор аренды")
     await cluster.presses(ORGANISER, ru("label-ballot_leaves_out"), NAMES[3], ru("form-complete"))
-    assert "Голосуют 3 организации" in await cluster.says(ORGANISER, "Сторона договора")
+    assert "3 организации, сразу" in await cluster.says(ORGANISER, "Сторона договора")
     await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
 
     for person in (ANNA, GLEB):
@@ -368,7 +368,7 @@ async def test_ballot_at_night_still_lasts_two_working_days(cluster: World, dead
     await compose_vote(cluster)
     refusal = await answer(cluster, ru("label-absentee_open_until"), deadline)
 
-    assert "самый ранний срок: 5 марта, 09:00" in refusal
+    assert "Подойдёт 5 марта, 09:00 или позже" in refusal
     assert not texts(cluster, ANNA, QUESTION)
     await answer(cluster, ru("label-absentee_open_until"), "5 марта 9:00")
     await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
@@ -459,7 +459,7 @@ async def test_mistyped_ballot_is_cancelled_and_sent_again_in_six_actions(cluste
     await staff.presses(ru("ballot-cancel-yes"))
     assert "Взнос 500 000" in await staff.presses(ru("ballot-send-corrected"))
     await staff.says("Взнос 50 000")
-    await staff.presses(ru("form-send-proposal"))
+    await staff.presses(ru("form-send-absentee_vote"))
 
     assert staff.actions == 7
     [ballot] = (await latest_vote(cluster)).ballots
@@ -582,10 +582,11 @@ async def test_unsent_vote_takes_questions_of_any_kind_and_can_be_sent_now(clust
     await compose_vote(cluster)
     await attach(cluster, "Смета.pdf")
     await answer(cluster, ru("label-absentee_opens_at"), "завтра 10:00")
-    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"), ru("absentee-add-question"))
-    await cluster.says(ORGANISER, "Где провести форум?")
+    await start_vote(cluster)
+    await cluster.presses_keys(ORGANISER, "absentee-add-question", "ballot-kind-choice")
+    await cluster.says(ORGANISER, "Где провести форум?\nТомск\nОмск")
+    assert "Томск · Омск" in await cluster.presses_keys(ORGANISER, "ballot-resolution-usual")
     await cluster.presses(ORGANISER, ru("label-ballot_kind"), ru("ballot-kind-ranking"))
-    await cluster.says(ORGANISER, "Томск\nОмск")
     await cluster.presses(
         ORGANISER,
         ru("label-ballot_procedure"),
@@ -636,9 +637,9 @@ async def test_staff_are_told_if_a_scheduled_vote_cannot_open(cluster: World):
 
 
 async def test_typed_against_all_becomes_the_built_in_choice_and_elects_nobody(cluster: World):
-    await compose_vote(cluster, "Избрать директора")
-    await cluster.presses(ORGANISER, ru("label-ballot_kind"), ru("ballot-kind-choice"))
-    review = await cluster.says(ORGANISER, "1. Иванов\n2. Петров\n3. Против всех")
+    review = await compose_choice(
+        cluster, "Избрать директора", "1. Иванов\n2. Петров\n3. Против всех"
+    )
     assert "«Против всех» убрано из вариантов" in review
     await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     assert cluster.labels(ANNA)[:4] == [
@@ -682,7 +683,7 @@ async def test_legal_form_ballot_offers_the_ticked_forms_and_links_to_the_guide(
 
     await staff.presses(ru("guide"), ru("guide-put-to-vote"))
     await staff.presses(*(ru(f"guide-option-{key}") for key in ("association", "ano", "fund")))
-    await staff.presses(ru("form-complete"), ru("form-send-proposal"))
+    await staff.presses(ru("form-complete"), ru("form-send-absentee_vote"))
 
     assert ru("guide-option-ooo") not in cluster.labels(ANNA)
     assert cluster.labels(ANNA)[:2] == [ru("guide-option-association"), ru("guide-option-ano")]
@@ -697,7 +698,7 @@ async def test_legal_forms_can_be_ranked_and_narrowed(cluster: World):
     await cluster.presses(ORGANISER, ru("label-ballot_kind"), ru("ballot-kind-ranking"))
     options = [ru("guide-option-ano"), ru("guide-option-fund"), "Кооператив"]
     await answer(cluster, ru("label-ballot_options"), "\n".join(options))
-    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
 
     [ballot] = (await latest_vote(cluster)).ballots
     assert [option.key for option in ballot.options] == ["ano", "fund", "1"]
@@ -707,9 +708,10 @@ async def test_legal_forms_can_be_ranked_and_narrowed(cluster: World):
 async def test_election_fills_a_body(cluster: World):
     body_id = await assembly.add_body(cluster, "Совет", ())
     await press(cluster, ORGANISER, callbacks.NewElection(body_id))
-    await cluster.presses(ORGANISER, *NAMES[:3], ru("form-complete"))
-    await cluster.says(ORGANISER, "2")
-    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await cluster.presses(
+        ORGANISER, "2", *NAMES[:3], ru("form-complete"), ru("ballot-procedure-open")
+    )
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
 
     for person in VOTERS[:3]:
         await cluster.presses(person, NAMES[0], NAMES[2], ru("ballot-confirm"))
@@ -734,7 +736,7 @@ async def test_ballot_on_a_subject_keeps_its_words_and_can_go_to_a_meeting(clust
     await press(cluster, ORGANISER, ResumeForm(0, "proposal"))
 
     await cluster.presses(
-        ORGANISER, ru("label-absentee_item"), "Выборы совета", ru("form-send-proposal")
+        ORGANISER, ru("label-absentee_item"), "Выборы совета", ru("form-send-ballot")
     )
 
     rows = await cluster.rows("SELECT meeting_id, subject_id, opened_at FROM ballots")
@@ -745,17 +747,9 @@ async def test_ballot_on_a_subject_keeps_its_words_and_can_go_to_a_meeting(clust
 async def test_ballot_of_any_kind_is_prepared_under_an_item_of_a_meeting(cluster: World):
     await assembly.add_meeting(cluster)
     await press(cluster, ORGANISER, callbacks.NewBallot(1))
-    await cluster.says(ORGANISER, "Избрать ревизоров")
-    await cluster.presses(ORGANISER, ru("label-ballot_kind"), ru("ballot-kind-choice"))
-    await cluster.says(ORGANISER, "Иванов\nПетров\nСидоров")
-    await cluster.presses(
-        ORGANISER,
-        ru("label-ballot_seats"),
-        "2",
-        ru("label-ballot_procedure"),
-        ru("ballot-procedure-paper"),
-        ru("form-send-ballot"),
-    )
+    await cluster.presses_keys(ORGANISER, "ballot-kind-election", "ballot-elects-people")
+    await cluster.says(ORGANISER, "Избрать ревизоров\nИванов\nПетров\nСидоров")
+    await cluster.presses(ORGANISER, "2", ru("ballot-procedure-paper"), ru("form-send-ballot"))
 
     ballot = await assembly.load_ballot(cluster, 1)
     assert (ballot.seats, ballot.max_marks, ballot.procedure) == (2, 2, Procedure.PAPER)
@@ -775,13 +769,13 @@ async def test_run_off_is_a_task_until_its_prefilled_round_is_sent(cluster: Worl
     assert "Нужен следующий тур" in await cluster.says(SECOND_ORGANISER, "/desk")
 
     staff = CountedChat(cluster, ORGANISER)
-    await staff.presses(ru("absentee-next-round", number=1, count=1), ru("form-send-proposal"))
+    await staff.presses(ru("absentee-next-round", number=1, count=1), ru("form-send-absentee_vote"))
 
     assert cluster.labels(ANNA)[:3] == ["Томск", "Барнаул", ru("ballot-choice-against_all")]
     assert (await latest_vote(cluster)).ballots[0].previous_id == first.ballots[0].id
     assert "Нужен следующий тур" not in await cluster.says(SECOND_ORGANISER, "/desk")
     await press(cluster, SECOND_ORGANISER, callbacks.NextRound(first.ballots[0].id))
-    assert ru("form-send-proposal") not in cluster.labels(SECOND_ORGANISER)
+    assert ru("absentee-start-choice") not in cluster.labels(SECOND_ORGANISER)
 
 
 async def test_paper_ballot_without_a_quorum_is_repeated_in_secret_by_the_same_body(cluster: World):
@@ -794,7 +788,7 @@ async def test_paper_ballot_without_a_quorum_is_repeated_in_secret_by_the_same_b
     await wait(cluster, days=1)
 
     await open_card(cluster, ORGANISER, ballot)
-    await cluster.presses(ORGANISER, ru("ballot-call-next-round"), ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, ru("ballot-call-next-round"), ru("form-send-absentee_vote"))
 
     vote = await latest_vote(cluster)
     assert (vote.body_id, vote.ballots[0].procedure) == (body_id, Procedure.SECRET)

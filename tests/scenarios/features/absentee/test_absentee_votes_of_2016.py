@@ -105,11 +105,11 @@ async def test_legal_form_is_chosen_in_a_run_off(world: World):
     await set_up(world)
     first, second = RECORDS["ballot-03"]["rounds"]
     await draft_legal_form_ballot(world)
-    await world.presses(ORGANISER, ru("form-send-proposal"))
+    await world.presses(ORGANISER, ru("form-send-absentee_vote"))
     await hold(world, await latest_vote(world), first)
 
     await world.presses(
-        ORGANISER, ru("absentee-next-round", number=1, count=1), ru("form-send-proposal")
+        ORGANISER, ru("absentee-next-round", number=1, count=1), ru("form-send-absentee_vote")
     )
     run_off = await latest_vote(world)
     assert [option.title for option in run_off.ballots[0].options] == ["Ассоциация", "АНО"]

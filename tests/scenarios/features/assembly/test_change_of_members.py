@@ -351,8 +351,9 @@ async def test_one_who_has_left_since_stands_in_an_election_of_that_day(cluster:
     await call_meeting(cluster, when="5 марта 2026 10:00")
     item, *_ = await list_items(cluster, await load_meeting(cluster))
     await press(cluster, ORGANISER, callbacks.NewBallot(item.id))
-    await cluster.says(ORGANISER, "Избрать в совет")
-    await cluster.presses(ORGANISER, ru("label-ballot_kind"), ru("ballot-kind-election"), COUNCIL)
-    await cluster.presses(ORGANISER, ru("ballot-election-effect-replace"), NAMES[0], NAMES[1])
-    await cluster.presses(ORGANISER, ru("form-complete"), "1", ru("form-send-ballot"))
+    await cluster.presses_keys(ORGANISER, "ballot-kind-election", "ballot-elects-organisations")
+    await cluster.presses(ORGANISER, COUNCIL, ru("ballot-election-effect-replace"), "1", *NAMES[:2])
+    await cluster.presses_keys(
+        ORGANISER, "form-complete", "ballot-procedure-open", "form-send-ballot"
+    )
     assert {option.key for option in (await assembly.load_ballot(cluster, 1)).options} == {"1", "2"}

@@ -22,7 +22,7 @@ from tests.support.labels import ru
 from tests.support.records.clients import PageClient
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
-from tests.support.steps.absentee import compose_vote, latest_vote
+from tests.support.steps.absentee import compose_choice, compose_vote, latest_vote
 from tests.support.steps.agenda import list_items, open_hands
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
@@ -125,16 +125,15 @@ async def test_form_offers_neither_a_ranking_nor_most_votes(cluster: World, is_i
     if is_in_hall:
         [item] = await list_items(cluster, await assembly.add_meeting(cluster, "Об уставе"))
         await press(cluster, ORGANISER, callbacks.NewBallot(item.id))
-        await cluster.says(ORGANISER, "Устав")
+        await cluster.presses_keys(ORGANISER, "ballot-kind-choice")
+        await cluster.says(ORGANISER, "Устав\nПринять\nОтклонить", "По уставу решено:")
     else:
-        await compose_vote(cluster)
+        await compose_choice(cluster, "Устав", "Принять\nОтклонить")
 
     await cluster.presses_keys(ORGANISER, "label-ballot_kind")
     assert ru("ballot-kind-ranking") not in await cluster.all_labels(ORGANISER)
     assert ru("ballot-ranking-too-weak") in await cluster.says(ORGANISER, ru("ballot-kind-ranking"))
-    await cluster.presses_keys(ORGANISER, "ballot-kind-choice")
-    await cluster.says(ORGANISER, "Принять\nОтклонить")
-    await cluster.presses_keys(ORGANISER, "label-ballot_majority")
+    await cluster.presses_keys(ORGANISER, "ballot-kind-choice", "label-ballot_majority")
     assert ru("ballot-majority-most_votes") not in await cluster.all_labels(ORGANISER)
 
 
@@ -142,9 +141,7 @@ async def test_form_offers_neither_a_ranking_nor_most_votes(cluster: World, is_i
 async def test_most_votes_is_asked_again_when_the_body_needs_more(cluster, is_picked_later):
     council_id = await assembly.add_body(cluster, "Совет", [1, 2, 3])
     await set_rule(cluster, body_id=council_id)
-    await compose_vote(cluster)
-    await cluster.presses_keys(ORGANISER, "label-ballot_kind", "ballot-kind-choice")
-    await cluster.says(ORGANISER, "Принять\nОтклонить")
+    await compose_choice(cluster, "Устав", "Принять\nОтклонить")
     await cluster.presses_keys(ORGANISER, "label-ballot_majority", "ballot-majority-most_votes")
 
     if is_picked_later:
@@ -167,15 +164,15 @@ async def test_form_offers_only_majorities_that_are_stricter(cluster: World):
     assert cluster.labels(ORGANISER) == [ru(key) for key in keys]
 
 
-async def test_page_offers_a_ranking_only_for_a_body_that_allows_it(cluster: World):
+async def test_page_offers_most_votes_only_for_a_body_that_allows_it(cluster: World):
     await set_rule(cluster)
+    council_id = await assembly.add_body(cluster, "Совет", [1, 2, 3])
     staff = await PageClient.connect(cluster, ORGANISER)
     await staff.send(callbacks.NewAbsenteeVote())
-    assert 'value="ranking"' not in staff.page.html
+    await staff.page.presses(ru("ballot-kind-choice"))
 
-    council_id = await assembly.add_body(cluster, "Совет", [1, 2, 3])
-    await staff.send(callbacks.NewAbsenteeVote())
     assert f"""data-when-any='{{"absentee_body": ["{council_id}"]}}'""" in staff.page.html
-    fields = {"ballot_question": "Где?", "ballot_kind": "ranking", "ballot_options": "Омск\nТомск"}
-    assert ru("ballot-ranking-too-weak") in await staff.page.fills(**fields)
-    assert ru("absentee-review") in await staff.page.fills(**fields, absentee_body=str(council_id))
+    fields = {"ballot_question": "Где?", "ballot_options": "Омск\nТомск"}
+    fields["ballot_majority"] = "most_votes"
+    assert ru("ballot-most-votes-too-weak") in await staff.page.fills(**fields, absentee_body="1")
+    assert ru("review-card") in await staff.page.fills(**fields, absentee_body=str(council_id))

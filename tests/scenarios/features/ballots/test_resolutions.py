@@ -56,9 +56,11 @@ async def cluster(world: World) -> World:
 
 async def send_legal_forms(world: World, *fields: tuple[str, str]) -> AbsenteeVote:
     await draft_legal_form_ballot(world)
+    if OPTIONS in dict(fields):  # to be reworded, the forms become the options of a choice
+        await answer(world, ru("label-ballot_kind"), ru("ballot-kind-choice"))
     for field, text in fields:
         await answer(world, field, text)
-    await world.presses_keys(ORGANISER, "form-send-proposal")
+    await world.presses_keys(ORGANISER, "form-send-absentee_vote")
     return await latest_vote(world)
 
 
@@ -66,8 +68,9 @@ async def add_in_hall(world: World) -> Ballot:
     meeting = await assembly.add_meeting(world, "О правовой форме")
     await assembly.check_in(world, meeting)
     await open_item(world, meeting)
-    await world.presses_keys(ORGANISER, "guide-add-ballot")
+    await world.presses_keys(ORGANISER, "item-add-vote", "ballot-kind-legal_form")
     await tick_legal_forms(world)
+    await world.presses_keys(ORGANISER, "form-send-ballot")
     return await assembly.load_ballot(world, 1)
 
 
@@ -180,7 +183,9 @@ async def test_page_has_each_hint_inside_its_button_and_the_resolution_above(clu
     await member.send(callbacks.ShowBallot(ballot.id))
 
     assert f'Фонд <small class="hint">{ru("guide-hint-fund")}</small>' in member.page.html
-    assert member.text.index(ru("guide-resolution-gist")) > member.text.index(ru("guide-hint-ano"))
+    assert member.text.index(ru("guide-resolution-gist-or-existing")) > member.text.index(
+        ru("guide-hint-ano")
+    )
     assert ru("guide-resolution-fund") in await member.page.presses(ru("ballot-resolutions"))
 
 
@@ -193,14 +198,12 @@ async def test_secret_ballot_lists_the_hints_in_its_notice_and_on_its_voting_scr
     assert ru("guide-compare-short") in cluster.labels(ANNA)
 
 
-async def test_it_is_offered_once_under_an_item_and_sent_to_the_hall(cluster: World):
-    ballot = await add_in_hall(cluster)
+async def test_it_is_added_under_an_item_and_sent_to_the_hall(cluster: World):
+    await add_in_hall(cluster)
     await cluster.presses_keys(ORGANISER, "hall-vote")
 
     assert ru("guide-hint-ano") in cluster.screen(ANNA)
     assert ru("guide-compare-short") in cluster.labels(ANNA)
-    await press(cluster, ORGANISER, callbacks.ShowAgendaItem(ballot.agenda_item_id))
-    assert ru("guide-add-ballot") not in await cluster.all_labels(ORGANISER)
 
 
 @pytest.mark.parametrize("stage", ["draft", "prepared", "open"])
@@ -248,7 +251,7 @@ async def test_second_round_says_so_and_keeps_the_words(cluster: World):
     why = f"Второй тур. {ru('ballot-round-after-run_off')}"
 
     assert why in await press(cluster, ORGANISER, callbacks.NextRound(vote.ballots[0].id))
-    await cluster.presses_keys(ORGANISER, "form-send-proposal")
+    await cluster.presses_keys(ORGANISER, "form-send-absentee_vote")
     vote = await latest_vote(cluster)
     [second] = vote.ballots
     assert list_resolutions(second) == [ru("guide-resolution-ano"), OWN_WORDS]

@@ -153,7 +153,7 @@ async def test_review_of_a_secret_ballot_names_those_who_have_only_a_phone(clust
 
 async def test_legal_forms_have_hints_and_can_be_compared_without_signing_in(cluster, browser):
     await draft_legal_form_ballot(cluster)
-    await cluster.presses_keys(ORGANISER, "form-send-proposal")
+    await cluster.presses_keys(ORGANISER, "form-send-absentee_vote")
 
     text = email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
     assert re.search(rf"5\. Фонд\s+{ru('guide-hint-fund')}", text)

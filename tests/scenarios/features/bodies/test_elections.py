@@ -23,7 +23,7 @@ from bot.framework.request import Request
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps import assembly
-from tests.support.steps.absentee import compose_vote, latest_vote, reach_deadline
+from tests.support.steps.absentee import latest_vote, let_assembly_vote, reach_deadline
 from tests.support.steps.agenda import list_items
 from tests.support.steps.bodies import create_body, open_body
 from tests.support.steps.callbacks import press
@@ -42,7 +42,10 @@ COUNCIL = "Совет кластера"
 COUNCIL_ID = 2
 WHOLE = BallotSubjectKind.BODY
 BY_ELECTION = BallotSubjectKind.BY_ELECTION
-ELECTION_KIND = (ru("label-ballot_kind"), ru("ballot-kind-election"))
+ELECTION_KIND = (ru("ballot-kind-election"), ru("ballot-elects-organisations"))
+OPENLY = (ru("form-complete"), ru("ballot-procedure-open"))
+"""The presses that lead from the candidates to the review."""
+ASSEMBLY = ru("body-assembly")
 
 
 @pytest.fixture
@@ -97,7 +100,6 @@ async def edit_list(world: World, *member_ids: int) -> None:
 async def start_hall_ballot(world: World) -> None:
     [item] = await list_items(world, await assembly.add_meeting(world, called_at=None))
     await press(world, ORGANISER, callbacks.NewBallot(item.id))
-    await world.says(ORGANISER, "Избрать в совет кластера")
 
 
 # The form
@@ -110,12 +112,14 @@ async def test_remote_by_election_adds_its_winner_and_the_card_says_how_each_cam
     await edit_list(cluster, 1, 2)
     await cluster.settle()
     await open_body(cluster, COUNCIL)
-    await cluster.presses(ORGANISER, ru("body-elect"), ru("ballot-election-effect-add"))
+    await cluster.presses(
+        ORGANISER, ru("body-elect"), ru("ballot-election-effect-add"), ASSEMBLY, "1"
+    )
     assert not {NAMES[0], NAMES[1]} & set(cluster.labels(ORGANISER))
     await cluster.says(ORGANISER, NAMES[0])
     assert ru("pick-count", count=0) in cluster.screen(ORGANISER)
     await cluster.says(ORGANISER, NAMES[2], NAMES[3])
-    await cluster.presses(ORGANISER, ru("form-complete"), "1", ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, *OPENLY, ru("form-send-absentee_vote"))
 
     notice = cluster.screen(PEOPLE[0])
     assert ru("ballot-is-by-election") in notice
@@ -139,9 +143,11 @@ async def test_remote_by_election_adds_its_winner_and_the_card_says_how_each_cam
 
 async def test_sitting_members_stand_when_the_whole_body_is_elected(cluster: World):
     await create_body(cluster, COUNCIL, NAMES[0])
-    await cluster.presses(ORGANISER, ru("body-elect"), ru("ballot-election-effect-replace"))
+    await cluster.presses(
+        ORGANISER, ru("body-elect"), ru("ballot-election-effect-replace"), ASSEMBLY, "1"
+    )
     await cluster.says(ORGANISER, NAMES[0], NAMES[1])
-    await cluster.presses(ORGANISER, ru("form-complete"), "1", ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, *OPENLY, ru("form-send-absentee_vote"))
     assert ru("ballot-is-election") in cluster.screen(PEOPLE[3])
 
 
@@ -155,9 +161,11 @@ async def test_body_whose_election_awaits_the_signature_can_have_a_by_election(c
 async def test_by_election_in_a_hall_is_edited_and_committed(cluster: World):
     await create_body(cluster, COUNCIL, NAMES[0])
     await start_hall_ballot(cluster)
-    await cluster.presses(ORGANISER, *ELECTION_KIND, COUNCIL, ru("ballot-election-effect-replace"))
+    await cluster.presses(
+        ORGANISER, *ELECTION_KIND, COUNCIL, ru("ballot-election-effect-replace"), "1"
+    )
     await cluster.says(ORGANISER, NAMES[1], NAMES[2])
-    await cluster.presses(ORGANISER, ru("form-complete"), "1", ru("form-send-ballot"))
+    await cluster.presses(ORGANISER, *OPENLY, ru("form-send-ballot"))
     await press(cluster, ORGANISER, EditRecord(1, "ballot"))
     await cluster.presses(
         ORGANISER,
@@ -182,9 +190,9 @@ async def prepare_hall_election(world: World, effect: str) -> None:
     """Organisations 2, 3 and 4 stand for one seat of a council that has organisation 1."""
     await create_body(world, COUNCIL, NAMES[0])
     await start_hall_ballot(world)
-    await world.presses(ORGANISER, *ELECTION_KIND, COUNCIL, effect)
+    await world.presses(ORGANISER, *ELECTION_KIND, COUNCIL, effect, "1")
     await world.says(ORGANISER, *NAMES[1:4])
-    await world.presses(ORGANISER, ru("form-complete"), "1", ru("form-send-ballot"))
+    await world.presses(ORGANISER, *OPENLY, ru("form-send-ballot"))
 
 
 async def reword_prepared_ballot(world: World) -> Ballot:
@@ -220,18 +228,21 @@ async def test_by_election_can_be_reworded_after_a_candidate_has_joined_the_body
     assert len(ballot.options) == 3
 
 
-async def test_page_proposes_a_by_election_and_takes_no_sitting_member(cluster: World):
+async def test_page_ticks_no_deciding_answer_and_takes_no_sitting_member(cluster: World):
     await create_body(cluster, COUNCIL, NAMES[0])
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens(f"/bodies/{COUNCIL_ID}")
     await page.presses(ru("body-elect"))
-    assert page.input_form.fields["ballot_election_effect"] == "add"
+    deciding = {"ballot_election_effect": "add", "absentee_body": "1", "ballot_procedure": "open"}
+    assert not any(page.input_form.fields[key] for key in deciding)
     assert page.html.count("data-unless") == 1
-    await page.fills(ballot_candidates="1 2 3", ballot_elected_seats="1")
-    assert f"в довыборах не участвуют: {NAMES[0]}" in await page.presses(ru("form-send-proposal"))
+    await page.fills(ballot_candidates="1 2 3", ballot_elected_seats="1", **deciding)
+    assert f"в довыборах не участвуют: {NAMES[0]}" in await page.presses(
+        ru("absentee-start-choice")
+    )
     assert page.html.count('class="check ruled-out"') == 1
     await page.fills(ballot_candidates="2 3")
-    await page.presses(ru("form-send-proposal"))
+    await page.presses(ru("absentee-start-choice"))
 
     [ballot] = (await latest_vote(cluster)).ballots
     assert ballot.is_by_election
@@ -249,14 +260,14 @@ async def test_first_election_creates_its_body_only_when_it_is_submitted(
     if has_other_body:
         await create_body(cluster, "Комиссия", NAMES[0])
     if is_remote:
-        await compose_vote(cluster, "Избрать в совет кластера")
+        await cluster.says(ORGANISER, "/ballot")
     else:
         await start_hall_ballot(cluster)
     await cluster.presses(ORGANISER, *ELECTION_KIND)
-    if has_other_body:
-        await cluster.presses(ORGANISER, ru("body-new"))
-    await cluster.says(ORGANISER, COUNCIL, NAMES[0], NAMES[1])
-    assert COUNCIL in await cluster.presses(ORGANISER, ru("form-complete"), "1")
+    assert (COUNCIL in cluster.labels(ORGANISER)) != has_other_body
+    await let_assembly_vote(cluster, await cluster.says(ORGANISER, COUNCIL))
+    await cluster.says(ORGANISER, "1", NAMES[0], NAMES[1])
+    assert "Избрать совет кластера" in await cluster.presses(ORGANISER, *OPENLY)
     assert COUNCIL not in await list_body_names(cluster)
 
     await cluster.presses(
@@ -270,28 +281,27 @@ async def test_first_election_creates_its_body_only_when_it_is_submitted(
 async def test_first_election_creates_its_body_on_the_page(cluster: World):
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/ballots")
-    await page.presses(ru("absentee-new"))
+    await page.presses(ru("absentee-new"), *ELECTION_KIND)
     await page.fills(
-        ballot_question="Избрать в совет кластера",
-        ballot_kind="election",
+        ballot_procedure="secret",
         ballot_new_body=COUNCIL,
         ballot_candidates="1 2 3",
         ballot_elected_seats="3",
     )
-    await page.presses(ru("form-send-absentee_vote"))
+    await page.presses(ru("absentee-start-choice"))
     assert await list_body_names(cluster) == [COUNCIL]
     assert (await assembly.load_ballot(cluster, 1)).subject_id == COUNCIL_ID
 
 
 async def test_draft_that_is_older_than_the_body_offers_it(cluster: World):
-    await compose_vote(cluster, "Избрать в совет кластера")
-    await cluster.presses(ORGANISER, *ELECTION_KIND)
-    await cluster.says(ORGANISER, COUNCIL, NAMES[0], NAMES[1])
-    await cluster.presses(ORGANISER, ru("form-complete"), "1")
+    await cluster.says(ORGANISER, "/ballot")
+    await cluster.presses(ORGANISER, *ELECTION_KIND, COUNCIL, "1", NAMES[0], NAMES[1], *OPENLY)
     await create_body(cluster, COUNCIL)
 
     await press(cluster, ORGANISER, ResumeForm(0, "absentee_vote"))
-    refusal = await cluster.presses(ORGANISER, ru("body-new"), ru("form-send-absentee_vote"))
+    refusal = await cluster.presses(
+        ORGANISER, ru("ballot-another-body"), ru("form-send-absentee_vote")
+    )
     assert "уже есть" in refusal
     await cluster.presses(ORGANISER, COUNCIL, ru("form-send-absentee_vote"))
     assert await list_body_names(cluster) == [COUNCIL]
@@ -303,10 +313,9 @@ async def test_chair_who_is_no_organiser_cannot_create_a_body(cluster: World):
     chair_id = await person_id(cluster, PEOPLE[0])
     [item] = await list_items(cluster, await assembly.add_meeting(cluster, chair_id=chair_id))
     await press(cluster, PEOPLE[0], callbacks.NewBallot(item.id))
-    await cluster.says(PEOPLE[0], "Избрать в совет кластера")
     await cluster.presses(PEOPLE[0], *ELECTION_KIND, ru("form-back"))
     assert cluster.labels(PEOPLE[0])[0].startswith(f"✓ {COUNCIL}")
-    assert ru("body-new") not in cluster.labels(PEOPLE[0])
+    assert ru("ballot-another-body") not in cluster.labels(PEOPLE[0])
 
 
 # The order of elections

@@ -84,7 +84,7 @@ async def call_meeting(world: World, when: str) -> None:
 
 async def send_vote(world: World) -> None:
     await world.says(ORGANISER, "/ballots")
-    await world.presses(ORGANISER, en("absentee-new"))
+    await world.presses(ORGANISER, en("absentee-new"), en("ballot-kind-motion"))
     await world.says(ORGANISER, "Approve the name")
     await world.presses(ORGANISER, en("form-send-absentee_vote"))
 

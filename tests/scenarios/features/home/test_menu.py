@@ -46,7 +46,7 @@ async def test_without_tasks_the_menu_names_the_next_meeting(cluster: World) -> 
     ("shortcut", "question"),
     [
         ("shortcut-announce", "question-announcement_text"),
-        ("shortcut-ask", "question-poll_kind"),
+        ("absentee-new", "question-absentee_kind"),
         ("shortcut-meeting", "question-meeting_title"),
     ],
 )

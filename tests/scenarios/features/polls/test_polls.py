@@ -442,10 +442,8 @@ async def test_poll_is_created_on_the_page_and_answered_from_an_email(tmp_path: 
         await link_email(world, FIRST)
         staff = await telegram_user_browser(world, ORGANISER)
         await staff.opens("/ballots")
-        await staff.presses(ru("poll-new"))
+        await staff.presses(ru("absentee-new"), ru("ballot-kind-opinion_poll"))
         await staff.fills(poll_question="Где встретимся?", poll_options="В зале\nВ парке")
-        assert staff.errors.keys() == {"poll_kind"}
-        await staff.fills(poll_kind="opinion", poll_options="В зале\nВ парке")
         assert staff.errors.keys() == {"poll_names"}
         await staff.fills(poll_names="shown")
         await staff.presses(ru("form-send-poll"))

@@ -137,7 +137,7 @@ async def test_step_is_not_late_while_its_ballot_runs_longer_or_awaits_a_signatu
 ) -> None:
     await cluster.execute("UPDATE bodies SET legal_force = 'statutory'")
     await draft_legal_form_ballot(cluster)
-    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     await wait(cluster)
     await start_template(cluster, "20.02.2026", picks_ballot=True)
     vote = await absentee.latest_vote(cluster)

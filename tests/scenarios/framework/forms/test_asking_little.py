@@ -8,7 +8,9 @@ import pytest
 
 from bot.features.assembly.callbacks import NewAbsenteeVote
 from tests.support.labels import has_text, ru
-from tests.support.records.clients import ChatClient, PageClient
+from tests.support.records.clients import PageClient
+from tests.support.steps.absentee import compose_vote
+from tests.support.steps.records import attach
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -22,9 +24,7 @@ async def cluster(world: World) -> World:
 
 @pytest.fixture
 async def at_review(cluster: World) -> World:
-    await cluster.says(ORGANISER, "/menu")
-    await ChatClient(cluster, ORGANISER).send(NewAbsenteeVote())
-    await cluster.says(ORGANISER, "Утвердить смету")
+    await compose_vote(cluster)
     return cluster
 
 
@@ -34,32 +34,32 @@ def list_fields_in_view(html: str) -> list[str]:
 
 async def test_page_folds_defaults_until_one_is_changed_or_refused(cluster: World):
     staff = await PageClient.connect(cluster, ORGANISER)
-    assert "Способ: Открыто" in await staff.send(NewAbsenteeVote())
-    assert list_fields_in_view(staff.page.html) == ["ballot_question", "absentee_files"]
+    await staff.send(NewAbsenteeVote())
+    assert "Рассылка: Сейчас" in await staff.page.presses(ru("ballot-kind-motion"))
+    usual = ["ballot_question", "ballot_procedure", "absentee_files"]
+    assert list_fields_in_view(staff.page.html) == usual
 
-    await staff.page.fills(ballot_kind="choice", absentee_open_until="2001-01-01T10:00")
+    await staff.page.fills(ballot_leaves_out="yes", absentee_open_until="2001-01-01T10:00")
 
     in_view = set(list_fields_in_view(staff.page.html))
-    assert in_view >= {"ballot_kind", "ballot_options", "absentee_open_until"}
+    assert in_view >= {"ballot_leaves_out", "ballot_left_out", "absentee_open_until"}
     assert "ballot_majority" not in in_view
 
 
 async def test_review_names_a_setting_only_once_it_is_changed(at_review: World):
-    assert "Способ" not in at_review.screen(ORGANISER)
-    assert "Способ: Открыто" in await at_review.presses_keys(ORGANISER, "form-correct")
+    assert ru("label-absentee_files") not in at_review.screen(ORGANISER)
 
-    await at_review.presses_keys(ORGANISER, "label-ballot_procedure", "ballot-procedure-secret")
+    await attach(at_review, "Смета.pdf")
 
-    assert "Способ: Тайно" in at_review.unfolded(ORGANISER)
-    assert ru("form-send-absentee_vote") in at_review.labels(ORGANISER)
+    assert "Файлы: Смета.pdf" in at_review.unfolded(ORGANISER)
 
 
 async def test_review_does_not_offer_to_send_a_ballot_that_is_too_short(at_review: World):
     await at_review.presses_keys(ORGANISER, "label-absentee_open_until")
     await at_review.says(ORGANISER, "завтра 12:00")
-    assert has_text(at_review.unfolded(ORGANISER), "absentee-too-short", days=2, earliest=...)
-    assert ru("form-send-absentee_vote") not in at_review.labels(ORGANISER)
+    assert has_text(at_review.unfolded(ORGANISER), "absentee-too-short", days=2, advised=...)
+    assert ru("absentee-start-motion") not in at_review.labels(ORGANISER)
 
     await at_review.presses(ORGANISER, "Срок: исправить", ru("absentee-deadline-usual"))
 
-    assert ru("form-send-absentee_vote") in at_review.labels(ORGANISER)
+    assert ru("absentee-start-motion") in at_review.labels(ORGANISER)

@@ -142,7 +142,8 @@ async def test_form_sent_twice_acts_once_and_a_closed_one_returns_the_text(
 async def test_answer_to_a_question_that_does_not_apply_is_dropped(world: World) -> None:
     await meetings.set_up_members(world)
     page = await open_form(world, "/ballots", ru("absentee-new"))
-    review = await page.fills(ballot_question="Принять устав", ballot_options="Лишний\r\nЕщё один")
+    await page.presses(ru("ballot-kind-motion"))
+    review = await page.fills(ballot_question="Принять устав", ballot_left_out_reason="Лишний")
     assert "Принять устав" in review
     assert "Лишний" not in review
 
@@ -150,16 +151,17 @@ async def test_answer_to_a_question_that_does_not_apply_is_dropped(world: World)
 async def test_answer_refused_at_the_review_keeps_the_other_answers(world: World) -> None:
     await meetings.set_up_members(world)
     page = await open_form(world, "/ballots", ru("absentee-new"))
+    await page.presses(ru("ballot-kind-motion"))
     await page.fills(
         ballot_question="Принять устав",
         ballot_procedure="secret",
         absentee_open_until="2026-03-02T18:00",
     )
     assert "Слишком короткий срок" in page.html
-    assert ru("form-send-absentee_vote") not in [form.label for form in page.forms]
+    assert ru("absentee-start-motion") not in [form.label for form in page.forms]
     await page.presses(ru("form-correct"))
     await page.fills(absentee_open_until="2026-03-20T18:00")
-    assert "20 марта" in await page.presses(ru("form-send-absentee_vote"))
+    assert "20 марта" in await page.presses(ru("absentee-start-motion"))
     saved = await world.rows("SELECT question, procedure FROM ballots")
     assert saved == [("Принять устав", "secret")]
 

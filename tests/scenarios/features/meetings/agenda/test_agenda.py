@@ -119,7 +119,7 @@ async def test_a_chair_who_is_not_staff_runs_only_their_meeting(world, meeting):
     await move(world, "Утвердить план", account=MEMBER)
     assert "принято" in await world.presses(MEMBER, ru("hall-unanimously"))
     await open_item(world, meeting, account=MEMBER)
-    assert ru("item-motion") not in await world.all_labels(MEMBER)
+    assert ru("item-add-vote") not in await world.all_labels(MEMBER)
 
 
 async def test_a_screen_left_since_the_meeting_takes_no_notes_until_it_is_opened(world, meeting):
@@ -134,7 +134,7 @@ async def test_a_screen_left_since_the_meeting_takes_no_notes_until_it_is_opened
 
 
 async def test_an_abandoned_motion_does_not_take_the_next_note(world, meeting):
-    await world.presses(ORGANISER, ru("item-motion"))
+    await world.presses(ORGANISER, ru("item-add-vote"), ru("ballot-kind-motion"))
     await send_callback(world, ORGANISER, GoToItem(2, 1))
     await world.says(ORGANISER, "Петров просит перерыв")
     assert await world.rows("SELECT id FROM ballots") == []
@@ -159,8 +159,9 @@ async def test_on_the_web_any_button_saves_the_note_under_the_item_of_its_page(w
 async def test_before_the_meeting_a_motion_is_only_drafted(world, meeting):
     later = await assembly.add_meeting(world, starts_at=world.clock.now() + timedelta(days=3))
     await open_item(world, later)
-    await world.presses(ORGANISER, ru("item-draft"))
-    assert "Проект сохранён" in await world.says(ORGANISER, "Утвердить смету")
+    await world.presses(ORGANISER, ru("item-add-vote"), ru("ballot-kind-motion"))
+    await world.says(ORGANISER, "Утвердить смету")
+    assert "Проект сохранён" in await world.presses_keys(ORGANISER, "form-send-ballot")
     assert not {ru("hall-vote"), ru("hall-unanimously")} & set(world.labels(ORGANISER))
     await send_callback(world, ORGANISER, PutToVote(1))
     assert "ещё не началось" in world.alert(ORGANISER)

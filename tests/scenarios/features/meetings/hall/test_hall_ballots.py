@@ -68,7 +68,9 @@ def all_for() -> dict[int, str]:
 @pytest.mark.essential
 async def test_unanimously_counts_those_present_sends_nothing_and_stays_on_the_item(world, meeting):
     before = count_messages(world)
-    await world.presses(ORGANISER, ru("item-motion"), ru("hall-use-title"))
+    await world.presses(
+        ORGANISER, ru("item-add-vote"), ru("ballot-kind-motion"), ru("hall-use-title")
+    )
     shown = await world.presses(ORGANISER, ru("hall-unanimously"))
     assert "Вопрос 1 из 2" in shown
     ballot = await assembly.load_ballot(world, 1)
@@ -79,7 +81,9 @@ async def test_unanimously_counts_those_present_sends_nothing_and_stays_on_the_i
 
 
 async def test_a_subject_that_is_no_resolution_is_not_offered_as_the_motion(world, meeting):
-    assert "О взносах" in await world.presses(ORGANISER, ru("item-next"), ru("item-motion"))
+    assert "О взносах" in await world.presses(
+        ORGANISER, ru("item-next"), ru("item-add-vote"), ru("ballot-kind-motion")
+    )
     assert ru("hall-use-title") not in world.labels(ORGANISER)
 
 
@@ -565,7 +569,7 @@ async def test_no_double_tap_adopts_or_sends_a_prepared_ballot(world, meeting, w
     label = ru("item-put")
     names = assembly.options("Орлова", "Ким")
     if way == "subject":
-        await world.presses_keys(ORGANISER, "item-motion")
+        await world.presses_keys(ORGANISER, "item-add-vote", "ballot-kind-motion")
         label = ru("hall-use-title")
     elif way == "choice":
         await assembly.add_ballot(
@@ -700,7 +704,7 @@ async def test_paper_totals_are_corrected_until_they_are_final(world, meeting):
 
 
 @pytest.mark.parametrize("is_one_against", [False, True])
-async def test_six_items_and_two_decisions_reach_issued_minutes_in_18_actions(
+async def test_six_items_and_two_decisions_reach_issued_minutes_in_21_actions(
     world: World, is_one_against: bool
 ) -> None:
     await add_voters(world, *NUMBERS)
@@ -716,10 +720,13 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_18_actions(
         ru("attendance-all-everybody", count=7),
         ru("item-run"),
         ru("item-next"),
-        ru("item-motion"),
+        ru("item-add-vote"),
+        ru("ballot-kind-motion"),
     )
     await chat.says("Утвердить план работы")
-    await chat.presses(ru("hall-unanimously"), ru("item-next"), ru("item-motion"))
+    await chat.presses(
+        ru("hall-unanimously"), ru("item-next"), ru("item-add-vote"), ru("ballot-kind-motion")
+    )
     await chat.says("Ввести взносы")
     await chat.presses(
         *(
@@ -735,7 +742,7 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_18_actions(
     await chat.presses(*[ru("item-next")] * 3, ru("item-issue"))
     await chat.presses(world.labels(ORGANISER)[0], ru("form-send-minutes_issue"))  # who chaired
 
-    assert chat.actions <= 19
+    assert chat.actions <= 21
     assert await world.app.database.read(lambda store: store.minutes.find_latest(meeting.id))
     assert await world.rows("SELECT verdict FROM ballots") == [("adopted",)] * 2
     assert await world.rows("SELECT is_reached FROM agenda_items") == [(1,)] * 6

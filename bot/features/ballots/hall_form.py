@@ -1,0 +1,72 @@
+"""The form that adds a ballot to an agenda item. It also edits a ballot on its own card."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+
+from bot.features.assembly.models import AgendaItem, BallotKind, Meeting
+from bot.features.ballots import forms, review
+from bot.features.decisions.wording import starts_with_verb
+from bot.framework import dates
+from bot.framework.forms import questions
+from bot.framework.forms.engine import Answers, Draft, Form, Suggestions
+from bot.framework.request import Request
+from bot.framework.screen import Text, Value, lines
+
+ITEM_TITLE = "title"
+_MEETING_DAY = "meeting_day"
+
+
+def initial_answers(request: Request, meeting: Meeting, item: AgendaItem) -> Answers:
+    return {
+        **forms.initial_answers(request),
+        **forms.offer_former_members(request, meeting),
+        ITEM_TITLE: item.title,
+        _MEETING_DAY: dates.local_day(request, meeting.starts_at).isoformat(),
+    }
+
+
+def suggest_title(answers: Answers) -> Suggestions:
+    """Offer the item's subject as a motion, but only if it can stand after "Resolved:"."""
+    title = answers.get(ITEM_TITLE)
+    if not title or answers.get(forms.KIND, BallotKind.MOTION) != BallotKind.MOTION:
+        return Suggestions()
+    hint = Text.of("hall-title", title=title)
+    if not starts_with_verb(title):
+        return Suggestions(hint=hint)
+    use_title = (Text("hall-use-title"), title)
+    return Suggestions((use_title,), hint)
+
+
+def _ask_for_kind(answers: Answers) -> Text | None:
+    if _MEETING_DAY not in answers:
+        return None
+    return Text.of("ballot-ask-kind-in-hall", day=date.fromisoformat(answers[_MEETING_DAY]))
+
+
+def _echo(request: Request, draft: Draft) -> Value:
+    echo = review.echo(request, draft)
+    if draft.step != forms.KIND:
+        return echo
+    item = request.store.agenda.get(draft.subject)
+    return lines(Text.of("ballot-echo-item", number=item.number, title=item.title), echo)
+
+
+BALLOT_FORM = Form(
+    "ballot",
+    (
+        replace(forms.build_kind_question(), chat_prompt=_ask_for_kind),
+        *forms.ELECTION_QUESTIONS,
+        replace(forms.build_text_question(), suggest=suggest_title),
+        forms.CORRECTION_QUESTION,
+        *forms.CONTENT_QUESTIONS,
+        replace(
+            forms.HALL_PROCEDURE_QUESTION, choice_labels={"secret": Text("ballot-secret-by-phone")}
+        ),
+        questions.switch(forms.IS_PROCEDURAL, default=False),
+        *forms.RULE_QUESTIONS,
+    ),
+    echo=_echo,
+    find_unusable_choices=forms.find_unusable_choices,
+)

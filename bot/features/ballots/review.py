@@ -1,0 +1,241 @@
+"""What the form of a new ballot shows: its echo above each question, and its review."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
+
+from bot.features.assembly.counting.majorities import apply_body_terms, quorum_needed
+from bot.features.assembly.models import (
+    AgendaItem,
+    Ballot,
+    BallotKind,
+    BallotSubjectKind,
+    LegalForce,
+    Meeting,
+    Procedure,
+)
+from bot.features.assembly.operations import ballots
+from bot.features.assembly.operations.absentee import shorten
+from bot.features.assembly.operations.roll import build_roll
+from bot.features.assembly.views import body_name, sentences
+from bot.features.ballots import election_form, forms
+from bot.features.ballots.election_form import CANDIDATES
+from bot.features.ballots.legal_form import OFFERED
+from bot.features.ballots.milestones import list_milestone_titles
+from bot.features.ballots.sending_to_phones import voting_notice
+from bot.features.ballots.status_and_terms import describe_majority
+from bot.features.decisions.wording import voted_resolution
+from bot.features.people.reachability import list_unable_to_vote
+from bot.framework import dates
+from bot.framework.forms.callbacks import ChangeAnswer
+from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.rehearsal import Rehearsal
+from bot.framework.forms.reviews import FIRST_EDIT_ROW, Review
+from bot.framework.request import Context, Request
+from bot.framework.screen import Button, Screen, Text, Value, joined, lines
+
+QUOTED_KEYS = (
+    forms.KIND,
+    forms.ELECTS,
+    *election_form.KEYS,
+    forms.QUESTION,
+    forms.OPTIONS,
+    OFFERED,
+    forms.ELECTED_SEATS,
+    forms.RESOLUTION,
+    forms.PROCEDURE,
+    forms.MAJORITY,
+    forms.IS_PROCEDURAL,
+    forms.MILESTONE,
+    forms.LEAVES_OUT,
+    forms.LEFT_OUT,
+    forms.LEFT_OUT_REASON,
+)
+"""The questions whose answers the voter's card and the summary state."""
+
+_LEGAL_FORCES = {
+    LegalForce.ADVISORY: Text("ballot-review-force-advisory"),
+    LegalForce.FOUNDING_PREPARATORY: Text("ballot-review-force-founding_preparatory"),
+    LegalForce.STATUTORY: Text("ballot-review-force-statutory"),
+}
+
+
+def echo(context: Context, draft: Draft, voting_body: Value = None) -> Value:
+    """Return what has been understood so far, such as "Election · Council · 5 seats"."""
+    answers = draft.answers
+    words = shorten(answers.get(forms.QUESTION, ""))
+    if draft.step == forms.KIND:
+        return words
+    if draft.step == forms.RESOLUTION and words:
+        return words
+    kind = forms.KIND_NAMES.get(answers.get(forms.KIND, ""))
+    if not forms.elects_organisations(answers):
+        return joined(kind, voting_body)
+
+    facts: list[Value] = [kind, election_form.read_body_name(context, answers)]
+    if draft.step == election_form.EFFECT:
+        members = context.store.bodies.list_members(int(answers[election_form.ELECTED_BODY]))
+        return lines(joined(*facts), _name_members([member.name for member in members]))
+    if seats := answers.get(forms.ELECTED_SEATS):
+        facts.append(Text.of("ballot-seat-count", seats=int(seats)))
+    if draft.step == forms.PROCEDURE:
+        count = len(answers.get(CANDIDATES, "").split())
+        facts.append(Text.of("ballot-candidate-count", count=count))
+    return joined(*facts)
+
+
+def _name_members(names: Sequence[str]) -> Text | None:
+    return Text.of("ballot-sitting-members", names="; ".join(names)) if names else None
+
+
+def list_voter_ids(context: Context, meeting: Meeting, ballot: Ballot) -> list[int]:
+    roll = build_roll(context, meeting, ballot)
+    return [entry.organisation_id for entry in roll if not entry.is_left_out]
+
+
+def name_kind(ballot: Ballot, answers: Answers) -> str:
+    """Return the selector by which a review's question and its button name the ballot."""
+    if ballot.is_for_or_against:
+        return BallotKind.MOTION
+    if ballot.is_election or answers.get(forms.KIND) == forms.ELECTION:
+        return "secret_election" if ballot.is_secret else "open_election"
+    if ballot.is_on_legal_form:
+        return forms.LEGAL_FORM
+    return BallotKind.CHOICE
+
+
+def build_review(
+    request: Request, meeting: Meeting, ballot: Ballot, answers: Answers, question: Text
+) -> Review:
+    """Return what every ballot's review has: the rules, the warnings and the first named buttons.
+
+    The caller adds the cards, and puts who votes and when before the summary. `answers` are those
+    that will be submitted.
+    """
+    example = None
+    if ballot.options and ballot.seats and not (ballot.is_election or ballot.is_on_legal_form):
+        resolution = voted_resolution(ballot, ballot.options[: ballot.seats])
+        example = Text.of("ballot-review-example", resolution=resolution)
+    review = Review(
+        question,
+        summary=_describe_rules(request, meeting, ballot),
+        under_answers=example,
+        edits=[_name_edits(answers)],
+        quoted_keys=QUOTED_KEYS,
+        warnings=_list_warnings(request, meeting, ballot),
+    )
+    if answers.get(forms.KIND) != BallotKind.MOTION:
+        return review
+    if "?" in ballot.question or "\n" in ballot.question:  # it may have been meant as a choice
+        review = replace(review, warnings=[*review.warnings, Text("ballot-warn-no-options")])
+    return replace(review, buttons=_offer_options)
+
+
+def _name_edits(answers: Answers) -> dict[str, Text]:
+    kind = answers.get(forms.KIND)
+    if kind == BallotKind.MOTION:
+        return {forms.QUESTION: Text("ballot-edit-text")}
+    if kind == forms.LEGAL_FORM:
+        return {OFFERED: Text("label-offered_legal_forms")}
+    if kind == forms.ELECTION:
+        candidates_key = CANDIDATES if forms.elects_organisations(answers) else forms.OPTIONS
+        return {
+            candidates_key: Text("label-ballot_candidates"),
+            forms.ELECTED_SEATS: Text("label-ballot_elected_seats"),
+        }
+    return {
+        forms.QUESTION: Text("label-ballot_question"),
+        forms.OPTIONS: Text("label-ballot_options"),
+        forms.RESOLUTION: Text("label-ballot_resolution"),
+    }
+
+
+def _offer_options(draft: Draft) -> list[Button]:
+    make_choice = ChangeAnswer(draft.version, f"{forms.KIND} {BallotKind.CHOICE}")
+    return [Button(Text("ballot-give-options"), make_choice, row=FIRST_EDIT_ROW)]
+
+
+def _describe_rules(context: Context, meeting: Meeting, ballot: Ballot) -> Text | None:
+    """State the legal force that papers will print, the quorum, the majority and the milestone."""
+    terms = apply_body_terms(ballot, context.store.bodies.get(meeting.body_id).terms)
+    eligible = len(list_voter_ids(context, meeting, ballot))
+    needed = quorum_needed(meeting.quorum or terms.quorum, eligible)
+    rules = [] if ballot.is_procedural else [_LEGAL_FORCES[terms.legal_force]]
+    if not ballot.is_on_legal_form:  # whose card states them
+        rules.append(Text.of("ballot-quorum", needed=needed, eligible=eligible))
+        if ballot.seats:
+            majority = describe_majority(replace(ballot, terms=terms))
+            rules.append(Text.of("ballot-needs-majority", majority=majority))
+    if ballot.milestone_id:
+        title = list_milestone_titles(context).get(ballot.milestone_id, "")
+        rules.append(Text.of("ballot-review-milestone", title=title))
+    return sentences(*rules)
+
+
+def _list_warnings(request: Request, meeting: Meeting, ballot: Ballot) -> list[Text]:
+    warnings = []
+    subject = ballots.find_subject(request, ballot)
+    if subject:
+        warnings += subject.list_preview_notes(request, ballot)
+    if len(ballot.options) == 1:
+        warnings.append(Text("ballot-warn-single-option"))
+    if 0 < len(ballot.options) < ballot.seats:
+        warnings.append(Text.of("ballot-warn-few-candidates", seats=ballot.seats))
+    if ballot.is_election and ballot.subject_id == meeting.body_id:
+        warnings.append(Text("ballot-warn-elects-itself"))
+    if names := _list_unseated_names(request, ballot):
+        warnings.append(Text.of("ballot-warn-unseated", names="; ".join(names)))
+    return warnings
+
+
+def _list_unseated_names(context: Context, ballot: Ballot) -> list[str]:
+    """Return the members who do not stand in an election that replaces their whole body."""
+    replaces_members = ballot.subject_kind == BallotSubjectKind.BODY and not ballot.previous_id
+    if not replaces_members or ballot.subject_id is None:
+        return []
+    members = context.store.bodies.list_members(ballot.subject_id)
+    return [each.name for each in members if str(each.organisation_id) not in ballot.option_keys]
+
+
+def review_for_item(request: Request, item: AgendaItem, ballot: Ballot, answers: Answers) -> Review:
+    """Return the review of an unsaved ballot that will wait under an item of a meeting."""
+    meeting = request.store.meetings.get(item.meeting_id)
+    question = Text.of(
+        "ballot-review-for-item", kind=name_kind(ballot, answers), count=len(ballot.options)
+    )
+    review = build_review(request, meeting, ballot, answers, question)
+    where = Text.of(
+        "ballot-review-in-hall",
+        body=body_name(request.store.bodies.get(meeting.body_id)),
+        day=dates.local_day(request, meeting.starts_at),
+        number=item.number,
+    )
+    warnings = list(review.warnings)
+    if ballot.procedure is Procedure.SECRET:
+        names = list_unable_to_vote(request, list_voter_ids(request, meeting, ballot))
+        if names:
+            warnings.append(Text.of("ballot-warn-no-phone", names="; ".join(names)))
+    rules = {
+        forms.MAJORITY: Text("label-ballot_majority"),
+        forms.PROCEDURE: Text("label-ballot_procedure"),
+    }
+    saved_ids = {each.id for each in request.store.ballots.list_for_meeting(meeting.id)}
+    return replace(
+        review,
+        summary=sentences(where, _describe_rules(request, meeting, ballot)),
+        cards=partial(_open_in_hall, meeting, saved_ids),
+        edits=[*review.edits, rules],
+        warnings=warnings,
+    )
+
+
+def _open_in_hall(meeting: Meeting, old_ids: set[int], rehearsal: Rehearsal) -> list[Screen]:
+    """Return what voters will get when the ballots that the form has added are put to the vote."""
+    request = rehearsal.request
+    cards = []
+    for ballot in request.store.ballots.list_for_meeting(meeting.id):
+        if ballot.id not in old_ids:
+            cards.append(voting_notice(request, ballots.open_ballot(request, ballot)))
+    return cards
