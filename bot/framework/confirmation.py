@@ -15,7 +15,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.email_preview import preview_button
 from bot.framework.feature import Route
 from bot.framework.request import Request
-from bot.framework.screen import Block, Button, Marker, Screen, Text, Unfolded, screen
+from bot.framework.screen import Block, Button, Marker, Screen, Text, screen
 
 
 @dataclass(frozen=True)
@@ -51,7 +51,7 @@ def run_if_agreed(
     confirmation = warn(request, callback)
     if confirmation is None:
         return route.handler(request, callback)
-    question = screen(Unfolded(*confirmation.blocks)).marked(confirmation.marker or route.marker)
+    question = screen(*confirmation.blocks).marked(confirmation.marker or route.marker)
     renderer = request.app.renderer
     digest = crc32(renderer.render_page(question, request.app.default_language).html.encode())
     if digest == agreed_digest:

@@ -10,25 +10,11 @@ from bot.framework.screen import Text
 from bot.lib.address import TELEGRAM
 
 
-def describe(context: Context, at: datetime) -> Text:
-    """Return the line of a review that says when it goes, and whether without a sound."""
-    line = Text("sending-at-once")
-    if at > context.now:
-        line = Text.of("sending-later", when=dates.weekday_and_time(context, at))
-    return note_silence(context, at, line)
-
-
 def note_silence(context: Context, at: datetime, line: Text) -> Text:
     """Add to a review's line that a message sent at this time has no sound, if that is so."""
     if context.app.calendar.is_quiet(at) and TELEGRAM in context.app.channels:
         return Text.of("sending-silently", line=line)
     return line
-
-
-def warn_of_silence(context: Context) -> list[Text]:
-    """Return `describe` for a message that goes now, if it says more than "at once"."""
-    line = describe(context, context.now)
-    return [] if line == Text("sending-at-once") else [line]
 
 
 def find_morning_to_offer(context: Context) -> datetime | None:

@@ -211,10 +211,6 @@ pending-line = { $name }: { $contact }
 pending-unreachable = It will not reach { $count ->
         [one] { $count } organisation
        *[other] { $count } organisations
-    }{ $names }. Send them invitation links from “Participants”, or contact them another way.
-pending-names = : { $names }{ $more ->
-        [0] {""}
-       *[other] {" "}and { $more } more
-    }
+    }. Send them invitation links from “Participants”, or contact them another way.
 pending-more = and { $count } more
 filing-answered-since = The organisation has since answered itself, and its own answer stands.

@@ -32,7 +32,6 @@ from bot.framework.screen import (
     Sidebar,
     Table,
     Text,
-    Unfolded,
     by_channel,
     lines,
     screen,
@@ -150,7 +149,7 @@ def compare_forms(request: Request, ballot: Ballot) -> Screen:
         NotInChat(
             Table(forms, to_page_row, columns), Text.of("as-is", text=guide.disclaimer[language])
         ),
-        ChatOnly(Unfolded(lines(*briefs))),
+        ChatOnly(lines(*briefs)),
         buttons=buttons,
         source=callbacks.CompareLegalForms(ballot.id),
     )

@@ -39,6 +39,7 @@ from bot.framework.screen import (
     ChatOnly,
     Facts,
     Folded,
+    Group,
     Heading,
     Icon,
     Marker,
@@ -49,7 +50,6 @@ from bot.framework.screen import (
     Status,
     Table,
     Text,
-    Unfolded,
     by_channel,
     joined,
     screen,
@@ -184,7 +184,7 @@ def _questions_part(context: Context, vote: AbsenteeVote, first: Ballot) -> Scre
     links = [button.not_in_chat() for button in reference_buttons(context, vote)]
     return screen(
         NotInChat(*_describe_questions(context, vote), Aside(changes)),
-        ChatOnly(Unfolded(Table(vote.ballots, to_row), changes), Folded(covering_text(vote))),
+        ChatOnly(Table(vote.ballots, to_row), changes, Folded(covering_text(vote))),
         buttons=[*links, details_button(first).chat_only()],
     )
 
@@ -355,7 +355,7 @@ def _tell_only_result(context: Context, ballot: Ballot, outcome: Outcome) -> lis
         news = Text.of("result-tally", choice=news, votes=show_titles(winners))
     return [
         Heading(news),
-        Unfolded(
+        Group(
             lines(words, question_heading.summary(ballot)),
             status_and_terms.round_note(context, ballot),
         ),
@@ -372,7 +372,7 @@ def _tell_results(vote: AbsenteeVote, outcomes: Mapping[int, Outcome]) -> list[B
             return withdrawn_row(ballot)
         return Row(show_wording(ballot), short_result(ballot, outcomes[ballot.id]), link=link)
 
-    return [Heading(Text("absentee-results-title")), Unfolded(Table(vote.ballots, to_row))]
+    return [Heading(Text("absentee-results-title")), Table(vote.ballots, to_row)]
 
 
 def withdrawn_row(ballot: Ballot) -> Row:

@@ -61,6 +61,7 @@ from bot.framework.screen import (
     Capitalised,
     Deadline,
     Folded,
+    Group,
     Heading,
     Icon,
     Marker,
@@ -69,7 +70,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    Unfolded,
     by_channel,
     joined,
     lines,
@@ -225,7 +225,7 @@ def _show_progress(request: Request, announcement: Announcement) -> Screen:
 
     blocks: list[Block] = [Folded(details)]
     if _awaits_acknowledgement(request, announcement):
-        blocks = [Unfolded(details), views.acknowledgement_options(request, announcement)]
+        blocks = [Group(details), views.acknowledgement_options(request, announcement)]
     elif announcement.acknowledge_by:
         day = dates.local_day(request, announcement.acknowledge_by)
         blocks.insert(0, Text.of("announcement-confirmations-due", day=day))

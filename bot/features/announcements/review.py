@@ -30,7 +30,6 @@ from bot.framework.screen import (
     Quoted,
     Screen,
     Text,
-    Unfolded,
     by_channel,
     lines,
     screen,
@@ -98,7 +97,7 @@ def _quote_notice(html: str, rehearsal: Rehearsal) -> list[Screen]:
     notice = views.notice(request, replace(announcement, html=html))
     if announcement.files:
         names = in_words(request, forms.FILES_QUESTION, announcement.files)
-        notice = notice.append(Unfolded(answer_line(forms.FILES_QUESTION, names)))
+        notice = notice.append(answer_line(forms.FILES_QUESTION, names))
     return [notice.marked(Marker.ANNOUNCEMENT)]
 
 
@@ -176,7 +175,7 @@ def offer_correction(request: Request, announcement: Announcement, html: str) ->
     return screen(
         Text("announcement-went-unedited"),
         Quoted(None if heading.is_excerpt else heading, text),
-        Unfolded(Text.of("announcement-line-was", line=old_line) if old_line else None),
+        Text.of("announcement-line-was", line=old_line) if old_line else None,
         Closing(Text.of("announcement-correction-effect", count=count)),
         buttons=[
             Button(Text("record-save-and-tell"), SubmitForm(*submission), row=1),

@@ -23,7 +23,6 @@ from bot.framework.screen import (
     Screen,
     Status,
     Text,
-    Unfolded,
     by_channel,
     screen,
 )
@@ -55,10 +54,10 @@ def text_blocks(announcement: Announcement) -> tuple[Heading, Text]:
 def notice(_context: Context, announcement: Announcement, place: Place = Place.NOTICE) -> Screen:
     """Return the message that the recipients get, which in a chat is their card too."""
     heading, text = text_blocks(announcement)
-    message = screen(heading, Unfolded(text), buttons=[ask_button(announcement)])
+    message = screen(heading, text, buttons=[ask_button(announcement)])
     if announcement.corrected_at:
         corrected = Text.of("announcement-corrected", at=announcement.corrected_at)
-        message = message.append(Unfolded(Text.of("announcement-remarks", remarks=corrected)))
+        message = message.append(Text.of("announcement-remarks", remarks=corrected))
     if due_at := announcement.acknowledge_by:
         in_email = Text.of("announcement-confirm-by", at=due_at)
         prompt = Text.of("announcement-confirm-prompt", by=dates.by_time(due_at))

@@ -36,6 +36,7 @@ from bot.framework.screen import (
     ChatOnly,
     Deadline,
     Folded,
+    Group,
     Heading,
     Icon,
     Meta,
@@ -44,7 +45,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    Unfolded,
     Value,
     by_channel,
     joined,
@@ -160,11 +160,11 @@ def list_blocks(
         notes.append(by_channel(elsewhere=note) if is_in_heading else note)
     return [
         full_words(ballot),
-        ChatOnly(Unfolded(summary(ballot))),
-        Unfolded(lines(*notes, roll.left_out)),
+        ChatOnly(summary(ballot)),
+        lines(*notes, roll.left_out),
         _quote_resolution(ballot),
         _quote_typed_options(ballot),
-        ChatOnly(Unfolded(roll.changes), _fold(meeting, ballot, roll)),
+        ChatOnly(roll.changes, _fold(meeting, ballot, roll)),
     ]
 
 
@@ -241,7 +241,7 @@ def option_list(ballot: Ballot) -> Block | None:
     ):  # a chat has them in `list_blocks`
         return NotInChat(table)
     titles = Text.of("absentee-options", options=show_titles(ballot.options))
-    return Unfolded(NotInChat(table), ChatOnly(titles))
+    return Group(NotInChat(table), ChatOnly(titles))
 
 
 def notice_part(context: Context, meeting: Meeting, ballot: Ballot) -> Screen:

@@ -37,6 +37,7 @@ from bot.framework.screen import (
     Facts,
     Figure,
     Figures,
+    Group,
     Heading,
     Mark,
     NotInChat,
@@ -45,7 +46,6 @@ from bot.framework.screen import (
     Section,
     Table,
     Text,
-    Unfolded,
     Value,
     screen,
 )
@@ -76,13 +76,13 @@ def result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
     )
     blocks: list[Block | None] = [
         NotInChat(verdict),
-        ChatOnly(in_chat, Unfolded(question_heading.summary(ballot))),
+        ChatOnly(in_chat, question_heading.summary(ballot)),
     ]
     if ballot.options:
         blocks.append(question_heading.full_words(ballot))
     blocks.append(NotInChat(lines(*status_and_terms.list_rule_notes(request, ballot))))
     blocks.append(ChatOnly(status_and_terms.round_note(request, ballot)))
-    blocks.append(Unfolded(status_and_terms.left_out_line(request, meeting, ballot)))
+    blocks.append(Group(status_and_terms.left_out_line(request, meeting, ballot)))
     blocks.append(verdict_and_bars.chat_numbers(ballot, outcome))
     if not outcome.is_withheld:
         blocks.append(

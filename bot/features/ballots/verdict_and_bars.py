@@ -34,7 +34,6 @@ from bot.framework.screen import (
     Mark,
     StatusTone,
     Text,
-    Unfolded,
     by_channel,
 )
 
@@ -108,7 +107,7 @@ def chat_numbers(ballot: Ballot, outcome: Outcome, *, if_final: Text | None = No
     if ballot.file_sha256:
         code = Text.of("result-check-code", code=check_code(ballot.file_sha256))
     force = lines(_describe_force(ballot, outcome) or if_final, code)
-    return ChatOnly(*blocks, numbers, Unfolded(force))
+    return ChatOnly(*blocks, numbers, force)
 
 
 def worded_result(ballot: Ballot, outcome: Outcome) -> tuple[Callout, list[Block]]:

@@ -29,10 +29,10 @@ from bot.framework.screen import (
     Callout,
     ChatOnly,
     Closing,
+    Group,
     NotInChat,
     Screen,
     Text,
-    Unfolded,
     by_channel,
     screen,
 )
@@ -70,7 +70,7 @@ def voter_card(
     if request.is_in_chat:
         steps = list_next_steps(request, meeting, ballot, box, voter)
         card = replace(card, source=back).append_buttons(*steps)
-        card = card.append(Unfolded(*voting_section.explain_missing_vote(request, ballot, box)))
+        card = card.append(Group(*voting_section.explain_missing_vote(request, ballot, box)))
     if find_sole_voter(request, meeting, ballot, box):
         back = show_parent(request, meeting, ballot)
     return card.append_buttons(Button(Text("form-back"), back).as_back())
@@ -100,7 +100,7 @@ def _choices_part(
     blocks = question_heading.list_blocks(request, meeting, ballot, roll)
     buttons = reading_row(request, meeting, ballot)
     if voter.is_entered:
-        blocks.append(Unfolded(Text("ballot-entering")))
+        blocks.append(Text("ballot-entering"))
     if (voter.is_entered or len(request.list_acting_ids()) > 1) and (marks or not voter.has_voted):
         blocks.append(ChatOnly(Closing(Text.of("ballot-vote-of", name=voter.name))))
 

@@ -51,7 +51,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    Unfolded,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -157,7 +156,7 @@ def _quote_question(request: Request, ballot: Ballot) -> Screen:
     meeting = request.store.meetings.get(ballot.meeting_id)
     roll = question_heading.get_roll_notes(request, meeting, ballot)
     return screen(
-        Unfolded(question_heading.title(ballot)),
+        question_heading.title(ballot),
         *question_heading.list_blocks(request, meeting, ballot, roll),
     )
 
@@ -315,7 +314,8 @@ def tell_entries(job: JobContext) -> None:
     notice = screen(
         Text("ballot-entered-title"),
         Heading(show_question(meeting.title)),
-        Unfolded(lines(*texts), Text("ballot-entered-if-wrong")),
+        lines(*texts),
+        Text("ballot-entered-if-wrong"),
         buttons=[button],
     ).marked(Marker.BALLOT)
     notice = vote_emails.reword_entries(notice, meeting, entries, name)

@@ -37,7 +37,6 @@ from bot.framework.screen import (
     Options,
     Screen,
     Text,
-    Unfolded,
     by_channel,
     screen,
 )
@@ -73,7 +72,7 @@ def voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: BallotB
     elif len(voters) == len(able_voters) == 1:
         panel = answered_panel(request, meeting, ballot, voters[0])
         blocks.append(NotInChat(panel, lines(*missing_notes)))
-        blocks.append(ChatOnly(question_heading.option_list(ballot), Unfolded(lines(*notes))))
+        blocks.append(ChatOnly(question_heading.option_list(ballot), lines(*notes)))
         go_vote = Choose(ballot.id, voters[0].organisation_id, "")
         buttons.append(Button(Text("ballot-go-vote"), go_vote).as_option().chat_only())
     elif able_voters:
@@ -188,7 +187,7 @@ def _describe_turnout(
 
 def turnout_in_chat(figure: Figure) -> Block:
     phrase = Text.of("ballot-turnout", voted=figure.done, total=figure.total)
-    return ChatOnly(Unfolded(Figures([replace(figure, label=phrase, number="", unit=None)])))
+    return ChatOnly(Figures([replace(figure, label=phrase, number="", unit=None)]))
 
 
 def turnout_figure(request: Request, meeting: Meeting, ballot: Ballot) -> Figure:

@@ -16,7 +16,7 @@ from bot.features.ballots import question_heading
 from bot.framework import dates
 from bot.framework.records import copies
 from bot.framework.request import Context
-from bot.framework.screen import Button, Heading, Marker, Screen, Text, Unfolded, lines, screen
+from bot.framework.screen import Button, Heading, Marker, Screen, Text, lines, screen
 
 
 def list_told_ids(context: Context, vote: Meeting) -> set[int]:
@@ -69,7 +69,7 @@ def _build_message(
     )
     message = screen(
         heading,
-        Unfolded(explanation),
+        explanation,
         Text.of("absentee-questions-left", count=len(standing)),
         lines(*standing),
         Text("absentee-other-votes-stand"),

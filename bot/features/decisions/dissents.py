@@ -35,7 +35,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    Unfolded,
     by_channel,
     screen,
 )
@@ -146,7 +145,7 @@ def _announce(
     notice = screen(
         Text("dissent-notice"),
         Heading(show_question(question)),
-        Unfolded(Quoted(dissent_text(dissent))),
+        Quoted(dissent_text(dissent)),
         buttons=[Button(by_channel(chat=label, elsewhere=Text("record-open")), show)],
     ).marked(Marker.DOCUMENT)
     notice = notice.reworded_for_email(

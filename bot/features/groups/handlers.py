@@ -33,7 +33,6 @@ from bot.framework.screen import (
     Status,
     Table,
     Text,
-    Unfolded,
     screen,
 )
 from bot.lib.address import TELEGRAM
@@ -128,7 +127,7 @@ def show_link(request: Request, body: Body) -> Screen:
     buttons.append(Button(Text("form-back"), callbacks.ShowGroupChats()).as_back())
     return screen(
         Heading(Text("group-connect"), summary=Text.of("group-purpose", body=body_name(body))),
-        Unfolded(Text.of("group-link-how", link=Linkified(link), command=Linkified(command))),
+        Text.of("group-link-how", link=Linkified(link), command=Linkified(command)),
         buttons=buttons,
         source=callbacks.ShowGroupLink(body.id),
     )

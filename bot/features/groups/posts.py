@@ -53,7 +53,6 @@ from bot.framework.screen import (
     Meta,
     Screen,
     Text,
-    Unfolded,
     Value,
     screen,
 )
@@ -337,7 +336,7 @@ def milestone_news(context: Context, news: News) -> Screen:
     button = Button(Text("roadmap-show"), url=context.app.start_link(start_code(ROADMAP)))
     if len(news) == 1:
         button = _open_button(context, news[0][1])
-    return screen(Unfolded(*blocks), buttons=[button]).marked(Marker.MILESTONE)
+    return screen(*blocks, buttons=[button]).marked(Marker.MILESTONE)
 
 
 def _describe_milestone(context: Context, event: Event, item: ActionItem) -> Text | None:

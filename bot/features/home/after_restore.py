@@ -25,7 +25,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    Unfolded,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -71,7 +70,7 @@ def show_held_messages(context: Context) -> Screen:
         Heading(
             Text("restored"), summary=Text.of("restored-copy", copied=repository.get_backup_time())
         ),
-        Unfolded(Table(_CONSEQUENCES, Row)),
+        Table(_CONSEQUENCES, Row),
     ]
     counts = _count_by_record_type(context)
     if not counts:

@@ -30,7 +30,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    Unfolded,
     by_channel,
     joined,
     lines,
@@ -115,7 +114,7 @@ def _list_chat_blocks(
         row = my_tasks.event_chat_row(request, day, event)
         rows.append(replace(row, group=Text("home-coming")))
     blocks: list[Block] = [
-        Unfolded(Table(rows[:CHAT_ROWS], lambda row: row)),
+        Table(rows[:CHAT_ROWS], lambda row: row),
         Folded(Table(rows[CHAT_ROWS:], lambda row: replace(row, link=None))),
     ]
     if unlisted_count:

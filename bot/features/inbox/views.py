@@ -49,7 +49,6 @@ from bot.framework.screen import (
     Status,
     Table,
     Text,
-    Unfolded,
     Value,
     joined,
     lines,
@@ -191,7 +190,7 @@ def with_context(item: InboxItem, content: Sequence[Block | None]) -> list[Block
         blocks.append(Text.of("inbox-quoted", text=item.quoted))
     blocks += content
     if item.subject_type in VOTING_TYPES:
-        blocks.append(Unfolded(Text("inbox-cannot-vote")))
+        blocks.append(Text("inbox-cannot-vote"))
     return blocks
 
 
@@ -408,7 +407,7 @@ def _list_answer_buttons(context: Context, record: Record, person_id: int) -> li
 def answer_notice(context: Context, item: InboxItem, answer: InboxAnswer) -> Screen:
     """Return an answer as its recipient gets it. Only an email names the organiser."""
     heading = Heading(Text.of("inbox-answer-heading", count=item.message_count))
-    blocks: list[Block | None] = [heading, Unfolded(formatted(answer.html))]
+    blocks: list[Block | None] = [heading, formatted(answer.html)]
     facts: dict[str, Value] = {}
     link = find_subject_link(context, item.subject)
     if link is not None:

@@ -17,13 +17,13 @@ from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
 from bot.framework.screen import (
     Button,
+    Group,
     Icon,
     LazyFile,
     Row,
     Screen,
     Table,
     Text,
-    Unfolded,
 )
 from bot.lib.archives import ZipArchive, file_name
 from bot.lib.refusal import Refusal
@@ -65,7 +65,7 @@ def offer_in_chat(request: Request, meeting: Meeting, screen: Screen) -> Screen:
     materials = list_materials(request, meeting)
     if materials:
         buttons.append(Button(Text("papers-all-short"), GetGeneratedFile.of(meeting, ARCHIVE)))
-    return screen.append(Unfolded(_warn_of_missing(materials))).append_buttons(*buttons)
+    return screen.append(Group(_warn_of_missing(materials))).append_buttons(*buttons)
 
 
 def _name_word_file(request: Request, meeting: Meeting) -> Text:

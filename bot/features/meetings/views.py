@@ -57,7 +57,6 @@ from bot.framework.screen import (
     Table,
     Text,
     TextFile,
-    Unfolded,
     Value,
     by_channel,
     joined,
@@ -336,7 +335,7 @@ def list_cancelled_blocks(context: Context, meeting: Meeting) -> list[Block]:
     return [
         Text.of("meeting-cancelled-news", day=day),
         Heading(meeting.title),
-        Unfolded(Quoted(lines(meeting.cancel_reason))),
+        Quoted(lines(meeting.cancel_reason)),
     ]
 
 
@@ -352,7 +351,7 @@ def cancellation_notice(context: Context, meeting: Meeting) -> Screen:
     move = describe_untold_move(context, meeting)
     write = write_button(Topic.MEETING, meeting.id).chat_only()
     buttons = [write, calendar_button(meeting).not_in_chat()]
-    message = screen(*list_cancelled_blocks(context, meeting), Unfolded(move), buttons=buttons)
+    message = screen(*list_cancelled_blocks(context, meeting), move, buttons=buttons)
     return message.marked(Marker.MEETING).reworded_for_email(
         Heading(Text.of("meeting-cancelled-title", title=meeting.title)),
         Text("email-meeting-cancelled"),

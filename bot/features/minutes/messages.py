@@ -33,7 +33,6 @@ from bot.framework.screen import (
     NotInChat,
     Screen,
     Text,
-    Unfolded,
     Value,
     by_channel,
     joined,
@@ -45,7 +44,7 @@ def notice(edition: Edition, content: Content) -> Screen:
     """Return what every recipient's message about an issue begins with. It has no buttons."""
     message = screen(
         chat_heading(edition, content),
-        Unfolded(typo_line(edition)),
+        typo_line(edition),
         *summarise(content, content.dissents),
     ).marked(Marker.DOCUMENT)
     minutes = title(edition, content.day)
@@ -148,7 +147,7 @@ def scan_notice(edition: Edition, content: Content) -> Screen:
     """Return the message with a signed paper. A chat gets its files, and an email a button."""
     message = screen(
         chat_heading(edition, content),
-        Unfolded(Text.of("minutes-scan-by", name=edition.scanner_name)),
+        Text.of("minutes-scan-by", name=edition.scanner_name),
         Attachments(edition.scan),
         buttons=[scan_button(edition).not_in_chat(), _minutes_button(edition)],
     )

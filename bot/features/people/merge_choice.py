@@ -16,7 +16,6 @@ from bot.framework.screen import (
     Table,
     Text,
     TextInput,
-    Unfolded,
     Value,
     by_channel,
     screen,
@@ -54,7 +53,7 @@ def merge_choice_screen(
     summary = Text.of("merge-which", name=duplicate_name)
     return screen(
         Heading(Text("merge-title"), summary=by_channel(elsewhere=summary)),
-        ChatOnly(Unfolded(summary)),
+        ChatOnly(summary),
         note,
         candidates,
         buttons=[Button(Text("form-back"), back).as_back()],

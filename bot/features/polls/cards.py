@@ -21,6 +21,7 @@ from bot.framework.screen import (
     ButtonKind,
     Callout,
     ChatOnly,
+    Group,
     Heading,
     NotInChat,
     Row,
@@ -28,7 +29,6 @@ from bot.framework.screen import (
     Section,
     Table,
     Text,
-    Unfolded,
     by_channel,
     screen,
 )
@@ -127,7 +127,7 @@ def _chat_blocks(
         return []
     blocks = [chat_bars(request, poll, answers)]
     if not rules.count_answered(answers):
-        return [numbered_options(poll), Unfolded(*blocks)]
+        return [numbered_options(poll), Group(*blocks)]
     unmarked = {option.key for option in poll.options}.difference(rules.count_marks(answers))
     if unmarked and not is_asked:
         blocks.append(Text.of("poll-unmarked", options=marks_text(poll, unmarked)))
@@ -217,9 +217,7 @@ def options_screen(
     heading = views.heading(request, poll)
     if answer not in list_own_answers(request, answers):
         back = Button(Text("form-back"), ShowPollAnswers(poll.id)).as_back()
-        return screen(
-            heading, options, Unfolded(Text("acting-entered")), buttons=[back], source=source
-        )
+        return screen(heading, options, Text("acting-entered"), buttons=[back], source=source)
 
     back = Button(Text("form-back"), callbacks.ShowPoll(poll.id)).as_back()
     # A redrawn notice has no Back, and the user still has to answer for the others.

@@ -30,6 +30,7 @@ from bot.framework.screen import (
     ChatOnly,
     Closing,
     Facts,
+    Group,
     Heading,
     Marker,
     NotInChat,
@@ -37,7 +38,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    Unfolded,
     Value,
     joined,
     lines,
@@ -184,7 +184,7 @@ def news_notice(
     else:
         blocks = _describe_several(context, news)
         link = Button(Text("roadmap-show"), callbacks.ShowRoadmap())
-    blocks += [Unfolded(*reasons), Closing(describe_next(context, news))]
+    blocks += [Group(*reasons), Closing(describe_next(context, news))]
     if any(event is Event.DONE and item.phase for event, item in news):
         progress = overview.progress_bar(context.store.action_items.list_milestones())
         blocks.append(ChatOnly(Closing(progress)))
@@ -235,7 +235,7 @@ def _describe_in_chat(
     blocks: list[Block | None] = [
         first_line,
         Heading(title),
-        Unfolded(lines(day, views.project_text(item))),
+        lines(day, views.project_text(item)),
     ]
     if event is Event.DONE:
         blocks += views.captioned(Text("news-fact-result"), describe_result(context, item))

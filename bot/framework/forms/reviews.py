@@ -26,7 +26,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    Unfolded,
     Value,
     joined,
     lines,
@@ -65,12 +64,10 @@ class Review:
     """A line right under the cards' answers, such as what the minutes will say."""
     edits: Sequence[Mapping[str, Text]] = ()
     """Rows of a chat's buttons that ask a question again, each {question key: label}."""
-    quotation: Sequence[Block | None] = ()
-    """The thing as its reader will see it in a chat. A page lists the answers instead."""
     quoted_keys: Collection[str] = ()
     """The questions that the summary and the cards cover. Other answers are listed."""
     warnings: Sequence[Text] = ()
-    """They stand last, and are never folded."""
+    """They stand last."""
     hint: Text | None = None
     """Replaces a chat's usual line under the quotation, "You can still send files here"."""
     buttons: Callable[[Draft], Sequence[Button]] = lambda _draft: ()
@@ -119,15 +116,10 @@ def review_screen(
         quoted = [block for card in cards for block in quote_card(card)]
         if review.under_answers:
             quoted[-1] = lines(_list_answers(cards[-1]), review.under_answers)
-        body = [
-            Unfolded(question, *quoted),
-            Unfolded(lines(review.summary), views.answer_facts(unquoted, in_words)),
-        ]
+        body = [question, *quoted, lines(review.summary), views.answer_facts(unquoted, in_words)]
     else:
-        facts: Block = views.answer_facts(listed if review.cards else unquoted, in_words)
-        if review.quotation:
-            facts = Unfolded(facts)
-        body = [Unfolded(opening), ChatOnly(Quoted(*review.quotation, facts))]
+        facts = views.answer_facts(listed if review.cards else unquoted, in_words)
+        body = [opening, ChatOnly(Quoted(facts))]
         if listed:
             body.append(NotInChat(views.answer_facts(listed, in_words)))
     hint = review.hint or _find_hint(form, questions, review)
@@ -243,7 +235,7 @@ def answers_screen(request: Request, form: Form, draft: Draft) -> Screen:
             row = replace(row, is_chosen=answer == YES)
         rows.append(row)
 
-    listing = screen(Unfolded(Text("form-what-to-change")), Table(rows, lambda row: row))
+    listing = screen(Text("form-what-to-change"), Table(rows, lambda row: row))
     if not form.is_edit:
         return listing
     changes = Quoted(views.answer_facts(cut_changes, in_words))

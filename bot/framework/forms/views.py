@@ -21,7 +21,6 @@ from bot.framework.screen import (
     Linkified,
     Screen,
     Text,
-    Unfolded,
     lines,
     screen,
 )
@@ -52,8 +51,8 @@ def prompt_block(request: Request, form: Form, draft: Draft, question: Question)
     """Return the form's echo, or its name and the step, above the question and its hint."""
     prompt = text_keys.prompt_of(form, question, draft.answers)
     if form.echo:
-        return Unfolded(lines(form.echo(request, draft), prompt))
-    return Unfolded(lines(_step_position(form, draft), prompt))
+        return lines(form.echo(request, draft), prompt)
+    return lines(_step_position(form, draft), prompt)
 
 
 def _step_position(form: Form, draft: Draft) -> Text | None:

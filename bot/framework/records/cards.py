@@ -12,7 +12,7 @@ from bot.framework.records.files import file_table
 from bot.framework.records.models import Record, Subject
 from bot.framework.records.responses import as_text_button, with_progress
 from bot.framework.request import Request
-from bot.framework.screen import Aside, Block, Button, Heading, Screen, Text, Unfolded, screen
+from bot.framework.screen import Aside, Block, Button, Group, Heading, Screen, Text, screen
 
 
 def card(  # noqa: PLR0913 - keywords for the parts that a type can shape
@@ -58,7 +58,7 @@ def card(  # noqa: PLR0913 - keywords for the parts that a type can shape
     all_buttons = [*buttons, *content.buttons]  # that of the call list, if there is one
     is_editable = access.may_edit(request, record) and not access.is_cancelled(request, record)
     if is_editable:
-        content = content.append(Unfolded(*_describe_corrections(request, record)))
+        content = content.append(Group(*_describe_corrections(request, record)))
         edit = Button(
             Text("record-edit"),
             callbacks.EditRecord.of(record),

@@ -17,7 +17,6 @@ from bot.framework.screen import (
     NotInChat,
     Screen,
     Text,
-    Unfolded,
     by_channel,
 )
 
@@ -63,7 +62,7 @@ def build_correction(
     )
     letter = NotInChat(opening, was_now, *facts)
     if news is None:
-        rest.insert(0, ChatOnly(Unfolded(was_now)))
+        rest.insert(0, ChatOnly(was_now))
     subject = Text.of(
         "record-changed-subject", kind=kind, title=notice.email_subject or record_type.title(record)
     )

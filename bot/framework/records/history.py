@@ -18,13 +18,13 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    Group,
     Heading,
     Row,
     Screen,
     ShortTime,
     Table,
     Text,
-    Unfolded,
     screen,
 )
 from bot.lib.parsing.rich_text import strip_html
@@ -65,7 +65,7 @@ def history_screen(request: Request, subject: Subject) -> Screen:
     blocks: list[Block] = [Heading(Text("history-title"), summary=title)]
     is_cancelled = any(change.action is Action.CANCELLED for change in changes)
     if record is not None and is_cancelled:
-        blocks.append(Unfolded(*responses.whom_to_call(request, record)))
+        blocks.append(Group(*responses.whom_to_call(request, record)))
     holders = request.store.copies.list_holders(subject)
     if holders:
         blocks += _describe_recall(request, holders)
@@ -222,7 +222,7 @@ def _describe_recall(request: Request, holders: Sequence[Holder]) -> list[Block]
         "recall-progress", removed=removed_count, total=len(holders), waiting=waiting_count
     )
     return [
-        Unfolded(progress),
+        Group(progress),
         Table(remaining, to_row, caption=Text("recall-may-still-have")),
     ]
 

@@ -17,7 +17,7 @@ from bot.framework.records.declaration import marker_of, type_of
 from bot.framework.records.models import Action, Copy, Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context
-from bot.framework.screen import Heading, Markup, Screen, Text, Unfolded, screen
+from bot.framework.screen import Heading, Markup, Screen, Text, screen
 from bot.lib.parsing.rich_text import strip_html
 
 
@@ -117,9 +117,7 @@ def build_recalls(context: Context, record: Record, copies: Sequence[Copy]) -> d
             marker
         )
         if cancellation:
-            message = message.append(
-                Unfolded(Text.of("record-reason", reason=cancellation.new_value))
-            )
+            message = message.append(Text.of("record-reason", reason=cancellation.new_value))
         if is_loaded:
             return messages.amend_recall(context, record, message)
         return message

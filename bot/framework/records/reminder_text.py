@@ -13,13 +13,13 @@ from bot.framework.screen import (
     ButtonKind,
     ChatOnly,
     Facts,
+    Group,
     Heading,
     Icon,
     Meta,
     Options,
     Screen,
     Text,
-    Unfolded,
     Value,
     by_channel,
     joined,
@@ -41,7 +41,7 @@ def build_reminder(
     if due_at <= context.now:
         news = Text.of("reminder-late-news", day=dates.local_day(context, due_at))
     addition = record_type.responding.reminder_part(context, record)
-    reminder = repeat_notice(context, record, news).append(Unfolded(remainder), *addition.blocks)
+    reminder = repeat_notice(context, record, news).append(Group(remainder), *addition.blocks)
     reminder = reminder.append_buttons(*addition.buttons)
     facts = [block for block in notice.for_page().blocks if isinstance(block, Facts)]
     if notice.heading and notice.heading.meta:

@@ -588,7 +588,7 @@ def whom_to_call(request: Request, record: Record) -> tuple[Text, ...]:
     named = Text.of("pending-whom-to-phone", count=len(contacts), lines=tuple(calls))
     if len(contacts) <= MAX_CALLS_IN_CHAT:
         return (named,)
-    counted = Text.of("pending-unreachable", count=len(contacts), names="")
+    counted = Text.of("pending-unreachable", count=len(contacts))
     return (by_channel(chat=counted, elsewhere=named),)
 
 

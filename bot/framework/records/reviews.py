@@ -17,7 +17,7 @@ from bot.framework.records import copies, editing, history
 from bot.framework.records.declaration import CancelText, RecordType, type_of
 from bot.framework.records.models import Record
 from bot.framework.request import Notification, Request
-from bot.framework.screen import Block, Button, Closing, Screen, Text, Unfolded, lines, screen
+from bot.framework.screen import Block, Button, Closing, Screen, Text, lines, screen
 from bot.lib.parsing.rich_text import strip_html
 
 
@@ -40,8 +40,9 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
     buttons += [preview.not_in_chat() for preview in list_previews(request, draft)]
     more = Button(Text("form-correct-rest"), ShowAnswers(draft.version))
     return screen(
-        Unfolded(Text.of("record-edit-sure", title=record_type.title(record)), *changes),
-        Unfolded(*messages),
+        Text.of("record-edit-sure", title=record_type.title(record)),
+        *changes,
+        *messages,
         Closing(*list_notes(applicable, new), *warnings, prompt),
         buttons=[
             *buttons,

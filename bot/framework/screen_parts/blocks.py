@@ -206,10 +206,6 @@ class Folded(Group):
     PLACEMENT = Placement.FOLDED
 
 
-class Unfolded(Group):
-    """A plain group, whose blocks stay where they are."""
-
-
 class Closing(Group):
     """A prompt or a receipt, which a chat puts last, next to the buttons."""
 

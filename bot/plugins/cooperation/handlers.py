@@ -46,6 +46,7 @@ from bot.framework.screen import (
     ChatOnly,
     Figure,
     Folded,
+    Group,
     Heading,
     Icon,
     LazyFile,
@@ -57,7 +58,6 @@ from bot.framework.screen import (
     Section,
     Table,
     Text,
-    Unfolded,
     by_channel,
     screen,
 )
@@ -350,7 +350,7 @@ def show_link(request: Request, link: Link) -> Screen:
     return card(
         request,
         link,
-        Unfolded(views.link_facts(link, with_contract=with_contract)),
+        Group(views.link_facts(link, with_contract=with_contract)),
         question,
         heading=views.link_heading(link, has_receipt=has_receipt),
         has_progress=link.state is LinkState.PROPOSED,

@@ -52,7 +52,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    Unfolded,
     screen,
 )
 from bot.lib.refusal import Refusal, refuse_if_cancelled
@@ -328,7 +327,7 @@ def show_version(request: Request, document_version: DocumentVersion) -> Screen:
     blocks: list[Block | None] = [views.cancellation(version.cancel_reason)]
     buttons = []
     if version.status is VersionStatus.DRAFT:
-        blocks.append(Unfolded(Text("version-is-draft")))
+        blocks.append(Text("version-is-draft"))
     if is_drafter and version.readability in _UNREADABLE_WARNINGS:
         warning = _UNREADABLE_WARNINGS[version.readability]
         blocks.append(Callout("warning", Text("version-unreadable"), text=warning))

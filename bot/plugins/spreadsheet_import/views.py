@@ -24,6 +24,7 @@ from bot.framework.screen import (
     Figure,
     Figures,
     Folded,
+    Group,
     Heading,
     NotInChat,
     Row,
@@ -31,7 +32,6 @@ from bot.framework.screen import (
     Table,
     Text,
     TextInput,
-    Unfolded,
     by_channel,
     joined,
     lines,
@@ -197,7 +197,7 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
         blocks.append(Callout("warning", Text("import-warnings"), text=lines(*warnings)))
     if callout := column_views.new_columns_callout(plan.columns, import_without):
         blocks.append(callout)
-    questions = Unfolded(
+    questions = Group(
         _questions_table(
             plan.doubtful_rows, partial(_doubtful_row, pending), Text("import-doubtful")
         ),
@@ -346,7 +346,7 @@ def _describe_layout(parsed: ParsedList, own_labels: Mapping[int, Text]) -> tupl
     table = Table(rows, lambda row: row, heads, caption=Text("import-layout"))
     samples = replace(table, caption=Text("import-first-values"))
     meanings = _run_titles_together(rows)
-    return Unfolded(*blocks, NotInChat(table), ChatOnly(meanings)), ChatOnly(Folded(samples))
+    return Group(*blocks, NotInChat(table), ChatOnly(meanings)), ChatOnly(Folded(samples))
 
 
 def _run_titles_together(rows: Sequence[Row]) -> Table[int]:

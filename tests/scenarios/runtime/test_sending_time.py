@@ -78,7 +78,7 @@ async def test_members_and_the_group_follow_a_meeting_through_the_holidays(clust
     group = await groups.connect_group(cluster)
     await wait_until(cluster, BEFORE_NEW_YEAR)
     review = await fill_meeting_form(cluster, when="09.01.2027 10:00")
-    assert ru("sending-silently", line=ru("sending-at-once")) in review
+    assert ru("sending-silently", line="") in review
     await cluster.presses(ORGANISER, ru("form-send-meeting"))
     await wait(cluster)
     for message in (cluster.messages(OWNER)[-1], groups.list_messages(cluster, group)[-1]):

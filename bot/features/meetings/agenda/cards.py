@@ -42,6 +42,7 @@ from bot.framework.screen import (
     Button,
     Callout,
     Facts,
+    Group,
     Heading,
     Icon,
     Marker,
@@ -52,7 +53,6 @@ from bot.framework.screen import (
     Table,
     Text,
     TextInput,
-    Unfolded,
     Value,
     by_channel,
     joined,
@@ -130,10 +130,10 @@ def result_screen(request: Request, item: AgendaItem, ballot: Ballot) -> Screen:
     words = status_and_terms.mark_if_procedural(ballot, show_question(ballot.question))
     blocks = (
         Heading(chat_verdict(ballot, outcome)),
-        Unfolded(lines(words, status_and_terms.round_note(request, ballot))),
-        Unfolded(lines(verdict_callout(ballot, outcome).quote) if ballot.options else None),
+        lines(words, status_and_terms.round_note(request, ballot)),
+        Group(lines(verdict_callout(ballot, outcome).quote) if ballot.options else None),
         chat_numbers(ballot, outcome),
-        Unfolded(Text.of("as-is", text=joined(_position(state), item.title))),
+        Text.of("as-is", text=joined(_position(state), item.title)),
         Table(others, ballot_row, caption=Text("item-ballots")),
     )
     votes = Button(Text("item-result-votes"), callbacks.ShowBallot(ballot.id)).as_fallback()

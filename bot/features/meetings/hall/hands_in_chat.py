@@ -42,7 +42,6 @@ from bot.framework.screen import (
     Table,
     Text,
     TextInput,
-    Unfolded,
     joined,
     lines,
     screen,
@@ -90,7 +89,7 @@ def _steps_screen(request: Request, hall: Hall, *, is_on_phones: bool) -> Screen
     notes += [Text.of("hall-option", option=show_title(option)) for option in ballot.options]
     blocks: list[Block] = [
         Heading(show_question(ballot.question), summary=_describe_turnout(hall)),
-        Unfolded(lines(*notes)),
+        lines(*notes),
         Closing(lines(*views.list_hints(hall))),
     ]
     if ballot.verdict:
@@ -170,9 +169,9 @@ def _marking_screen(request: Request, hall: Hall, mark: str, found: Sequence[int
     heading = Heading(show_question(ballot.question), summary=_describe_turnout(hall))
     if ballot.verdict:
         heading = replace(heading, status=status_and_terms.status(ballot))
-    blocks: list[Block] = [heading, Unfolded(lines(*notes, *views.list_hints(hall)))]
+    blocks: list[Block] = [heading, lines(*notes, *views.list_hints(hall))]
     if not ballot.is_for_or_against:
-        blocks += [Unfolded(lines(*legend)), Folded(status_and_terms.terms_note(request, ballot))]
+        blocks += [lines(*legend), Folded(status_and_terms.terms_note(request, ballot))]
 
     buttons = _list_marking_buttons(request, hall, mark, labels[mark])
     entries = _list_entries(request, hall, found)

@@ -22,6 +22,7 @@ from bot.framework.screen import (
     ChatOnly,
     Closing,
     Facts,
+    Group,
     Heading,
     Icon,
     Linkified,
@@ -31,7 +32,6 @@ from bot.framework.screen import (
     Table,
     Text,
     TextInput,
-    Unfolded,
     Value,
     by_channel,
     screen,
@@ -55,7 +55,7 @@ def consent_screen(app: AppContext, language: Language, code: str) -> Screen:
     )
     blocks = (
         Heading(app.cluster_name, summary=Text("start-greeting")),
-        Unfolded(Text("consent-summary"), Text.of("consent-whole", text=consent_text(app))),
+        Group(Text("consent-summary"), Text.of("consent-whole", text=consent_text(app))),
         Closing(Text("consent-prompt")),
     )
     return Screen(blocks, (agree.as_primary(), decline, *other_languages), language=language)
@@ -184,7 +184,7 @@ def code_screen(email: str, *, is_on_web: bool) -> Screen:
     sent = Text.of("code-sent", email=Linkified(email), minutes=rules.CODE_MINUTES)
     return screen(
         Heading(Text("code-title"), summary=by_channel(elsewhere=sent)),
-        ChatOnly(Unfolded(sent)),
+        ChatOnly(sent),
         Text("code-other-way"),
         buttons=buttons,
         source=callbacks.EnterCode(),

@@ -52,7 +52,6 @@ from bot.framework.screen import (
     StatusTone,
     Table,
     Text,
-    Unfolded,
     by_channel,
     joined,
     lines,
@@ -166,7 +165,7 @@ def invitation(context: Context) -> Screen:
         on_website = Text.of("applicants-invitation-website", link=app.public_url)
         words.append(app.in_default_language(on_website))
     text = Text.of("as-is", text=Linkified("\n\n".join(words)))
-    return screen(Heading(title), Unfolded(text))
+    return screen(Heading(title), text)
 
 
 def card(context: Context, application: Application, panel: Block | None = None) -> Screen:
@@ -176,7 +175,7 @@ def card(context: Context, application: Application, panel: Block | None = None)
     if application.reason:
         blocks.append(Callout("bad", Text("application-reason"), text=application.reason))
     if answers:
-        blocks.append(ChatOnly(Unfolded(_describe_applicant(answers))))
+        blocks.append(ChatOnly(_describe_applicant(answers)))
         blocks.append(ChatOnly(*_fold_company_details(context, application)))
         blocks.append(NotInChat(*_list_answer_blocks(context, answers)))
     return screen(*blocks, source=callbacks.ShowApplication(application.id)).marked(
@@ -390,7 +389,7 @@ def acceptance_notice(
         menu_button(),
     ]
     blocks = news or [Text("application-no-news")]
-    return screen(heading, ChatOnly(Unfolded(standing)), *blocks, buttons=buttons)
+    return screen(heading, ChatOnly(standing), *blocks, buttons=buttons)
 
 
 def colleague_notice(organisation: Organisation, name: str | None, role: ListingRole) -> Screen:
@@ -413,7 +412,7 @@ def refusal_notice(application: Application, reason: str) -> Screen:
     edit = Button(Text("application-edit"), callbacks.StartApplication())
     notice = screen(
         news_heading(Text("application-refused"), application),
-        Unfolded(Text.of("application-refused-body", reason=Linkified(reason))),
+        Text.of("application-refused-body", reason=Linkified(reason)),
         buttons=[edit, ask_button(application)],
     )
     return notice.introduced_for_email(Text("email-application-refused"))

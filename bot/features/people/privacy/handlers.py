@@ -26,7 +26,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    Unfolded,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -56,7 +55,7 @@ def ask_to_erase_my_data(request: Request) -> Screen:
         return screen(Text("erase-last-organiser"), buttons=[menu_button()])
     return screen(
         Heading(Text("erase-sure"), summary=Text("erase-is-final")),
-        Unfolded(Text("erase-what-goes")),
+        Text("erase-what-goes"),
         Folded(Text("data-what-remains")),
         buttons=[
             Button(Text("erase-yes"), callbacks.EraseMyData()).as_confirmation(),

@@ -29,6 +29,7 @@ from bot.framework.screen import (
     Button,
     Callout,
     ChatOnly,
+    Group,
     Heading,
     Icon,
     LazyFile,
@@ -39,7 +40,6 @@ from bot.framework.screen import (
     Row,
     Screen,
     Text,
-    Unfolded,
     joined,
     screen,
 )
@@ -308,7 +308,7 @@ def show_comment(request: Request, comment: Comment) -> Screen:
         Text.of("comment-title", name=comment.organisation),
         meta=[Meta(Icon.FILE, joined(version_title(review), comment.section))],
     )
-    blocks: list[Block] = [Unfolded(views.wording(comment), *views.comment_notes(comment, remarks))]
+    blocks: list[Block] = [Group(views.wording(comment), *views.comment_notes(comment, remarks))]
     if not comment.is_only_source:
         if _may_answer(request, review):
             blocks.append(views.answer_options(comment))

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from functools import partial
 
-from bot.framework.screen import Block, Button, Callout, Figure, Row, Table, Text, Unfolded
+from bot.framework.screen import Block, Button, Callout, Figure, Group, Row, Table, Text
 from bot.plugins.figures.columns.labels import column_label, value_text
 from bot.plugins.figures.columns.models import NO_YEAR, ColumnKind, RegisterColumn
 from bot.plugins.spreadsheet_import.callbacks import AnswerAboutColumn
@@ -96,7 +96,7 @@ def list_tables(import_id: int, plan: ColumnsPlan, names: Mapping[int, str]) -> 
         is_numbered=len(offers) > 1,
     )
     return [
-        Unfolded(readings, other_columns),
+        Group(readings, other_columns),
         Table(plan.far_off, partial(_replaced_row, columns, names), caption=Text("import-far-off")),
         Table(
             plan.replaced, partial(_replaced_row, columns, names), caption=Text("import-replaced")
