@@ -12,10 +12,6 @@ body-size = { $count ->
 body-dissolved = Dissolved
 body-of-all = all participants of the cluster
 body-is-elected = elected
-label-body = Body
-question-body = <b>Which body?</b>
-
-    Only its members are notified.
 
 record-name-body = Council or group
 form-name-body = a new council or group

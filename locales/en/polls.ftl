@@ -54,7 +54,7 @@ label-poll_until = Deadline
 question-poll_until = <b>When should the poll close?</b>
 
     For example, “Friday” or “20 March 12:00”.
-field-poll_until = <b>When should the poll close?</b>
+field-poll_until = <b>When should the poll close?</b> Unless you change this, a date poll closes sooner if all its dates have passed.
 poll-until-usual = Up to five working days
 poll-needs-options = At least two options are needed. Send them all at once, one on each line.
 poll-too-many-options = There are too many options: the limit is { $most }. Combine similar ones and send the list again.

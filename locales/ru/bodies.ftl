@@ -13,10 +13,6 @@ body-size = { $count ->
 body-dissolved = Распущен
 body-of-all = все участники кластера
 body-is-elected = состав избран
-label-body = Орган
-question-body = <b>Какой орган?</b>
-
-    Сообщения получат только его члены.
 
 record-name-body = Совет или группа
 form-name-body = совет или группа

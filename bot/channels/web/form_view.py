@@ -11,6 +11,7 @@ from bot.framework.forms import engine, fields, pickers, services, text_keys, vi
 from bot.framework.forms.callbacks import EditAnswer, LeaveForm
 from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
 from bot.framework.forms.questions import NO
+from bot.framework.forms.views import with_resolved_choices
 from bot.framework.phones import spell_out_extension
 from bot.framework.rendered import RenderedBlock, RenderedScreen
 from bot.framework.request import Request
@@ -206,13 +207,14 @@ def _list_choices(
     request: Request, form: Form, draft: Draft, question: Question
 ) -> tuple[dict[str, Text], dict[str, Mapping[str, list[str]]]]:
     """Return the labels of the choices that the page can make usable, and their conditions."""
+    resolved = with_resolved_choices(request, question, draft.answers)
     labels = {}
     conditions = {}
     for choice in question.list_choices(draft.answers):
         if condition := fields.find_choice_condition(form, question, choice, draft.answers):
             conditions[choice] = condition
         if condition or question.offers(choice, draft.answers):
-            labels[choice] = text_keys.choice_label(question, choice)
+            labels[choice] = text_keys.choice_label(resolved, choice)
     for key, choice in form.find_unusable_choices(request, draft):
         if key == question.key and choice in labels:
             conditions[choice] = _find_allowing_answers(request, draft, key, choice)

@@ -188,6 +188,14 @@ def _parse_deadline(text: str, context: ParseContext) -> str:
     return questions.parse_deadline(DEADLINE, text, context)
 
 
+def _resolve_deadline(context: Context, answers: Answers) -> str:
+    """Return the deadline as a time, also if it is the usual one."""
+    if answers[DEADLINE] != USUAL:
+        return answers[DEADLINE]
+    dates = answers.get(DATES, "").splitlines()
+    return rules.default_deadline(dates, context.local_now, context.app.calendar).isoformat()
+
+
 def _display_deadline(answer: str) -> Text | datetime:
     if answer == USUAL:
         return Text("poll-until-usual")
@@ -242,6 +250,7 @@ POLL_FORM = Form(
             label_prefix="poll-until",
             widget=Widget.DATETIME,
             display=_display_deadline,
+            resolve=_resolve_deadline,
             default=USUAL,
             tell=Tell.ALWAYS,
         ),
@@ -281,17 +290,13 @@ def list_editable(request: Request, poll: Poll) -> set[str]:
 def from_answers(context: Context, answers: Answers, old: Poll | None = None) -> Poll:
     """Return an unsaved poll or, given `old`, that poll as edited."""
     dates = answers.get(DATES, "").splitlines()
-    if answers[DEADLINE] == USUAL:
-        closes_at = rules.default_deadline(dates, context.local_now, context.app.calendar)
-    else:
-        closes_at = datetime.fromisoformat(answers[DEADLINE])
     poll = Poll(
         body_id=picked_body_id(answers, BODY),
         question=answers[QUESTION],
         is_on_dates=bool(dates),
         hides_names=answers.get(NAMES) == HIDDEN,
         allows_several=answers.get(SEVERAL) == YES,
-        closes_at=closes_at,
+        closes_at=datetime.fromisoformat(_resolve_deadline(context, answers)),
     )
     if old:
         poll = replace(poll, id=old.id, options=old.options, last_key=old.last_key)

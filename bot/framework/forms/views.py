@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.framework.callbacks import Callback
 from bot.framework.forms import callbacks, engine, text_keys
-from bot.framework.forms.engine import Draft, Form, Question
+from bot.framework.forms.engine import Answers, Draft, Form, Question
 from bot.framework.i18n import refusal_text
 from bot.framework.phones import spell_out_extension
 from bot.framework.request import Request
@@ -37,6 +37,7 @@ def question_screen(
     refusal: Refusal | None = None,
 ) -> Screen:
     """Show a question with its current answer and buttons, including what `refusal` suggests."""
+    question = with_resolved_choices(request, question, draft.answers)
     paragraphs: list[Block] = [prompt_block(request, form, draft, question)]
     if draft.answers.get(question.key):
         paragraphs.append(current_answer_text(question, draft.answers[question.key]))
@@ -45,6 +46,17 @@ def question_screen(
     paragraphs.append(Closing(question.suggest(draft.answers).hint))
     step = screen(*paragraphs, buttons=_question_buttons(form, draft, question, refusal))
     return replace(step, asks_for_contact=question.asks_own_number)
+
+
+def with_resolved_choices(request: Request, question: Question, answers: Answers) -> Question:
+    """Label each choice with what it stands for now, such as the date of the usual deadline."""
+    if question.resolve is None:
+        return question
+    labels = {}
+    for choice in question.choices:
+        answer = question.resolve(request, {**answers, question.key: choice})
+        labels[choice] = Text.of("as-is", text=question.display(answer))
+    return replace(question, choice_labels=labels)
 
 
 def prompt_block(request: Request, form: Form, draft: Draft, question: Question) -> Block:

@@ -45,8 +45,8 @@ question-absentee_text = { question-ballot_motion } Number several motions, and 
 absentee-too-many-questions = One vote can have at most { $most } questions. Send the others separately.
 question-absentee_open_until = <b>When does voting close?</b>
 
-    For example: 12 March 18:00. The usual period is five working days, unless the body needs more. Later it can only be extended.
-field-absentee_open_until = <b>When does voting close?</b> The usual period is five working days, unless the body needs more. Later it can only be extended.
+    For example: 12 March 18:00. Later the deadline can only be extended.
+field-absentee_open_until = <b>When does voting close?</b> Unless you change this, it moves with the opening. Once voting has begun, it can only be extended.
 label-absentee_open_until = Deadline
 absentee-deadline-usual = The usual period
 absentee-too-short = That is too soon. Voters get at least { $days ->

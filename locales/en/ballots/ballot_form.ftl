@@ -131,7 +131,7 @@ ballot-procedure-paper = Secret, on paper
 ballot-impossible-paper = Paper ballots are only possible in a hall. Choose “Open” or “Secret”.
 question-ballot_majority = <b>What majority is needed?</b>
 
-    Usually the rules of the voting body apply.
+    Usually the rules of the assembly, council or group apply.
 label-ballot_majority = Majority
 ballot-majority-body = As the rules require
 ballot-majority-most_votes = Most votes
@@ -143,8 +143,8 @@ ballot-majority-two_thirds_of_all = Two thirds of all
 ballot-majority-three_quarters_of_all = Three quarters of all
 ballot-majority-all = Every member
 ballot-impossible-most_votes = “Most votes” only suits a choice among options. Choose another majority.
-ballot-most-votes-too-weak = This body needs more than a simple majority, so “Most votes” only suits an election to a body. Choose “As the rules require” or a stricter majority.
-ballot-ranking-too-weak = This body needs more than a simple majority, and a ranking cannot show that it was reached. Press “{ ballot-kind-choice }” instead.
+ballot-most-votes-too-weak = The rules require more than a simple majority, so “Most votes” only suits an election to a council or group. Choose “As the rules require” or a stricter majority.
+ballot-ranking-too-weak = The rules require more than a simple majority, and a ranking cannot show that it was reached. Press “{ ballot-kind-choice }” instead.
 question-ballot_is_procedural = <b>Procedure, not a decision</b>
 
     For example, an amendment or a point of order. It is minuted, but does not enter the register of decisions.
@@ -187,7 +187,7 @@ ballot-give-options = Give options
 ballot-warn-no-options = ⚠️ <b>They can only vote for or against.</b> To let them choose, press “{ ballot-give-options }”.
 ballot-warn-single-option = ⚠️ <b>There is only one option,</b> so they vote for or against it.
 ballot-warn-few-candidates = ⚠️ <b>There are fewer candidates than seats:</b> not all { $seats } can be filled.
-ballot-warn-elects-itself = ⚠️ <b>Only the sitting members vote:</b> the body elects itself.
+ballot-warn-elects-itself = ⚠️ <b>Only the sitting members vote:</b> they elect themselves.
 ballot-warn-unseated = ⚠️ <b>Not standing, and will lose their seats:</b> { $names }
 ballot-warn-no-phone = ⚠️ <b>Cannot vote by phone:</b> { $names }
 ballot-send-corrected = Send a corrected one

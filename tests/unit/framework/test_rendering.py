@@ -77,8 +77,8 @@ def links(*titles: str) -> Table[str]:
 
 
 def test_headings_and_facts_are_escaped_and_missing_facts_left_out() -> None:
-    card = screen(Heading("A <b>"), Facts({"label-body": "B & C", "menu-help": None}))
-    assert render(card).html == "<b>A &lt;b&gt;</b>\n\n<b>Body:</b> B &amp; C"
+    card = screen(Heading("A <b>"), Facts({"label-body_name": "B & C", "menu-help": None}))
+    assert render(card).html == "<b>A &lt;b&gt;</b>\n\n<b>Name:</b> B &amp; C"
 
 
 @pytest.mark.parametrize("extra", ["", "x"])
@@ -156,8 +156,8 @@ def test_short_time_counts_days_in_the_cluster_zone(hours: int, expected: str) -
 
 
 def test_status_is_plain_text_in_a_chat() -> None:
-    facts = Facts({"label-body": Status("A & B", "bad")})
-    assert render(screen(facts)).html == "<b>Body:</b> A &amp; B"
+    facts = Facts({"label-body_name": Status("A & B", "bad")})
+    assert render(screen(facts)).html == "<b>Name:</b> A &amp; B"
 
 
 def test_a_text_bar_is_empty_only_for_nothing_and_full_only_for_everything() -> None:

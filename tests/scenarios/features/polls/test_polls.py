@@ -210,7 +210,10 @@ async def test_the_examples_of_the_prompts_work(cluster: World, language: Langua
     for deadline in re.findall(r"[«“](.+?)[»”]", words("question-poll_until")):
         assert words("poll-review") in await cluster.says(ORGANISER, deadline)
         await cluster.presses(ORGANISER, words("label-poll_until"))
-    await cluster.presses(ORGANISER, words("poll-until-usual"), words("form-send-poll"))
+    usual_deadline = cluster.labels(ORGANISER)[0]
+    assert usual_deadline.endswith(", 18:00")
+    await cluster.presses(ORGANISER, usual_deadline, words("form-send-poll"))
+    assert usual_deadline in cluster.screen(FIRST)
     assert cluster.labels(FIRST) == options
 
 

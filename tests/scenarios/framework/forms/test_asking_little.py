@@ -38,6 +38,7 @@ async def test_page_folds_defaults_until_one_is_changed_or_refused(cluster: Worl
     assert "Рассылка: Сейчас" in await staff.page.presses(ru("ballot-kind-motion"))
     usual = ["ballot_question", "ballot_procedure", "absentee_files"]
     assert list_fields_in_view(staff.page.html) == usual
+    assert ru("absentee-deadline-usual") not in staff.page.html, "the date itself is offered"
 
     await staff.page.fills(ballot_leaves_out="yes", absentee_open_until="2001-01-01T10:00")
 
@@ -60,6 +61,6 @@ async def test_review_does_not_offer_to_send_a_ballot_that_is_too_short(at_revie
     assert has_text(at_review.unfolded(ORGANISER), "absentee-too-short", days=2, advised=...)
     assert ru("absentee-start-motion") not in at_review.labels(ORGANISER)
 
-    await at_review.presses(ORGANISER, "Срок: исправить", ru("absentee-deadline-usual"))
+    await at_review.presses(ORGANISER, "Срок: исправить", "10 марта, 18:00")
 
     assert ru("absentee-start-motion") in at_review.labels(ORGANISER)
