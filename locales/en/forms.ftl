@@ -99,7 +99,6 @@ pick-none = None
 pick-ticked = chosen
 pick-all = Whole list
 pick-chosen = <b>Chosen:</b> { $names }
-pick-count = Ticked: { $count }.
 pick-hint = You can type part of a name.
 pick-fitting = { $count ->
         [one] One option fits. Press it

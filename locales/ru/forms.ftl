@@ -100,7 +100,6 @@ pick-none = Не нужно
 pick-ticked = выбрано
 pick-all = Весь список
 pick-chosen = <b>Выбрано:</b> { $names }
-pick-count = Отмечено: { $count }.
 pick-hint = Можно написать часть названия.
 pick-fitting = { $count ->
         [one] Подходит { $count } вариант

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import AsyncIterator
+from dataclasses import replace
 from pathlib import Path
 from unittest.mock import patch
 
@@ -12,6 +13,7 @@ import pytest
 from bot.features.assembly.models import FOR
 from bot.framework.forms.callbacks import ChooseAnswer, ResumeForm, SubmitForm
 from bot.framework.forms.engine import Draft, new_draft
+from bot.framework.forms.fields import is_asked_apart, page_questions
 from tests.support import users
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
@@ -76,6 +78,8 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
 async def complete(page: WebClient) -> bool:
     """Try each answer in the fields that are refused; return whether the form was submitted."""
     path = page.url
+    if ru("ballot-kind-choice") in (form.label for form in page.forms):  # it has a page of its own
+        await page.presses(ru("ballot-kind-choice"))
     for answer in ANSWERS:
         if 'id="form"' not in page.html:
             await page.presses(ru("form-correct"))
@@ -161,6 +165,8 @@ async def test_every_form_has_labelled_inputs_and_a_submit_button(world: World) 
             draft = Draft(name, subjects.get(name, 0))
         else:
             draft = new_draft(route.form, subject_id=int(needs_subject))
+        if route.form.questions and is_asked_apart(route.form, route.form.questions[0]):
+            draft = replace(draft, step=page_questions(route.form, {})[0].key)
         with patch("bot.channels.web.actions.get_resumable_draft", return_value=draft):
             await page.opens(f"/forms/{name}")
         labels = re.findall("<legend.*?</legend>", page.html, re.DOTALL)

@@ -387,7 +387,9 @@ def _change_kind(kind: str, context: ParseContext) -> dict[str, str | None]:
             updates |= {QUESTION: answers[_TYPED_KEY], OPTIONS: None, _REPLACED_KEY: None}
     elif QUESTION in answers and (old_kind == BallotKind.MOTION or OPTIONS not in answers):
         with suppress(Refusal):  # then the options are asked for
-            updates |= _split_text(answers[QUESTION], context)
+            updates |= _split_text(
+                answers[QUESTION], replace(context, answers={**answers, KIND: kind})
+            )
     return updates
 
 

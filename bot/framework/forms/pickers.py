@@ -200,10 +200,7 @@ def _find_options(options: Mapping[int, str], name: str) -> list[int]:
 def picker_screen(
     request: Request, form: Form, draft: Draft, question: Question, only_ids: Sequence[int]
 ) -> Screen:
-    """List a picker's options, or only those that fit a typed text.
-
-    Its height is the same with and without ticks, so that ticking moves no option to another page.
-    """
+    """List a picker's options, or only those that fit a typed text. Name the chosen ones."""
     options = list_offered(request, question, draft)
     answer = draft.answers.get(question.key, "")
     ticked_ids = picked_ids(answer)
@@ -216,11 +213,9 @@ def picker_screen(
         mark = Text("pick-ticked") if is_ticked else None
         return Row(options[option_id], link=pick, status=mark, is_chosen=is_ticked)
 
-    buttons = _navigation_buttons(form, draft, question, has_ticks=bool(ticked_ids))
+    buttons = _navigation_buttons(form, draft, question, tick_count=len(ticked_ids))
     notes = []
-    if takes_many:
-        notes.append(Text.of("pick-count", count=len(ticked_ids)))
-    elif ticked_ids:
+    if ticked_ids:
         names = in_words(request, question, answer, draft.subject)
         notes.append(Text.of("pick-chosen", names=names))
     if only_ids:
@@ -230,7 +225,7 @@ def picker_screen(
         notes.append(Text("pick-several-hint") if takes_many else Text("pick-hint"))
     prompt = views.prompt_block(request, form, draft, question)
     listing = Table(only_ids[:MAX_FITTING_SHOWN] or list(options), to_row)
-    if takes_many or len(options) > MAX_OPTION_ROWS:
+    if len(options) > MAX_OPTION_ROWS:
         return screen(prompt, listing, Closing(lines(*notes)), buttons=buttons)
     answers = [_as_button(to_row(option_id)) for option_id in listing.items]
     return screen(prompt, Closing(lines(*notes)), buttons=answers + buttons)
@@ -243,12 +238,12 @@ def _as_button(row: Row) -> Button:
 
 
 def _navigation_buttons(
-    form: Form, draft: Draft, question: Question, *, has_ticks: bool
+    form: Form, draft: Draft, question: Question, *, tick_count: int
 ) -> list[Button]:
     takes_many = question.widget is Widget.CHECKBOXES
     buttons = []
-    if takes_many and (has_ticks or not question.optional):
-        buttons.append(_done_button(draft))
+    if takes_many and (tick_count or not question.optional):
+        buttons.append(replace(_done_button(draft), count=tick_count))
     elif question.optional:
         buttons.append(Button(Text("pick-none"), callbacks.SkipQuestion(draft.version)))
     return buttons + views.list_exits(form, draft)

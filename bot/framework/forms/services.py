@@ -376,10 +376,7 @@ def _pick_by_name(request: Request, draft: Draft, question: Question, text: str)
         return pick_options(request, draft, question, named_ids, is_ticked=True)
     draft = pickers.with_ticks(question, draft, named_ids, is_ticked=True)
     save_draft(request, draft)
-    names = pickers.in_words(request, question, draft.answers[question.key], draft.subject)
-    return show_step(request, draft, only_ids=fitting_ids).append(
-        Text.of("pick-chosen", names=names)
-    )
+    return show_step(request, draft, only_ids=fitting_ids)
 
 
 def pick_options(

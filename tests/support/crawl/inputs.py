@@ -121,6 +121,8 @@ _ANSWERS_BY_QUESTION = {
 NEEDED_ANSWERS = {
     "listing_name": "Иван Новиков, инженер, new@example.org",
     "inbox_text": "Вопрос",
+    "ballot_kind": "choice",  # the first options lead to other forms
+    "ballot_options": "Омск\nТомск",
     **collect_entries("crawl", "NEEDED_ANSWERS"),
 }
 """Question -> the answer, where the form would refuse "Skip" or the first option.

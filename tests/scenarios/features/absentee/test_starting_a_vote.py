@@ -181,3 +181,17 @@ async def test_website_asks_the_kind_first_and_then_shows_only_its_fields(cluste
     await page.presses(ru("absentee-start-choice"))
 
     assert (await latest_vote(cluster)).ballots[0].option_titles == LEGAL_FORMS
+
+
+async def test_legal_form_asks_only_for_the_forms_and_needs_two(cluster: World):
+    await choose_kind(cluster, "legal_form")
+    await cluster.presses_keys(ORGANISER, "guide-option-ano", "form-complete")
+    assert cluster.alert(ORGANISER) == ru("guide-too-few-forms")
+
+    assert "АНО, ООО" in await cluster.presses_keys(ORGANISER, "guide-option-ooo")
+    assert f"{ru('form-complete')} · 2" in cluster.labels(ORGANISER)
+    review = await cluster.presses_keys(ORGANISER, "form-complete")
+    await start_vote(cluster)
+
+    assert ru("guide-resolution-gist") in review
+    assert cluster.labels(ANNA)[:2] == ["АНО", "ООО"]

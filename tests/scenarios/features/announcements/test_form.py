@@ -225,7 +225,7 @@ async def test_only_ticked_organisations_get_it_and_can_read_it(cluster: World) 
         ru("announcement-audience-0"),
         BORISS_ORGANISATION,
     )
-    assert f"✓ {BORISS_ORGANISATION} — выбрано" in cluster.labels(ORGANISER)
+    assert f"✓ {BORISS_ORGANISATION}" in cluster.labels(ORGANISER)
     await cluster.presses(ORGANISER, BORISS_ORGANISATION)
     await cluster.presses(ORGANISER, ru("form-complete"))
     assert cluster.alert(ORGANISER) == ru("form-not-answered")
@@ -266,7 +266,7 @@ async def test_typing_ticks_clear_names_and_filters_by_the_others(cluster: World
     assert "«гамма» нет в списке" in await cluster.says(ORGANISER, "имплант, гамма")
 
     picker = await cluster.says(ORGANISER, "имплант, стериупак\nбета")
-    assert f"Выбрано: {ANNAS_ORGANISATION}, {BORISS_ORGANISATION}, Бета\n" in picker
+    assert f"Выбрано: {ANNAS_ORGANISATION}, {BORISS_ORGANISATION}, Бета" in picker
     assert "Подходят 2 варианта" in await cluster.says(ORGANISER, "завод")
     assert cluster.labels(ORGANISER)[:2] == ["Завод Альфа", "Завод Бета"]
     review = await cluster.presses(ORGANISER, "Завод Альфа", ru("form-complete"))
@@ -295,7 +295,7 @@ async def test_an_organisation_that_left_before_submission_is_asked_about(cluste
     await make_former(cluster, BORISS_ORGANISATION)
     picker = await cluster.presses(ORGANISER, ru("form-send-announcement"))
     assert "Одного из выбранных вариантов больше нет" in picker
-    assert f"{ANNAS_ORGANISATION} — выбрано" in picker
+    assert f"Выбрано: {ANNAS_ORGANISATION}" in picker
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
     await cluster.presses(ORGANISER, ru("form-complete"), ru("form-send-announcement"))
     assert cluster.screen(ANNA) == NOTICE

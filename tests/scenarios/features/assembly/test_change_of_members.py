@@ -341,7 +341,7 @@ async def test_member_that_was_entered_late_is_on_the_roll_only_while_ticked(clu
     for voter_ids in ({1, 2, 3, 4}, {1, 2, 3}):
         await press(cluster, ORGANISER, TickAttendance(1))
         await cluster.presses(ORGANISER, NAMES[3])
-        is_ticked = ru("form-complete") in cluster.labels(ORGANISER)
+        is_ticked = ru("pick-none") not in cluster.labels(ORGANISER)
         await cluster.presses(ORGANISER, ru("form-complete" if is_ticked else "pick-none"))
         assert await list_voter_ids(cluster) == voter_ids
 

@@ -148,7 +148,7 @@ async def test_review_of_a_secret_ballot_names_those_who_have_only_a_phone(clust
 
     await absentee.answer(cluster, ru("label-ballot_procedure"), ru("ballot-procedure-secret"))
 
-    assert "Не сможет проголосовать 1 организация: Луч" in cluster.screen(ORGANISER)
+    assert "Не получит: Луч" in cluster.screen(ORGANISER)
 
 
 async def test_legal_forms_have_hints_and_can_be_compared_without_signing_in(cluster, browser):

@@ -117,7 +117,7 @@ async def test_remote_by_election_adds_its_winner_and_the_card_says_how_each_cam
     )
     assert not {NAMES[0], NAMES[1]} & set(cluster.labels(ORGANISER))
     await cluster.says(ORGANISER, NAMES[0])
-    assert ru("pick-count", count=0) in cluster.screen(ORGANISER)
+    assert ru("form-complete") in cluster.labels(ORGANISER)  # without a count of ticks
     await cluster.says(ORGANISER, NAMES[2], NAMES[3])
     await cluster.presses(ORGANISER, *OPENLY, ru("form-send-absentee_vote"))
 

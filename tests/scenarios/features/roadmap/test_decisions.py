@@ -38,7 +38,7 @@ async def planned(cluster: World) -> World:
 @pytest.mark.essential
 async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -> None:
     review = await draft_legal_form_ballot(planned)
-    assert "Пункт дорожной карты: Голосование об организационно-правовой форме" in review
+    assert "пункт дорожной карты «Голосование об организационно-правовой форме»" in review
     await hold_vote(
         planned, ru("guide-option-ano"), ru("guide-option-ano"), ru("guide-option-fund")
     )

@@ -235,15 +235,15 @@ async def test_a_sent_ballot_follows_its_corrected_words(world, meeting):
 async def test_an_amendment_is_only_minuted_and_its_motion_stays_under_the_item(world, meeting):
     await move(world, "Ввести взносы")
     await world.presses(ORGANISER, ru("hall-amend"))
-    assert "только в протокол" in await world.says(ORGANISER, "Снизить взнос вдвое")
+    assert ru("ballot-procedural") in await world.says(ORGANISER, "Снизить взнос вдвое")
     assert ru("hall-amend") not in world.labels(ORGANISER)
-    assert "только в протокол" in await world.presses(ORGANISER, MARK_HANDS, NAMES[FIRST])
+    assert ru("ballot-procedural") in await world.presses(ORGANISER, MARK_HANDS, NAMES[FIRST])
     counted = await world.presses(ORGANISER, ru("hall-others-for", count=5))
     assert "Предложение принято\nСнизить взнос вдвое (поправка или порядок ведения)" in counted
     assert "Решение принято" not in counted
     motion = await world.presses(ORGANISER, ru("item-put"))
     assert "Ввести взносы" in motion
-    assert "только в протокол" not in motion
+    assert ru("ballot-procedural") not in motion
     await world.presses(ORGANISER, ru("hall-unanimously"))
     for ballot_id in (1, 2):
         await assembly.finalise(world, await assembly.load_ballot(world, ballot_id))
