@@ -11,6 +11,7 @@ from functools import partial
 from sqlite3 import Row
 from typing import TypedDict
 
+from bot.framework.records.models import Subject
 from bot.lib.address import TELEGRAM, Address
 from storage.message_retention import ATTEMPT_RETENTION, BODY_RETENTION
 from storage.sql import Repository, from_optional_micros, from_row, to_micros
@@ -230,6 +231,11 @@ class OutboxRepository(Repository):
     def postpone_automatic(self, now: datetime, *, until: datetime, useful_at: datetime) -> None:
         """Put off the due messages that the bot started, unless they expire before `useful_at`."""
         self._sql.change("postpone_automatic_deliveries", now=now, until=until, useful_at=useful_at)
+
+    def expire_waiting(self, subject: Subject, kind: str, now: datetime) -> None:
+        """Drop the bot's own unsent messages of this kind about a record."""
+        params = {"type": subject.type, "id": subject.id, "kind": kind}
+        self._sql.change("expire_waiting_deliveries", **params, now=now)
 
     def release_overtaken(self, now: datetime) -> None:
         """Treat an automatic message as a person's, if one about its record is queued behind it."""

@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.features.roadmap.models import Phase
+from bot.framework.records.callbacks import RemindByHand
 from tests.support.labels import has_reminder, has_text, ru
 from tests.support.presses import press_label
 from tests.support.steps import groups
@@ -139,6 +140,17 @@ async def test_late_reminder_waits_for_the_morning_but_not_past_its_use(
     [reminder] = arrived
     assert has_reminder(reminder["text"])
     assert reminder["is_silent"] != waits
+
+
+async def test_a_reminder_by_hand_replaces_the_one_that_waits_for_the_morning(cluster: World):
+    await send_vote(cluster, fields={ru("label-absentee_open_until"): "18.03.2026 18:00"})
+    assert await wait_until(cluster, FRIDAY_NIGHT) == []
+    count = len(cluster.messages(OWNER))
+    await cluster.all_trigger({ORGANISER: RemindByHand(1, "absentee_vote")})
+    await wait(cluster)
+    await wait_until(cluster, MONDAY_MORNING)
+    [reminder] = cluster.messages(OWNER)[count:]
+    assert has_reminder(reminder["text"])
 
 
 async def test_waiting_reminder_never_follows_the_news_of_another_time(cluster: World):
