@@ -8,6 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
+from itertools import pairwise
 from typing import cast
 from zoneinfo import ZoneInfo
 
@@ -93,14 +94,32 @@ def _parse_date(line: str, local_now: datetime) -> str:
     zone = cast("ZoneInfo", local_now.tzinfo)
     tokens = tokenise(line)
     if "end" in tokens or not _NOT_LATER_THAN.search(fold_case(line)):
-        with suppress(Refusal):
+        try:
             return rules.date_title(parse_future_date(line, local_now, zone))
+        except Refusal as refusal:
+            # "Friday" on a Friday is next week's, since today is too late to offer.
+            if refusal.suggestion and tokens.keys() == {"weekday"}:
+                return rules.date_title(parse_future_date(refusal.suggestion, local_now, zone))
         with suppress(Refusal):
             if tokens.keys() & {"date", "weekday"}:
                 start = parse_future_datetime(line, local_now, zone, is_start=True)
                 _start, end = parse_period(line, local_now, zone)
                 return rules.date_title(start, end)
     raise Refusal("poll-bad-date", option=line)
+
+
+def _parse_line_of_dates(line: str, local_now: datetime) -> list[str]:
+    """Read one date, such as "Tuesday, 11:00", or else several with commas between them."""
+    try:
+        return [_parse_date(line, local_now)]
+    except Refusal as refusal:
+        parts = line.split(",")
+        if any("weekday" in tokenise(a) and "date" in tokenise(b) for a, b in pairwise(parts)):
+            raise  # "Tuesday, 18 March" is one date, even if that day is no Tuesday
+        try:
+            return [_parse_date(part.strip(), local_now) for part in parts]
+        except Refusal:
+            raise refusal from None
 
 
 def _split_titles(key: str, text: str, context: ParseContext) -> list[str]:
@@ -134,7 +153,7 @@ def _parse_dates(text: str, context: ParseContext) -> str:
     current = context.answers.get(DATES, "").splitlines()
     titles = []
     for line in _split_titles(DATES, text, context):
-        titles.append(line if line in current else _parse_date(line, context.now))
+        titles += [line] if line in current else _parse_line_of_dates(line, context.now)
     return _join_titles(titles)
 
 

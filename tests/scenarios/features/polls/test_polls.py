@@ -181,6 +181,11 @@ async def test_a_refused_list_is_sent_again_without_its_question(cluster: World)
     assert "Вт, 10 марта · Чт, 5 марта, 15:00 · Ни одна не подходит" in review
 
 
+async def test_weekdays_with_commas_are_the_coming_ones(cluster: World):
+    await write_poll(cluster, "Когда экскурсия?\nвторник, среда, понедельник", "poll-kind-date")
+    assert "Вт, 3 марта · Ср, 4 марта · Пн, 9 марта" in cluster.screen(ORGANISER)
+
+
 @pytest.mark.parametrize("options", ["1.05\n2.05", "10.03.2026\n11.03.2026"])
 async def test_an_opinion_poll_never_reads_dates(cluster: World, options: str):
     await send_poll(cluster, f"Что выбрать?\n{options}")
