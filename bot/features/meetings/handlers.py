@@ -294,7 +294,14 @@ def _list_tasks(request: Request) -> list[Task]:
 
 def _to_task(meeting: Meeting, key: str, text: Text) -> Task:
     button = Button(Text("task-meeting-say"), EditRecord.at(meeting, key))
-    return Task(meeting.starts_at, text, button, detail=meeting.title, icon=Icon.CALENDAR)
+    return Task(
+        meeting.starts_at,
+        text,
+        button,
+        detail=meeting.title,
+        icon=Icon.CALENDAR,
+        marker=Marker.MEETING,
+    )
 
 
 _HOOKS = Feature(on_members_changed=(services.schedule_invitations,), tasks=(_list_tasks,))
