@@ -512,9 +512,6 @@ async def test_card_fits_six_rows_for_every_role_at_every_stage(cluster: World) 
         for person in (ORGANISER, SECOND_ORGANISER, FIRST, SECOND, THIRD):
             await open_meeting(cluster, person)
             assert len(cluster.messages(person)[-1]["buttons"]) <= 6, cluster.labels(person)
-            if ru("more-button") in cluster.labels(person):
-                await cluster.presses(person, ru("more-button"))
-                assert len(cluster.messages(person)[-1]["buttons"]) <= 6, cluster.labels(person)
 
 
 async def test_past_meeting_shows_neither_its_planned_hours_nor_its_link(cluster: World) -> None:

@@ -88,9 +88,11 @@ def test_new_milestone_that_is_due_soon_is_yet_to_be_announced(days_left: int, s
 @pytest.mark.parametrize(
     ("change", "days_left", "event"),
     [
-        ({}, 7, Event.SOON),
-        ({"notified_due": DUE + timedelta(30)}, 3, Event.SOON),
+        ({}, 7, None),
+        ({"is_for_everybody": True}, 7, Event.SOON),
+        ({"is_for_everybody": True, "notified_due": DUE + timedelta(30)}, 3, Event.SOON),
         ({"notified_due": DUE - timedelta(1)}, 30, None),
+        ({"notified_due": DUE - timedelta(1), "is_move_public": True}, 30, Event.MOVED),
         ({"notified_due": DUE - timedelta(9), "notified_stage": Stage.OVERDUE}, 3, None),
         ({}, -1, None),
         ({"state": State.DONE}, 30, Event.DONE),
@@ -98,7 +100,7 @@ def test_new_milestone_that_is_due_soon_is_yet_to_be_announced(days_left: int, s
         ({"state": State.DONE, "phase": None}, 30, None),
     ],
 )
-def test_everybody_hears_that_a_milestone_is_near_or_reached_but_never_moved_or_late(
+def test_everybody_hears_of_a_milestone_that_is_theirs_or_reached_but_never_late(
     change: dict, days_left: int, event: Event | None
 ):
     item = replace(MILESTONE, **change)

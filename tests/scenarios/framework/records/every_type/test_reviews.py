@@ -52,6 +52,7 @@ class Reviewing(Client):
             f"""SELECT DISTINCT body FROM outbox
             WHERE id > {self.last_message_id} AND subject_type = '{record_type.name}'
                 AND person_id NOT IN (SELECT person_id FROM organisers)
+                AND person_id NOT IN (SELECT id FROM group_chats)
                 AND replaces_message_id IS NULL AND body <> ''"""
         )
         for (body,) in rows if self.review else ():
@@ -60,7 +61,7 @@ class Reviewing(Client):
             buttons = chain.from_iterable(message.buttons)
             if answers := [each.label for each in buttons if each.kind == ButtonKind.OPTION]:
                 assert as_words(ru("review-answers", answers=" ".join(answers))) in self.review
-        is_conversation = record_type.editing.form.is_sent_at_once  # such as an answer in the inbox
+        is_conversation = record_type.name in {"inbox_item", "inbox_answer"}
         assert self.review or is_conversation or not rows, "It went without a review."
         self.review = ""
 
