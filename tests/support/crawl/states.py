@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.features.absentee.callbacks import CloseEarly
-from bot.features.announcements.callbacks import NewAnnouncement
+from bot.features.absentee.callbacks import AddQuestion, CloseEarly
+from bot.features.announcements.callbacks import KeepNewText, NewAnnouncement
 from bot.features.assembly import callbacks as assembly
 from bot.features.ballots.callbacks import ShowBallotSubject
 from bot.features.home import callbacks as home
@@ -29,6 +29,7 @@ from tests.support.crawl.assembly import (
     REMOTE_BALLOT,
     REMOTE_SECRET_BALLOT,
     RUNNING,
+    UNSENT_VOTE,
     first_item,
 )
 from tests.support.crawl.cluster import SENT_NEWS
@@ -102,13 +103,15 @@ STATES = (
     State([CloseEarly(OPEN_VOTE)], _ALL_VOTE),
     State([Confirm], [*_ALL_VOTE, CloseEarly(OPEN_VOTE)]),
     # Messages and forms
-    State([PreviewEmail], [NewAnnouncement(), "Новости кластера"]),
+    State([PreviewEmail], [NewAnnouncement(), "Новости кластера", forms.ShowAnswers]),
     State(
         [forms.PickOption, forms.ShowOptions],
         [EditRecord(SENT_NEWS, "announcement"), EditField("announcement_recipients"), "ООО"],
     ),
     State([ChooseMorning()], [NewAnnouncement(), "Новости кластера"]),
     State([forms.ShowAnswers], [NewAnnouncement(), "Новости кластера"]),
+    State([KeepNewText], [NewAnnouncement(), "Новости кластера", "Новости недели"]),
+    State([forms.ChangeAnswer], [AddQuestion(UNSENT_VOTE), "motion", "Утвердить план"]),
     State(
         [home.SendHeldMessages(1), home.DiscardHeldMessages(1)],
         sql="""INSERT INTO restore_times (name, at)
@@ -121,7 +124,6 @@ STATES = (
     ),
     State([forms.RestartForm], _FIND_DRAFT),
     State([forms.RestoreDraft], [*_FIND_DRAFT, forms.LeaveForm]),
-    State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
     State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
     *collect_items("crawl", "STATES"),
 )
