@@ -12,7 +12,7 @@ from bot.features.meetings.callbacks import ShowNextMeeting
 from bot.framework.callbacks import Callback, LongJob, StartLongJob
 from bot.framework.records.callbacks import EditRecord
 from bot.runtime.inbound.router import Router
-from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS, REPRESENTATIVE_ID_BASE
+from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS, REPRESENTATIVE_ID_BASE, load_participants
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.telegram.models import Message
 from tests.support.steps import assembly as steps
@@ -20,8 +20,6 @@ from tests.support.world import World
 
 STAFF = ORGANISERS[0]
 MEMBER = REPRESENTATIVE_ID_BASE + 20
-CENTRE = REPRESENTATIVE_ID_BASE + 23
-"""Represents the owner of the next milestone."""
 CHAIR = REPRESENTATIVE_ID_BASE + 1
 _ANNOUNCEMENT_TEXTS = {
     "ru": (
@@ -203,7 +201,8 @@ class ChatFlows:
 
     async def _hold_the_meeting(self) -> None:
         await self._wait(days=1)
-        self._keep_notice("milestone-soon", CENTRE, "news-due-soon", day=...)
+        # The milestone's owner is an observer, so staff are told instead.
+        self._keep_notice("milestone-soon", STAFF, "news-due-soon", day=...)
         meeting_id = await self._find_last_id("meetings")
         await self._open("meeting-day", STAFF, callbacks.ShowMeeting(meeting_id))
         await self._press_at("check-in", STAFF, 0)
@@ -217,7 +216,8 @@ class ChatFlows:
         await self._press_at("hands-marking", STAFF, 0)
         await self._press_at("hands-result", STAFF, -2)
         await self._press_at("minutes-chair", STAFF, 0)
-        await self._press_at("minutes-review", STAFF, 0)
+        names = {member.person: member.name for member in load_participants(self._world.language)}
+        await self._say("minutes-review", STAFF, names[CHAIR])
         await self._press("minutes-issued", STAFF, "form-send-minutes_issue")
         self._keep_notice("sign", CHAIR, "minutes-please-sign", number=...)
         await self._open("signed", CHAIR, callbacks.ShowMinutes(1))
