@@ -20,7 +20,9 @@ async def copy_filled_demo(folder: Path, language: str) -> None:
     """Create `folder`/data, so that a sandbox which starts there need not fill its demo."""
     content = await build_once(f"filled demo {language}", partial(_fill, language))
     with tarfile.open(fileobj=BytesIO(content)) as archive:
-        archive.extractall(folder, filter="tar")
+        # Debian's Python 3.11.2 has no filters, and newer ones warn unless one is chosen.
+        archive.extraction_filter = getattr(tarfile, "tar_filter", None)
+        archive.extractall(folder)
 
 
 async def _fill(language: str) -> bytes:
