@@ -110,7 +110,7 @@ def clearing(assignment: str) -> Cause:
 
 
 def filling(**values: str) -> Mend:
-    return lambda page, _world: page.fills(**values)
+    return lambda page, _world: page.saves(**values)
 
 
 def pressing(*keys: str) -> Mend:
@@ -160,6 +160,12 @@ async def forget_operator(world: World) -> None:
 async def apply_template(page: WebClient, _world: World) -> None:
     owners = dict.fromkeys(TEMPLATE_OWNERS.values(), "1")
     await page.fills(template_date="01.10.2026", **owners)
+    await page.presses(ru("form-send-roadmap_template"))
+
+
+async def add_link(page: WebClient, _world: World) -> None:
+    await page.fills(link_supplier="1", link_customer="3", link_subject="Винты", link_kind="supply")
+    await page.presses(ru("form-send-link"))
 
 
 async def enter_confirmation(page: WebClient, _world: World) -> None:
@@ -245,7 +251,7 @@ CASES = {
     GapKind.LINKS: Case(
         by_sql("UPDATE links SET state = 'ended'"),
         "gap-links-mend",
-        filling(link_supplier="1", link_customer="3", link_subject="Винты", link_kind="supply"),
+        add_link,
     ),
     GapKind.UNCONFIRMED_LINKS: Case(
         by_service(lambda request: request.store.use(LinkRepository).add(PROPOSED_LINK)),
