@@ -119,6 +119,7 @@ async def test_flooding_does_not_affect_other_users(world: World) -> None:
 
 async def test_nothing_is_stored_about_strangers(world: World) -> None:
     tables = ("people", "identities", "consents", "drafts", "applications", "outbox", "journal")
+    tables += ("typed_messages",)
     before = [await world.rows(f"SELECT * FROM {table}") for table in tables]
     for text in ("/start", "/help", "привет", "/start КОД", "/menu"):
         await world.says(USER, text)
@@ -129,7 +130,7 @@ async def test_nothing_is_stored_about_strangers(world: World) -> None:
     handled = await world.rows("SELECT * FROM handled_updates")
     assert str(USER) not in str([row[2:] for row in handled])
     assert IncomingUpdate.__dataclass_fields__.keys() == {
-        *("update_id", "chat_id", "sender", "event", "is_from_web")
+        *("update_id", "chat_id", "sender", "event", "is_from_web", "message_id")
     }
 
 

@@ -48,7 +48,8 @@ def change_form(
     submitted = []
 
     def submit(request: Request, draft: Draft) -> Screen:
-        submitted.append(draft.answers)
+        if request.rehearsed is None:
+            submitted.append(draft.answers)
         return route.submit(request, draft)
 
     form = replace(route.form, questions=tuple(new_questions))
