@@ -13,6 +13,7 @@ from dataclasses import replace
 from datetime import date, datetime
 from functools import cache, partial
 
+from bot.features.people.models import Listing
 from bot.features.roadmap import forms, notices, rules
 from bot.features.roadmap.models import ActionItem, Stage, State
 from bot.features.roadmap.notices import News, Reader
@@ -83,6 +84,16 @@ def _list_assignee_ids(context: Context, item: ActionItem) -> set[int]:
     if item.person_id and not item.is_for_observer:
         return {item.person_id}
     return _list_people_ids(context, list_asked_ids(context, item))
+
+
+def _select_assignee_ids(
+    context: Context, item: ActionItem, listings: Sequence[Listing]
+) -> set[int]:
+    """Like `_list_assignee_ids`, from the participants' listings, loaded once for many items."""
+    if item.person_id and not item.is_for_observer:
+        return {item.person_id}
+    asked_ids = set(list_asked_ids(context, item))
+    return {listing.person_id for listing in listings if listing.organisation_id in asked_ids}
 
 
 def _list_people_ids(context: Context, organisation_ids: Sequence[int]) -> set[int]:
@@ -354,9 +365,10 @@ def _list_open_of_meeting(context: Context, meeting_id: int) -> list[ActionItem]
 
 def describe_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
     """Return the paragraphs of `take_for_minutes` as they are now, and mark nothing as told."""
+    listings = context.store.listings.list_of_participants()
     by_person = defaultdict(list)
     for item in _list_open_of_meeting(context, meeting_id):
-        for person_id in _list_assignee_ids(context, item):
+        for person_id in _select_assignee_ids(context, item, listings):
             by_person[person_id].append(item)
     return {
         person_id: notices.paragraph(Event.ASSIGNED, assigned_items)
