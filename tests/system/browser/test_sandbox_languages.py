@@ -68,7 +68,7 @@ async def test_english_demo_opens_with_four_things_to_try(
     await expect(page.locator("#guide li")).to_have_count(4)
     for label, screen in {
         "Vote on the legal form": en("guide-question"),
-        "Call a meeting": "What is the meeting called?",
+        "Call a meeting": "Who is meeting?",
         "Reach a milestone": load_content(Language.EN).overdue_milestone[0],
         "Register an organisation": "What is the organisation called?",
     }.items():
