@@ -264,9 +264,13 @@ def correction_screen(state: MinutesState, edition: Edition, content: Content) -
     replace_words = Button(Text("minutes-fix-typo"), FixMinutesTypo(meeting_id))
     return screen(
         Heading(Text("minutes-correct"), summary=title(edition, content.day)),
-        Callout("neutral", None, text=Text("minutes-fix-typo-hint"), buttons=[replace_words]),
-        Callout("neutral", None, text=Text("minutes-reissue-hint"), buttons=[issue_button(state)]),
-        buttons=[open_button(meeting_id, "form-back").as_back()],
+        Text("minutes-fix-typo-hint"),
+        Text("minutes-reissue-hint"),
+        buttons=[
+            replace_words,
+            issue_button(state),
+            open_button(meeting_id, "form-back").as_back(),
+        ],
         source=CorrectMinutes(meeting_id),
     )
 
