@@ -308,7 +308,7 @@ def _answer_message(request: Request) -> None:
 
 def _accept_application(request: Request) -> None:
     application, *_ = request.store.applications.list_pending()
-    applications.admit(request, application, 1)
+    applications.admit(request, application, 1, may_vote=True)
 
 
 def _refuse_application(request: Request) -> None:
@@ -357,7 +357,7 @@ def _moved(request: Request) -> ActionItem:
 
 
 def _announce_milestone(request: Request) -> None:
-    _tell(request, (Event.SOON, _due_in_a_week(request)))
+    _tell(request, (Event.SOON, replace(_due_in_a_week(request), is_for_everybody=True)))
 
 
 def _reach_milestone(request: Request) -> None:

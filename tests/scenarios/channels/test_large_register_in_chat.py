@@ -23,10 +23,10 @@ async def cluster(world: World) -> World:
     return world
 
 
-async def test_a_review_counts_the_unreachable_without_naming_them(cluster: World) -> None:
-    assert NAME not in await compose_announcement(cluster)
-    assert "получат 0 организаций" in cluster.unfolded(ORGANISER)
-    assert "Не получат 40 организаций. Передайте им ссылки" in cluster.unfolded(ORGANISER)
+async def test_a_review_counts_the_unreachable_and_names_only_the_first(cluster: World) -> None:
+    assert (await compose_announcement(cluster)).count(NAME) == 12
+    assert "Не получат (40)" in cluster.unfolded(ORGANISER)
+    assert "и ещё 28" in cluster.unfolded(ORGANISER)
 
 
 async def test_a_meeting_warns_of_the_unreachable(cluster: World) -> None:

@@ -147,7 +147,7 @@ def test_guide_mentions_only_demo_users():
 async def test_things_to_try_work_repeatedly_during_the_new_year_holidays(tmp_path: Path):
     expected = {
         "vote": ru("guide-question"),
-        "meet": "Как назовём собрание?",
+        "meet": "Кто собирается?",
         "join": "реквизиты",
     }
     async with open_demo(tmp_path, now=datetime(2026, 1, 1, 20, tzinfo=UTC)) as world:

@@ -138,14 +138,14 @@ async def test_form_survives_hostile_input_at_every_question(
     cluster: World, form: FormCase
 ) -> None:
     prompt = await _navigate(cluster, form.person, *form.path)
-    for kind, answer in form.answers:
+    for kind, *answers in form.answers:
         step = await cluster.rows(OPEN_STEP)
         replies = [text async for text in send_hostile_inputs(cluster, form.person)]
         for reply, expected in zip(replies, EXPECTED_REPLIES[kind], strict=True):
             assert expected in reply
         assert await cluster.rows(OPEN_STEP) == step != []
         cluster.clock.tick(seconds=10)
-        prompt = await cluster.says(form.person, answer)
+        prompt = await cluster.says(form.person, *answers)
     if ru("form-skip") in cluster.labels(form.person):
         prompt = await cluster.presses(form.person, ru("form-skip"))
     assert form.review_line in prompt

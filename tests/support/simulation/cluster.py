@@ -40,6 +40,7 @@ from bot.runtime.inbound.events import (
     TextMessage,
 )
 from bot.runtime.inbound.reply import Reply
+from tests.support.labels import has_text
 from tests.support.world import Clock, World, make_settings
 
 C = TypeVar("C", bound=Callback)
@@ -214,7 +215,7 @@ class Cluster:
             reply = self._answer_further_questions(user, post, self.send(user, post))
         elif answers:
             reply = (self.say if isinstance(answers, str) else self.send)(user, answers)
-        if not (reply.refused or reply.field_errors) and self._find_form(reply):
+        if not _ends_form(reply) and self._find_form(reply):
             submit = self.find_button(reply, SubmitForm)
             assert submit, f"{form.form_name} asks for more: {reply.rendered.html}"
             reply = self.press(user, submit)
@@ -226,7 +227,7 @@ class Cluster:
         """Answer what the posted answers have brought up: a picker by its first option."""
         for _question in post.texts:
             is_asking = self._find_form(reply) and not self.find_button(reply, SubmitForm)
-            if reply.refused or reply.field_errors or not is_asking:
+            if _ends_form(reply) or not is_asking:
                 break
             if option := self.find_button(reply, PickOption):
                 reply = self.press(user, option)
@@ -238,3 +239,9 @@ class Cluster:
     def _find_form(self, reply: Reply) -> ResumeForm | None:
         source = self.codec.find(reply.rendered.source)
         return source if isinstance(source, ResumeForm) else None
+
+
+def _ends_form(reply: Reply) -> bool:
+    """Return whether the answers were refused, or are those that the edited record already has."""
+    is_unchanged = has_text(reply.rendered.html, "form-unchanged")
+    return bool(reply.refused or reply.field_errors) or is_unchanged
