@@ -324,7 +324,10 @@ def tell_changes(job: JobContext) -> None:
     subject = Subject.from_key(job.key)
     record_type = type_of(job, subject)
     changes = job.store.changes.take_to_tell(subject)
-    record = record_type.load(job, subject.id)
+    try:
+        record = record_type.load(job, subject.id)
+    except Refusal:  # it has been merged into another since
+        return
     if record is None or not changes:
         return
     useful_until = record_type.messages.useful_until(record)
