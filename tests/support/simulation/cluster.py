@@ -243,5 +243,7 @@ class Cluster:
 
 def _ends_form(reply: Reply) -> bool:
     """Return whether the answers were refused, or are those that the edited record already has."""
+    if reply.field_errors.keys() == {"minutes_signer"}:  # asked once the chair turns out unable
+        return False
     is_unchanged = has_text(reply.rendered.html, "form-unchanged")
     return bool(reply.refused or reply.field_errors) or is_unchanged
