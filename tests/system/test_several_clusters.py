@@ -106,10 +106,10 @@ class Cluster:
         assert await wait_for_exit(process) == 0
 
         (self.root / f"{self.name}.env").write_text(f"{own_settings}SECRET_KEY=\n")
-        env_file.unlink()
         (self.folder / "data").rename(self.root / "clusters" / self.name)
 
     def copy_data_and_settings(self) -> None:
+        (self.folder / ".env").unlink()  # the new service has none, and the guide overwrites none
         follow_guide(
             "SECRET_KEY_SALT",
             NAME=self.name,
