@@ -64,7 +64,7 @@ async def test_six_presses_in_the_chat_ask_all_voters_for_two_figures(cluster: W
         await add_column(cluster, name)
     await cluster.says(ORGANISER, "/participants")
     press_count = 0
-    labels = (ru("figures-ask"), REVENUE, EMPLOYEES, ru("form-complete"))
+    labels = (ru("figures-ask"), REVENUE, EMPLOYEES, f"{ru('form-complete')} · 2")
     for label in (*labels, ru("form-send-figure_request")):
         if label not in cluster.labels(ORGANISER):
             await cluster.presses(ORGANISER, "Ещё")
