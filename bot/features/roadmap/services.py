@@ -14,7 +14,7 @@ from bot.framework.forms.engine import Answers, Draft
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.records import editing, responses
-from bot.framework.records.declaration import type_of
+from bot.framework.records.declaration import TellingChoice, type_of
 from bot.framework.records.filing import Reply
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
@@ -85,12 +85,14 @@ def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
     lifecycle.save(request, new)
 
 
-def offer_to_tell_everybody(context: Context, item: ActionItem, changed: Answers) -> Text | None:
+def offer_to_tell_everybody(
+    context: Context, item: ActionItem, changed: Answers
+) -> TellingChoice | None:
     """Ask whether all are to hear of a milestone's new date, or of its corrected result or day."""
     if _is_moved(context, item, changed):
-        return Text("action-tell-of-move")
+        return TellingChoice(Text("action-tell-of-move"), "action-tell-all", "action-tell-owner")
     if _corrects_news(item, changed):
-        return Text("action-tell-of-result")
+        return TellingChoice(Text("action-tell-of-result"))
     return None
 
 

@@ -57,6 +57,15 @@ class GivenAnswer:
     """An edit has taken the answer away. `receipt` then says why, in an email too."""
 
 
+@dataclass(frozen=True)
+class TellingChoice:
+    """The last question of an edit, whether to tell of it, with the labels of its two answers."""
+
+    question: Text
+    yes_key: str = "record-save-and-tell"
+    no_key: str = "record-save-silently"
+
+
 @dataclass(frozen=True, kw_only=True)
 class Editing(Generic[R]):
     """How a record is edited: in the form that created it, filled in with its present values."""
@@ -161,7 +170,7 @@ class Messages(Generic[R]):
     """
     news_job: str = ""
     """The kind of job with which the feature itself tells of changes, so that reviews quote it."""
-    offer_to_tell_more: Callable[[Context, R, Answers], Text | None] = lambda *_: None
+    offer_to_tell_more: Callable[[Context, R, Answers], TellingChoice | None] = lambda *_: None
     """Given the changed answers, returns a question to the editor if `tell_more` would act."""
     tell_more: Callable[[Request, R, Answers], None] = lambda *_: None
     """Tells people beyond its audience of the changed answers, if the editor chose to tell."""

@@ -14,7 +14,7 @@ from bot.framework.forms.rehearsal import Rehearsal, commonest_notice, rehearse
 from bot.framework.forms.reviews import Review, list_notes, quote_card
 from bot.framework.forms.services import list_previews
 from bot.framework.records import copies, editing, history
-from bot.framework.records.declaration import CancelText, RecordType, type_of
+from bot.framework.records.declaration import CancelText, RecordType, TellingChoice, type_of
 from bot.framework.records.models import Record
 from bot.framework.request import Notification, Request
 from bot.framework.screen import Block, Button, Closing, Screen, Text, lines, screen
@@ -69,20 +69,24 @@ def _ask_whether_to_tell(
 ) -> tuple[Text | None, list[Button]]:
     """Return the last question about the changes to these answers, and the buttons that save."""
     submit = SubmitForm(draft.version, draft.subject, draft.form)
-    tell = Button(Text("record-save-and-tell"), submit).in_row(1)
     submit_silently = SubmitSilently(draft.version, draft.subject, draft.form)
-    choices = [tell, Button(Text("record-save-silently"), submit_silently).in_row(2)]
+
+    def ask(choice: TellingChoice) -> tuple[Text, list[Button]]:
+        yes = Button(Text(choice.yes_key), submit).in_row(1)
+        no = Button(Text(choice.no_key), submit_silently).in_row(2)
+        return choice.question, [yes, no]
 
     record_type = type_of(request, record)
     messages = record_type.messages
     if offer := messages.offer_to_tell_more(request, record, changed):
-        return offer, choices
+        return ask(offer)
     told = [question for question in questions if question.tell is not Tell.NEVER]
     if not told or not editing.has_readers(request, record):
         return None, [Button(Text("record-save"), submit).as_primary().in_row(1)]
     if any(each.tell is Tell.ALWAYS or editing.resends_notice(record_type, each) for each in told):
-        return None, [tell.as_primary()]
-    return Text("record-tell-of-notice" if messages.notice else "record-tell-of-card"), choices
+        return None, [Button(Text("record-save-and-tell"), submit).as_primary().in_row(1)]
+    key = "record-tell-of-notice" if messages.notice else "record-tell-of-card"
+    return ask(TellingChoice(Text(key)))
 
 
 def _quote_messages(request: Request, draft: Draft) -> list[Block]:

@@ -266,7 +266,7 @@ async def test_moved_milestone_without_an_owner_is_announced_in_its_week(
     ] * expected_count
 
 
-@pytest.mark.parametrize("key", ["record-save-and-tell", "record-save-silently"])
+@pytest.mark.parametrize("key", ["action-tell-all", "action-tell-owner"])
 async def test_new_date_goes_to_the_owner_and_to_everybody_if_staff_say_so(
     cluster: World, key: str
 ) -> None:
@@ -282,7 +282,7 @@ async def test_new_date_goes_to_the_owner_and_to_everybody_if_staff_say_so(
     [for_owner], others = await list_messages_of_days(cluster, 2, OWNER, OTHER)
 
     assert "27 апреля вместо 20 апреля" in for_owner
-    assert [text in review for text in others] == [True] * (key == "record-save-and-tell")
+    assert [text in review for text in others] == [True] * (key == "action-tell-all")
 
 
 async def test_downtime_that_ends_at_night_sends_nothing_that_is_undone_by_morning(
