@@ -56,6 +56,7 @@ from bot.framework.forms.questions import (
 from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.parsing.text import (
+    filled_lines,
     has_list_marker,
     paragraph_parser,
     reason_parser,
@@ -63,7 +64,7 @@ from bot.lib.parsing.text import (
 )
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.ballots import BUILT_IN_CHOICE_PATTERN
+from bot.lib.vocabulary.ballots import AND_PATTERN, BUILT_IN_CHOICE_PATTERN, OR_PATTERN
 
 MAX_QUESTION_CHARS = 1000
 MAX_OPTION_CHARS = 80
@@ -137,7 +138,9 @@ KIND_NAMES: Mapping[str, Text] = {
 }
 _BUILT_IN_LOOK_ALIKE = re.compile(BUILT_IN_CHOICE_PATTERN)
 """Matches the folded words of an option that means "against all" or "abstain"."""
-_LIST_IN_ONE_LINE = re.compile(r".+[,;] .+")
+_OUTSIDE_BRACKETS = r"(?![^(«“]*[)»”])"
+_BETWEEN_OPTIONS = re.compile(rf"(?:,? (?:{OR_PATTERN}) |[,;] ){_OUTSIDE_BRACKETS}")
+_BETWEEN_PEOPLE = re.compile(rf"(?:,? (?:{OR_PATTERN}|{AND_PATTERN}) |[,;] ){_OUTSIDE_BRACKETS}")
 
 parse_question = paragraph_parser(MAX_QUESTION_CHARS)
 
@@ -170,6 +173,24 @@ def _is_built_in(title: str) -> bool:
     return bool(_BUILT_IN_LOOK_ALIKE.fullmatch(" ".join(fold_words(title))))
 
 
+def _split_options(text: str, answers: Answers) -> list[str]:
+    """Return the lines of a list, or the parts of one that is typed in a single line.
+
+    "Anna Orlova, director" stays one candidate, since only its first part begins like a name. The
+    review shows what was understood (product rule 9).
+    """
+    lines = filled_lines(text)
+    if len(lines) != 1 or not _has_options(answers):
+        return lines
+    line = " ".join(text.split())
+    if _is_choice(answers):
+        return _BETWEEN_OPTIONS.split(line)
+    names = strip_list_markers(_BETWEEN_PEOPLE.split(line))
+    if all(name.partition(" ")[0].istitle() for name in names):
+        return names
+    return lines
+
+
 def _take_options(text: str, context: ParseContext) -> dict[str, str | None]:
     """Parse typed options, leaving out those that mean "against all" or "abstain".
 
@@ -178,7 +199,7 @@ def _take_options(text: str, context: ParseContext) -> dict[str, str | None]:
     """
     option_lines = []
     replaced_lines = []
-    for line in text.splitlines():
+    for line in _split_options(text, context.answers):
         if any(_is_built_in(title) for title in strip_list_markers([line.strip()])):
             replaced_lines.append(line)
         else:
@@ -187,8 +208,6 @@ def _take_options(text: str, context: ParseContext) -> dict[str, str | None]:
     if not options_text.strip():
         options_text = text
     options = parse_options(options_text, context)
-    if context.answers.get(KIND) == BallotKind.CHOICE and _LIST_IN_ONE_LINE.fullmatch(options):
-        raise Refusal("ballot-options-in-one-line")
     answers = {OPTIONS: options, _REPLACED_KEY: "\n".join(replaced_lines) or None, _TYPED_KEY: None}
     resolution = context.answers.get(RESOLUTION)
     old_titles = context.answers.get(OPTIONS, "").splitlines()

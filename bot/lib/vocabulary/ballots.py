@@ -91,3 +91,8 @@ UNDECLINED_BODY_PATTERN = (
 
 DAY_WORD_PREFIXES = ("дн", "день", "day")
 """How the forms of "day" begin: «день», «дня», «дней»."""
+
+# The words before the last item of a list that is typed in one line
+
+OR_PATTERN = "или|or"
+AND_PATTERN = "и|and"

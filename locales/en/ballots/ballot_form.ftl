@@ -60,8 +60,7 @@ question-ballot_options = <b>What are the options?</b>
     One on each line, up to 20. “Against all” and “Abstain” are added for you.
 question-ballot_people = <b>Who is standing?</b>
 
-    One candidate on each line, up to 20. A single candidate is voted for or against.
-ballot-options-in-one-line = That makes a single option. Write each one on a line of its own.
+    One candidate on each line, up to 20, with any position in brackets. A single candidate is voted for or against.
 label-ballot_options = Options
 ballot-too-many-options = There are too many options: the limit is { $most }. Shorten the list.
 ballot-option-too-long = “{ $option }” is longer than { $most } characters. Shorten it and send the list again.

@@ -106,8 +106,6 @@ async def test_examples_of_a_choice_work_as_they_stand(cluster: World, label: Tr
     prompt = await cluster.presses(ORGANISER, label("ballot-kind-choice"))
     question, *options = prompt.splitlines()[-3:]
     await cluster.says(ORGANISER, question)
-    refusal = await cluster.says(ORGANISER, ", ".join(options))
-    assert refusal == label("ballot-options-in-one-line")
     prompt = await cluster.says(ORGANISER, "\n".join(options))
     assert await cluster.says(ORGANISER, question) == label("ballot-resolution-is-question")
     beginning = re.findall("[«“](.+?)[»”]", prompt.splitlines()[-1])[0]
@@ -115,6 +113,47 @@ async def test_examples_of_a_choice_work_as_they_stand(cluster: World, label: Tr
     assert f"{beginning} {options[0]}." in await cluster.says(ORGANISER, beginning)
     await start_vote(cluster)
     assert cluster.labels(ANNA)[:2] == options
+
+
+@pytest.mark.parametrize(
+    ("kind", "line", "expected"),
+    [
+        ("choice", "Томск, Омск или Бердск", ["Томск", "Омск", "Бердск"]),
+        (
+            "choice",
+            "Food and drink; 1,5 days (in May, online)",
+            ["Food and drink", "1,5 days (in May, online)"],
+        ),
+        ("election", "Орлова А. А., Б. Заречный и Ким", ["Орлова А. А.", "Б. Заречный", "Ким"]),
+        (
+            "election",
+            "Ann Lee (CEO, Titan), and Ben Rivers",
+            ["Ann Lee (CEO, Titan)", "Ben Rivers"],
+        ),
+    ],
+)
+async def test_options_typed_in_one_line_go_out_apart(cluster, kind, line, expected):
+    await choose_kind(cluster, kind)
+    remaining_answers = [ru("ballot-resolution-usual")]
+    if kind == "election":
+        await cluster.presses_keys(ORGANISER, "ballot-elects-people")
+        remaining_answers = ["1", ru("ballot-procedure-open")]
+    await cluster.says(ORGANISER, "Выбор", line)
+    await cluster.presses(ORGANISER, *remaining_answers)
+    await start_vote(cluster)
+
+    assert cluster.labels(ANNA)[: len(expected)] == expected
+
+
+@pytest.mark.parametrize("candidate", ["Анна Орлова, директор", "Анна Орлова, ООО «Обь»"])
+async def test_single_candidate_keeps_her_position(cluster: World, candidate: str):
+    await choose_kind(cluster, "election")
+    await cluster.presses_keys(ORGANISER, "ballot-elects-people")
+    await cluster.says(ORGANISER, "Избрать председателя", candidate)
+    await cluster.presses_keys(ORGANISER, "ballot-procedure-open")
+    await start_vote(cluster)
+
+    assert candidate in cluster.screen(ANNA)
 
 
 async def test_example_of_an_election_of_people_works_and_its_secrecy_is_asked(cluster, label):
