@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from datetime import date, datetime, time, tzinfo
+from datetime import date, datetime, time, timedelta, tzinfo
 
 from bot.features.polls.models import (
     NONE_SUITS,
@@ -100,13 +100,20 @@ def to_instant(day: date, default: time, zone: tzinfo | None) -> datetime:
 def default_deadline(
     date_titles: Sequence[str], local_now: datetime, calendar: WorkCalendar
 ) -> datetime:
-    """Return when a poll sent now closes: in five working days, or after its last date."""
+    """Return when a poll sent now closes: in five working days, or on the eve of its first date.
+
+    If that eve is today or has passed, people have until the date itself.
+    """
     last_day = calendar.add_working_days(local_now.date(), USUAL_WORKING_DAYS)
     usual = to_instant(last_day, END_OF_DAY, local_now.tzinfo)
     ends = [to_instant(day, END_OF_DAY, local_now.tzinfo) for day in read_dates(date_titles)]
-    if ends and max(ends) > local_now:
-        return min(usual, max(ends))
-    return usual
+    first = min((end for end in ends if end > local_now), default=None)
+    if first is None:
+        return usual
+    eve = first.date() - timedelta(days=1)
+    if eve <= local_now.date():
+        return first
+    return min(usual, to_instant(eve, END_OF_DAY, local_now.tzinfo))
 
 
 def updated_marks(

@@ -31,13 +31,18 @@ def test_only_a_poll_on_dates_allows_several_answers_by_default():
     assert rules.option_dates(PLACES) == {}
 
 
-def test_a_poll_ends_with_its_last_date_or_after_a_week():
-    assert rules.default_deadline(DATE_TITLES, NOON, WorkCalendar("RU", ZONE)) == datetime(
-        2016, 10, 13, 15, tzinfo=ZONE
-    )
-    assert rules.default_deadline([], NOON, WorkCalendar("RU", ZONE)) == datetime(
-        2016, 10, 18, 18, tzinfo=ZONE
-    )
+@pytest.mark.parametrize(
+    ("titles", "day", "hour"),
+    [
+        ([], 18, 18),
+        (["25.10.2016", "26.10.2016"], 18, 18),
+        (["20.10.2016", "14.10.2016 15:00"], 13, 18),
+        (["10.10.2016", "12.10.2016 15:00", "20.10.2016"], 12, 15),
+    ],
+)
+def test_a_poll_ends_after_a_week_or_while_all_its_dates_can_be_chosen(titles, day, hour):
+    deadline = rules.default_deadline(titles, NOON, WorkCalendar("RU", ZONE))
+    assert deadline == datetime(2016, 10, day, hour, tzinfo=ZONE)
 
 
 def test_a_press_replaces_a_single_answer_and_toggles_one_of_several():
