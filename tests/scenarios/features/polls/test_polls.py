@@ -232,6 +232,7 @@ async def test_choosing_the_kind_again_keeps_what_was_typed(cluster: World):
 @pytest.mark.essential
 async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: World):
     await send_date_poll(cluster, "Когда?\n3 марта 15:00\n11 марта")
+    await edit_poll(cluster, ru("label-poll_until"), "10 марта 18:00")
     await cluster.presses(FIRST, "11 марта")
     await cluster.presses(SECOND, ru("poll-none-suits"))
     await advance_time(cluster, days=2)  # the first date has passed
