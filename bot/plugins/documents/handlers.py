@@ -12,6 +12,7 @@ from bot.features.assembly.callbacks import ShowBallot
 from bot.features.assembly.models import Ballot
 from bot.features.ballots.callbacks import ShowBallotSubject
 from bot.features.home.views import menu_button
+from bot.features.minutes.callbacks import ShowAllMinutes
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import until_day
 from bot.framework.email_preview import EmailPreview
@@ -212,6 +213,7 @@ def show_documents(request: Request) -> Screen:
     if is_staff:
         buttons.append(Button(Text("document-new"), callbacks.NewDocument()).as_primary())
     buttons += list_tabs(request, callbacks.ShowDocuments())
+    buttons.append(Button(Text("minutes-all"), ShowAllMinutes()))
     return screen(
         Heading(Text("menu-documents")),
         listing,

@@ -433,3 +433,8 @@ async def test_uploads_have_a_daily_limit(cluster: World, monkeypatch: pytest.Mo
     for fee in (75, 50):
         await add_version(cluster, strategy_file(fee), person=DRAFTER)
     assert "Суточный предел" in cluster.alert(DRAFTER)
+
+
+async def test_documents_lead_to_the_minutes(cluster: World) -> None:
+    await cluster.says(MEMBER, "/documents")
+    assert "ротокол" in await cluster.presses(MEMBER, ru("minutes-all"))
