@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
@@ -13,9 +13,9 @@ from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
 from bot.framework.forms.questions import NO
 from bot.framework.forms.views import with_resolved_choices
 from bot.framework.phones import spell_out_extension
-from bot.framework.rendered import RenderedBlock, RenderedScreen
+from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
 from bot.framework.request import Request
-from bot.framework.screen import Look, Text, joined
+from bot.framework.screen import Look, Text, joined, screen
 from bot.lib.refusal import Refusal
 from bot.runtime.inbound.reply import Reply
 from storage.database import suppress_write_attempt
@@ -52,6 +52,7 @@ class FormView:
     draft: Draft
     earlier_answers: Mapping[str, Text]
     """The answers given on pages of their own, by the data of the button that changes each."""
+    related_pages: Sequence[RenderedButton]
     fields: list[Field]
     folded_keys: Collection[str]
     """The questions that stand in the fold, below the others."""
@@ -95,10 +96,12 @@ def load_form_view(
         submit_label = route.form.submit_label or Text(submit_key)
     retyped_keys = _list_retyped_keys(request, route.form, draft, entered)
     folded_keys = fields.list_folded_keys(route.form, draft, [*refused_keys, *retyped_keys])
+    related_pages = screen(buttons=route.form.related_pages(draft.subject))
     return FormView(
         route.form,
         draft,
         _list_earlier_answers(request, route.form, draft),
+        request.render(related_pages, request.language).actions,
         [_load_field(request, route.form, draft, question, entered) for question in questions],
         folded_keys,
         _describe_defaults(request, route.form, draft, folded_keys),

@@ -318,6 +318,8 @@ class Form:
     """
     summary: Text | None = None
     """A sentence under the title of its page."""
+    related_pages: Callable[[int], Sequence[Button]] = lambda _subject: ()
+    """Given `Draft.subject`, returns links to what users expect among its fields, but is not."""
     submit_label: Text | None = None
     """Replaces the message `form-send-<name>` on the button that submits it."""
     find_unusable_choices: Callable[[Context, Draft], UnusableChoices] = lambda _context, _draft: {}

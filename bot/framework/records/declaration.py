@@ -101,6 +101,8 @@ class Editing(Generic[R]):
         lambda _context, _record: lambda _change: None
     )
     """Returns what words an entry of its history that is about no question, such as a cell."""
+    related_pages: Callable[[int], Sequence[Button]] = lambda _record_id: ()
+    """The `Form.related_pages` of the edit, such as the way to an organisation's telephones."""
     long_job: LongJob | None = None
     """Set if a chat first offers to edit it on the website."""
 

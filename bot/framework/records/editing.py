@@ -56,6 +56,7 @@ def edit_form(record_type: RecordType[Any]) -> Form:
         is_edit=True,
         custom_title=Text.of("record-editing", kind=record_type.label),
         submit_label=Text("record-save"),
+        related_pages=record_type.editing.related_pages,
         find_unusable_choices=record_type.editing.form.find_unusable_choices,
     )
 

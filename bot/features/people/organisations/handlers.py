@@ -94,6 +94,10 @@ def _warn_of_edit(_request: Request, organisation: Organisation, answers: Answer
     return []
 
 
+def _list_related_pages(organisation_id: int) -> list[Button]:
+    return [Button(Text("organisation-edit-people"), callbacks.ShowPeople(organisation_id))]
+
+
 ORGANISATION = RecordType[Organisation](
     model=Organisation,
     load=services.find,
@@ -108,6 +112,7 @@ ORGANISATION = RecordType[Organisation](
         editable=_list_editable,
         save=_save,
         warn_of_edit=_warn_of_edit,
+        related_pages=_list_related_pages,
     ),
     removal=Removal(
         permission=Permission.MANAGE,
