@@ -73,7 +73,7 @@ async def test_a_name_pasted_in_two_languages_is_not_glued_together(cluster: Wor
 async def test_editing_an_organisation_leads_to_its_telephones(cluster: World) -> None:
     way = (ru("record-edit"), ru("organisation-edit-people"))
     await open_organisation(cluster, IMPLANT.short_name)
-    assert "+7" in await cluster.presses(ORGANISER, *way)
+    assert "+7" in await cluster.presses(ORGANISER, *way, "Заречный")
 
     browser = await telegram_user_browser(cluster, ORGANISER)
     await browser.opens("/participants/1")

@@ -243,11 +243,11 @@ async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: Wor
     assert "ср, 11 марта — 1" in card
     assert "чт, 12 марта, 16:00" in card.partition("Без голосов")[2]
     await let_cards_refresh(cluster)
-    assert {"✓ Ср, 11 марта", "Чт, 12 марта, 16:00"} <= {*cluster.labels(FIRST)}
+    assert cluster.find_message_with_button(FIRST, "Чт, 12 марта, 16:00")
     assert await is_awaited(cluster, SECOND)
     await advance_time(cluster, minutes=11)
     assert "Исправлено\nКогда?" in cluster.screen(FIRST)
-    assert "12 марта" in cluster.screen(FIRST)
+    assert {"✓ Ср, 11 марта", "Чт, 12 марта, 16:00"} <= {*cluster.labels(FIRST)}
 
 
 async def test_an_edit_refuses_a_mistyped_date(cluster: World):
