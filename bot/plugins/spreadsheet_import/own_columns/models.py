@@ -23,6 +23,8 @@ class Answer(IntEnum):
     """The same, after converting them, as from thousands to millions."""
     FIRST_READING = 5
     SECOND_READING = 6
+    TAKE_UNIT = 7
+    """Give a new column the unit that the sheet states outside the heading."""
 
 
 READING_ANSWERS = (Answer.FIRST_READING, Answer.SECOND_READING)
@@ -39,9 +41,9 @@ class Fit(Enum):
     HAS_YEAR = auto()
     """The heading names a year, and the column is not by year."""
     STATED_UNIT = auto()
-    """The heading has no unit, and the sheet states another than the column's somewhere else.
+    """The heading has no unit, and the sheet states one elsewhere that the column does not have.
 
-    Such an offer only asks which of them is meant. The answer adds the offer with the values.
+    Such an offer only asks whether it applies. The answer adds the offer with the values.
     """
 
 

@@ -94,15 +94,15 @@ def list_offers(
 
 
 def _ask_about_stated_unit(group: _Group, digest: int, answers: Mapping[str, int]) -> Offer | None:
-    """Return the question about a unit that the sheet states elsewhere, if the column's differs."""
+    """Return the question about a unit that the sheet states elsewhere, if the column lacks it."""
     column = group.match.column
-    if column is None or group.match.heading.unit:
-        return None
-    unit = find_differing(group.stated_units, column.unit)
+    unit = _find_stated_unit(group)
     if unit is None:
         return None
     options: list[int] = [Answer.FILL, Answer.LEAVE_OUT]
-    if find_conversion_factor(unit, column.unit):
+    if column is None:
+        options.insert(0, Answer.TAKE_UNIT)
+    elif find_conversion_factor(unit, column.unit):
         options.insert(0, Answer.CONVERT)
     digest = to_digest(f"{digest} {unit}")
     answer = answers.get(str(digest))
@@ -118,8 +118,19 @@ def _ask_about_stated_unit(group: _Group, digest: int, answers: Mapping[str, int
     )
 
 
+def _find_stated_unit(group: _Group) -> str | None:
+    if group.match.heading.unit or not group.stated_units:
+        return None
+    if group.match.column:
+        return find_differing(group.stated_units, group.match.column.unit)
+    new_column = _describe_new_column(group, taken=())
+    if new_column.kind is ColumnKind.NUMBER and new_column.unit is None:
+        return group.stated_units[0][: rules.MAX_UNIT_CHARS]
+    return None
+
+
 def _with_answered_unit(match: Match, question: Offer) -> Match:
-    if question.answer != Answer.CONVERT:
+    if question.answer == Answer.FILL:
         return match
     return replace(match, heading=replace(match.heading, unit=question.unit))
 

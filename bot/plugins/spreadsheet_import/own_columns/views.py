@@ -29,6 +29,7 @@ _ANSWER_LABELS: dict[int, Text] = {
     Answer.NEW_TEXT_COLUMN: Text("import-column-as-text"),
     Answer.FILL: Text("import-column-fill"),
     Answer.CONVERT: Text("import-column-convert"),
+    Answer.TAKE_UNIT: Text("import-column-take-unit"),
 }
 _NEW_COLUMN_TEXT_KEYS = {
     ColumnKind.NUMBER: "import-column-new-number",
@@ -139,12 +140,12 @@ def _offer_row(import_id: int, plan: ColumnsPlan, offer: Offer) -> Row:
     if offer.column:
         changes = [change for change in plan.changes if change.offer_digest == offer.digest]
         details += [_describe_target(offer, offer.column), _describe_changes(changes)]
-    elif offer.answer is None and offer.namesake:
-        details.append(_describe_question(offer, offer.namesake))
-    elif offer.answer == Answer.CONVERT:
+    elif offer.answer is None:
+        details.append(_describe_question(offer))
+    elif offer.answer in {Answer.CONVERT, Answer.TAKE_UNIT}:
         details.append(Text.of("import-column-in-stated-unit", unit=offer.unit))
     elif offer.answer == Answer.FILL:
-        details.append(Text("import-column-in-own-unit"))
+        details.append(Text.of("import-column-not-in-stated-unit", unit=offer.unit))
     else:
         details.append(Text("import-column-left-out"))
 
@@ -172,7 +173,10 @@ def _answer_label(offer: Offer, option: int) -> Text:
     return Text.of("import-column-for-year", year=str(option))
 
 
-def _describe_question(offer: Offer, namesake: RegisterColumn) -> Text:
+def _describe_question(offer: Offer) -> Text:
+    namesake = offer.namesake
+    if namesake is None:
+        return Text.of("import-column-new-stated-unit", unit=offer.unit)
     if offer.fit is Fit.LACKS_YEAR:
         return Text.of("import-column-which-year", name=namesake.name)
     if offer.fit is Fit.STATED_UNIT:

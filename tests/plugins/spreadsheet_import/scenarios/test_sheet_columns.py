@@ -165,6 +165,24 @@ async def test_another_unit_outside_the_heading_is_asked_about(
     assert [value for value in await list_values(cluster) if value != "тыс. руб."] == values
 
 
+@pytest.mark.parametrize("note", ["тыс. руб.", "Все суммы в тысячах рублей"])
+async def test_a_new_column_gets_the_unit_from_outside_its_heading(cluster: World, note: str):
+    preview = await paste_list(cluster, f"{note};;\nНазвание;Выручка 2025;Доля\nЛад;1500;5%")
+    assert has_text(preview, "import-column-questions", count=1)
+    await cluster.presses_keys(ORGANISER, "import-column-take-unit", "import-confirm")
+
+    await paste_list(cluster, "Название;Выручка 2026, млн руб.\nЛад;2")
+    await cluster.presses_keys(ORGANISER, "import-column-convert", "import-confirm")
+    assert sorted(await list_values(cluster)) == ["1500", "2000", "5"]
+
+
+async def test_a_stated_unit_need_not_apply_to_a_new_column(cluster: World) -> None:
+    await paste_list(cluster, "В тыс. руб.;\nНазвание;Станки\nЛад;15")
+    await cluster.presses_keys(ORGANISER, "import-column-fill-as-is", "import-confirm")
+    assert await cluster.rows("SELECT name, unit FROM register_columns") == [("Станки", None)]
+    assert await list_values(cluster) == ["15"]
+
+
 async def test_preview_says_who_would_get_a_vote_unasked(cluster: World) -> None:
     rows = [
         ("Название", ru(HEADING_TEXT_KEYS["cluster_role"]), "Статус", "ФИО"),
