@@ -103,11 +103,11 @@ answers-reason-words = Give the reason in words.
 
 # Date and time errors. $offer is the suggested value, or "none".
 
-date-shape = This day and time could not be read: { $typed }. Enter, for example, “5 July 14:00”, “tomorrow 10am” or “on Friday at 15:30”.
+date-shape = This day and time could not be read: { $typed }. Enter the day, month and time or, for example, “tomorrow 10am” or “in a week at 15:30”.
 date-past-shape = This time could not be read: { $typed }. Enter, for example, “10:05”, “yesterday 10:05” or “5 July 14:00”.
-date-day-shape = This day could not be read: { $typed }. Enter, for example, “5 July”, “Friday” or “in 2 weeks”.
+date-day-shape = This day could not be read: { $typed }. Enter the day and month or, for example, “tomorrow” or “in 2 weeks”.
 date-clock = There is no such time: { $time }. Enter the day and time again: hours from 00 to 23, minutes from 00 to 59.
-date-month = There is no month { $month }. Enter the day and month again, for example 05.07 (5 July).
+date-month = There is no month { $month }. Enter the date again: first the day, then the month.
 date-year = Check the year: { $year }. Enter the date again.
 
 date-time-missing = The time is missing: { $date }. Enter the day and time together.
@@ -133,8 +133,8 @@ date-midnight = { $offer ->
        *[other] Midnight could be the beginning or the end of the day. If you meant { $offer }, confirm; if not, enter the date with 00:00 (the beginning) or 23:59 (the end).
     }
 date-two = { $offer ->
-        [none] “{ $typed }” could mean { $date } or { $other }. Enter the full date, for example 05.07.2016 (5 July).
-       *[other] “{ $typed }” could mean { $date } or { $other }. If you meant the first ({ $offer }), confirm; if not, enter the full date.
+        [none] “{ $typed }” could mean { $date } or { $other }. Enter the date, with the month as a word.
+       *[other] “{ $typed }” could mean { $date } or { $other }. If you meant the first ({ $offer }), confirm; if not, enter the date, with the month as a word.
     }
 date-weekday = The day of the week does not match: “{ $typed }”, but { $date } is a { $weekday ->
         [1] Monday

@@ -32,9 +32,9 @@ label-poll_dates = Dates
 question-poll_dates = <b>Which dates do you offer?</b>
 
     The answer “None of these” is added for you. One date on each line. For example:
-    Tuesday 10:00
-    Thursday 15:00
-field-poll_dates = <b>Dates</b> One on each line, such as “Thursday 15:00”. The answer “None of these” is added for you.
+    tomorrow at 10:00
+    in a week at 15:00
+field-poll_dates = <b>Dates</b> One on each line, such as “in a week at 15:00”. The answer “None of these” is added for you.
 label-poll_options = Options
 question-poll_options = <b>What are the options?</b>
 
@@ -53,14 +53,14 @@ question-poll_several = <b>Several options can be chosen</b>
 label-poll_until = Deadline
 question-poll_until = <b>When should the poll close?</b>
 
-    For example, “Friday” or “20 March 12:00”.
+    Type a date or, for example, “in a week” or “tomorrow at 12:00”.
 field-poll_until = <b>When should the poll close?</b> Unless you change this, a date poll closes sooner if all its dates have passed.
 poll-until-usual = Up to five working days
 poll-needs-options = At least two options are needed. Send them all at once, one on each line.
 poll-too-many-options = There are too many options: the limit is { $most }. Combine similar ones and send the list again.
 poll-option-too-long = “{ $option }” is longer than { $longest } characters. Shorten it and send the list again.
 poll-same-options = Two options are the same. Remove one and send the list again.
-poll-bad-date = “{ $option }” does not read as a future date. Correct or remove this line, and send the dates again, one on each line. An example of a date: “Thursday 15:00”.
+poll-bad-date = “{ $option }” does not read as a future date. Give its day, month and year or remove it, and send the dates again, one on each line. An example of a date: “in a week at 15:00”.
 poll-nobody-to-ask = There is nobody to ask: this council or group has no members yet.
 poll-review = Send the poll?
 poll-review-dates = Send the poll on dates?

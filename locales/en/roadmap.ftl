@@ -144,7 +144,7 @@ question-action_person = <b>Who exactly?</b>
 label-action_due = Due
 question-action_due = <b>By when?</b>
 
-    For example: 11 July. Give a past date with its year.
+    Type a date or, for example, “in 2 weeks”. Give a past date with its year.
 field-action_due = <b>Due</b>
 label-action_done_on = Done on
 question-action_done_on = <b>On which day was it done?</b>

@@ -145,7 +145,7 @@ question-action_person = <b>Кто именно?</b>
 label-action_due = Срок
 question-action_due = <b>До какого числа?</b>
 
-    Например: 11 июля. Прошедшую дату пишите с годом.
+    Напишите дату или, например, «через 2 недели». Прошедшую дату пишите с годом.
 field-action_due = <b>Срок</b>
 label-action_done_on = Выполнено
 question-action_done_on = <b>В какой день это выполнено?</b>

@@ -11,9 +11,10 @@ action-given-notice = { $count ->
     }
 question-action_lines = <b>Who does what, and by when?</b>
 
-    Enter one action item per line. An action item is for an organisation, for a person or for all participants.
+    Enter one action item per line. An action item is for an organisation, for a person or for all participants. For example:
+    All participants — send proposals — in 2 weeks
 action-line-shape = Line { $number }: “{ $line }”. Three parts are needed, with dashes between them: who — what — by when. Correct the line and send everything again.
-action-day-shape = Line { $number }: the date “{ $due }” is not clear or has passed. Enter, for example, 11 July. Correct it and send everything again.
+action-day-shape = Line { $number }: the date “{ $due }” is not clear or has passed. Give the day, month and year, and send everything again.
 action-who-unknown = Line { $number }: there is no participant or representative “{ $who }”. Check the name in the list of participants, correct it and send everything again.
 action-who-unclear = Line { $number }: “{ $who }” could be several participants: { $names }. Enter the full name and send everything again.
 action-person-unclear = Line { $number }: “{ $who }” could be several people: { $names }. Enter the full name and send everything again.

@@ -6,7 +6,7 @@ form-name-application = application
 form-send-application = Send the application
 question-applicant_organisation = <b>What is the organisation called?</b>
 
-    For example: Daisy Medical Ltd.
+    For example: Daisy Medical Ltd
 field-applicant_organisation = <b>Organisation’s name</b>
 
     You can paste all its details here.

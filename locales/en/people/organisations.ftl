@@ -76,7 +76,7 @@ organisation-official-name = Full name
 organisation-contact-only = You are a contact: you get messages and can RSVP. Representatives vote and act for the organisation. Its main representative or an organiser can change your role.
 question-organisation_short_name = <b>What is the organisation called?</b>
 
-    For example: Daisy LLC. You can paste its company details instead.
+    Paste its company details, or type the name. For example: Daisy LLC
 field-organisation_short_name = <b>Name</b> for lists and minutes
 label-organisation_short_name = Name
 question-organisation_full_name = <b>Full name</b>

@@ -1,51 +1,94 @@
-"""Each example in a question of a plug-in, or of the minutes, is accepted as its answer."""
+"""Each example in a question, or in the refusal of an answer, is accepted by that question."""
 
 from __future__ import annotations
 
 import re
-from datetime import datetime
+from collections.abc import Iterator
+from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
 
 from bot.framework.forms import text_keys
 from bot.framework.forms.engine import ParseContext, Question, Widget, parse_answers
+from bot.lib.refusal import Refusal
 from tests.support.labels import en, ru
-from tests.support.paths import locale_files, relative_path
+from tests.support.paths import locale_files
 from tests.support.plugins import ALL_FEATURES
 
-CONTEXT = ParseContext({}, datetime(2026, 3, 2, 15, tzinfo=ZoneInfo("Asia/Novosibirsk")))
-EXAMPLE = re.compile(r"(?:Например|For example|например|for example)(?::|,(?= [«“])) (.+)")
-OWN_FILE = re.compile("/(plugins|minutes)/")
-NEXT_SENTENCE = re.compile(r"(?<=\w\w\.) [A-ZА-Я].*")
+FIRST_MOMENT = datetime(2026, 3, 2, 17, tzinfo=ZoneInfo("Asia/Novosibirsk"))
+MOMENTS = [FIRST_MOMENT + timedelta(days=53 * step) for step in range(7)]
+"""Every weekday and every season: "Friday" and "11 July" are not understood on all of them."""
+MISTAKES = ("?", "abc", "12ab345", "123-45-67", "+7 383", "a@b", "5.13", "Monday", "03/04")
+ASKING_FOR_MORE = {"staff-needs-name-and-email", "meeting-guest-needs-name", "poll-needs-options"}
+"""The example of an address or a date was understood, but is only a part of the answer."""
+
+EXAMPLE = re.compile(
+    r"(?:[Нн]апример|Пример даты|[Ff]or example|of a date|such as)[:,]?(\s.+)", re.DOTALL
+)
+NEXT_SENTENCE = re.compile(r"(?<![A-ZА-Я])\.(?: [A-ZА-Я].*|$)", re.DOTALL)
 QUOTED = re.compile(r"[«“](.+?)[»”]")
+OR = re.compile(" или | or ")
 
 
-def list_examples(prompt: str, question: Question) -> list[str]:
-    """Return the quoted alternatives, the listed days, times or units, or else the one example."""
-    found = EXAMPLE.search(prompt)
+def list_examples(text: str, question: Question) -> list[str]:
+    """Return the quoted or listed alternatives, or else the one example, which may be a list."""
+    found = EXAMPLE.search(text)
     if found is None:
         return []
-    text = found[1]
+    text = NEXT_SENTENCE.sub("", found[1].strip())
     if QUOTED.match(text):
         return QUOTED.findall(text)
-    text = NEXT_SENTENCE.sub("", text)
+    examples = [text]
     if question.widget in {Widget.DATE, Widget.DATETIME} or question.key == "column_unit":
-        return [part.rpartition(": ")[2] for part in text.split(", ")]
-    return [text]
+        examples = [part.rpartition(": ")[2] for part in text.split(", ")]
+    return [alternative for example in examples for alternative in OR.split(example)]
+
+
+def list_typed_questions() -> Iterator[tuple[str, Question]]:
+    """Yield the questions that take a text, each after the key of its prompt."""
+    for route in ALL_FEATURES.forms:
+        for question in route.form.questions:
+            if question.widget not in {Widget.RADIO, Widget.SWITCH, Widget.CHECKBOXES}:
+                yield text_keys.prompt_key(route.form, question, {}), question
+
+
+def find_refusal(question: Question, text: str, now: datetime) -> Refusal | None:
+    try:
+        parse_answers(question, text, ParseContext({}, now))
+    except Refusal as refusal:
+        return refusal
+    return None
+
+
+def list_refused(examples: list[tuple[Question, str]]) -> set[tuple[str, str, str]]:
+    """Return (question, example, refusal) for those that fail on any day."""
+    refused = set()
+    for question, example in examples:
+        for now in MOMENTS:
+            if refusal := find_refusal(question, example, now):
+                refused.add((question.key, example, refusal.key))
+    return refused
 
 
 @pytest.mark.parametrize(("language", "translate"), [("ru", ru), ("en", en)])
-def test_examples_are_accepted(language, translate):
-    paths = [path for path in locale_files(language) if OWN_FILE.search(relative_path(path))]
-    messages = "".join(path.read_text(encoding="utf-8") for path in paths)
-    tried = []
-    for route in ALL_FEATURES.forms:
-        for question in route.form.questions:
-            key = text_keys.prompt_key(route.form, question, {})
-            if f"\n{key} =" not in messages:
-                continue
-            for example in list_examples(translate(key), question):
-                tried.append(example)
-                assert parse_answers(question, example, CONTEXT)[question.key], example
-    assert tried
+def test_examples_in_questions_are_accepted(language, translate):
+    messages = "".join(path.read_text(encoding="utf-8") for path in locale_files(language))
+    examples = []
+    for key, question in list_typed_questions():
+        if f"\n{key} =" in messages:
+            examples += [(question, each) for each in list_examples(translate(key), question)]
+    assert examples
+    assert list_refused(examples) == set()
+
+
+@pytest.mark.parametrize("translate", [ru, en])
+def test_examples_in_refusals_are_accepted(translate):
+    examples = []
+    for _key, question in list_typed_questions():
+        for mistake in MISTAKES:
+            if refusal := find_refusal(question, mistake, FIRST_MOMENT):
+                text = translate(refusal.key, **refusal.details)
+                examples += [(question, each) for each in list_examples(text, question)]
+    assert examples
+    assert {each for each in list_refused(examples) if each[-1] not in ASKING_FOR_MORE} == set()

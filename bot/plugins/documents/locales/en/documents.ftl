@@ -152,7 +152,7 @@ form-name-review = a review of a document
 form-send-review = Send
 question-review_due = <b>What is the last day for comments?</b>
 
-    For example: 12 August, on Friday, in 2 weeks.
+    Type a date or, for example, “in 2 weeks”.
 field-review_due = <b>What is the last day for comments?</b>
 label-review_due = Deadline
 question-review_note = <b>Covering note</b>

@@ -49,7 +49,7 @@ question-figure_organisations = <b>Which organisations do you ask?</b>
 label-figure_until = Deadline
 question-figure_until = <b>By when should they answer?</b>
 
-    For example, “on Friday” or “20 March 12:00”. Later answers are taken too.
+    Type a date or, for example, “in 2 weeks”. Later answers are taken too.
 field-figure_until = <b>By when should they answer?</b> Later answers are taken too.
 label-figure_text = Covering text
 question-figure_text = <b>What are the figures for?</b>
