@@ -24,7 +24,7 @@ question-applicant_role = <b>What is its role in the cluster?</b>
 question-applicant_specialisation = <b>What does the organisation do?</b>
 question-applicant_name = <b>What are your name and position?</b>
 
-    For example: Anna Smith, director.
+    For example: Anna Smith, director
 field-applicant_name = <b>Your name</b>
 question-applicant_position = <b>Your position</b>
 question-applicant_phone = <b>Which number should we call?</b>

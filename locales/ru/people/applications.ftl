@@ -24,7 +24,7 @@ question-applicant_role = <b>Какая у неё роль в кластере?<
 question-applicant_specialisation = <b>Чем занимается организация?</b>
 question-applicant_name = <b>Как вас зовут и кем вы работаете?</b>
 
-    Например: Иванова Анна Петровна, директор.
+    Например: Иванова Анна Петровна, директор
 field-applicant_name = <b>Ваши фамилия, имя и отчество</b>
 question-applicant_position = <b>Ваша должность</b>
 question-applicant_phone = <b>По какому телефону вам звонить?</b>

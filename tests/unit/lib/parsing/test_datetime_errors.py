@@ -84,7 +84,7 @@ def test_nonexistent_date_or_time_is_refused(text, fragment):
     ("text", "fragment", "suggestion"),
     [
         ("05/07 10:00", "двояко: 5 июля 2016 г. или 7 мая 2017 г.", "05.07.2016 10:00"),
-        ("05/07", "двояко: 5 июля 2016 г. или 7 мая 2017 г. Напишите дату целиком", None),
+        ("05/07", "двояко: 5 июля 2016 г. или 7 мая 2017 г. Напишите дату", None),
         ("в следующую субботу в 10", "9 июля 2016 г. или 2 июля 2016 г.", "09.07.2016 10:00"),
         ("через день в 10", "3 июля 2016 г. или 2 июля 2016 г.", "03.07.2016 10:00"),
         ("в пятницу", "«пятницу» можно понять двояко", None),
@@ -209,7 +209,7 @@ def test_repeated_hour_is_refused_and_suggested_with_an_offset():
 )
 def test_input_that_is_not_fully_parsed_is_refused(text):
     message, actual_suggestion = message_and_suggestion(to_datetime, text)
-    assert message.startswith(f"Не получилось понять день и время: {text}. Напишите, например,")
+    assert message.startswith(f"Не получилось понять день и время: {text}. Напишите число,")
     assert actual_suggestion is None
 
 
@@ -259,7 +259,7 @@ def test_invalid_date_only_input_is_refused_with_a_reason(text, fragment, sugges
             "5 July, Friday, 10am",
             "The day of the week does not match: “friday”, but 5 July 2016 is a Tuesday.",
         ),
-        ("soon", "This day and time could not be read: soon. Enter, for example,"),
+        ("soon", "This day and time could not be read: soon. Enter the day,"),
     ],
 )
 def test_errors_are_translated_into_english(text, fragment):
