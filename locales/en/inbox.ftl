@@ -117,4 +117,4 @@ question-inbox_answer_files = <b>Files</b>
 label-inbox_answer_files = Files
 inbox-answer-sent = Sent.
 inbox-invitation-by-email = The answer was not sent: it would go by email, and the bot never emails an invitation. Remove the link and pass it on yourself, from your own mailbox or in a messenger.
-inbox-unverified-answer = Your answer was not sent: the sender of the email is not verified. Open the message in the inbox and press “Reply”.
+inbox-unverified-answer = Your answer was not sent: the sender of the email is not verified. Open the message under “Inbox” and press “Reply”.

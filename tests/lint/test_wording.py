@@ -23,6 +23,17 @@ VOTING_JARGON = re.compile(
 )
 """Terms of the code and of papers. The glossary has the words that screens use instead."""
 
+NAMED_LABEL = re.compile(
+    r"\b(?:press|choose|under|see|use|with|has"
+    r"|нажмите|нажать|выберите|кнопкой|разделе|раздела|списке|поле|на|есть|см\.)"
+    r"\s[«“](\w[^{»”]*(?<!:))[»”]",
+    re.IGNORECASE,
+)
+"""The name of a button, field or section in advice. A word to be typed ends in a colon."""
+
+KEYS_WITH_FOREIGN_LABELS = {"start-description", "problem-calendar-outdated"}
+"""They name a button of Telegram's, and a section of the operator's guide."""
+
 CHAT_ONLY_KEYS = {"help-line", "start-consent-above"}
 """Texts that neither the website nor an email can show, and that may therefore name a command."""
 
@@ -86,6 +97,30 @@ def test_a_milestone_has_one_russian_name_on_screens():
 @pytest.mark.parametrize("language", ["ru", "en"])
 def test_only_texts_for_the_chat_name_its_commands(language):
     assert find_keys(CHAT_COMMAND, language) == CHAT_ONLY_KEYS
+
+
+def find_labelling_keys(label: str, language: str) -> set[str]:
+    """Return the keys of the messages that are this label, apart from a count after it."""
+    messages = read_messages(language).items()
+    return {key for key, each in messages if each.words.partition("{")[0].rstrip(" (:·") == label}
+
+
+@pytest.mark.parametrize(("language", "other"), [("ru", "en"), ("en", "ru")])
+def test_advice_names_a_real_label_and_the_same_one_in_both_languages(language, other):
+    translations = read_messages(other)
+    offenders = set()
+    for key, message in read_messages(language).items():
+        translated_keys = set()
+        labels = NAMED_LABEL.findall(message.words)
+        if not labels or key in KEYS_WITH_FOREIGN_LABELS:
+            continue
+        for label in re.findall("[«“]([^{»”]+)[»”]", translations[key].words):
+            translated_keys |= find_labelling_keys(label, other)
+        for label in labels:
+            keys = find_labelling_keys(label, language)
+            if not keys or (translated_keys and keys.isdisjoint(translated_keys)):
+                offenders.add((key, label))
+    assert offenders == set()
 
 
 def test_the_core_keeps_the_jargon_of_voting_for_the_printed_minutes():

@@ -142,7 +142,7 @@ ballot-majority-two_thirds_of_all = Two thirds of all
 ballot-majority-three_quarters_of_all = Three quarters of all
 ballot-majority-all = Every member
 ballot-impossible-most_votes = “Most votes” only suits a choice among options. Choose another majority.
-ballot-most-votes-too-weak = The rules require more than a simple majority, so “Most votes” only suits an election to a council or group. Choose “As the rules require” or a stricter majority.
+ballot-most-votes-too-weak = The rules require more than a simple majority, so “Most votes” only suits an election to a council or group. Choose “{ ballot-majority-body }” or a stricter majority.
 ballot-ranking-too-weak = The rules require more than a simple majority, and a ranking cannot show that it was reached. Press “{ ballot-kind-choice }” instead.
 question-ballot_is_procedural = <b>Procedure, not a decision</b>
 

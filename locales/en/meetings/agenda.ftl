@@ -74,7 +74,7 @@ item-show-minutes = Minutes
 item-extract = Extract
 item-moved-on = The meeting has already moved on. Here is the current item.
 item-not-begun = The meeting has not begun. You can do this from an hour before the start.
-item-minutes-issued = The minutes have been issued. Correct the item with “Edit”, then issue a new edition.
+item-minutes-issued = The minutes have been issued. Correct the item with “Edit”, then open the minutes and press “{ minutes-correct }”.
 
 item-finish = Finish the meeting
 item-finish-sure = Finish the meeting?
@@ -96,5 +96,5 @@ item-noted = Noted under item { $number }.
 item-note-undo = Undo the note
 item-note-undone = The note is removed.
 item-note-empty = There is nothing to note: type the text itself.
-item-notes-full = A section has room for { $limit } characters. Shorten the notes with “Edit”, or attach the text as a file.
+item-notes-full = A section has room for { $limit } characters. Under “Edit” you can shorten the notes, or add the text as a file.
 item-notes-changed = The notes have changed since then. Correct them with “Edit”.

@@ -7,7 +7,7 @@ question-motion = <b>What is the motion?</b>
 form-name-amendment = amendment
 question-amendment = <b>What is the amendment?</b>
 
-    For example: “To replace 10,000 with 5,000”. It is voted on first, and then the motion. If it is accepted, put it into the motion with “Edit”.
+    For example: “To replace 10,000 with 5,000”. It is voted on first, and then the motion. If it is accepted, open the motion, press “Edit” and put it in.
 hall-title = The item’s subject is “{ $title }”.
 hall-is-prepared = Draft motion
 hall-is-open = Put to the vote
@@ -32,7 +32,10 @@ hall-voted = Voted
 hall-pressed-count = Voted themselves
 hall-needed = of { $needed } needed
 hall-on-paper = Hand out the papers, count them and enter the numbers.
-hall-secret-too-late = The meeting is over, so nobody can cast a secret vote now. If the vote was on paper, choose that with “Edit”.
+hall-secret-too-late = The meeting is over, so nobody can cast a secret vote now. If the vote was on paper, { $is_open ->
+        [True] delete or cancel this ballot, and add a paper one.
+       *[False] choose that with “Edit”.
+    }
 hall-hint = Tick the raised hands, and press “Close and count”.
 hall-hint-hands = Tick who is against and who abstains, then enter the others with one press.
 hall-hint-counted = Raised hands can be corrected until the minutes are signed.

@@ -62,7 +62,7 @@ question-meeting_body = <b>Who is meeting?</b>
 label-meeting_title = Title
 question-meeting_title = <b>What is the meeting called?</b>
 
-    For example: Discussion of the year’s work plan.
+    For example: Discussion of the year’s work plan
 label-meeting_start = Start
 question-meeting_start = <b>When will it be?</b>
 
@@ -144,7 +144,7 @@ meeting-short-notice = ⚠️ The rules ask for { $required ->
     }.
 meeting-title-lines = The title must be one line, but you sent { $count }. Send the title only: the agenda is asked for later.
 meeting-link-shape = There is no link here. Send it in full, for example https://meet.example.org/assembly.
-meeting-has-begun = People have already checked in or voted at this meeting, so it cannot be postponed. Restore its date, and call one like it for the new day.
+meeting-has-begun = People have already checked in or voted at this meeting, so it cannot be postponed. Keep its date, and call a new meeting for the other day.
 meeting-guest-one-per-line = One line has several addresses. Put each guest on a line of their own.
 meeting-guest-needs-name = Add the guest’s name: “Ann Lee, { $email }”.
 meeting-guest-address-known = The address { $email } is on record for somebody else, { $name }. Under “Guests”, correct the name or the address, or leave the address out.
@@ -165,7 +165,7 @@ meeting-agenda-no-such-number = This list has no item { $number }. Use a number 
 meeting-agenda-last-item = This is the only item on the agenda. Add another one first.
 meeting-agenda-not-a-correction = The agenda is unchanged. To correct it, send “2. New text”, “remove 2, 3” or “+ New topic”. To replace all of it, start with the line “Agenda:”.
 meeting-agenda-is-numbered = The minutes are issued, and decisions are cited by the numbers of their items. Keep the items in their order, and add a new one at the end.
-meeting-agenda-item-in-use = The item “{ $title }” has notes, ballots or action items, so it cannot be removed here. Put it back on the agenda; an item can be deleted on its own page.
+meeting-agenda-item-in-use = The item “{ $title }” has notes, files, ballots or action items. Put it back on the agenda. If nothing rests on it, its own page has “Delete”.
 
 meeting-notice-title = Invitation for { $day }: { $title }
 meeting-agenda-count = <b>{ $count } { $count ->

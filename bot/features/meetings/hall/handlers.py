@@ -219,7 +219,7 @@ def _open(request: Request, hall: Hall) -> Hall:
     if hall.stage is Stage.BEFORE:
         raise Refusal("item-not-begun")
     if hall.stage is Stage.AFTER and hall.ballot.procedure is Procedure.SECRET:
-        raise Refusal("hall-secret-too-late")
+        raise Refusal("hall-secret-too-late", is_open=str(hall.ballot.is_open))
     ballot = ballots.open_ballot(request, hall.ballot)
     make_current(request, hall.meeting, request.store.agenda.get(ballot.agenda_item_id))
     return load_hall(request, hall.meeting, ballot)

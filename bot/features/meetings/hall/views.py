@@ -69,7 +69,7 @@ def list_hints(hall: Hall) -> list[Text]:
     if ballot.is_open and ballot.is_on_paper:
         hints.append(Text("hall-on-paper"))
     if not ballot.verdict and ballot.procedure is Procedure.SECRET and hall.stage is Stage.AFTER:
-        hints.append(Text("hall-secret-too-late"))
+        hints.append(Text.of("hall-secret-too-late", is_open=str(ballot.is_open)))
     return hints
 
 

@@ -289,7 +289,7 @@ async def test_editing_the_agenda_keeps_ballots_and_marks_late_items(cluster: Wo
     assert await cluster.rows(sql) == [(3,)]
 
     shown = await edit_meeting(cluster, ru("label-meeting_agenda"), "убрать 3")
-    assert "убрать его здесь нельзя" in shown + cluster.alert(ORGANISER)
+    assert "Верните его в повестку" in shown + cluster.alert(ORGANISER)
     assert await cluster.rows(sql) == [(3,)]
 
 
