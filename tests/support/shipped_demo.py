@@ -156,10 +156,14 @@ class Chat:
                 self.demo.check_log()
                 await self.page.evaluate("new Promise(requestAnimationFrame)")
 
-    async def send(self, text: str) -> None:
-        before = await self.page.evaluate(NEWEST_SCREEN_JS)
+    async def write(self, text: str) -> None:
+        """Send a text without waiting for its answer."""
         await self.page.locator("#text").fill(text)
         await self.page.keyboard.press("Enter")
+
+    async def send(self, text: str) -> None:
+        before = await self.page.evaluate(NEWEST_SCREEN_JS)
+        await self.write(text)
         await self.wait_for_another_screen(before)
 
     async def press(self, label: str) -> None:

@@ -91,7 +91,8 @@ async def apply_in_the_chat(story: Story, director: ChatDirector) -> None:
     if role not in await chat.labels():
         await chat.presses("more-button")
     await chat.press(role)
-    await chat.send(f"{person.name}, {person.position}")
+    await chat.write(f"{person.name}, {person.position}")  # the next buttons are under the field
+    await chat.receives(story.label("question-applicant_phone").splitlines()[0])
     await chat.send(person.phone)
     if director is story.director:
         await story.camera.chat("apply-chat", await chat.receives(person.short_name))
