@@ -55,6 +55,7 @@ ALTERNATIVE_PROMPT_KEYS = {
     "question-ballot_people",
     "question-ballot_post",
     "question-ballot_question",
+    "question-legal_resolution",
 }
 """What a `Question.prompt_key` selects only after certain answers, which this test cannot guess."""
 

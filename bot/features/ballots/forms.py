@@ -489,6 +489,7 @@ CONTENT_QUESTIONS = (
         _parse_resolution,
         widget=Widget.TEXTAREA,
         when=_takes_resolution,
+        prompt_key=lambda answers: "legal_resolution" if _is_legal_form(answers) else RESOLUTION,
         optional=True,
         empty_text_key="ballot-resolution-usual",
         skip_key="ballot-resolution-usual",

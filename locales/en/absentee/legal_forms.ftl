@@ -21,6 +21,10 @@ question-offered_legal_forms = <b>Which forms do we offer?</b>
 
     Mark two or more. The question, hints and resolution are already written.
 guide-too-few-forms = Tick at least two forms, so that there is a choice.
+question-legal_resolution = <b>Replace a ready-made resolution?</b>
+
+    There is usually no need: each form has one. To replace it, type a ticked form and your own words. For example:
+    Association: To create the association Medtech
 guide-compare = Compare forms
 guide-resolution-gist = To create the cluster’s specialised organisation in the form that wins.
 guide-resolution-gist-or-existing = To create the cluster’s specialised organisation in the form that wins, or to assign its functions to an existing one.

@@ -321,3 +321,15 @@ async def mend(world: World, ballot: Ballot, wrong: str, right: str) -> Ballot:
     assert await as_organiser(world, lambda r: typos.list_matches(r, meeting, wrong))
     await as_organiser(world, lambda r: typos.mend(r, meeting, wrong, right))
     return await assembly.load_ballot(world, ballot.id)
+
+
+async def test_example_for_a_legal_form_replaces_only_its_own_resolution(cluster: World):
+    example = ru("question-legal_resolution").splitlines()[-1]
+    await draft_legal_form_ballot(cluster)
+    assert example in await cluster.presses(ORGANISER, ru("form-correct-rest"), RESOLUTION)
+
+    await cluster.says(ORGANISER, example)
+    await cluster.presses_keys(ORGANISER, "form-send-absentee_vote")
+
+    [ballot] = (await latest_vote(cluster)).ballots
+    assert list_resolutions(ballot)[:2] == [example.partition(": ")[2], ru("guide-resolution-ano")]
