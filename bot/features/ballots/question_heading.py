@@ -172,11 +172,13 @@ def _quote_resolution(ballot: Ballot) -> Block | None:
     """Quote what a choice will resolve."""
     caption = Text("ballot-draft")
     draft = status_and_terms.find_draft_resolution(ballot)
-    if draft and ballot.is_for_or_against:
-        return Callout("neutral", caption, quote=draft)
-    if words := draft or ballot.resolution:  # the latter is for options that have none of their own
-        return Callout("neutral", caption, quote=words, text=Text("ballot-draft-place"))
-    return None
+    words = draft or status_and_terms.find_common_resolution(ballot)
+    if words is None:
+        return None
+    return Group(
+        ChatOnly(Text.of("ballot-captioned", caption=caption, text=words)),
+        NotInChat(Callout("neutral", caption, quote=words)),
+    )
 
 
 def _quote_typed_options(ballot: Ballot) -> Block | None:

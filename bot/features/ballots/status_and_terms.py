@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bot.features.assembly.ballot_words import (
     bilingual_text,
+    in_both_languages,
     show_title,
     show_wording,
 )
@@ -21,8 +22,10 @@ from bot.features.assembly.models import (
     AGAINST_ALL,
     BUILT_IN_CHOICES,
     FOR,
+    WINNER_PLACE,
     Ballot,
     BallotKind,
+    Bilingual,
     Meeting,
     Option,
     Procedure,
@@ -170,11 +173,8 @@ def option_line(option: Option) -> Text:
 def list_notes(context: Context, ballot: Ballot) -> list[Text]:
     """Return what a voter should know besides the question and the options."""
     notes = list_rule_notes(context, ballot)
-    draft = find_draft_resolution(ballot)
-    if draft and ballot.is_for_or_against:
+    if draft := find_draft_resolution(ballot):
         notes.append(Text.of("ballot-resolution", text=draft))
-    elif draft:
-        notes.append(Text.of("ballot-resolution-with-place", text=draft))
     return notes
 
 
@@ -225,10 +225,26 @@ def find_draft_resolution(ballot: Ballot) -> Text | None:
     if len(ballot.options) == 1 and has_resolution:
         return voted_resolution(ballot, ballot.options)
     if ballot.subject_resolution:
-        return bilingual_text(ballot.subject_resolution)
-    if ballot.resolution and not ballot.has_option_resolutions:
-        return Text.of("as-is", text=ballot.resolution)
-    return None
+        return _name_winner_place(ballot, ballot.subject_resolution)
+    if ballot.has_option_resolutions:
+        return None
+    return find_common_resolution(ballot)
+
+
+def find_common_resolution(ballot: Ballot) -> Text | None:
+    """Return the resolution that was typed for the options that have none of their own."""
+    if not ballot.resolution:
+        return None
+    return _name_winner_place(ballot, Bilingual(ru=ballot.resolution, en=ballot.resolution))
+
+
+def _name_winner_place(ballot: Ballot, words: Bilingual) -> Text:
+    """Turn "To meet in ___." into "To meet in (the winning option)."."""
+    key = "ballot-winners-place" if ballot.seats > 1 else "ballot-winner-place"
+    place = in_both_languages(key)
+    ru = words.ru.replace(WINNER_PLACE, place.ru)
+    en = words.en.replace(WINNER_PLACE, place.en)
+    return bilingual_text(Bilingual(ru=ru, en=en))
 
 
 def majority_text(terms: VotingTerms) -> Text:

@@ -10,11 +10,10 @@ ballot-strong = <b>{ $text }</b>
 ballot-ticked = <b>✓ { $text }</b>
 ballot-resolution = Draft resolution: { $text }
 ballot-draft = Draft resolution
-ballot-draft-place = The result of the vote takes the place of the blank.
+ballot-winner-place = (the winning option)
+ballot-winners-place = (the winners of the vote)
 ballot-put-to-vote = Put to the vote
 ballot-options = Options
-ballot-resolution-with-place = Draft resolution: { $text }
-    What wins takes the place of the blank.
 ballot-resolutions = Exact wording
 ballot-resolutions-heading = Draft resolutions
 ballot-resolutions-intro = Each option has its own resolution. The minutes will have the one that wins.

@@ -10,11 +10,10 @@ ballot-strong = <b>{ $text }</b>
 ballot-ticked = <b>✓ { $text }</b>
 ballot-resolution = Проект решения: { $text }
 ballot-draft = Проект решения
-ballot-draft-place = Вместо черты будет вписан итог голосования.
+ballot-winner-place = (победивший вариант)
+ballot-winners-place = (победители голосования)
 ballot-put-to-vote = На голосование ставится
 ballot-options = Варианты
-ballot-resolution-with-place = Проект решения: { $text }
-    Вместо черты впишут то, что победит.
 ballot-resolutions = Точные тексты
 ballot-resolutions-heading = Проекты решений
 ballot-resolutions-intro = У каждого варианта свой текст решения. В протокол войдёт тот, что победит.

@@ -179,7 +179,7 @@ async def test_by_election_in_a_hall_is_edited_and_committed(cluster: World):
     card = await press(cluster, PEOPLE[0], callbacks.ShowBallot(1))
     assert ru("ballot-is-by-election") in card
     assert ru("ballot-seats", seats=1) in card
-    assert f"избрать в {COUNCIL.lower()}: ___." in card
+    assert f"избрать в {COUNCIL.lower()}: {ru('ballot-winner-place')}." in card
     assert COUNCIL not in card
 
     await cluster.execute("UPDATE ballots SET subject_kind = 'body'")
