@@ -144,13 +144,13 @@ class ChatMessage:
     def _list_rows(self, blocks: Sequence[RenderedBlock], page: int) -> list[ButtonRow]:
         """Return the keyboard. A list's numbers come first, unless it is only background."""
         step = -1 if self._lists.is_thread else 1
-        navigation = (
-            *self._page_button(Text("page-earlier-arrow"), page - step),
-            *self._keyboard.exits,
-            *self._more_button(len(self._keyboard.hidden)),
-            *self._page_button(Text("page-later-arrow"), page + step),
-        )
-        last_rows = self._keyboard.list_last_rows(navigation)
+        earlier = self._page_button(Text("page-earlier-arrow"), page - step)
+        later = self._page_button(Text("page-later-arrow"), page + step)
+        exits = (*self._keyboard.exits, *self._more_button(len(self._keyboard.hidden)))
+        if self._screen.version:  # in a form, a finger that missed an arrow would press "Cancel"
+            last_rows = fill_rows((*earlier, *later)) + self._keyboard.list_last_rows(exits)
+        else:
+            last_rows = self._keyboard.list_last_rows((*earlier, *exits, *later))
         tables = [block for block in blocks if any(map(has_buttons, block.rows))]
         if all(table.is_aside for table in tables):
             return [*self._keyboard.main_rows, *list_keyboard(tables), *last_rows]

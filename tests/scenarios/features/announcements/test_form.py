@@ -436,3 +436,13 @@ async def test_a_morning_that_has_passed_sends_nothing(cluster: World) -> None:
     cluster.clock.tick(hours=11)
     assert "Когда отправить?" in await cluster.presses(ORGANISER, "3 марта")
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
+
+
+async def test_arrows_of_a_form_stand_apart_from_the_ways_out(cluster: World) -> None:
+    await add_organisations(cluster, *(f"Завод {n}" for n in range(1, 22)))
+    await compose_announcement(cluster)
+    await cluster.presses_keys(
+        ORGANISER, "label-announcement_audience", "announcement-audience-0", "page-later-arrow"
+    )
+
+    assert [ru("page-earlier-arrow"), ru("page-later-arrow")] in cluster.keyboard(ORGANISER)
