@@ -15,6 +15,7 @@ from bot.features.assembly.ballot_words import LEGAL_FORM_TITLES
 from bot.features.assembly.models import Ballot
 from bot.features.ballots.forms import LEGAL_FORM
 from bot.features.ballots.links import card_button
+from bot.framework.forms.callbacks import ResumeForm
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -137,10 +138,6 @@ def compare_forms(request: Request, ballot: Ballot) -> Screen:
         Column(Text("guide-profit")),
         Column(Text("guide-founders"), is_main=False),
     ]
-    briefs = [
-        Text.of("guide-in-brief", form=form.id, name=LEGAL_FORM_TITLES.get(form.id))
-        for form in forms
-    ]
     buttons = [card_button(ballot).as_back()]
     if request.has_permission(Permission.READ):
         buttons.append(Button(Text("guide-to-forms"), ShowGuide()).as_back().chat_only())
@@ -149,9 +146,24 @@ def compare_forms(request: Request, ballot: Ballot) -> Screen:
         NotInChat(
             Table(forms, to_page_row, columns), Text.of("as-is", text=guide.disclaimer[language])
         ),
-        ChatOnly(lines(*briefs)),
+        ChatOnly(lines(*map(_describe_briefly, forms))),
         buttons=buttons,
         source=callbacks.CompareLegalForms(ballot.id),
+    )
+
+
+def _describe_briefly(form: LegalForm) -> Text:
+    return Text.of("guide-in-brief", form=form.id, name=LEGAL_FORM_TITLES.get(form.id))
+
+
+@routes.button(callbacks.CompareAllLegalForms, refresh=show_guide)
+def compare_all_forms(_request: Request, callback: callbacks.CompareAllLegalForms) -> Screen:
+    back = Button(Text("form-back"), ResumeForm(callback.form_subject, callback.form_name))
+    forms = [form for form in load_guide().forms if form.id in LEGAL_FORM_TITLES]
+    return screen(
+        Heading(Text("guide-comparison"), summary=Text("guide-is-no-advice")),
+        lines(*map(_describe_briefly, forms)),
+        buttons=[back.as_back()],
     )
 
 

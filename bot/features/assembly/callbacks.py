@@ -127,6 +127,13 @@ class CompareLegalForms(Callback, tag="bltforms"):
     ballot_id: int
 
 
+class CompareAllLegalForms(Callback, tag="allforms"):
+    """Compare the forms that a new ballot could offer. The fields name the draft to return to."""
+
+    form_subject: int
+    form_name: Annotated[str, 28]
+
+
 class SendCorrected(Callback, tag="absagain"):
     """Open the form with the questions of a cancelled ballot."""
 

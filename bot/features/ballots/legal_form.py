@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -10,15 +11,16 @@ from bot.features.assembly.ballot_words import (
     LEGAL_FORM_TITLES,
     in_both_languages,
 )
+from bot.features.assembly.callbacks import CompareAllLegalForms
 from bot.features.assembly.models import LEGAL_FORM_KEYS, Option
 from bot.features.ballots.milestones import list_open_milestones
 from bot.features.ballots.resolutions import find_title
 from bot.features.roadmap.rules import LEGAL_FORM_CODE
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, ParseContext, Question
+from bot.framework.forms.engine import Answers, Draft, ParseContext, Question
 from bot.framework.forms.questions import Condition
 from bot.framework.request import Context
-from bot.framework.screen import Text
+from bot.framework.screen import Button, Text
 from bot.lib.refusal import Refusal
 
 
@@ -64,6 +66,19 @@ def _list_titles(context: Context) -> dict[int, str]:
     return titles
 
 
+def _list_hints(context: Context, numbers: Collection[int]) -> dict[int, str]:
+    hints = {}
+    for number in numbers:
+        texts = _TEXTS[LEGAL_FORM_KEYS[number - 1]]
+        hints[number] = questions.in_user_language(context, texts.hint)
+    return hints
+
+
+def _offer_comparison(_context: Context, draft: Draft) -> list[Button]:
+    compare = CompareAllLegalForms(draft.subject, draft.form)
+    return [Button(Text("guide-compare-short"), compare).as_fallback()]
+
+
 def look_up_facts(context: Context) -> Answers:
     milestone_id = context.store.action_items.find_id_by_code(LEGAL_FORM_CODE)
     if milestone_id not in list_open_milestones(context):
@@ -95,7 +110,14 @@ def build_question(when: Condition) -> Question:
             raise Refusal("guide-too-few-forms")
         return numbers
 
-    return replace(picker, parse=parse, look_up=look_up_facts, is_always_submitted=True)
+    return replace(
+        picker,
+        parse=parse,
+        look_up=look_up_facts,
+        is_always_submitted=True,
+        describe_options=_list_hints,
+        buttons=_offer_comparison,
+    )
 
 
 def build_options(context: Context, answers: Answers) -> tuple[Option, ...]:

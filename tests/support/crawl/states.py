@@ -111,6 +111,7 @@ STATES = (
     State([ChooseMorning()], [NewAnnouncement(), "Новости кластера"]),
     State([forms.ShowAnswers], [NewAnnouncement(), "Новости кластера"]),
     State([KeepNewText], [NewAnnouncement(), "Новости кластера", "Новости недели"]),
+    State([assembly.CompareAllLegalForms], [AddQuestion(UNSENT_VOTE), "legal_form"]),
     State([forms.ChangeAnswer], [AddQuestion(UNSENT_VOTE), "motion", "Утвердить план"]),
     State(
         [home.SendHeldMessages(1), home.DiscardHeldMessages(1)],

@@ -7,7 +7,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from bot.features.absentee.callbacks import SendNow, ShowClosedBallots
+from bot.features.absentee.callbacks import NewLegalFormBallot, SendNow, ShowClosedBallots
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import LEGAL_FORM_KEYS, AbsenteeVote, Ballot
 from bot.features.assembly.operations import integrity
@@ -333,3 +333,21 @@ async def test_example_for_a_legal_form_replaces_only_its_own_resolution(cluster
 
     [ballot] = (await latest_vote(cluster)).ballots
     assert list_resolutions(ballot)[:2] == [example.partition(": ")[2], ru("guide-resolution-ano")]
+
+
+async def test_organiser_compares_the_forms_and_returns_to_her_ticks(cluster: World):
+    await press(cluster, ORGANISER, NewLegalFormBallot())
+    ticked = await cluster.presses_keys(ORGANISER, "guide-option-fund")
+
+    comparison = await cluster.presses_keys(ORGANISER, "guide-compare-short")
+
+    assert ru("guide-in-brief", form="ano", name=ru("guide-option-ano")) in comparison
+    assert await cluster.presses_keys(ORGANISER, "form-back") == ticked
+
+
+async def test_page_explains_each_form_that_can_be_ticked(cluster: World):
+    organiser = await PageClient.connect(cluster, ORGANISER)
+    await organiser.send(NewLegalFormBallot())
+
+    for key in LEGAL_FORM_KEYS:
+        assert ru(f"guide-hint-{key}") in organiser.text
