@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Ballot, BallotBox, Meeting
+from bot.features.assembly.models import Ballot, BallotBox, BallotKind, Meeting
 from bot.features.assembly.operations import votes
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import lines, show_meeting
@@ -21,6 +21,7 @@ from bot.features.ballots.options_panel import (
 )
 from bot.features.ballots.voters import Voter, get_voter, list_own_voters
 from bot.framework.callbacks import Callback
+from bot.framework.chat_layout.keyboard import become_numbers
 from bot.framework.records.callbacks import ShowCallList
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -131,6 +132,8 @@ def _ask_to_confirm(meeting: Meeting, ballot: Ballot, voter: Voter, marks: str) 
     marked = Text.of("ballot-strong", text=chosen)
     if takes_several(ballot) and marks.isupper():
         marked = Text.of("ballot-marked", count=len(marks), most=ballot.max_marks, choice=choice)
+        if ballot.kind is BallotKind.CHOICE and become_numbers(ballot.option_titles):
+            marked = Text.of("ballot-marked-in-list", count=len(marks), most=ballot.max_marks)
     warning = Text("ballot-confirm-open")
     if ballot.is_secret:
         warning = Text("ballot-confirm-secret")

@@ -32,8 +32,8 @@ class Keyboard:
     """The ways back, and a confirmation, which shares their row."""
     hidden: list[RenderedButton]
     """Those under "More"."""
-    numbered_labels: list[str]
-    """The labels of options whose buttons became numbers, for the text to list."""
+    numbered_options: list[RenderedButton]
+    """The options whose buttons became numbers, for the text to list."""
 
     def list_last_rows(self, navigation: Sequence[RenderedButton]) -> list[ButtonRow]:
         """Return all that follows `main_rows`, given the buttons of the navigation row."""
@@ -59,7 +59,7 @@ def compose_keyboard(
     exits += filter(attrgetter("is_confirmation"), actions)
     others = [each for each in actions if each not in options + exits and not _is_current(each)]
 
-    main_rows, numbered_labels = _lay_out_options(options)
+    main_rows, numbered_options = _lay_out_options(options)
     fixed = []
     fallbacks = []
     loose = []
@@ -86,13 +86,13 @@ def compose_keyboard(
         hidden = []
     fixed.sort(key=attrgetter("row"))
     other_rows = _fill_fixed_rows(fixed) + fill_rows(visible)
-    return Keyboard(main_rows, other_rows, fallbacks, exits, hidden, numbered_labels)
+    return Keyboard(main_rows, other_rows, fallbacks, exits, hidden, numbered_options)
 
 
 def become_numbers(labels: Sequence[str]) -> bool:
     """Return whether options with these labels are listed in the text, above their numbers."""
-    _rows, numbered_labels = _lay_out_options([RenderedButton(label, "") for label in labels])
-    return bool(numbered_labels)
+    _rows, numbered_options = _lay_out_options([RenderedButton(label, "") for label in labels])
+    return bool(numbered_options)
 
 
 def _is_current(button: RenderedButton) -> bool:
@@ -122,8 +122,10 @@ def _is_ordinary(button: RenderedButton) -> bool:
     return button.kind in _ORDINARY_KINDS and not is_filter
 
 
-def _lay_out_options(options: Sequence[RenderedButton]) -> tuple[list[ButtonRow], list[str]]:
-    """Return their rows and, if they do not fit as words, the labels that numbers stand for.
+def _lay_out_options(
+    options: Sequence[RenderedButton],
+) -> tuple[list[ButtonRow], list[RenderedButton]]:
+    """Return their rows and, if they do not fit as words, the options that numbers stand for.
 
     Options that start a row of their own, such as "Abstain", keep their words.
     """
@@ -132,16 +134,16 @@ def _lay_out_options(options: Sequence[RenderedButton]) -> tuple[list[ButtonRow]
     rows = _fill_fixed_rows(options)
     if len(rows) <= MAX_OPTION_ROWS and all(map(_fits_in_row, rows)):
         return rows, []
-    labels = []
+    numbered = []
     numbers = []
     worded = []
     for option in options:
         if option.row:
             worded.append(option)
         else:
-            labels.append(option.label)
-            numbers.append(option._replace(label=str(len(labels))))
-    return number_grid(numbers) + _fill_fixed_rows(worded), labels
+            numbered.append(option)
+            numbers.append(option._replace(label=str(len(numbered))))
+    return number_grid(numbers) + _fill_fixed_rows(worded), numbered
 
 
 def _fill_fixed_rows(buttons: Sequence[RenderedButton]) -> list[ButtonRow]:

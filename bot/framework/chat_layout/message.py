@@ -138,7 +138,7 @@ class ChatMessage:
             prompt = paragraphs.pop().html
             position = f"{prompt} {position}." if "<b>" in prompt else f"{position}. {prompt}"
         paragraphs.append(Paragraph(position, Placement.CLOSING))
-        paragraphs += describe_options(self._frame.actions, self._keyboard.numbered_labels)
+        paragraphs += describe_options(self._frame.actions, self._keyboard.numbered_options)
         return write_text(paragraphs, self._parts.html(Text("fold-caption")))
 
     def _list_rows(self, blocks: Sequence[RenderedBlock], page: int) -> list[ButtonRow]:

@@ -140,12 +140,15 @@ def _draw_bar(done: int, total: int) -> str:
 
 
 def describe_options(
-    buttons: Sequence[RenderedButton], numbered_labels: Sequence[str]
+    buttons: Sequence[RenderedButton], numbered_options: Sequence[RenderedButton]
 ) -> list[Paragraph]:
     """Return the options that became numbers, and the buttons' hints."""
     numbered = []
-    for number, label in enumerate(numbered_labels, 1):
-        numbered.append(f"<b>{number}.</b> {escape_user_text(label)}")
+    for number, option in enumerate(numbered_options, 1):
+        label = escape_user_text(option.label)
+        if option.is_chosen:
+            label = f"<b>✓ {label}</b>"
+        numbered.append(f"<b>{number}.</b> {label}")
     hints = []
     for button in buttons:
         if button.hint:

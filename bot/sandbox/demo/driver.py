@@ -336,7 +336,7 @@ def name_buttons(text: str, buttons: Buttons, *, has_details: bool = False) -> B
         if match is None or match[2] not in items:
             named.append((label, data))
             continue
-        item = _MARKER.sub("", items[match[2]])
+        item = _MARKER.sub("", items[match[2]]).removeprefix("✓ ")
         if not has_details:
             item = item.partition("\n")[0]
         named.append((match[1] + join_filled(": ", [match[3], item]), data))

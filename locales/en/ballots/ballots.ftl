@@ -149,6 +149,7 @@ ballot-can-change = You can change it until the deadline.
 ballot-can-change-in-hall = You can change it until the count.
 ballot-published-by-name = Votes are published by name.
 ballot-marked = <b>{ $count } of { $most } marked:</b> { $choice }
+ballot-marked-in-list = <b>{ $count } of { $most } marked.</b>
 ballot-mark-again = A secret choice is not remembered, so please mark it again.
 ballot-mark-first = Mark an option first
 ballot-is-over = Voting has already closed

@@ -156,6 +156,7 @@ ballot-can-change = До срока голос можно изменить.
 ballot-can-change-in-hall = До подсчёта голос можно изменить.
 ballot-published-by-name = Итоги опубликуем поимённо.
 ballot-marked = <b>Отмечено { $count } из { $most }:</b> { $choice }
+ballot-marked-in-list = <b>Отмечено { $count } из { $most }.</b>
 ballot-mark-again = Тайный выбор не запоминается — отметьте вариант ещё раз.
 ballot-mark-first = Сначала отметьте вариант
 ballot-is-over = Голосование уже завершено

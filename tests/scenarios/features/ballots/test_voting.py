@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from bot.features.assembly.callbacks import CastVote, StartVoting
@@ -146,6 +148,18 @@ async def test_marks_are_toggled_limited_and_confirmed(cluster):
     assert await list_votes(cluster) == []
     assert "Вера; Глеб" in await cluster.presses(FIRST, "Анна", "Глеб", CONFIRM)
     assert await list_votes(cluster) == [(1, "CD", "own")]
+
+
+async def test_a_long_name_is_ticked_in_the_list_and_not_repeated(cluster):
+    name = "Министерство промышленности, торговли и развития предпринимательства"
+    options = (replace(PEOPLE[0], title=name), *PEOPLE[1:])
+    fields = {"kind": BallotKind.CHOICE, "options": options, "seats": 2, "max_marks": 2}
+    await open_card(cluster, FIRST, await open_remote_ballot(cluster, **fields))
+
+    card = await cluster.presses(FIRST, name)
+
+    assert f"1. ✓ {name}\n2. {PEOPLE[1].title}\n" in card
+    assert card.count(name) == 1
 
 
 async def test_a_stray_mark_after_voting_says_that_the_vote_stands(cluster):
