@@ -96,10 +96,10 @@ form-too-many-files = You can attach at most { $limit } files. Remove one, or pu
 files-remove = Remove
 files-none = There are no files yet.
 pick-none = None
-pick-ticked = chosen
 pick-all = Whole list
 pick-chosen = <b>Chosen:</b> { $names }
 pick-hint = You can type part of a name.
+pick-one-hint = Press a number, or type part of a name.
 pick-fitting = { $count ->
         [one] One option fits. Press it
        *[other] { $count } options fit. Press one

@@ -97,10 +97,10 @@ form-too-many-files = Можно приложить не больше { $limit }
 files-remove = Убрать
 files-none = Файлов пока нет.
 pick-none = Не нужно
-pick-ticked = выбрано
 pick-all = Весь список
 pick-chosen = <b>Выбрано:</b> { $names }
 pick-hint = Можно написать часть названия.
+pick-one-hint = Нажмите номер. Можно написать часть имени или названия.
 pick-fitting = { $count ->
         [one] Подходит { $count } вариант
         [few] Подходят { $count } варианта

@@ -21,7 +21,7 @@ from bot.framework.forms.engine import (
 )
 from bot.framework.forms.questions import picked_ids, to_picked
 from bot.framework.request import Context, Request
-from bot.framework.screen import Button, Closing, Row, Screen, Table, Text, lines, screen
+from bot.framework.screen import Button, Closing, Row, Screen, Table, Text, screen
 from bot.lib.parsing.text_folding import contains_words, fold_case
 from bot.lib.refusal import Refusal
 
@@ -71,10 +71,11 @@ def in_words(context: Context, question: Question, value: str, subject: int = 0)
         names = [file.name for file in context.store.files.list_by_reference(value.split())]
     else:
         return value
-    text = ", ".join(names[:MAX_NAMES_SHOWN])
+    separator = "; " if "," in "".join(names) else ", "
+    text = separator.join(names[:MAX_NAMES_SHOWN])
     omitted_count = len(names) - MAX_NAMES_SHOWN
     if omitted_count > 0:
-        text += f", … (+{omitted_count})"
+        text += f"{separator}… (+{omitted_count})"
     return text
 
 
@@ -210,8 +211,7 @@ def picker_screen(
         is_ticked = option_id in ticked_ids
         press_unticks = is_ticked and takes_many
         pick = callbacks.PickOption(draft.version, option_id, is_ticked=int(not press_unticks))
-        mark = Text("pick-ticked") if is_ticked else None
-        return Row(options[option_id], link=pick, status=mark, is_chosen=is_ticked)
+        return Row(options[option_id], link=pick, is_chosen=is_ticked)
 
     buttons = _navigation_buttons(form, draft, question, tick_count=len(ticked_ids))
     notes = []
@@ -222,13 +222,13 @@ def picker_screen(
         notes.append(Text.of("pick-fitting", count=len(only_ids)))
         buttons.append(Button(Text("pick-all"), callbacks.ShowOptions(draft.version)))
     elif len(options) > MAX_ITEMS_PER_PAGE:
-        notes.append(Text("pick-several-hint") if takes_many else Text("pick-hint"))
+        notes.append(Text("pick-several-hint") if takes_many else Text("pick-one-hint"))
     prompt = views.prompt_block(request, form, draft, question)
     listing = Table(only_ids[:MAX_FITTING_SHOWN] or list(options), to_row)
     if len(options) > MAX_OPTION_ROWS:
-        return screen(prompt, listing, Closing(lines(*notes)), buttons=buttons)
+        return screen(prompt, listing, Closing(*notes), buttons=buttons)
     answers = [_as_button(to_row(option_id)) for option_id in listing.items]
-    return screen(prompt, Closing(lines(*notes)), buttons=answers + buttons)
+    return screen(prompt, Closing(*notes), buttons=answers + buttons)
 
 
 def _as_button(row: Row) -> Button:

@@ -251,7 +251,7 @@ async def test_ticks_are_kept_across_pages(cluster: World) -> None:
     await cluster.presses(ORGANISER, "Завод 2")
     await cluster.presses_keys(ORGANISER, "page-later-arrow")
     await cluster.presses(ORGANISER, BORISS_ORGANISATION)
-    assert f"✓ {BORISS_ORGANISATION} — выбрано" in cluster.labels(ORGANISER), "the page stays"
+    assert f"✓ {BORISS_ORGANISATION}" in cluster.labels(ORGANISER), "the page stays"
     assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
     review = await cluster.presses(ORGANISER, ru("form-complete"))
     assert f"Организации: {BORISS_ORGANISATION}, Завод 2\n" in review
@@ -446,3 +446,14 @@ async def test_arrows_of_a_form_stand_apart_from_the_ways_out(cluster: World) ->
     )
 
     assert [ru("page-earlier-arrow"), ru("page-later-arrow")] in cluster.keyboard(ORGANISER)
+
+
+async def test_a_name_with_a_comma_does_not_read_as_two(cluster: World) -> None:
+    ministry = "Министерство промышленности, торговли и развития"
+    await add_organisations(cluster, ministry)
+    await compose_announcement(cluster)
+    await cluster.presses_keys(ORGANISER, "label-announcement_audience", "announcement-audience-0")
+
+    picker = await cluster.presses(ORGANISER, ANNAS_ORGANISATION, ministry)
+
+    assert f"{ANNAS_ORGANISATION}; {ministry}" in picker
