@@ -140,7 +140,8 @@ def quote_card(card: Card) -> list[Block]:
 def _list_answers(card: Card) -> Text | None:
     if not card.answers:
         return None
-    return Text.of("review-answers", answers=joined(*card.answers))
+    unbroken = [answer.replace(" ", "\N{NO-BREAK SPACE}") for answer in card.answers]
+    return Text.of("review-answers", answers=joined(*unbroken))
 
 
 def _list_buttons(

@@ -351,3 +351,9 @@ async def test_page_explains_each_form_that_can_be_ticked(cluster: World):
 
     for key in LEGAL_FORM_KEYS:
         assert ru(f"guide-hint-{key}") in organiser.text
+
+
+async def test_review_never_breaks_a_line_inside_an_answer(cluster: World):
+    await draft_legal_form_ballot(cluster)
+
+    assert "Против\N{NO-BREAK SPACE}всех" in cluster.telegram.history(ORGANISER)[-1]["text"]
