@@ -242,6 +242,7 @@ def review_status(request: Request, organisation: Organisation, answers: Answers
     new = answers[forms.STATUS]
     review = Review(
         Text.of("status-review", name=organisation.name, status=new),
+        edits=[{forms.REASON: Text("label-organisation_reason")}],
         quoted_keys=[forms.STATUS],
     )
     if new == old:

@@ -180,6 +180,7 @@ async def test_a_vote_is_taken_back_in_three_actions_and_told_once(cluster: Worl
     assert "Было: с правом голоса\nСтанет: наблюдатель" in review
     assert "потеряет голос" in review
     assert cluster.keyboard(ORGANISER)[-1] == [ru("status-keep-vote"), ru("status-remove-vote")]
+    assert cluster.keyboard(ORGANISER)[0] == [ru("label-organisation_reason")]
     assert ru("organisation-is-observer") in await chat.presses(ru("status-remove-vote"))
     assert chat.actions <= 3
     [notice] = cluster.messages(ANNA)[before:]
