@@ -91,7 +91,6 @@ action-other-owner = Somebody else…
 action-done = Mark it done
 action-marked = <b>✓ Done on { $day }</b>
 action-correct = Correct the result or date
-action-delete-effect = It will leave the road map.
 action-reminder-news = Reminder: please report { $by }
 action-reopen = Reopen
 action-is-yours = You are responsible for this

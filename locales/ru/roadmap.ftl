@@ -92,7 +92,6 @@ action-other-owner = Кто-то другой…
 action-done = Отметить выполнение
 action-marked = <b>✓ Выполнено { $day } года</b>
 action-correct = Исправить результат или дату
-action-delete-effect = Запись исчезнет из дорожной карты.
 action-reminder-news = Напоминаем: ждём отчёта { $by }
 action-reopen = Вернуть в работу
 action-is-yours = За это отвечаете вы

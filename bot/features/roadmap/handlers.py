@@ -130,7 +130,6 @@ ACTION_ITEM = RecordType[ActionItem](
     removal=Removal(
         delete=services.delete,
         kind=lambda item: "milestone" if item.is_milestone else "action_item",
-        describe_loss=lambda _context, _item: Text("action-delete-effect"),
         is_relied_on=services.is_relied_on,
         cancel=services.cancel,
     ),
