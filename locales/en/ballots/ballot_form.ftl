@@ -163,7 +163,7 @@ question-ballot_left_out_reason = <b>Why are they left out?</b>
     Participants will see the reason, and it is printed in the minutes.
 label-ballot_left_out_reason = Reason
 ballot-echo-item = Item { $number } · { $title }
-ballot-sitting-members = Members now: { $names }
+ballot-sitting-members = <blockquote expandable>Members now: { $names }</blockquote>
 ballot-candidate-count = { $count ->
         [one] { $count } candidate
        *[other] { $count } candidates

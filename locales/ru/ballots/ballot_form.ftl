@@ -163,7 +163,7 @@ question-ballot_left_out_reason = <b>Почему они не голосуют?<
     Причину увидят участники, и она войдёт в протокол.
 label-ballot_left_out_reason = Причина
 ballot-echo-item = Вопрос { $number } · { $title }
-ballot-sitting-members = Сейчас в составе: { $names }
+ballot-sitting-members = <blockquote expandable>Сейчас в составе: { $names }</blockquote>
 ballot-candidate-count = { $count ->
         [one] { $count } кандидат
         [few] { $count } кандидата
