@@ -495,7 +495,7 @@ async def test_long_options_are_read_in_full_and_answered_by_number(cluster: Wor
 
     assert "■" not in await cluster.presses(FIRST, long_option)
 
-    assert f"2. {long_option}\n\n✓ Ваш ответ: вариант 2" in cluster.unfolded(FIRST)
+    assert f"2. ✓ {long_option}\n\n✓ Ваш ответ: вариант 2" in cluster.unfolded(FIRST)
     assert f"{long_option} — 1" in await cluster.presses(FIRST, ru("poll-answers"))
 
 
