@@ -164,7 +164,7 @@ def compare_all_forms(_request: Request, callback: callbacks.CompareAllLegalForm
         Heading(Text("guide-comparison"), summary=Text("guide-is-no-advice")),
         lines(*map(_describe_briefly, forms)),
         buttons=[back.as_back()],
-    )
+    ).marked(Marker.BALLOT)
 
 
 @routes.page(
