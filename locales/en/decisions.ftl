@@ -73,6 +73,11 @@ table-decision-body = Taken by
 table-decision-text = Decision
 table-decision-repealed-by = Repealed by decision
 
+typed-has-no-vote = The minutes will say “without a vote”
+typed-record-vote = Voted on? Enter the votes
+typed-which-was-voted = Which resolution was voted on?
+typed-has-changed = This resolution has since been changed or moved into a vote. Check it again.
+
 dissent-button = Add a dissent
 dissent-to-which = Choose what you disagree with
 dissent-to-nothing = Nothing was resolved or put to a vote here

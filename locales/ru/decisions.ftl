@@ -73,6 +73,11 @@ table-decision-body = Кто принял
 table-decision-text = Решение
 table-decision-repealed-by = Отменено решением
 
+typed-has-no-vote = В протоколе будет сказано: «без голосования»
+typed-record-vote = Голосовали? Внести голоса
+typed-which-was-voted = По какому решению голосовали?
+typed-has-changed = Это решение уже изменили или перенесли в голосование. Проверьте его ещё раз.
+
 dissent-button = Особое мнение
 dissent-to-which = Выберите, с чем вы не согласны
 dissent-to-nothing = Здесь ничего не решали и не ставили на голосование

@@ -88,6 +88,20 @@ class AddNote(Callback, tag="itemnote"):
     agenda_item_id: int
 
 
+class ChooseTypedResolution(Callback, tag="typedlist"):
+    """Ask which of a meeting's typed resolutions was voted on."""
+
+    meeting_id: int
+
+
+class VoteOnTyped(Callback, tag="typedvote"):
+    """Turn a typed resolution into a motion."""
+
+    agenda_item_id: int
+    digest: int
+    """A digest of the resolution's words."""
+
+
 class NewMotion(Callback, tag="motion"):
     agenda_item_id: int
 

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from itertools import chain
+from zlib import crc32
 
 from bot.features.assembly.models import AgendaItem
 from bot.features.decisions.wording import capitalise, starts_with_verb
@@ -34,13 +37,36 @@ def split_resolutions(item: AgendaItem) -> list[str]:
     dropped from the others, because the minutes number them.
     """
     own_mark = re.compile(rf"^(?:{_BULLET}|[0-9]{{1,2}}[.)]\s+|{item.number}\.[0-9]{{1,2}}\.\s+)")
+    return [capitalise(own_mark.sub("", "\n".join(lines))) for lines in _group_lines(item)]
+
+
+def _group_lines(item: AgendaItem) -> list[list[str]]:
+    """Return the lines of each resolution, as they were typed."""
     resolutions: list[list[str]] = []
     for line in filled_lines(item.decided):
         if resolutions and _continues(resolutions[-1], line):
             resolutions[-1].append(line)
         else:
-            resolutions.append([own_mark.sub("", line)])
-    return [capitalise("\n".join(lines)) for lines in resolutions]
+            resolutions.append([line])
+    return resolutions
+
+
+def resolution_digest(text: str) -> int:
+    return crc32(text.encode())
+
+
+def take_out_resolution(item: AgendaItem, digest: int) -> tuple[AgendaItem, str]:
+    """Return the item without the resolution that has this digest, and that resolution's words.
+
+    Raises:
+        Refusal: If it has been reworded or removed.
+    """
+    groups = _group_lines(item)
+    for index, text in enumerate(split_resolutions(item)):
+        if resolution_digest(text) == digest:
+            del groups[index]
+            return replace(item, decided="\n".join(chain.from_iterable(groups))), text
+    raise Refusal("typed-has-changed")
 
 
 def _continues(lines: Sequence[str], line: str) -> bool:

@@ -7,10 +7,12 @@ from collections.abc import Callable, Sequence
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AgendaItem, Ballot, BallotBox, Dissent
 from bot.features.decisions.callbacks import WithdrawDissent
+from bot.features.decisions.typed import resolution_digest, split_resolutions
 from bot.framework.callbacks import Callback
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Button,
+    Row,
     Text,
     by_channel,
 )
@@ -93,3 +95,27 @@ def withdraw_label(dissent: Dissent, shown: Sequence[Dissent]) -> Text:
         chat=Text.of("dissent-withdraw-nth", number=shown.index(dissent) + 1, count=len(shown)),
         elsewhere=Text.of("dissent-withdraw", name=dissent.organisation),
     )
+
+
+def typed_resolution_rows(items: Sequence[AgendaItem]) -> list[Row]:
+    """Return a row for each typed resolution of the items, which leads to a vote on it."""
+    rows = []
+    for item in items:
+        for text in split_resolutions(item):
+            vote = callbacks.VoteOnTyped(item.id, resolution_digest(text))
+            rows.append(Row(text, [item.title], link=vote))
+    return rows
+
+
+def record_vote_button(context: Context, items: Sequence[AgendaItem]) -> Button | None:
+    """Return the way to a vote on what is typed under these items of one meeting.
+
+    There is none if nothing is typed, or once a signature has made typed resolutions final.
+    """
+    rows = typed_resolution_rows(items)
+    if not rows or context.store.decisions.list_typed(items[0].meeting_id):
+        return None
+    label = Text("typed-record-vote")
+    if len(rows) == 1:
+        return Button(label, rows[0].link)
+    return Button(label, callbacks.ChooseTypedResolution(items[0].meeting_id))

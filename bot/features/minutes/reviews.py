@@ -7,8 +7,10 @@ from functools import partial
 from zoneinfo import ZoneInfo
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import Meeting
 from bot.features.decisions.typed import has_stray_resolution
+from bot.features.decisions.views import record_vote_button
 from bot.features.minutes import forms, messages, notices, officers, signers, signing, typos, views
 from bot.features.minutes.answers import collect_as_answered
 from bot.features.minutes.content import name_person
@@ -101,7 +103,12 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
     if secretary and secretary.name:
         facts.append(Text.of("minutes-secretary-is", name=secretary.name))
     warnings = _list_gaps(content)
+    for ballot in request.store.ballots.list_for_meeting(minutes.id):
+        if ballot.is_prepared:
+            warnings.append(Text.of("minutes-will-omit-motion", question=show_wording(ballot)))
     buttons = []
+    if record_vote := record_vote_button(request, request.store.agenda.list_for(minutes.id)):
+        buttons.append(record_vote.in_row(2))
     if not state.edition:
         buttons.append(views.draft_button(minutes.id, request.language).in_row(2))
     if not minutes.is_remote:

@@ -75,6 +75,13 @@ STATES = (
         State([UndoNote], [assembly.ShowAgendaItem(first_item(id_)), "Запись"])
         for id_ in (RUNNING, FOREIGN)
     ),
+    *(
+        State(
+            [assembly.VoteOnTyped],
+            [assembly.ShowAgendaItem(first_item(id_)), "Решили: утвердить план"],
+        )
+        for id_ in (RUNNING, FOREIGN)
+    ),
     State([EnterOtherHands], [assembly.ShowHands(HALL_BALLOTS[0]), AskForHands]),
     *(
         State([EnterOtherHands], [assembly.ShowHands(id_)])

@@ -23,6 +23,7 @@ from bot.features.ballots.verdict_and_bars import (
     verdict_callout,
     worded_result,
 )
+from bot.features.decisions.views import record_vote_button
 from bot.features.meetings.agenda import item_buttons, rules, services
 from bot.features.meetings.agenda.item_state import ItemState, is_on_web, load_item_state
 from bot.features.meetings.agenda.overview import short_agenda
@@ -256,6 +257,9 @@ def notes_blocks(request: Request, state: ItemState) -> list[Block]:
             notes.append((_SECTION_LABELS[section], text))
     edit = Button(Text("record-edit"), EditRecord.of(state.item))
     caption = Heading(Text("item-notes"), link=edit)
+    if record_vote := record_vote_button(request, [state.item]):
+        warning = Callout("warning", Text("typed-has-no-vote"), buttons=[record_vote])
+        return [caption, Facts(notes), warning]
     if notes:
         return [caption, Facts(notes)]
     if state.is_minuting:

@@ -25,6 +25,8 @@ from bot.features.ballots.new_body import add_new_body
 from bot.features.ballots.record import BALLOT
 from bot.features.ballots.review import review_for_item
 from bot.features.ballots.sending_to_phones import send_ballot
+from bot.features.decisions.typed import check_keeps_final, take_out_resolution
+from bot.features.decisions.views import typed_resolution_rows
 from bot.features.meetings.agenda import cards, services
 from bot.features.meetings.agenda.handlers import show_item, take_note
 from bot.features.meetings.agenda.item_state import is_on_web
@@ -41,6 +43,7 @@ from bot.features.meetings.hall.callbacks import (
 from bot.features.meetings.hall.hands_in_chat import chat_screen
 from bot.features.meetings.hall.hands_page import hall_page
 from bot.features.meetings.hall.state import Hall, load_hall
+from bot.features.minutes.forms import ISSUE_FORM
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, Draft, Form, Widget, answers_to_submit
@@ -53,7 +56,7 @@ from bot.framework.records import access
 from bot.framework.records.editing import created
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Heading, Marker, Screen, Text, screen
+from bot.framework.screen import Button, Heading, Marker, Screen, Table, Text, screen
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
@@ -126,6 +129,32 @@ def submit_motion(request: Request, agenda_item: AgendaItem, answers: Answers) -
     meeting = services.get_meeting(request, agenda_item)
     motion = Ballot(meeting_id=meeting.id, agenda_item_id=agenda_item.id, question=answers["text"])
     return _show_new(request, request.store.ballots.add(motion))
+
+
+@routes.page(callbacks.ChooseTypedResolution)
+def choose_typed_resolution(request: Request, meeting: Meeting) -> Screen:
+    rows = typed_resolution_rows(request.store.agenda.list_for(meeting.id))
+    if not rows:
+        return access.show_card(request, meeting)
+    return screen(
+        Heading(Text("typed-which-was-voted")),
+        Table(rows, lambda row: row),
+        buttons=[Button(Text("form-back"), callbacks.ShowMeeting(meeting.id)).as_back()],
+        source=callbacks.ChooseTypedResolution(meeting.id),
+    )
+
+
+@routes.button(callbacks.VoteOnTyped, refresh=show_item)
+def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Screen:
+    """Move a typed resolution from the notes into a motion, and ask how people voted."""
+    store = request.store
+    item, text = take_out_resolution(agenda_item, digest)
+    check_keeps_final(request, item)
+    store.agenda.update(item)
+    # A form of minutes that was begun before this vote would be refused at its last press.
+    if draft := store.drafts.find(request.actor.id, ISSUE_FORM.name, item.meeting_id):
+        store.drafts.delete(request.actor.id, draft)
+    return submit_motion(request, item, {"text": forms.parse_question(text)})
 
 
 def start_ballot(request: Request, agenda_item: AgendaItem) -> Answers:
