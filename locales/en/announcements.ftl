@@ -58,7 +58,6 @@ announcement-recipients = <b>{ $name }</b> { $count ->
        *[other] { $count } organisations
     }.
 announcement-asks-nothing = { $audience } No answer is asked for.
-announcement-with-groups = A copy goes to the group “{ $names }”.
 announcement-without-groups = No copy goes to the group “{ $names }”.
 announcement-quiet-hours = <b>It is outside working hours,</b> so in Telegram it will arrive silently. The next working morning is { $morning }.
 

@@ -59,7 +59,6 @@ announcement-recipients = <b>{ $name }</b> { $count ->
        *[other] { $count } организаций
     }.
 announcement-asks-nothing = { $audience } Ответа не просим.
-announcement-with-groups = Копия уйдёт в группу «{ $names }».
 announcement-without-groups = В группу «{ $names }» копия не уйдёт.
 announcement-quiet-hours = <b>Сейчас нерабочее время:</b> в Telegram оно придёт без звука. Можно отложить до рабочего утра: { $morning }.
 

@@ -74,7 +74,7 @@ def describe_sending(request: Request, answers: Answers) -> Review:
 
     review = Review(
         Text("announcement-send-question"),
-        summary=lines(audience, _describe_groups(request, announcement)),
+        summary=lines(audience, _name_omitted_groups(request, announcement)),
         cards=partial(_quote_notice, announcement.html),
         edits=_EDITS,
         quoted_keys=_QUOTED_KEYS,
@@ -110,13 +110,10 @@ def _name_audience(request: Request, announcement: Announcement) -> Text:
     return Text.of("announcement-to-body", name=name)
 
 
-def _describe_groups(request: Request, announcement: Announcement) -> Text | None:
-    """Name the groups that get a copy or, if none does, the connected ones that do not."""
+def _name_omitted_groups(request: Request, announcement: Announcement) -> Text | None:
+    """Name the connected groups if none gets a copy. Every review names those that do."""
     connected = forms.list_groups(request)
-    chosen = [title for group_id, title in connected.items() if group_id in announcement.group_ids]
-    if chosen:
-        return Text.of("announcement-with-groups", names=", ".join(chosen))
-    if connected:
+    if connected and connected.keys().isdisjoint(announcement.group_ids):
         return Text.of("announcement-without-groups", names=", ".join(connected.values()))
     return None
 

@@ -10,15 +10,17 @@ import re
 from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from itertools import chain
 
 from bot.framework.email_preview import EmailPreview, rolled_back, run_with_jobs
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine
 from bot.framework.forms.engine import Draft
+from bot.framework.records.copies import UPDATE_POSTS_JOB
 from bot.framework.rendering import Viewport
 from bot.framework.request import Notification, Request
-from bot.framework.screen import ButtonKind, Screen
+from bot.framework.screen import ButtonKind, Screen, Text
 from bot.lib.refusal import Refusal
 
 _QUOTATION_TAG = re.compile(r"(\n?)</?blockquote[^>]*>(\n?)")
@@ -33,7 +35,7 @@ class Rehearsal:
     reply: Screen
     """What the submit handler returned. Its `source` names the record that it created."""
     notifications: Sequence[Notification]
-    """The messages that would have been queued, in order."""
+    """The messages to people that would have been queued, in order."""
 
 
 CardChooser = Callable[[Rehearsal], Sequence[Screen]]
@@ -50,6 +52,15 @@ class Card:
     """The labels of the buttons that answer it."""
 
 
+@dataclass(frozen=True)
+class Outgoing:
+    """What a review says that its form will send."""
+
+    cards: Sequence[Card] = ()
+    group_posts: Sequence[Text] = ()
+    """A line for each connected group that gets a new post."""
+
+
 def commonest_notice(rehearsal: Rehearsal) -> list[Screen]:
     """Return the message that most people get; [] if nobody gets one. The usual `CardChooser`."""
     counts = Counter(id(notification.screen) for notification in rehearsal.notifications)
@@ -64,26 +75,33 @@ def every_notice(rehearsal: Rehearsal) -> list[Screen]:
     return list(screens.values())
 
 
-def rehearse(request: Request, route: FormRoute, draft: Draft, choose: CardChooser) -> list[Card]:
-    """Return the cards of a complete draft, and change nothing.
+def rehearse(request: Request, route: FormRoute, draft: Draft, choose: CardChooser) -> Outgoing:
+    """Return the cards and group posts of a complete draft, and change nothing.
 
     There are none if submitting would be refused or ask another question, which the user learns
     on pressing the button, or if the request may only read.
     """
     if request.store.sql.read_only:
-        return []
+        return Outgoing()
     notifications: list[Notification] = []
     collecting = replace(request, rehearsed=notifications, receipt_ids=[])
     submission = replace(draft, answers=engine.answers_to_submit(route.form, draft.answers))
-    preview = route.email_preview or EmailPreview()
+    submit = partial(route.submit, collecting, submission)
+    send = partial(run_with_jobs, collecting, route.email_preview or EmailPreview(), submit)
+    groups = {chat.id: chat.title for chat in request.store.group_chats.list_all()}
     try:
         with rolled_back(collecting):
-            reply = run_with_jobs(collecting, preview, lambda: route.submit(collecting, submission))
-            screens = choose(Rehearsal(collecting, reply, notifications))
+            # Posts come last, since the form's own jobs may schedule them.
+            reply = run_with_jobs(collecting, EmailPreview(job=UPDATE_POSTS_JOB), send)
+            personal = [each for each in notifications if each.recipient.person_id not in groups]
+            screens = choose(Rehearsal(collecting, reply, personal))
             cards = [render_card(collecting, screen) for screen in screens]
     except (Refusal, engine.QuestionNeededError):
-        return []
-    return cards
+        return Outgoing()
+    told_ids = {each.recipient.person_id for each in notifications if not each.replaces_message_id}
+    posted_ids = sorted(told_ids & groups.keys())
+    posts = [Text.of("review-group-post", name=groups[chat_id]) for chat_id in posted_ids]
+    return Outgoing(cards, posts)
 
 
 def render_card(request: Request, screen: Screen) -> Card:

@@ -10,7 +10,7 @@ from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
 from bot.framework.forms import callbacks, engine, pickers, text_keys, views
 from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
 from bot.framework.forms.questions import YES
-from bot.framework.forms.rehearsal import Card, CardChooser
+from bot.framework.forms.rehearsal import Card, CardChooser, Outgoing
 from bot.framework.i18n import restore_links
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -89,7 +89,7 @@ def review_screen(
     in_words: Answers,
     preview: Review | Text,
     buttons: Sequence[Button],
-    cards: Sequence[Card],
+    outgoing: Outgoing,
 ) -> Screen:
     """Show what submitting will do, and the answers as they were understood.
 
@@ -98,12 +98,12 @@ def review_screen(
         preview: A text is the opening as it stands. That of a form with one question should quote
             the answer, which is not listed.
         buttons: The one that submits, then any others.
-        cards: What the recipients will get.
+        outgoing: What the recipients will get.
     """
     if isinstance(preview, Review):
         review = preview
         question = Text.of("form-review-question", question=review.question)
-        opening = lines(question, review.summary)
+        opening = lines(question, review.summary, *outgoing.group_posts)
     else:
         review = Review(preview)
         question = opening = preview
@@ -112,11 +112,12 @@ def review_screen(
     unquoted = [question for question in listed if question.key not in review.quoted_keys]
 
     body: list[Block]
-    if cards:
+    if cards := outgoing.cards:
         quoted = [block for card in cards for block in quote_card(card)]
         if review.under_answers:
             quoted[-1] = lines(_list_answers(cards[-1]), review.under_answers)
-        body = [question, *quoted, lines(review.summary), views.answer_facts(unquoted, in_words)]
+        summary = lines(review.summary, *outgoing.group_posts)
+        body = [question, *quoted, summary, views.answer_facts(unquoted, in_words)]
     else:
         facts = views.answer_facts(listed if review.cards else unquoted, in_words)
         body = [opening, ChatOnly(Quoted(facts))]

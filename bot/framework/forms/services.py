@@ -12,7 +12,7 @@ from bot.framework.forms import engine, hour_step, pickers, reviews, text_keys, 
 from bot.framework.forms.callbacks import ResumeForm, SubmitForm
 from bot.framework.forms.engine import Draft, Form, Question, Widget
 from bot.framework.forms.questions import YES
-from bot.framework.forms.rehearsal import rehearse
+from bot.framework.forms.rehearsal import Outgoing, rehearse
 from bot.framework.i18n import match_label, refusal_text
 from bot.framework.policies import authorise_form
 from bot.framework.request import Request
@@ -273,10 +273,10 @@ def show_confirmation(request: Request, draft: Draft) -> Screen:
         return preview
     in_words = pickers.answers_in_words(request, route.form, draft.answers, draft.subject)
     buttons = _submit_buttons(request, draft)
-    cards = []
+    outgoing = Outgoing()
     if isinstance(preview, reviews.Review) and preview.cards:
-        cards = rehearse(request, route, draft, preview.cards)
-    return reviews.review_screen(route.form, draft, in_words, preview, buttons, cards)
+        outgoing = rehearse(request, route, draft, preview.cards)
+    return reviews.review_screen(route.form, draft, in_words, preview, buttons, outgoing)
 
 
 def _submit_buttons(request: Request, draft: Draft) -> list[Button]:

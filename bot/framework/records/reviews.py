@@ -17,8 +17,10 @@ from bot.framework.records import copies, editing, history
 from bot.framework.records.declaration import CancelText, RecordType, TellingChoice, type_of
 from bot.framework.records.models import Record
 from bot.framework.request import Notification, Request
-from bot.framework.screen import Block, Button, Closing, Screen, Text, lines, screen
+from bot.framework.screen import Block, Button, Closing, Screen, Text, Value, joined, lines, screen
 from bot.lib.parsing.rich_text import strip_html
+
+MAX_NAMED_RECIPIENTS = 3
 
 
 def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:
@@ -89,23 +91,37 @@ def _ask_whether_to_tell(
     return ask(TellingChoice(Text(key)))
 
 
-def _quote_messages(request: Request, draft: Draft) -> list[Block]:
-    """Quote each kind of message that saving and telling would send, and say how many get it."""
+def _quote_messages(request: Request, draft: Draft) -> list[Block | None]:
+    """Quote each kind of message that saving and telling would send, and say who gets it."""
     captions = []
 
     def choose(rehearsal: Rehearsal) -> list[Screen]:
         screens = []
         for group in _group_new_messages(rehearsal):
             key = "record-correction-goes" if group[0].kind is copies.CHANGED else "record-goes"
-            captions.append(Text.of(key, count=len(group)))
+            captions.append(
+                lines(Text.of(key, count=len(group)), *_name_recipients(rehearsal.request, group))
+            )
             screens += commonest_notice(replace(rehearsal, notifications=group))
         return screens
 
-    cards = rehearse(request, request.app.forms[draft.form], draft, choose)
-    blocks: list[Block] = []
-    for caption, card in zip(captions, cards, strict=False):
+    outgoing = rehearse(request, request.app.forms[draft.form], draft, choose)
+    blocks: list[Block | None] = []
+    for caption, card in zip(captions, outgoing.cards, strict=False):
         blocks += [caption, *quote_card(card)]
-    return blocks
+    return [*blocks, *outgoing.group_posts]
+
+
+def _name_recipients(request: Request, messages: Sequence[Notification]) -> list[Value]:
+    """Name a few recipients with their organisations. Only staff may see everybody's people."""
+    if len(messages) > MAX_NAMED_RECIPIENTS or not request.actor.is_organiser:
+        return []
+    names: list[Value] = []
+    for message in messages:
+        person = request.store.people.get(message.recipient.person_id)
+        organisations = request.store.organisations.list_for_person(person.id)
+        names.append(joined(person.name, *(each.name for each in organisations)))
+    return names
 
 
 def _group_new_messages(rehearsal: Rehearsal) -> list[list[Notification]]:
@@ -116,8 +132,7 @@ def _group_new_messages(rehearsal: Rehearsal) -> list[list[Notification]]:
     by_kind: dict[str, dict[int, Notification]] = defaultdict(dict)
     for notification in rehearsal.notifications:
         person_id = notification.recipient.person_id
-        is_group_chat = person_id < 0
-        if not (notification.replaces_message_id or is_group_chat):
+        if not notification.replaces_message_id:
             by_kind[notification.kind.name].setdefault(person_id, notification)
     return [list(by_person.values()) for by_person in by_kind.values()]
 
