@@ -257,6 +257,10 @@ class FormRoute:
         """Whether a review precedes submission even on a page, which shows all answers."""
         return self.form.is_irreversible or (self.warning is not None and self.is_reviewed_on_page)
 
+    def has_review_on_page(self, request: Request, draft: Draft) -> bool:
+        """Return whether a page reviews this complete draft: always, or for these answers."""
+        return self.needs_confirmation or self.form.is_reviewed_if(request, draft)
+
 
 ANY_RECORD = "*"
 """The `JobType.about` of a job for records of any type, whose key is a `Subject.key`."""

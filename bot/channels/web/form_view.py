@@ -252,7 +252,7 @@ def render_last_step(request: Request, draft: Draft) -> RenderedScreen | None:
     if question and fields.is_asked_apart(route.form, question):
         return request.render(services.show_step(request, draft), request.language)
     is_ready = draft.has_changes or not route.form.needs_changes
-    if question is None and route.needs_confirmation and is_ready:
+    if question is None and route.has_review_on_page(request, draft) and is_ready:
         return request.render(services.show_confirmation(request, draft), request.language)
     return None
 

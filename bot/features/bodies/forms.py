@@ -14,9 +14,9 @@ from bot.features.assembly.models import (
     VotingTerms,
 )
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Tell
+from bot.framework.forms.engine import Answers, Draft, Form, ParseContext, Question, Tell
 from bot.framework.forms.questions import YES, in_user_language, picked_ids, to_picked, yes_or_no
-from bot.framework.request import Context
+from bot.framework.request import Context, Request
 from bot.framework.screen import Text
 from bot.lib.parsing.text import name_parser
 from bot.lib.refusal import Refusal
@@ -141,6 +141,11 @@ _BASE_HINTS: dict[str, Text] = {
     ThresholdBase.ELIGIBLE: Text("body-hint-eligible"),
 }
 
+
+def _has_members_to_tell(_request: Request, draft: Draft) -> bool:
+    return bool(draft.answers.get(MEMBERS))
+
+
 BODY_FORM = Form(
     "body",
     (
@@ -170,6 +175,7 @@ BODY_FORM = Form(
         _legal_force_question(_DEFAULTS.terms.legal_force),
     ),
     summary=Text("body-form-summary"),
+    is_reviewed_if=_has_members_to_tell,
 )
 
 

@@ -18,6 +18,7 @@ from bot.framework.acting import Acting, ActingFor
 from bot.framework.callbacks import Callback
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import single_question_form
+from bot.framework.forms.reviews import Review
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.records import access
@@ -43,7 +44,9 @@ from bot.lib.refusal import Refusal
 
 MAX_DISSENT_CHARS = 1000
 MAX_NOTICES_PER_DAY = 3
-DISSENT_FORM = single_question_form("dissent", paragraph_parser(MAX_DISSENT_CHARS))
+DISSENT_FORM = single_question_form(
+    "dissent", paragraph_parser(MAX_DISSENT_CHARS), is_irreversible=True
+)
 ITEM_DISSENT_FORM = replace(DISSENT_FORM, name="item_dissent")
 
 
@@ -116,6 +119,37 @@ def _new_dissent(request: Request, acting_for: ActingFor, answers: Answers) -> D
     )
 
 
+def _notice(dissent: Dissent, subject: Ballot | AgendaItem) -> Screen:
+    if isinstance(subject, Ballot):
+        question = subject.question
+        label = Text("minutes-to-ballot")
+        show: Callback = callbacks.ShowBallot(subject.id)
+    else:
+        question = subject.title
+        label = Text("minutes-open")
+        show = callbacks.ShowMinutes(subject.meeting_id)
+    notice = screen(
+        Text("dissent-notice"),
+        Heading(show_question(question)),
+        Quoted(dissent_text(dissent)),
+        buttons=[Button(by_channel(chat=label, elsewhere=Text("record-open")), show)],
+    ).marked(Marker.DOCUMENT)
+    return notice.reworded_for_email(
+        Heading(show_question(question), eyebrow=Text("email-kind-dissent")),
+        Text("email-dissent"),
+        Callout("neutral", None, text=dissent_text(dissent)),
+    )
+
+
+def _review(dissent: Dissent, subject: Ballot | AgendaItem) -> Review:
+    # The card is built here, since an author who keeps rewording sends no more notices.
+    return Review(
+        Text("dissent-review"),
+        Text("dissent-review-readers"),
+        cards=lambda _rehearsal: [_notice(dissent, subject)],
+    )
+
+
 def _announce(
     request: Request, dissent: Dissent, subject: Ballot | AgendaItem, *, key: str
 ) -> None:
@@ -130,32 +164,13 @@ def _announce(
         request.use_daily_quota("dissent notice", quota_key, MAX_NOTICES_PER_DAY)
     except Refusal:
         return
-    if isinstance(subject, Ballot):
-        question = subject.question
-        label = Text("minutes-to-ballot")
-        show: Callback = callbacks.ShowBallot(subject.id)
-    else:
-        question = subject.title
-        label = Text("minutes-open")
-        show = callbacks.ShowMinutes(subject.meeting_id)
     meeting = store.meetings.get(subject.meeting_id)
     audience = Audience(
         [dissent.organisation_id], [*meeting.officer_ids, *store.organisers.list_ids()]
     )
-    notice = screen(
-        Text("dissent-notice"),
-        Heading(show_question(question)),
-        Quoted(dissent_text(dissent)),
-        buttons=[Button(by_channel(chat=label, elsewhere=Text("record-open")), show)],
-    ).marked(Marker.DOCUMENT)
-    notice = notice.reworded_for_email(
-        Heading(show_question(question), eyebrow=Text("email-kind-dissent")),
-        Text("email-dissent"),
-        Callout("neutral", None, text=dissent_text(dissent)),
-    )
     request.notify_all(
         store.copies.list_addressees(audience),
-        notice,
+        _notice(dissent, subject),
         kind=DISSENT,
         key=key,
         about=subject,
@@ -196,11 +211,18 @@ def prefill_dissent(request: Request, ballot: Ballot, acting_for: ActingFor) -> 
     return {"text": dissent.text} if dissent else {}
 
 
+def review_dissent(
+    request: Request, ballot: Ballot, acting_for: ActingFor, answers: Answers
+) -> Review:
+    return _review(_new_dissent(request, acting_for, answers), ballot)
+
+
 @routes.form(
     callbacks.AddDissent,
     DISSENT_FORM,
     refresh=show_ballot,
     initial=prefill_dissent,
+    preview=review_dissent,
     acting=_ON_ROLL,
 )
 def save_dissent(
@@ -261,11 +283,18 @@ def prefill_item_dissent(
     return {"text": dissent.text} if dissent else {}
 
 
+def review_item_dissent(
+    request: Request, agenda_item: AgendaItem, acting_for: ActingFor, answers: Answers
+) -> Review:
+    return _review(_new_dissent(request, acting_for, answers), agenda_item)
+
+
 @routes.form(
     callbacks.AddItemDissent,
     ITEM_DISSENT_FORM,
     refresh=show_minutes,
     initial=prefill_item_dissent,
+    preview=review_item_dissent,
     acting=_ON_MEETING_ROLL,
 )
 def save_item_dissent(

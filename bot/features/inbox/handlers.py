@@ -211,7 +211,6 @@ def review_answer(_request: Request, inbox_item: InboxItem) -> Review:
     forms.ANSWER_FORM,
     refresh=show_item,
     preview=review_answer,
-    is_reviewed_on_page=False,
 )
 def submit_answer(request: Request, inbox_item: InboxItem, answers: Answers) -> Screen:
     return services.answer(request, inbox_item, forms.answer(answers))

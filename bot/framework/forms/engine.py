@@ -305,7 +305,7 @@ class Form:
     is_sent_at_once: bool = False
     """A chat submits it with the last answer, although it has several questions."""
     is_reviewed_if: Callable[[Request, Draft], bool] = lambda _request, _draft: False
-    """Whether a chat shows a review although the form does not usually need one."""
+    """Whether these answers get a review although the form does not usually need one."""
     is_edit: bool = False
     """It edits a record, so only the answers that were changed are checked."""
     custom_title: Text | None = None

@@ -225,7 +225,7 @@ class _Submission:
             if conflict:
                 step = replace(step, is_refusal=True)
             return step
-        if draft.step != engine.REVIEW_STEP or route.needs_confirmation:
+        if draft.step != engine.REVIEW_STEP or route.has_review_on_page(request, draft):
             return services.save_and_show_step(request, draft)
         try:
             with request.savepoint():

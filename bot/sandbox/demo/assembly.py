@@ -264,6 +264,7 @@ class AssemblyScript:
             await self.driver.says(user_id, "/menu")
             await self.driver.all_trigger({user_id: callbacks.AddDissent(ballot.id, acting_for=0)})
             await self.driver.says(user_id, script.dissent)
+            await self.driver.presses_keys(user_id, "form-send-dissent")
 
     async def _elect_council(self, item: AgendaItem, question: str) -> None:
         """Hold a secret election, in which those present vote on their telephones."""

@@ -15,3 +15,5 @@ def _leave_project(request: Request) -> None:
 
 
 STEPS = [_leave_project]
+
+WITHOUT_REVIEW = {"project participant left": "A button sends it, with nobody's typed words."}

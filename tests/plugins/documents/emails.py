@@ -14,3 +14,8 @@ def _upload_draft(request: Request) -> None:
 
 
 STEPS = [_upload_draft]
+
+WITHOUT_REVIEW = {
+    "review news": "One fixed line that points to the comments, and quotes none.",
+    "version uploaded": "It goes only to staff, and the drafter's form says so.",
+}

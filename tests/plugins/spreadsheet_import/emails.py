@@ -18,3 +18,5 @@ def _read_list(request: Request) -> None:
 
 
 STEPS = [_read_list]
+
+WITHOUT_REVIEW = {"list read": "It goes to the uploader."}

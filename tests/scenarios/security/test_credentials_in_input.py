@@ -227,6 +227,7 @@ async def test_staff_answer_carries_an_invitation_to_a_chat(cluster: EmailWorld,
         await browser.opens("/inbox/1")
         await browser.presses(ru("inbox-answer"))
         await browser.fills(inbox_answer_text=link)
+        await browser.presses(ru("form-send-inbox_answer"))
     await wait(cluster, minutes=1)
     assert link in cluster.screen(users.STRANGER)
 

@@ -60,6 +60,7 @@ async def test_a_stranger_reads_neither_a_result_nor_its_dissents(world: World) 
     await response(world, VOTER_BASE + 4, encode(world, callbacks.AddDissent(1, 3)))
     opinion = "Считаем срок нереальным"
     await world.says(VOTER_BASE + 4, opinion)
+    await world.presses_keys(VOTER_BASE + 4, "form-send-dissent")
     await start_and_consent(world, users.STRANGER)
     restricted = dict.fromkeys([*BALLOT_PAGES, callbacks.ShowMinutes(1)], QUESTION) | {
         ShowBallotDetails(1): opinion,

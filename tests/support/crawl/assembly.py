@@ -170,13 +170,13 @@ async def _add_past_meetings(cluster: Cluster) -> None:
         for procedure in Procedure:
             await _hold(cluster, meeting, procedure)
         dissent = callbacks.AddDissent(await cluster.last_id("ballots"), OWN)
-        await cluster.act(Role.MAIN, dissent, f"{prefix}Dissent")
+        await cluster.act(Role.MAIN, dissent, f"{prefix}Dissent", SubmitForm)
         await act(callbacks.ShowAgendaItem(first_item(id_)), f"Решили: {prefix}Minute")
         # The first option is the named chair or, once the name is left blank, a signer.
         answers_about_chair = [] if meeting.chair_id else [ru("minutes-blank-chair")]
         await act(callbacks.IssueMinutes(id_), *answers_about_chair, PickOption, SubmitForm)
         item_dissent = callbacks.AddItemDissent(first_item(id_), OWN)
-        await cluster.act(Role.MAIN, item_dissent, f"{prefix}Dissent")
+        await cluster.act(Role.MAIN, item_dissent, f"{prefix}Dissent", SubmitForm)
         await cluster.settle()
     await act(AddMinutesScan(SIGNED, 1), await cluster.file("ForeignScan.pdf"), SubmitForm)
 

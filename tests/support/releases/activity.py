@@ -228,6 +228,7 @@ class Activity:
         await self._close(by_hands)
         await self.press(callbacks.AddDissent(by_hands.id, 0), DISSENTER)
         await self.world.says(DISSENTER, "Ставка аренды завышена.")
+        await self.world.presses_keys(DISSENTER, "form-send-dissent")
 
         await self.press(callbacks.ShowAgendaItem(second_item))
         await self.world.says(SECRETARY, "Решили: собираться по четвергам")
@@ -235,6 +236,7 @@ class Activity:
         await self.settle()
         await self.press(callbacks.AddItemDissent(second_item, 0), DISSENTER)
         await self.world.says(DISSENTER, "Этот день нам не подходит.")
+        await self.world.presses_keys(DISSENTER, "form-send-dissent")
         return meeting
 
     async def _sign_and_reissue(self, meeting: Meeting) -> None:

@@ -325,7 +325,6 @@ def review_message(_request: Request, application: Application) -> Review:
     forms.MESSAGE_FORM,
     refresh=show_application,
     preview=review_message,
-    is_reviewed_on_page=False,
 )
 def write_to_applicant(request: Request, application: Application, answers: Answers) -> Screen:
     services.check_pending(application)

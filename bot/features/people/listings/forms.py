@@ -8,10 +8,10 @@ from datetime import date
 
 from bot.features.people.models import Listing, ListingDetails, ListingRole, PowerOfAttorney
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Widget
+from bot.framework.forms.engine import Answers, Draft, Form, ParseContext, Question, Widget
 from bot.framework.forms.phone_question import parse_local_phone, phone_question
 from bot.framework.forms.questions import YES, yes_or_no
-from bot.framework.request import Context
+from bot.framework.request import Context, Request
 from bot.lib.address import EMAIL as EMAIL_CHANNEL
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_name_and_position
@@ -105,6 +105,11 @@ def role_question(*roles: ListingRole) -> Question:
     return replace(questions.choice_question(ROLE, roles), label_prefix="listing-role-choice")
 
 
+def _takes_main_role(_request: Request, draft: Draft) -> bool:
+    """Return whether somebody may be told of losing it. The first person opens with this role."""
+    return draft.answers.get(ROLE) == ListingRole.MAIN and ROLE not in draft.initial_answers
+
+
 LISTING_FORM = Form(
     "listing",
     (
@@ -136,6 +141,7 @@ LISTING_FORM = Form(
         ),
         questions.file_question(POWER_SCAN, when=_has_power),
     ),
+    is_reviewed_if=_takes_main_role,
 )
 REPLACEMENT_FORM = replace(LISTING_FORM, name="replacement")
 

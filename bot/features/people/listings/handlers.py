@@ -306,7 +306,6 @@ def review_replacement(request: Request, listing: Listing, answers: Answers) -> 
     refresh=show_listing,
     initial=keep_role,
     preview=review_replacement,
-    is_reviewed_on_page=False,
 )
 def submit_replacement(request: Request, listing: Listing, answers: Answers) -> Screen:
     return _show_listed(request, _replace(request, listing, answers))

@@ -19,6 +19,7 @@ from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Loss, Review
 from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
@@ -251,6 +252,8 @@ def review_status(request: Request, organisation: Organisation, answers: Answers
     review = replace(
         review,
         summary=Text.of("status-review-change", old=_STATUS_WORDS[old], new=_STATUS_WORDS[new]),
+        cards=commonest_notice,
+        quoted_keys=[forms.STATUS, forms.REASON],
         warnings=[Text.of("status-review-effect", old=old, new=new, is_told=str(is_told))],
     )
     if organisation.votes:

@@ -40,7 +40,8 @@ async def dissent(world: World, account: int, ballot: Ballot, text: str = REASON
     if (await assembly.load_ballot(world, ballot.id)).is_open:
         await world.presses(account, ru("ballot-details"))
     await world.presses(account, ru("dissent-button"))
-    return await world.says(account, text)
+    await world.says(account, text)
+    return await world.presses_keys(account, "form-send-dissent")
 
 
 @pytest.mark.essential
@@ -165,6 +166,7 @@ async def test_neither_staff_nor_somebody_whom_they_list_can_remove_an_own_disse
         await press(cluster, account, WithdrawDissent(ballot.id, 3))
         await press(cluster, account, callbacks.AddDissent(ballot.id, 3))
         await cluster.says(account, "Мы согласны")
+        assert ru("form-send-dissent") not in cluster.labels(account)
 
     assert await cluster.rows("SELECT text FROM dissents") == [(REASON,)]
 
@@ -184,6 +186,7 @@ async def test_staff_enter_a_telephoned_dissent_and_its_organisation_is_told(clu
 
     await press(cluster, users.ORGANISER, callbacks.AddDissent(ballot.id, 3))
     await cluster.says(users.ORGANISER, REASON)
+    await cluster.presses_keys(users.ORGANISER, "form-send-dissent")
 
     assert f"(записано организатором): {REASON}" in cluster.screen(503)
 

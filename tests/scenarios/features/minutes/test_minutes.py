@@ -76,6 +76,7 @@ async def force_signature(world: World, meeting: Meeting, account: int, edition:
 async def dissent(world: World, account: int, text: str) -> None:
     await press(world, account, callbacks.AddDissent(1, 0))
     await world.says(account, text)
+    await world.presses_keys(account, "form-send-dissent")
 
 
 async def upload_scan(world: World) -> str:

@@ -442,6 +442,7 @@ async def test_member_dissents_from_a_typed_resolution(world: World, meeting: Me
     await issue_minutes(world, meeting)
     await world.presses(MEMBER, ru("dissent-button"), ru("dissent-to-typed", title="О взносах"))
     await world.says(MEMBER, reason)
+    await world.presses_keys(MEMBER, "form-send-dissent")
 
     item = (await list_items(world, meeting))[1]
     world.clock.tick(minutes=1)
@@ -461,6 +462,7 @@ async def test_dissent_stays_when_its_resolution_is_moved(world: World, meeting:
     await issue_minutes(world, meeting)
     await world.presses(MEMBER, ru("dissent-button"), ru("dissent-to-typed", title="О взносах"))
     await world.says(MEMBER, "Мы против взноса")
+    await world.presses_keys(MEMBER, "form-send-dissent")
     await take_notes(world, meeting, 2, decided="", is_reached=False)
     await take_notes(world, meeting, 1, decided=FEE)
 
@@ -529,6 +531,7 @@ async def test_signer_sees_a_whole_dissent_and_who_was_present(world: World, mee
     dissent = f"{'Возражаем по многим причинам. ' * 10}Кворума не было."
     await press(world, MEMBER, callbacks.AddDissent(1, 0))
     await world.says(MEMBER, dissent)
+    await world.presses_keys(MEMBER, "form-send-dissent")
     await issue_minutes(world, meeting)
 
     for _way in ("the notice", "the card"):

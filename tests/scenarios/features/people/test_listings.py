@@ -180,6 +180,7 @@ async def test_a_director_is_replaced_on_the_page(cluster: EmailWorld) -> None:
     await page.opens("/participants/1")
     await page.presses(IMPLANT.name, ru("listing-replace"))
     await page.fills(listing_name="Ким Олег", listing_email="kim@example.org")
+    await page.presses(ru("form-send-replacement"))
     assert await list_people(cluster, "Имплант") == [("Ким Олег", "main", "kim@example.org")]
 
 

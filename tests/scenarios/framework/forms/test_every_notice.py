@@ -1,0 +1,274 @@
+"""Every kind of message stood in a review, or has a reason why no review precedes it."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from functools import partial
+from pathlib import Path
+
+import pytest
+
+from bot.features.assembly import callbacks as assembly
+from bot.features.assembly.models import Meeting
+from bot.features.meetings.hall.callbacks import PutToVote
+from bot.features.minutes.callbacks import AddMinutesScan
+from bot.features.people import callbacks as people
+from bot.framework.callbacks import Callback
+from bot.framework.forms.callbacks import ResumeForm, SubmitForm
+from bot.framework.records.callbacks import CancelRecord
+from tests.support.email_samples import PRODUCT_KINDS
+from tests.support.labels import ru
+from tests.support.plugins import ALL_FEATURES, collect_entries
+from tests.support.records.reviews import InChat, OnPage, Reviewing, as_words
+from tests.support.records.samples import Sample, Samples
+from tests.support.samples.minutes import (
+    CHAIR,
+    NAMES,
+    add_members,
+    hold_meeting,
+    name_of,
+    take_notes,
+    vote_by_hands,
+)
+from tests.support.snapshots import cached_step
+from tests.support.steps.accounts import open_world_with_mail
+from tests.support.steps.groups import TITLE, connect_group
+from tests.support.steps.minutes import issue_minutes, person_id, review_minutes
+from tests.support.steps.people import list_by_email, submit_applications
+from tests.support.steps.records import wait
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+_REASONS = {
+    "The bot starts it.": (
+        "absentee vote extended",
+        "absentee vote not opened",
+        "chat failed",
+        "error notice",
+        "file not received",
+        "file not sent",
+        "meeting reminder",
+        "milestones soon",
+        "minutes reminder",
+        "power of attorney ends",
+        "restore notice",
+        "silent group news",
+        "voting cancelled",
+        "weekly note",
+    ),
+    "A deadline or a button sends it, with no newly typed words.": (
+        "absentee result",
+        "chat connected",
+        "entry undone",
+        "minutes signed",
+        "organiser removed",
+        "own response restored",
+        "poll closed",
+        "reminder",
+        "vote replaced",
+    ),
+    "It repeats to an organisation its own answer, which staff entered.": (
+        "response entered",
+        "vote entered",
+    ),
+    "It goes to the person who acted.": ("file", "inbox receipt", "receipt"),
+    "It changes or removes an earlier message.": (
+        "file removal",
+        "notice replacement",
+        "text removal",
+    ),
+    "Staff get the words as typed, and the form says that they do.": (
+        "application sent",
+        "inbox item",
+    ),
+    "The bot gathers it from the changes to several milestones.": ("group news",),
+}
+TYPES = ALL_FEATURES.record_types
+
+
+def typed(**answers: object) -> Samples:
+    return {key: Sample(str(answer), str(answer)) for key, answer in answers.items()}
+
+
+async def submit(opener: Callback, author: Reviewing, **answers: object) -> None:
+    await author.send(opener)
+    await author.fill(typed(**answers))
+    await author.submit()
+
+
+async def create(type_name: str, author: Reviewing, **answers: object) -> int:
+    record_id = await author.create(TYPES[type_name], given=typed(**answers))
+    await wait(author.world, minutes=11)
+    return record_id
+
+
+async def move_meeting(author: Reviewing) -> None:
+    meeting_id = await create("meeting", author)
+    await author.edit(TYPES["meeting"], meeting_id, typed(meeting_start="2026-05-20T12:00"))
+
+
+async def cancel_meeting(author: Reviewing) -> None:
+    meeting_id = await create("meeting", author)
+    await submit(CancelRecord(meeting_id, "meeting"), author, record_reason="Зал закрыт")
+
+
+async def assign(author: Reviewing) -> int:
+    return await create("action_item", author, action_for="organisation", action_organisation=1)
+
+
+async def reassign(author: Reviewing) -> None:
+    item_id = await assign(author)
+    await author.edit(TYPES["action_item"], item_id, typed(action_organisation=2), tell=True)
+
+
+async def hold(world: World) -> Meeting:
+    meeting = await hold_meeting(world, "О плане работы")
+    await vote_by_hands(world, meeting, "Утвердить план", "+++++++")
+    await take_notes(world, meeting, 1, decided="Принять к сведению")
+    return meeting
+
+
+async def put_to_vote(author: Reviewing) -> None:
+    await hold_meeting(author.world)
+    await submit(
+        assembly.NewBallot(1),
+        author,
+        ballot_kind="choice",
+        ballot_question="Выбрать зал",
+        ballot_options="Большой\nМалый",
+    )
+    await author.press(PutToVote)
+
+
+async def issue(author: Reviewing) -> None:
+    meeting = await hold(author.world)
+    await review_minutes(author.world, meeting)
+    await author.send(ResumeForm(meeting.id, "minutes_issue"))
+    await author.press(SubmitForm)
+
+
+async def after_issue(opener: Callback, author: Reviewing, **answers: object) -> None:
+    await issue_minutes(author.world, await hold(author.world))
+    await submit(opener, author, **answers)
+
+
+async def answer_applicant(opener: Callback, author: Reviewing, **answers: object) -> None:
+    await submit_applications(author.world, 12)
+    await submit(opener, author, **answers)
+
+
+async def appoint(author: Reviewing) -> None:
+    await submit(people.ChooseOrganiser(), author, staff_known=await person_id(author.world, CHAIR))
+
+
+async def welcome(author: Reviewing) -> None:
+    await list_by_email(author.world, "Анна Орлова", "orlova@example.org")
+    await submit(people.WelcomeTicked(), author)
+
+
+NEWCOMER = {"listing_name": "Анна Орлова", "listing_email": "orlova@example.org"}
+CASES = [
+    ("notice", partial(create, "inbox_answer")),
+    (
+        "notice",
+        partial(answer_applicant, people.WriteToApplicant(1), inbox_answer_text="Ждём устав"),
+    ),
+    ("notice changed", move_meeting),
+    ("notice recalled", cancel_meeting),
+    ("group card", partial(create, "poll")),
+    ("group new date", move_meeting),
+    ("group result", cancel_meeting),
+    ("roadmap news", assign),
+    ("action item withdrawn", reassign),
+    ("body changed", partial(create, "body", body_members=1)),
+    ("hall ballot", put_to_vote),
+    ("minutes issued", issue),
+    ("minutes scanned", partial(after_issue, AddMinutesScan(1, 1), minutes_scan="скан.pdf")),
+    ("dissent", partial(after_issue, assembly.AddDissent(1, 2), text="Мы против")),
+    ("dissent", partial(after_issue, assembly.AddItemDissent(1, 2), text="Мы против")),
+    (
+        "application decided",
+        partial(answer_applicant, people.RefuseApplication(1, 1), text="Не наш профиль"),
+    ),
+    (
+        "applicant listed",
+        partial(
+            answer_applicant,
+            people.AcceptForParticipant(1, 1),
+            applicant_participant=1,
+            listing_role="contact",
+        ),
+    ),
+    (
+        "organisation changed",
+        partial(
+            submit,
+            people.ChangeStatus(1),
+            organisation_status="observes",
+            organisation_reason="По их просьбе",
+        ),
+    ),
+    (
+        "listing ended",
+        partial(submit, people.NewListing(1), **NEWCOMER, listing_role="main"),
+    ),
+    ("listing ended", partial(submit, people.ReplaceListing(1), **NEWCOMER)),
+    ("organiser added", appoint),
+    ("welcome", welcome),
+]
+"""A kind, and the steps that send it. The tests of every record type cover the other notices."""
+
+
+@cached_step
+async def set_up(world: World) -> None:
+    await add_members(world)
+    await connect_group(world)
+
+
+@pytest.fixture
+async def world(tmp_path: Path) -> AsyncIterator[World]:
+    async with open_world_with_mail(tmp_path) as world:
+        await set_up(world)
+        yield world
+
+
+def test_every_kind_has_either_a_case_or_a_reason() -> None:
+    kinds = [*{kind for kind, _send in CASES}, *collect_entries("emails", "WITHOUT_REVIEW")]
+    for unreviewed in _REASONS.values():
+        kinds += unreviewed
+    assert sorted(kinds) == sorted(PRODUCT_KINDS)
+
+
+@pytest.mark.parametrize("channel", [InChat, OnPage])
+@pytest.mark.parametrize(("kind", "send"), CASES, ids=[kind for kind, _send in CASES])
+async def test_message_stood_in_its_review(world: World, channel, kind: str, send) -> None:
+    author = await channel.connect(world, ORGANISER)
+
+    await send(author)
+
+    condition = f"kind = '{kind}'"
+    if send is issue:  # each organisation's copy says what was entered for it
+        condition += f" AND person_id = {await person_id(world, CHAIR)}"
+    sent = await author.list_sent(condition)
+    assert sent
+    for body, group in sent:
+        author.assert_reviewed(body, group)
+
+
+@pytest.mark.parametrize("channel", [InChat, OnPage])
+async def test_few_recipients_are_named(world: World, channel) -> None:
+    author = await channel.connect(world, ORGANISER)
+
+    await reassign(author)
+
+    assert as_words(f"{NAMES[0]} {name_of(1)}") in author.review
+    assert as_words(f"{NAMES[1]} {name_of(2)}") in author.review
+    assert as_words(TITLE) not in author.review
+
+
+async def test_group_is_not_counted_as_a_person(world: World) -> None:
+    author = await InChat.connect(world, ORGANISER)
+
+    await move_meeting(author)
+
+    assert as_words(ru("record-goes", count=1)) not in author.review
