@@ -111,8 +111,6 @@ ballot-election-effect-add = Add to the members
 ballot-election-effect-replace = Elect all anew
 ballot-candidate-is-member = Sitting members do not stand in a by-election: { $names }. Please check the other candidates.
 question-ballot_candidates = <b>Who is standing?</b>
-
-    Up to 20.
 label-ballot_candidates = Candidates
 question-ballot_elected_seats = <b>How many seats are to be filled?</b>
 

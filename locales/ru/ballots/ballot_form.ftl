@@ -111,8 +111,6 @@ ballot-election-effect-add = Дополнить состав
 ballot-election-effect-replace = Избрать заново
 ballot-candidate-is-member = Уже в составе и потому в довыборах не участвуют: { $names }. Проверьте остальных кандидатов.
 question-ballot_candidates = <b>Кто выдвинут?</b>
-
-    Не больше 20.
 label-ballot_candidates = Кандидаты
 question-ballot_elected_seats = <b>Сколько мест нужно заполнить?</b>
 
