@@ -61,8 +61,13 @@ record-changed-kind = { $field ->
         [meeting_link] New link
         [absentee_open_until] New deadline
         [poll_until] New deadline
-       *[other] Changed
+        [meeting_format] New format
+        [meeting_agenda] The agenda has changed
+        [poll_dates] New dates
+        [poll_options] New options
+       *[other] “{ $label }” has changed
     }
+record-changed-news = Changed
 record-changed-subject = { $kind }: { $title }
 record-changed-opening = Please note these changes.
 record-notice-changed-opening = Please note these changes to our message of { $day }.

@@ -63,8 +63,13 @@ record-changed-kind = { $field ->
         [meeting_link] Новая ссылка
         [absentee_open_until] Новый срок
         [poll_until] Новый срок
-       *[other] Исправлено
+        [meeting_format] Новый формат
+        [meeting_agenda] Изменена повестка
+        [poll_dates] Новые даты
+        [poll_options] Новые варианты
+       *[other] Исправлено поле «{ $label }»
     }
+record-changed-news = Исправлено
 record-changed-subject = { $kind }: { $title }
 record-changed-opening = Просим учесть изменения.
 record-notice-changed-opening = Просим учесть изменения в нашем сообщении от { $day }

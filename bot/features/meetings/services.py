@@ -27,9 +27,11 @@ from bot.features.roadmap.template import follow_moved_meeting
 from bot.framework.forms.engine import Answers
 from bot.framework.messages import MessageKind
 from bot.framework.records import copies, editing, responses
+from bot.framework.records.corrections import name_changes
+from bot.framework.records.history import describe_net_changes
 from bot.framework.records.models import Action, Addressee, Audience, Change, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
-from bot.framework.screen import ChatOnly, Screen, Text
+from bot.framework.screen import ChatOnly, Screen, Text, joined
 from bot.lib.refusal import Refusal
 
 REMIND_JOB = "remind of meeting"
@@ -156,10 +158,10 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
 
 
 def _find_old_start(meeting: Meeting, changes: Sequence[Change]) -> datetime | None:
-    """Return the start that people were last told, if nothing but the time has changed."""
+    """Return the start that people were last told, if it has changed."""
     old_values = {change.field: change.old_value for change in reversed(changes)}
     old_value = old_values.get(forms.START)
-    if not old_value or old_values.keys() - {forms.START, forms.END}:
+    if not old_value:
         return None
     old_start = datetime.fromisoformat(old_value)
     if old_start == meeting.starts_at:
@@ -167,9 +169,14 @@ def _find_old_start(meeting: Meeting, changes: Sequence[Change]) -> datetime | N
     return old_start
 
 
+def _besides_time(changes: Sequence[Change]) -> list[Change]:
+    return [change for change in changes if change.field not in {forms.START, forms.END}]
+
+
 def word_correction(context: Context, meeting: Meeting, changes: Sequence[Change]) -> Text | None:
     if _find_old_start(meeting, changes):
-        return views.moved_news(context, meeting)
+        others = name_changes(context, meeting, _besides_time(changes))
+        return joined(views.moved_news(context, meeting), others)
     return None
 
 
@@ -179,6 +186,8 @@ def amend_correction(
     """Show the old start, and offer to answer anew. An RSVP stands until it is changed."""
     if told_start := _find_old_start(meeting, changes):
         message = views.with_old_start(context, meeting, message, told_start)
+        others = describe_net_changes(context, meeting, _besides_time(changes))
+        message = message.append(ChatOnly(*others))
     if meeting.starts_at <= context.now:
         return message
     return views.amend_correction(meeting, message)

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.framework.forms.text_keys import label_of
 from bot.framework.records.declaration import type_of
+from bot.framework.records.history import describe_net_changes
 from bot.framework.records.models import Change, Record
 from bot.framework.records.reminder_text import repeat_notice
 from bot.framework.request import Context
@@ -18,6 +20,7 @@ from bot.framework.screen import (
     Screen,
     Text,
     by_channel,
+    joined,
 )
 
 
@@ -39,14 +42,12 @@ def build_correction(
         changes: Those that are told, oldest first.
         opening: The sentence above the changes in an email.
         lines: What each changed field was and is now.
-        kind: The news in a few words. By default it follows from the changed field.
+        kind: The news in a few words. By default it names the changed fields.
     """
     record_type = type_of(context, record)
     notice = record_type.build_notice(context, record)
 
-    kind = kind or Text.of(
-        "record-changed-kind", type=record_type.name, field=_find_only_field(changes)
-    )
+    kind = kind or name_changes(context, record, changes) or Text("record-changed-news")
     news = record_type.messages.correction_news(context, record, changes)
     was_now = Text.of("lines", lines=tuple(lines))
     facts = [block for block in notice.for_page().blocks if isinstance(block, Facts | Callout)]
@@ -74,9 +75,19 @@ def build_correction(
     return replace(message, email_heading=email_heading)
 
 
-def _find_only_field(changes: Sequence[Change]) -> str:
-    """Return the key of the question that all these changes are about, or else "several"."""
-    fields = {change.field for change in changes if change.field}
-    if len(fields) == 1:
-        return fields.pop()
-    return "several"
+def name_changes(context: Context, record: Record, changes: Sequence[Change]) -> Text | None:
+    """Name what is different now, in the order of the form: "New place · New link"."""
+    record_type = type_of(context, record)
+    names = []
+    for question in record_type.editing.form.questions:
+        edits = [change for change in changes if change.field == question.key]
+        if edits and describe_net_changes(context, record, edits):
+            names.append(
+                Text.of(
+                    "record-changed-kind",
+                    type=record_type.name,
+                    field=question.key,
+                    label=label_of(question),
+                )
+            )
+    return joined(*names)

@@ -13,4 +13,7 @@ def test_a_review_rewords_only_the_messages_that_it_names():
 
 def test_a_correction_of_only_the_deadline_says_so():
     assert en("record-changed-kind", type="review", field="review_due") == "New deadline"
-    assert en("record-changed-kind", type="review", field="review_note") == "Changed"
+    assert (
+        en("record-changed-kind", type="review", field="review_note", label="Note")
+        == "“Note” has changed"
+    )

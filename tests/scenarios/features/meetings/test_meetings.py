@@ -267,9 +267,9 @@ async def test_a_new_place_or_hour_is_told_and_keeps_rsvps(cluster: World) -> No
     await edit_meeting(cluster, ru("label-meeting_place"), "Зал 2")
     await edit_meeting(cluster, ru("label-meeting_start"), "16 марта 11:00")
     await wait(cluster, minutes=10)
-    [message] = texts(cluster, FIRST, "Исправлено")
+    [message] = texts(cluster, FIRST, "Собрание перенесено")
+    assert message.splitlines()[0].endswith("16 марта, 11:00 · Новое место")
     assert "Стало: Зал 2" in message
-    assert "11:00" in message
     assert ru("rsvp-receipt-coming") in message
     assert TITLE not in await cluster.says(FIRST, "/desk")
 

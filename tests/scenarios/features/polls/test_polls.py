@@ -246,7 +246,7 @@ async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: Wor
     assert cluster.find_message_with_button(FIRST, "Чт, 12 марта, 16:00")
     assert await is_awaited(cluster, SECOND)
     await advance_time(cluster, minutes=11)
-    assert "Исправлено\nКогда?" in cluster.screen(FIRST)
+    assert "Новые даты\nКогда?" in cluster.screen(FIRST)
     assert {"✓ Ср, 11 марта", "Чт, 12 марта, 16:00"} <= {*cluster.labels(FIRST)}
 
 

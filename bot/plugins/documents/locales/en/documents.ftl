@@ -128,7 +128,7 @@ version-will-replace = Its adoption supersedes version { $edition }, which is no
 record-name-review = Review of a document
     .record-changed-kind = { $field ->
             [review_due] New deadline
-           *[other] Changed
+           *[other] “{ $label }” has changed
         }
     .email-kind = Review of a document
     .email-open = Open the review

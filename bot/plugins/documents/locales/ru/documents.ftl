@@ -131,7 +131,7 @@ version-will-replace = После утверждения утратит силу
 record-name-review = Обсуждение документа
     .record-changed-kind = { $field ->
             [review_due] Новый срок
-           *[other] Исправлено
+           *[other] Исправлено поле «{ $label }»
         }
     .email-kind = Обсуждение документа
     .email-open = Открыть обсуждение
