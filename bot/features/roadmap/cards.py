@@ -162,8 +162,7 @@ def _describe_waiting_news(request: Request, item: ActionItem, receipt: Text | N
     quoting = None
     if item.state is State.DONE and notices.quote_report(request, item):
         quoting = Text("report-will-be-quoted")
-    # Not in the first row, where a double tap would land.
-    tell = Button(Text("action-tell-now"), callbacks.TellNow(item.id)).in_row(3)
+    tell = Button(Text("action-tell-now"), callbacks.TellNow(item.id)).in_row(1)
     text = by_channel(chat=lines(receipt, when, quoting))
     return [Closing(Callout("neutral", by_channel(elsewhere=when), text=text, buttons=[tell]))]
 
