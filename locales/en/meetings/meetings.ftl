@@ -66,7 +66,7 @@ question-meeting_title = <b>What is the meeting called?</b>
 label-meeting_start = Start
 question-meeting_start = <b>When will it be?</b>
 
-    For example: 17 March from 10:00 to 16:00. A past meeting is entered the same way, and nothing is sent.
+    For example: in 3 weeks from 10:00 to 16:00. Or give the day, month and time. A past meeting is entered by its date, and nothing is sent.
 field-meeting_start = <b>Start</b> A past meeting is recorded in the same way, without invitations.
 meeting-hour-hint = You can type “at 15” or “9:30 to 12”.
 meeting-default-end = by the agenda, or in 2 hours

@@ -91,13 +91,13 @@ async def test_the_examples_work_as_they_are_written(
     if text is en:
         await cluster.execute("UPDATE people SET language = 'en'")
     await answer_up_to_the_day(cluster)
-    period = re.findall(r": (17 .+?16:00)", text("question-meeting_start"))
+    period = re.findall(r": (.+?16:00)", text("question-meeting_start"))
     hours = quoted(text("meeting-hour-hint") + text("form-hour-hint"))
     corrections = quoted(text("meeting-agenda-how-to-correct"))
-    for answers in (period, *(("17.03", hour) for hour in hours)):
+    for answers in (period, *(("23.03", hour) for hour in hours)):
         shown = await cluster.says(ORGANISER, *answers)
         assert text("question-meeting_format") in shown
-        assert re.search(r"✓ \w+,? 17 ", shown)
+        assert re.search(r"✓ \w+,? 23 ", shown)
         await cluster.presses(ORGANISER, text("form-back"))
     await cluster.says(ORGANISER, *period, text("meeting-mode-online"))
     link = text("meeting-link-shape").split()[-1]
