@@ -100,7 +100,7 @@ listing-role-notice = { $name } is now { $role ->
        *[contact] a contact
     } of { $organisation }
 listing-ended = You are no longer listed for { $name }
-listing-ended-by = The change was made by { $name }. If it is a mistake, reply to this message.
+listing-ended-by = The change was made by { $name }. If it is a mistake, contact the organisers.
 listing-ended-erased = The organisers have erased your personal data, so you can no longer vote or sign in.
 listing-no-longer-main = Somebody else is now the main representative of { $organisation }
 listing-no-longer-main-body = You remain a representative and can vote, but no longer add or remove colleagues.
@@ -186,7 +186,7 @@ listing-keeps-own-address = The shared mailbox { $email } cannot go on the card 
 listing-same-mailbox = { $email } and { $listed } are the same mailbox, so the address stays as it is. Save again to keep your other changes.
 record-replaced-listing = Saved. The place in the organisation has passed to the new address. The earlier sign-in, in Telegram too, no longer gives access to it.
 listing-ended-moved = The place has moved to another record: { $name }. If that is you too, add your email in that account, and the two become one.
-welcome-body-shared = This is a shared mailbox: meeting notices, ballots and announcements will come here, and you can RSVP straight from the email. It cannot sign in or vote. Representatives need personal invitations: ask for them in a reply to this email.
+welcome-body-shared = This is a shared mailbox: meeting notices, ballots and announcements will come here, and you can RSVP straight from the email. It cannot sign in or vote. Representatives need personal invitations: ask the organisers for them.
 listing-name-required = Give a name.
 listing-address-of = The cluster knows this address under the name { $name }.
 merge-is-other-person = This email belongs to somebody else: { $name }. Correct the address on the card, or delete it.

@@ -170,7 +170,7 @@ status-notice-body = { $status ->
         [votes] It votes in the ballots that open from now on.
         [observes] It gets messages and attends meetings, but has no vote in new ballots.
        *[former] The cluster’s messages will stop.
-    } If this is a mistake, reply to this message.
+    } If this is a mistake, contact the organisers.
 merge-button = Merge records
 merge-title = Which record remains?
 merge-which = { $name } will be merged into the record that you choose. The most similar ones come first.
@@ -184,7 +184,7 @@ merge-yes = Yes, merge
 merge-done = The records are merged.
 merge-not-now = They cannot be merged now: “{ $title }” is under way and involves this organisation. Try again when it is over.
 merge-notice = { $name } was merged into { $survivor }
-merge-notice-body = They are now one organisation with one list of people. If this is a mistake, reply to this message.
+merge-notice-body = They are now one organisation with one list of people. If this is a mistake, contact the organisers.
 directory-totals = { $voting } with a vote and { $observing } { $observing ->
         [one] observer
        *[other] observers
