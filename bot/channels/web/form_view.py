@@ -84,8 +84,10 @@ def load_form_view(
     background = []
     if subject and draft.subject and not route.form.is_edit:
         background = _list_background(subject)
-    record_types = request.app.features.record_types.values()
-    record_forms = [record_type.editing.form.name for record_type in record_types]
+    editings = [record_type.editing for record_type in request.app.features.record_types.values()]
+    editable_forms = [
+        each.form.name for each in editings if request.has_permission(each.permission)
+    ]
     submit_key = request.app.renderer.translator.choose_key(
         text_keys.submit_key(route.form), "form-complete"
     )
@@ -110,7 +112,7 @@ def load_form_view(
         cancel_data=request.app.renderer.codec.encode(LeaveForm(draft.version)),
         subject=subject,
         background=background,
-        is_editable_later=draft.form in record_forms and not route.needs_confirmation,
+        is_editable_later=draft.form in editable_forms and not route.needs_confirmation,
         has_email_preview=not route.needs_confirmation and email_preview.is_offered(request, draft),
         last_step=render_last_step(request, draft),
     )
