@@ -100,6 +100,7 @@ action-needs-no-report = This no longer needs doing
 action-unpublished = This action item waits for the minutes
 action-told-with-minutes = Whoever is responsible will hear of it with the minutes.
 action-told-at = Participants will hear on { $day } at { $time }.
+action-is-history = <b>Nobody is told of it,</b> as it was entered after its date. To tell them, send an announcement.
 action-tell-now = Tell them now
 action-told = The message to the participants has been sent.
 action-no-news-waits = No message about this milestone is waiting any more.

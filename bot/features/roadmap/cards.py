@@ -9,6 +9,7 @@ from bot.features.roadmap import (
     news,
     notices,
     policies,
+    rules,
     views,
 )
 from bot.features.roadmap.callbacks import Place, ShowActionItem
@@ -152,6 +153,8 @@ def _done_callout(request: Request, item: ActionItem, buttons: list[Button]) -> 
 def _describe_waiting_news(request: Request, item: ActionItem, receipt: Text | None) -> list[Block]:
     """Show staff when everybody will hear a milestone's news, with "Tell them now"."""
     at = news.find_telling_time(request, item)
+    if request.actor.is_organiser and item.done_on and rules.is_history(item):
+        return [Closing(by_channel(chat=receipt), Text("action-is-history"))]
     if at is None or not request.actor.is_organiser:
         return [ChatOnly(Closing(receipt))]
     when = Text.of(

@@ -26,6 +26,7 @@ from bot.framework.forms.engine import (
 from bot.framework.forms.questions import in_user_language, to_picked_id
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text, Value
+from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.text import line_parser, paragraph_parser
 from bot.lib.refusal import Refusal
@@ -100,12 +101,17 @@ def _list_people(context: Context) -> dict[int, str]:
 
 
 def _parse_any_date(text: str, context: ParseContext) -> str:
-    """Accept a past date too, if it has a year. One without means its next occurrence."""
+    """Accept "yesterday" too, and a past date with its year. One without is its next occurrence."""
     with suppress(Refusal):
         day = parse_document_date(text, context.today)
         if day < context.today:
             return day.isoformat()
-    return questions.parse_future_date_answer(text, context)
+    try:
+        return questions.parse_future_date_answer(text, context)
+    except Refusal:
+        if "shift" not in tokenise(text):
+            raise
+        return DONE_ON_QUESTION.parse(text, context)
 
 
 def _any_date_question(key: str) -> Question:

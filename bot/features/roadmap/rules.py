@@ -235,11 +235,13 @@ def is_history(item: ActionItem) -> bool:
     """Return whether an item only records the past, so that nobody is told of it.
 
     A milestone that was entered after its date is news after all once a decision completes it, or
-    if it is reached when staff have had a week to tick off what had happened before.
+    if it is reached when staff have had a week to tick off what had happened before. So is one
+    that staff added themselves, without the template, within a week of its being reached.
     """
     if item.is_milestone and item.done_on and item.published_on:
         is_reached_later = item.done_on > item.published_on + SOON
-        if item.decision_id or is_reached_later:
+        is_fresh = item.code is None and item.done_on >= item.published_on - SOON
+        if item.decision_id or is_reached_later or is_fresh:
             return False
     return item.is_backdated
 

@@ -304,3 +304,16 @@ async def test_reached_milestone_quotes_the_owners_report(cluster: World) -> Non
     assert ru("report-will-be-quoted") in await cluster.presses(ORGANISER, *MARK_DONE)
     [[news]] = await list_messages_of_days(cluster, 2, OTHER)
     assert "Издан тиражом 500 штук" in news
+
+
+@pytest.mark.parametrize(("day", "is_news"), [("вчера", True), ("01.02.2026", False)])
+async def test_milestone_added_after_the_event_is_told_or_says_that_it_is_not(
+    cluster: World, day: str, is_news: bool
+) -> None:
+    await add_item(cluster, "Меморандум", NOBODY, day, PHASE)
+    await cluster.presses_keys(ORGANISER, "action-done", "form-skip")
+    card = await cluster.says(ORGANISER, day)
+    await wait(cluster, minutes=10)
+
+    assert bool(texts(cluster, OTHER, "Меморандум")) is is_news
+    assert (ru("action-is-history") in card) is not is_news

@@ -116,6 +116,8 @@ def test_milestone_right_after_long_holidays_is_announced_before_them():
 def test_step_entered_after_its_date_is_news_once_it_is_really_reached():
     started = DUE + timedelta(30)
     ticked_off = replace(MILESTONE, published_on=started, state=State.DONE, done_on=started)
+    assert not rules.is_history(replace(ticked_off, code=None))
+    ticked_off = replace(ticked_off, code="register")  # a step of the template
     assert rules.is_history(ticked_off)
     assert not rules.is_history(replace(ticked_off, decision_id=1))
     assert not rules.is_history(replace(ticked_off, done_on=started + timedelta(20)))
