@@ -60,6 +60,7 @@ from bot.lib.parsing.text import (
     has_list_marker,
     paragraph_parser,
     reason_parser,
+    split_list,
     strip_list_markers,
 )
 from bot.lib.parsing.text_folding import fold_words
@@ -138,9 +139,6 @@ KIND_NAMES: Mapping[str, Text] = {
 }
 _BUILT_IN_LOOK_ALIKE = re.compile(BUILT_IN_CHOICE_PATTERN)
 """Matches the folded words of an option that means "against all" or "abstain"."""
-_OUTSIDE_BRACKETS = r"(?![^(«“]*[)»”])"
-_BETWEEN_OPTIONS = re.compile(rf"(?:,? (?:{OR_PATTERN}) |[,;] ){_OUTSIDE_BRACKETS}")
-_BETWEEN_PEOPLE = re.compile(rf"(?:,? (?:{OR_PATTERN}|{AND_PATTERN}) |[,;] ){_OUTSIDE_BRACKETS}")
 
 parse_question = paragraph_parser(MAX_QUESTION_CHARS)
 
@@ -182,10 +180,9 @@ def _split_options(text: str, answers: Answers) -> list[str]:
     lines = filled_lines(text)
     if len(lines) != 1 or not _has_options(answers):
         return lines
-    line = " ".join(text.split())
     if _is_choice(answers):
-        return _BETWEEN_OPTIONS.split(line)
-    names = strip_list_markers(_BETWEEN_PEOPLE.split(line))
+        return split_list(text)
+    names = split_list(text, f"{OR_PATTERN}|{AND_PATTERN}")
     if all(name.partition(" ")[0].istitle() for name in names):
         return names
     return lines

@@ -36,7 +36,7 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import Screen, Text, by_channel, joined, lines
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_period
-from bot.lib.parsing.text import paragraph_parser, parse_line, strip_list_markers
+from bot.lib.parsing.text import paragraph_parser, parse_line, split_list, strip_list_markers
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.dates import NOT_LATER_THAN
@@ -145,7 +145,10 @@ def _join_titles(titles: Sequence[str]) -> str:
 
 
 def _parse_options(text: str, context: ParseContext) -> str:
-    return _join_titles(_split_titles(OPTIONS, text, context))
+    titles = _split_titles(OPTIONS, text, context)
+    if len(titles) == 1:
+        titles = split_list(titles[0])
+    return _join_titles(titles)
 
 
 def _parse_dates(text: str, context: ParseContext) -> str:

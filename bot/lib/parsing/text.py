@@ -15,6 +15,7 @@ from bot.lib.vocabulary.alphabet import (
     CYRILLIC_UPPER,
     KEYBOARD_ROWS,
 )
+from bot.lib.vocabulary.ballots import OR_PATTERN
 
 _MAX_COMBINING_MARKS = 3  # enough for real text; more would overlap the neighbouring lines
 _HIDDEN_CATEGORIES = frozenset({"Cc", "Cf", "Cs", "Co"})
@@ -210,3 +211,13 @@ def normalise_filled(texts: Iterable[str]) -> list[str]:
 def join_filled(separator: str, parts: Iterable[str | None]) -> str:
     """Join the parts that are neither None nor empty."""
     return separator.join(part for part in parts if part)
+
+
+def split_list(line: str, conjunction: str = OR_PATTERN) -> list[str]:
+    """Return the items of "a, b or c". What stands in brackets or quotes is not divided.
+
+    Args:
+        conjunction: The pattern of the words that divide items as a comma does.
+    """
+    separator = rf"(?:,? (?:{conjunction}) |[,;] )(?![^(«“]*[)»”])"
+    return strip_list_markers(re.split(separator, " ".join(line.split())))

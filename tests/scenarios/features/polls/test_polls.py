@@ -508,3 +508,8 @@ async def test_result_names_the_best_date_and_lets_staff_call_the_meeting(cluste
     assert cluster.screen(FIRST).startswith("Удобнее всего 11 марта\nКакой день подходит?\n\n■")
     assert cluster.labels(FIRST) == [ru("poll-grid")]
     assert cluster.labels(ORGANISER) == [CALL_MEETING, ru("poll-grid")]
+
+
+async def test_options_typed_in_one_line_go_out_apart(cluster: World):
+    await send_poll(cluster, "Какое обучение нужно?\nЭкспорт, Гранты или Сбыт (опт, розница)")
+    assert cluster.labels(FIRST)[:3] == ["Экспорт", "Гранты", "Сбыт (опт, розница)"]
