@@ -165,3 +165,6 @@ FILLER_WORDS = (
     "|find|show|tell|give|see|looking|question|please|thanks?|hello|hi|good|morning|llc|ltd"
 )
 """A pattern for the words of a question that say nothing about its subject."""
+
+SELF_INTRODUCTION = r"(?i)^(?:я|меня зовут|i am|i['’]m|my name is) +(?:[-–—] +)?"
+"""The words before the name in an answer to "What is your name?"."""

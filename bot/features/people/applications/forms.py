@@ -42,6 +42,7 @@ from bot.lib.parsing.text import (
 )
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.organisations import INN_LABEL, OGRN_LABEL
+from bot.lib.vocabulary.people import SELF_INTRODUCTION
 
 ORGANISATION = models.ORGANISATION_KEY
 FULL_NAME = models.FULL_NAME_KEY
@@ -164,7 +165,7 @@ def _parse_ogrn(text: str, context: ParseContext) -> str:
 
 
 def _read_name_and_position(text: str, _context: ParseContext) -> _Updates:
-    person = split_name_and_position(text)
+    person = split_name_and_position(re.sub(SELF_INTRODUCTION, "", text))
     updates = {NAME: _parse_person(person.name)}
     if person.position:
         updates[POSITION] = _parse_person(person.position)

@@ -383,3 +383,17 @@ async def test_reply_to_an_earlier_message_leaves_the_phone_question_open(world:
     await world.settle()
     assert ru("inbox-sent") in world.screen(APPLICANT)
     assert await current_question(world, APPLICANT) == "phone"
+
+
+@pytest.mark.parametrize("opening", ["Я ", "Меня зовут ", "I'm ", ""])
+async def test_words_that_introduce_the_name_are_not_part_of_it(world: World, opening: str) -> None:
+    await start_and_consent(world, APPLICANT)
+    await world.presses(APPLICANT, ru("newcomer-apply"))
+    await world.says(APPLICANT, TABLE)
+    await world.presses(APPLICANT, ru("cluster-role-supplier"))
+    await world.says(APPLICANT, f"{opening}Яна Новичкова, директор")
+    await world.presses(APPLICANT, ru("form-send-application"))
+
+    assert await world.rows("SELECT name FROM people WHERE name LIKE '%Новичкова'") == [
+        ("Яна Новичкова",)
+    ]
