@@ -48,8 +48,6 @@ announcement-keep-new-text = Keep only the new text
 announcement-send-together = Send them together
 announcement-offer = <b>Announce this to the participants?</b>
     So far nobody has received it. You will check it before it goes.
-
-    <b>An announcement does not call, move or cancel a meeting.</b> For that, press “Meetings”.
 announcement-to-everybody = To all participants:
 announcement-to-chosen = To the chosen:
 announcement-to-body = { $name }:

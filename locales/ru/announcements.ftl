@@ -48,8 +48,6 @@ announcement-keep-new-text = Оставить только новый текст
 announcement-send-together = Отправить всё вместе
 announcement-offer = <b>Объявить это участникам?</b>
     Пока сообщение никому не ушло. Перед отправкой вы его проверите.
-
-    <b>Объявление не созывает, не переносит и не отменяет собрание.</b> Для этого нажмите «Собрания».
 announcement-to-everybody = Всем участникам:
 announcement-to-chosen = Выбранным:
 announcement-to-body = { $name }:

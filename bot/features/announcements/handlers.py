@@ -11,7 +11,6 @@ from bot.features.announcements import callbacks, forms, review, services, views
 from bot.features.announcements.callbacks import Place
 from bot.features.announcements.models import Announcement
 from bot.features.announcements.policies import POLICY
-from bot.features.assembly.callbacks import ShowMeetings
 from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.inbox.handlers import check_own_message
@@ -303,8 +302,7 @@ def offer_to_announce(request: Request, inbox_item_id: int) -> Screen:
     if not request.actor.is_organiser or request.has_masked_code:
         return screen()
     announce = Button(Text("shortcut-announce"), callbacks.AnnounceMessage(inbox_item_id))
-    meetings = Button(Text("menu-meetings"), ShowMeetings())
-    return screen(Text("announcement-offer"), buttons=[announce.as_primary(), meetings])
+    return screen(Text("announcement-offer"), buttons=[announce.as_primary()])
 
 
 @routes.button(

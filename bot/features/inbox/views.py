@@ -342,7 +342,7 @@ def offer(request: Request, held: InboxItem) -> Screen:
         buttons = list(parts.buttons)
         marker = Marker.ANNOUNCEMENT
     else:
-        blocks = [Text("inbox-offer")]
+        blocks = [Text("inbox-offer"), *parts.blocks]
         buttons = [send_button(held).as_primary(), *parts.buttons]
         marker = Marker.MESSAGE
 
@@ -351,7 +351,7 @@ def offer(request: Request, held: InboxItem) -> Screen:
         buttons.append(Button(Text.of("inbox-tasks", count=task_count), ShowTasks()).as_fallback())
     else:
         buttons.append(menu_button())
-    if task_count and not request.actor.is_organiser:
+    if task_count and not parts.blocks:
         blocks.append(Text("inbox-offer-tasks"))
     return screen(*blocks, buttons=buttons).marked(marker)
 

@@ -183,6 +183,10 @@ meeting-on-time = on { $weekday ->
         [6] Saturday
        *[7] Sunday
     } { $day } at { $time }
+typed-calls-no-meeting = <b>A message does not call, move or cancel a meeting.</b>
+typed-change-meeting = Move or cancel a meeting
+typed-keeps-rsvp = <b>Your answer for { $day } stays “{ $answer }”:</b> a message does not change it.
+typed-change-rsvp = Change my answer
 meeting-moved = The meeting has moved { $to }
 meeting-to-time = to { $weekday ->
         [1] Monday

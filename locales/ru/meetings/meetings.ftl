@@ -192,6 +192,10 @@ meeting-on-time = { $weekday ->
         [6] в субботу
        *[7] в воскресенье
     }, { $day }, в { $time }
+typed-calls-no-meeting = <b>Сообщение не созывает, не переносит и не отменяет собрание.</b>
+typed-change-meeting = Изменить собрание
+typed-keeps-rsvp = <b>Ваш ответ на { $day } остаётся «{ $answer }»:</b> сообщение его не меняет.
+typed-change-rsvp = Изменить мой ответ
 meeting-moved = Собрание перенесено { $to }
 meeting-to-time = на { $weekday ->
         [1] понедельник

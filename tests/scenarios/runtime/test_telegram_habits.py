@@ -138,7 +138,7 @@ async def test_no_words_are_kept_beside_the_saved_record(cluster: World) -> None
 async def test_a_forward_is_announced_with_its_link_and_without_its_author(cluster: World) -> None:
     cluster.telegram.forward(ORGANISER, f"Вот [план]({URL}) на год", author="Ян")
     await cluster.settle()
-    assert cluster.screen(ORGANISER) == ru("announcement-offer")
+    assert cluster.screen(ORGANISER).startswith(ru("announcement-offer"))
     await cluster.presses(ORGANISER, ru("shortcut-announce"))
     assert not texts(cluster, ANNA, "план")
 

@@ -364,7 +364,7 @@ async def test_a_text_right_after_an_answer_is_only_offered(cluster: World) -> N
     await write_to_organisers(cluster, ANNA, QUESTION)
     await let_staff_hear(cluster)
     await reply_to_newest(cluster, ORGANISER, "Можно.")
-    assert ru("announcement-offer") == await cluster.says(ORGANISER, "долги соседа")
+    assert ru("announcement-offer") in await cluster.says(ORGANISER, "долги соседа")
     assert await cluster.says(ANNA, "банкротство") == ru("inbox-offer")
     assert "банкротство" not in await let_staff_hear(cluster)
     assert not texts(cluster, ANNA, "долги")

@@ -554,3 +554,23 @@ async def test_move_shows_the_answer_for_one_of_two_organisations(cluster: World
     notice = cluster.screen(FIRST)
     assert f"Обь-Имплант» · {ru('rsvp-receipt-coming')}" in notice
     assert ru("rsvp-question") in notice
+
+
+async def test_typed_apology_leads_to_the_answer_that_still_stands(cluster: World) -> None:
+    await call_meeting(cluster)
+    await cluster.presses(FIRST, ru("rsvp-coming"))
+    offer = await cluster.says(FIRST, "Извините, не смогу")
+    assert ru("typed-keeps-rsvp", day="16 марта", answer=ru("rsvp-coming")) in offer
+
+    await cluster.presses_keys(FIRST, "typed-change-rsvp", "rsvp-not_coming")
+    assert await cluster.rows("SELECT rsvp FROM seats") == [("not_coming",)]
+
+
+async def test_organisers_typed_text_leads_to_calling_or_changing_a_meeting(cluster: World) -> None:
+    await cluster.says(ORGANISER, "Собираемся в четверг")
+    assert ru("shortcut-meeting") in cluster.labels(ORGANISER)
+    assert ru("typed-change-meeting") not in cluster.labels(ORGANISER)
+
+    await call_meeting(cluster)
+    await cluster.says(ORGANISER, "Не в три, а в четыре")
+    assert TITLE in await cluster.presses_keys(ORGANISER, "typed-change-meeting")
