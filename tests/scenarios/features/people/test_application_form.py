@@ -391,9 +391,6 @@ async def test_words_that_introduce_the_name_are_not_part_of_it(world: World, op
     await world.presses(APPLICANT, ru("newcomer-apply"))
     await world.says(APPLICANT, TABLE)
     await world.presses(APPLICANT, ru("cluster-role-supplier"))
-    await world.says(APPLICANT, f"{opening}Яна Новичкова, директор")
-    await world.presses(APPLICANT, ru("form-send-application"))
+    review = await world.says(APPLICANT, f"{opening}Яна Новичкова, директор")
 
-    assert await world.rows("SELECT name FROM people WHERE name LIKE '%Новичкова'") == [
-        ("Яна Новичкова",)
-    ]
+    assert "Яна Новичкова, директор" in review.splitlines()
