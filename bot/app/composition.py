@@ -53,6 +53,7 @@ from bot.runtime.failpoints import FailPoints
 from bot.runtime.file_store import FileStore, open_file_contents
 from bot.runtime.inbound.dispatch import Dispatcher
 from bot.runtime.inbound.quarantine import ATTEMPTS_FOLDER, Quarantine
+from bot.runtime.inbound.quick_presses import QuickPressGuard
 from bot.runtime.inbound.throttling import Throttle
 from bot.runtime.link_tokens import LinkTokens
 from bot.runtime.metrics import ClusterMetrics, Metrics
@@ -158,14 +159,16 @@ def build_app(
     now: Callable[[], datetime],
     rate_limiter: RateLimiter | None = None,
     throttle_clock: Callable[[], float] = time.monotonic,
+    press_clock: Callable[[], float] = time.monotonic,
     metrics: Metrics | None = None,
     mailer: Mailer | None = None,
 ) -> App:
     """Create and connect all components without starting them.
 
-    `throttle_clock` returns monotonic seconds. `mailer` replaces the configured SMTP client and
-    enables both channels; the sandbox and tests use it. The cluster is registered in `metrics`
-    until `App.close`.
+    `throttle_clock` and `press_clock` return monotonic seconds, for the flood limit and for telling
+    a double tap from two presses. `mailer` replaces the configured SMTP client and enables both
+    channels; the sandbox and tests use it. The cluster is registered in `metrics` until
+    `App.close`.
 
     Raises:
         SettingsError: If FAIL_POINT is not a known name.
@@ -199,7 +202,13 @@ def build_app(
         is_secret_token=lambda store, token: is_secret_token(Context(now(), store, context), token),
     )
     sender.uploads = UploadCache(files, database, context, now=now)
-    create_dispatcher = partial(Dispatcher, database, context, throttle=throttle)
+    create_dispatcher = partial(
+        Dispatcher,
+        database,
+        context,
+        throttle=throttle,
+        quick_presses=QuickPressGuard(context, press_clock),
+    )
     bot_id = int(client.token.partition(":")[0])
     dispatcher = create_dispatcher(
         now=now,

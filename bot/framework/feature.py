@@ -199,6 +199,8 @@ class Route:
     """Opens the chat message of a page."""
     is_answer: bool = False
     """Whether a press redraws its message, even a notice, and even if it is refused."""
+    only_opens: bool = False
+    """Whether it only opens a screen, a file or a form's step, though it may write for that."""
     found_as: tuple[str, int] | None = None
     """The locale key and the position of a name by which a search finds a page outside the menu.
 
@@ -217,6 +219,11 @@ class Route:
     @property
     def is_read_only(self) -> bool:
         return self.refresh is None
+
+    @property
+    def acts(self) -> bool:
+        """Whether a press changes something or answers a question, unlike looking around."""
+        return not (self.is_read_only or self.only_opens or self.opens_form)
 
 
 @dataclass(frozen=True)

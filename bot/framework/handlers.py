@@ -51,7 +51,11 @@ def run_confirmed(request: Request, callback: Confirm) -> Screen:
 
 
 @routes.button(
-    PreviewEmail, permission=Permission.MANAGE, refresh=show_current_state, required_channel=EMAIL
+    PreviewEmail,
+    only_opens=True,
+    permission=Permission.MANAGE,
+    refresh=show_current_state,
+    required_channel=EMAIL,
 )
 def preview_email(request: Request, callback: PreviewEmail) -> Screen:
     """Show the email that a button would send, with that button and the way back.

@@ -257,6 +257,7 @@ class Routes:
         authorise: Callable[..., object] | None = None,
         email_preview: EmailPreview | None = None,
         is_answer: bool = False,
+        only_opens: bool = False,
     ) -> Callable[[H], H]:
         """Declare the handler of a button that changes something. On the web it is a POST.
 
@@ -273,6 +274,8 @@ class Routes:
                 button must add `preview_button`.
             is_answer: Whether a press redraws its message, even a notice, and even if it is
                 refused. `refresh` must then return the card.
+            only_opens: Whether it only opens a screen, a file or a form's step. It is then never
+                held back as the second tap of a double tap.
         """
 
         def register(handler: H) -> H:
@@ -289,6 +292,7 @@ class Routes:
                 authorise=_bind_optional(authorise),
                 email_preview=email_preview,
                 is_answer=is_answer,
+                only_opens=only_opens,
             )
             if confirm:
                 ask_first = partial(run_if_agreed, route, _bind(confirm))

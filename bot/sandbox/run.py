@@ -340,6 +340,7 @@ class Sandbox:
             now=self._clock.now,
             rate_limiter=rate_limiter,
             throttle_clock=throttle_clock,
+            press_clock=lambda: self._clock.monotonic() + self._telegram.seconds_looked,
             metrics=metrics,
             mailer=self._mailboxes,
         )

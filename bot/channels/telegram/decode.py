@@ -291,10 +291,16 @@ def _decode_callback_query(update_id: int, query: CallbackQuery) -> IncomingUpda
             message.message_id,
             is_on_file=bool(message.effective_attachment),
             shown_at=message.edit_date or message.date,
+            keyboard=_read_keyboard(message),
         )
     else:
         event = ButtonPress(query.data, query.id, None)
     return IncomingUpdate(update_id, message.chat.id, _to_sender(user), event)
+
+
+def _read_keyboard(message: Message) -> tuple[tuple[str, ...], ...]:
+    rows = message.reply_markup.inline_keyboard if message.reply_markup else ()
+    return tuple(tuple(str(button.callback_data) for button in row) for row in rows)
 
 
 def _membership_event(change: ChatMemberUpdated) -> ChatMembership | ReachabilityChange:

@@ -182,7 +182,9 @@ def show_compared_form(request: Request, ballot: Ballot, index: int) -> Screen:
     )
 
 
-@routes.button(NewLegalFormBallot, permission=Permission.MANAGE, refresh=show_guide)
+@routes.button(
+    NewLegalFormBallot, only_opens=True, permission=Permission.MANAGE, refresh=show_guide
+)
 def propose_legal_forms(request: Request) -> Screen:
     return propose_kind(request, LEGAL_FORM)
 

@@ -265,14 +265,14 @@ def show_ballot(request: Request, ballot: Ballot) -> Screen:
     return access.show_card(request, ballot)
 
 
-@routes.button(callbacks.NextRound, refresh=show_ballot)
+@routes.button(callbacks.NextRound, only_opens=True, refresh=show_ballot)
 def propose_next_round(request: Request, ballot: Ballot) -> Screen:
     body_id = request.store.meetings.get(ballot.meeting_id).body_id
     next_round = replace(ballots.prepare_next_round(request, ballot), is_procedural=False)
     return propose(request, next_round, body_id=body_id)
 
 
-@routes.button(callbacks.SendCorrected, refresh=show_ballot)
+@routes.button(callbacks.SendCorrected, only_opens=True, refresh=show_ballot)
 def propose_corrected(request: Request, ballot: Ballot) -> Screen:
     """Open the form with a cancelled ballot, and ask for its wording again.
 
@@ -299,7 +299,7 @@ def show_body(request: Request, body: Body) -> Screen:
     return access.show_card(request, body)
 
 
-@routes.button(callbacks.NewElection, refresh=show_body)
+@routes.button(callbacks.NewElection, only_opens=True, refresh=show_body)
 def propose_election(request: Request, body: Body) -> Screen:
     if not body.is_electable:
         raise Refusal("button-expired")

@@ -307,6 +307,7 @@ def offer_to_announce(request: Request, inbox_item_id: int) -> Screen:
 
 @routes.button(
     callbacks.AnnounceMessage,
+    only_opens=True,
     permission=Permission.MANAGE,
     refresh=show_open_form,
     authorise=check_own_message,
@@ -354,7 +355,12 @@ def send_now(request: Request, announcement: Announcement) -> Screen:
     )
 
 
-@routes.button(WriteToSelection, permission=Permission.MANAGE, refresh=directory.show_directory)
+@routes.button(
+    WriteToSelection,
+    only_opens=True,
+    permission=Permission.MANAGE,
+    refresh=directory.show_directory,
+)
 def write_to_selection(request: Request, selection: Selection) -> Screen:
     return open_form_for(request, directory.list_selected(request, selection))
 

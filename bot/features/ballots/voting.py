@@ -149,7 +149,7 @@ def choose(
         check_choice(ballot, choice)
     card = replace(voter_card(request, ballot, box, voter, choice), alert=alert)
     card = replace(card, has_secret_marks=ballot.is_secret and has_marks)
-    return _in_place(card, ballot, choice)
+    return _in_place(replace(card, has_marks=bool(choice)), ballot, choice)
 
 
 def _quote_question(request: Request, ballot: Ballot) -> Screen:
@@ -394,6 +394,7 @@ def _list_enterable_ids(request: Request, ballot: Ballot) -> set[int]:
 
 @routes.button(
     EnterVote,
+    only_opens=True,
     permission=Permission.MANAGE,
     refresh=ballot_page.show_card,
     acting=Acting(among=_list_enterable_ids, with_former=True),
@@ -431,6 +432,7 @@ def _list_all_voter_ids(request: Request, absentee_vote: AbsenteeVote) -> set[in
 
 @routes.button(
     callbacks.StartVoting,
+    only_opens=True,
     refresh=ballot_page.show_absentee_vote,
     acting=Acting(among=_list_all_voter_ids),
 )

@@ -262,14 +262,18 @@ def submit_meeting(request: Request, answers: Answers) -> Screen:
     return created(request, MEETING, services.add(request, answers))
 
 
-@routes.button(callbacks.CopyMeeting, permission=Permission.MANAGE, refresh=show_meeting)
+@routes.button(
+    callbacks.CopyMeeting, only_opens=True, permission=Permission.MANAGE, refresh=show_meeting
+)
 def start_copy(request: Request, meeting: Meeting) -> Screen:
     services.check_may_meet(request, meeting.body_id)
     answers = forms.copy_answers(request, meeting)
     return open_form_with_defaults(request, forms.MEETING_FORM, answers=answers)
 
 
-@routes.button(callbacks.CallMeeting, permission=Permission.MANAGE, refresh=show_meetings)
+@routes.button(
+    callbacks.CallMeeting, only_opens=True, permission=Permission.MANAGE, refresh=show_meetings
+)
 def start_for_body(request: Request, body: Body, start: Annotated[str, 32]) -> Screen:
     """Open the form for a meeting of this body, with its start filled in unless `start` is ""."""
     services.check_may_meet(request, body.id)

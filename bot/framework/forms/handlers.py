@@ -70,13 +70,13 @@ def pick_option(request: Request, callback: callbacks.PickOption) -> Screen:
     )
 
 
-@routes.button(callbacks.ShowOptions, refresh=services.show_open_form)
+@routes.button(callbacks.ShowOptions, only_opens=True, refresh=services.show_open_form)
 def show_options(request: Request, callback: callbacks.ShowOptions) -> Screen:
     draft, _ = _get_picker(request, callback)
     return services.show_step(request, draft)
 
 
-@routes.button(callbacks.StepBack, refresh=services.show_open_form)
+@routes.button(callbacks.StepBack, only_opens=True, refresh=services.show_open_form)
 def step_back(request: Request, callback: callbacks.StepBack) -> Screen:
     """Go back to the form's previous question, or to the review if the form is complete."""
     return services.apply_transition(request, _get_draft(request, callback), engine.step_back)
@@ -111,7 +111,7 @@ def show_answers(request: Request, callback: callbacks.ShowAnswers) -> Screen:
         return services.show_open_form(request)
 
 
-@routes.button(callbacks.ShowAnswers, refresh=show_answers)
+@routes.button(callbacks.ShowAnswers, only_opens=True, refresh=show_answers)
 def list_answers(request: Request, callback: callbacks.ShowAnswers) -> Screen:
     draft = _get_draft(request, callback)
     route = services.load_route(request, draft)
@@ -193,7 +193,7 @@ def show_named_draft(request: Request, callback: callbacks.ResumeForm) -> Screen
     return services.show_open_form(request)
 
 
-@routes.button(callbacks.ResumeForm, refresh=show_named_draft)
+@routes.button(callbacks.ResumeForm, only_opens=True, refresh=show_named_draft)
 def resume_form(request: Request, callback: callbacks.ResumeForm) -> Screen:
     draft = request.store.drafts.find(request.actor.id, callback.form_name, callback.form_subject)
     if draft is None:

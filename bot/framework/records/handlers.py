@@ -44,7 +44,10 @@ _may_follow_up = _on_subject(access.check_may_follow_up)
 
 # Editing and history
 routes.button(
-    callbacks.EditRecord, refresh=_show_card, authorise=_on_subject(access.check_may_edit)
+    callbacks.EditRecord,
+    only_opens=True,
+    refresh=_show_card,
+    authorise=_on_subject(access.check_may_edit),
 )(editing.start_editing)
 routes.button(
     callbacks.RemoveRecord,
@@ -53,7 +56,10 @@ routes.button(
     authorise=_on_subject(access.check_may_remove),
 )(editing.remove)
 routes.button(
-    callbacks.CancelRecord, refresh=_show_card, authorise=_on_subject(access.check_may_remove)
+    callbacks.CancelRecord,
+    only_opens=True,
+    refresh=_show_card,
+    authorise=_on_subject(access.check_may_remove),
 )(editing.start_cancelling)
 routes.page(callbacks.ShowHistory, authorise=_on_subject(access.check_may_see_history))(
     history.show_history
@@ -79,7 +85,11 @@ routes.button(
 
 # Files
 routes.button(
-    callbacks.GetStoredFile, refresh=_show_card, authorise=_may_read, allows_email_link=True
+    callbacks.GetStoredFile,
+    only_opens=True,
+    refresh=_show_card,
+    authorise=_may_read,
+    allows_email_link=True,
 )(files.send_stored_file)
 routes.page(callbacks.GetGeneratedFile, authorise=_may_read, allows_email_link=True)(
     files.show_generated_file

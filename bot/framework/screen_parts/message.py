@@ -108,6 +108,8 @@ class Screen:
     """Whether the pressed message may show a secret choice, and must go if it cannot be edited."""
     edit_in_place: bool = False
     """Whether this is the pressed card, updated, and so replaces even a permanent message."""
+    has_marks: bool = False
+    """Whether a ballot's marks have changed, so that the message's earlier buttons are outdated."""
     version: int = 0
     """Tells apart the steps of a form, which share a `source`: each opens on its first page."""
     calendar: str = ""

@@ -460,7 +460,12 @@ def publish_version(request: Request, document_version: DocumentVersion) -> Scre
     return show_version(request, VERSION.get(request, sent.id))
 
 
-@routes.button(callbacks.PutVersionToBallot, permission=Permission.MANAGE, refresh=show_version)
+@routes.button(
+    callbacks.PutVersionToBallot,
+    only_opens=True,
+    permission=Permission.MANAGE,
+    refresh=show_version,
+)
 def put_to_ballot(request: Request, document_version: DocumentVersion) -> Screen:
     """Open the form of a ballot on this exact version."""
     ballot = Ballot(

@@ -99,7 +99,7 @@ def submit_report(request: Request, answers: Answers, initial_answers: Answers) 
     return make_report(request, answers, initial_answers)
 
 
-@routes.button(callbacks.EditClusterProfile, refresh=show_dossier)
+@routes.button(callbacks.EditClusterProfile, only_opens=True, refresh=show_dossier)
 def edit_profile(request: Request, callback: callbacks.EditClusterProfile) -> Screen:
     return open_form_with_defaults(request, profile.FORM, step=callback.question_key)
 

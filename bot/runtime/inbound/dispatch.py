@@ -22,6 +22,7 @@ from bot.framework.i18n import Language, language_from_code
 from bot.framework.messages import ERROR_NOTICE
 from bot.framework.permissions import Actor, Permission, load_actor
 from bot.framework.records.copies import reopen_address
+from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context, Request, Sender
 from bot.framework.screen import Marker, Screen, Text, screen
 from bot.lib.address import EMAIL, Address, telegram_address
@@ -38,10 +39,11 @@ from bot.runtime.inbound.events import (
     text_length,
 )
 from bot.runtime.inbound.free_messages import FirstPartTracker, PasteTracker
+from bot.runtime.inbound.quick_presses import Haste, QuickPressGuard
 from bot.runtime.inbound.recent_dict import RecentDict
 from bot.runtime.inbound.reply import Reply, is_permanent_reply, track_live_cards, track_text_target
 from bot.runtime.inbound.router import MAX_ALERT_CHARS, Router
-from bot.runtime.inbound.throttling import DoubleTapGuard, Throttle, ThrottleDecision
+from bot.runtime.inbound.throttling import Throttle, ThrottleDecision
 from bot.runtime.inbound.viewports import ViewportTracker
 from bot.runtime.metrics import UpdateMetrics
 from storage.database import Database, DatabaseUnavailableError, is_unavailable
@@ -63,6 +65,7 @@ class Dispatcher:
         *,
         now: Callable[[], datetime],
         throttle: Throttle,
+        quick_presses: QuickPressGuard,
         bot_id: int,
         metrics: UpdateMetrics,
     ) -> None:
@@ -79,7 +82,7 @@ class Dispatcher:
         self._throttle = throttle
         self._pastes = PasteTracker()
         self._first_parts = FirstPartTracker()
-        self._double_tap_guard = DoubleTapGuard(self.is_confidential)
+        self._quick_presses = quick_presses
         self._viewports = ViewportTracker()
         self._last_pressed_at: RecentDict[Address, datetime] = RecentDict()
         self._bot_id = bot_id
@@ -127,6 +130,8 @@ class Dispatcher:
 
         reply = await self._database.transaction(unit)
         self._metrics.committed.inc()
+        if reply and not reply.is_for_hasty_press:
+            self._quick_presses.remember(incoming, reply)
         if reply and reply.has_secret:
             # The write-ahead log has the secret votes both before and after this one was added.
             await self._database.truncate_wal()
@@ -212,6 +217,40 @@ class Dispatcher:
             return None
         return self._build_reply(request, response, None)
 
+    def _respond(
+        self,
+        request: Request,
+        incoming: IncomingUpdate,
+        draft: Draft | None,
+        haste: Haste | None,
+        *,
+        is_new: bool,
+    ) -> Screen | None:
+        limit = max_text_length(incoming.event)
+        if text_length(incoming.event) > limit:
+            too_long = Text.of("text-too-long", limit=limit)
+            return Screen((too_long,), send_as_new=True, is_refusal=True)
+        response = self._router.route(request, incoming, draft, is_new=is_new and not haste)
+        if response and haste:
+            return replace(response, alert=Text("press-marks-changed"), is_refusal=True)
+        return response
+
+    def _answer_hasty_press(
+        self, request: Request, incoming: IncomingUpdate, haste: Haste
+    ) -> Reply:
+        """Return only a toast or a pop-up. The chat stays as the previous press has left it."""
+        if haste is Haste.REPEAT:
+            alert = self._quick_presses.get_last_alert(incoming.chat_id)
+        else:
+            text = Text("press-again" if haste is Haste.SECOND_TAP else "press-marks-changed")
+            alert = self._app.renderer.translator.to_plain_text(text, request.language)
+        return Reply(
+            RenderedScreen("", alert=alert),
+            roles=request.actor.roles,
+            language=request.language,
+            is_for_hasty_press=True,
+        )
+
     def _throttle_and_route(
         self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
     ) -> Reply | None:
@@ -228,21 +267,19 @@ class Dispatcher:
                 return None
             case ThrottleDecision.WARN:
                 warning = _alert_or_message(Text("flood-warning"), incoming.event)
-                return self._build_reply(request, warning, incoming.event)
+                return replace(self._build_reply(request, warning, incoming.event), refused=True)
+        haste = self._quick_presses.find_haste(incoming) if is_new else None
+        if haste and haste is not Haste.LOST_MARKS:
+            return self._answer_hasty_press(request, incoming, haste)
         if isinstance(incoming.event, ButtonPress | Command):
             self._last_pressed_at[address] = request.now
-        limit = max_text_length(incoming.event)
-        if text_length(incoming.event) > limit:
-            too_long = Text.of("text-too-long", limit=limit)
-            response: Screen | None = Screen((too_long,), send_as_new=True, is_refusal=True)
-        else:
-            response = self._router.route(request, incoming, draft, is_new=is_new)
+        response = self._respond(request, incoming, draft, haste, is_new=is_new)
         if response is None:
             return None
         if response.is_refusal:
             self._throttle.charge(address)
         unguarded_reply = self._build_reply(request, response, incoming.event)
-        reply = self._double_tap_guard.adjust_reply(incoming, unguarded_reply, request.now)
+        reply = self._quick_presses.protect_permanent(incoming, unguarded_reply)
         if not incoming.is_from_web:  # a page leaves the chat as it is
             reply = contact_keyboard.adjust_reply(request, draft, response, reply)
             track_live_cards(request, incoming.event, reply)
@@ -390,6 +427,7 @@ class Dispatcher:
             has_secret_marks=response.has_secret_marks,
             erases_pressed=response.erases_pressed,
             edit_in_place=response.edit_in_place,
+            has_marks=response.has_marks,
             refused=response.is_refusal,
             field_errors=response.field_errors,
             keeps_previous_buttons=response.send_as_new and (response.permanent or not permanent),
@@ -435,7 +473,7 @@ class Dispatcher:
         language = language_from_code(incoming.sender.language_code, self._app.default_language)
         text = Text.of("error-reply", code=error_code)
         rendered = self._app.renderer.render(screen(text).marked(Marker.ERROR), language)
-        return Reply(rendered, send_as_new=True, language=language)
+        return Reply(rendered, send_as_new=True, language=language, refused=True)
 
 
 def _apology_screen(request: Request, incoming: IncomingUpdate, error_code: str) -> Screen:
@@ -444,7 +482,7 @@ def _apology_screen(request: Request, incoming: IncomingUpdate, error_code: str)
     if incoming.is_from_group or not request.is_in_chat:
         return _alert_or_message(text, incoming.event)
     buttons = request.app.list_ways_out(request)
-    return Screen((text,), buttons, marker=Marker.ERROR, send_as_new=True)
+    return Screen((text,), buttons, marker=Marker.ERROR, send_as_new=True, is_refusal=True)
 
 
 def _alert_or_message(text: Text, event: InboundEvent) -> Screen:

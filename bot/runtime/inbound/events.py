@@ -33,6 +33,8 @@ class ButtonPress:
     """Whether the message contains a file."""
     shown_at: datetime | None = field(default=None, compare=False)
     """When the message got its current buttons, if the channel knows."""
+    keyboard: tuple[tuple[str, ...], ...] = field(default=(), compare=False, repr=False)
+    """The data of those buttons, row by row."""
 
     @property
     def is_on_permanent(self) -> bool:

@@ -61,6 +61,10 @@ class Reply:
     """Why fields of a posted form were rejected, by question key."""
     refused: bool = False
     """Whether the input was rejected, so that the reply starts with the reason."""
+    has_marks: bool = False
+    """See `Screen.has_marks`."""
+    is_for_hasty_press: bool = False
+    """Whether it answers a press that `QuickPressGuard` has kept from its handler."""
     keeps_previous_buttons: bool = False
     """Whether this is a side note that leaves the previous screen usable."""
     takes_text: bool = False

@@ -78,7 +78,7 @@ async function start() {
 }
 
 async function press(message, data, place) {
-  const { query_id: query } = await post(path("press"), { message_id: message.message_id, data, ...inChat() }).catch((error) => { showError(error); return {}; });
+  const { query_id: query } = await post(path("press"), { message_id: message.message_id, data, quick: true, ...inChat() }).catch((error) => { showError(error); return {}; });
   if (!query) return;
   state.presses.set(query, { message: message.message_id, place, person: state.view.person.id });
   draw();

@@ -58,6 +58,8 @@ class TelegramState:
         """A counter of changes, from which `TelegramPersistence` knows when to save."""
         self.change_listeners: list[Callable[[Change], None]] = []
         self.update_listeners: list[Callable[[], None]] = []
+        self.seconds_looked = 0
+        """The time that deliberate presses would have taken, for the bot's `press_clock`."""
         self.poll_count = 0
         """How many getUpdates calls have begun. A waiting one ends when this grows."""
 

@@ -18,6 +18,7 @@ from bot.sandbox.telegram.models import (
 from bot.sandbox.telegram.text import sanitise_and_trim, split_text
 
 MAX_STORED_CALLBACK_QUERIES = 1000
+LOOKING_SECONDS = 3
 
 
 class UserActions(Membership):
@@ -118,12 +119,21 @@ class UserActions(Membership):
         self.notify_change("delete", chat_id=chat.id)
 
     def press(
-        self, person_id: int, message_id: int | None, data: str, *, chat_id: int | None = None
+        self,
+        person_id: int,
+        message_id: int | None,
+        data: str,
+        *,
+        chat_id: int | None = None,
+        quick: bool = False,
     ) -> str:
         """Send a callback query with arbitrary, even forged, data and return its id.
 
-        `message_id=None` means an inline-mode message.
+        `message_id=None` means an inline-mode message. A press is deliberate unless it is `quick`:
+        the person has looked first, which adds to `seconds_looked`.
         """
+        if not quick:
+            self.seconds_looked += LOOKING_SECONDS
         chat = self.get_chat(person_id, chat_id)
         query_id = str(self.next_id("press", start=10_000_000_001))
         query = CallbackQuery(query_id, person_id, chat.id, message_id, data, self.timestamp())

@@ -123,7 +123,9 @@ def record_rsvp(
     return _with_advice(card, Text("rsvp-colleague-add")).prepend_buttons(add.in_row(2))
 
 
-@routes.button(ShowRsvpFor, permission=Permission.READ, refresh=show_card, is_answer=True)
+@routes.button(
+    ShowRsvpFor, only_opens=True, permission=Permission.READ, refresh=show_card, is_answer=True
+)
 def show_rsvp_for(request: Request, meeting: Meeting, invitee: int) -> Screen:
     return for_one_of_several(request, meeting, show_card(request, meeting), invitee)
 

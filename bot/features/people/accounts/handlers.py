@@ -244,7 +244,7 @@ def _can_open_website(request: Request) -> bool:
     return is_in_chat and bool(request.app.public_url)
 
 
-@routes.button(callbacks.OpenWebsite, refresh=show_account)
+@routes.button(callbacks.OpenWebsite, only_opens=True, refresh=show_account)
 def open_website(request: Request) -> Screen:
     """Give a sign-in link. A browser gets none, or a stolen session could renew itself for ever."""
     if not _can_open_website(request):
@@ -257,7 +257,7 @@ def show_job_origin(request: Request, callback: StartLongJob) -> Screen:
     return request.app.routes[type(action)].read_only_handler(request, action)
 
 
-@routes.button(StartLongJob, refresh=show_job_origin)
+@routes.button(StartLongJob, only_opens=True, refresh=show_job_origin)
 def start_long_job(request: Request, callback: StartLongJob) -> Screen:
     """Offer an organiser the website, if there is one; otherwise begin in the chat."""
     action = decode_and_authorise(request, callback.action)

@@ -153,7 +153,7 @@ def offer_columns_and_requests(request: Request) -> Screen:
     return screen(buttons=buttons)
 
 
-@routes.button(WriteToFiltered, refresh=directory.show_directory)
+@routes.button(WriteToFiltered, only_opens=True, refresh=directory.show_directory)
 def write_to_filtered(request: Request, callback: WriteToFiltered) -> Screen:
     participants = directory.list_selected(request, callback.selection)
     wanted = ArrangeRegister(
