@@ -151,7 +151,7 @@ class App:
         await self.database.close()
 
 
-def build_app(
+def build_app(  # noqa: PLR0913 - named options
     settings: Settings,
     client: BotApiClient,
     database: Database,

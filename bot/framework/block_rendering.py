@@ -65,6 +65,7 @@ class BlockRenderer:
     codec: CallbackCodec
     language: Language
     is_available: Callable[[Callback], bool]
+    stamp: Callable[[Callback], str]
 
     def frame(self, screen: Screen) -> RenderedScreen:
         """Translate everything of a screen but its blocks."""
@@ -322,7 +323,7 @@ class BlockRenderer:
     def encode(self, callback: Callback | None) -> str:
         if callback is None:
             return ""
-        return self.codec.encode(callback)
+        return self.codec.encode(callback) + self.stamp(callback)
 
 
 def render_avatar(avatar: Avatar) -> RenderedLead:

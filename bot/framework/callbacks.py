@@ -5,6 +5,7 @@ Callback data is untrusted: it says what the user asks for, never what they are 
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, fields
 from enum import StrEnum
@@ -18,9 +19,11 @@ from typing import (
     get_args,
     get_origin,
 )
+from zlib import crc32
 
 MAX_CALLBACK_BYTES = 64
 _PERMANENT_PREFIX = "="
+_STAMP = re.compile(r"~[0-9a-z]{5}$")
 _BASE36_DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz"
 _MAX_INT = 36**12 - 1
 
@@ -136,8 +139,8 @@ class CallbackCodec:
         return ":".join(parts)
 
     def decode(self, data: str) -> Callback:
-        """Parse button data, ignoring its message's mark; raise UnknownCallbackError if invalid."""
-        data = data.removeprefix(_PERMANENT_PREFIX)
+        """Parse button data, without its mark and stamp; raise UnknownCallbackError if invalid."""
+        data = data.removeprefix(_PERMANENT_PREFIX).removesuffix(read_stamp(data))
         tag = data.partition(":")[0]
         callback_type = self._types.get(tag)
         if callback_type is None:
@@ -173,6 +176,17 @@ def mark_permanent(data: str) -> str:
 def is_marked_permanent(data: str) -> bool:
     """Return whether the callback data belongs to a message that must not be replaced."""
     return data.startswith(_PERMANENT_PREFIX)
+
+
+def make_stamp(state: object) -> str:
+    """Return six characters to end a button's data, which change with the `repr` of `state`."""
+    return "~" + _to_base36(crc32(repr(state).encode())).zfill(5)[-5:]
+
+
+def read_stamp(data: str) -> str:
+    """Return the stamp that ends a button's data; "" if it has none."""
+    match = _STAMP.search(data)
+    return match[0] if match else ""
 
 
 def max_encoded_bytes(callback_type: type[Callback]) -> int:

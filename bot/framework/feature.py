@@ -199,6 +199,8 @@ class Route:
     """Opens the chat message of a page."""
     is_answer: bool = False
     """Whether a press redraws its message, even a notice, and even if it is refused."""
+    rests_on: Callable[[Any, Any], Sequence[object]] | None = None
+    """See `Routes.button`."""
     only_opens: bool = False
     """Whether it only opens a screen, a file or a form's step, though it may write for that."""
     found_as: tuple[str, int] | None = None
@@ -258,6 +260,8 @@ class FormRoute:
     """Given the subject, returns the answers with which the form opens."""
     email_preview: EmailPreview | None = None
     """Set if staff may see the form's email first. The form then has a button for that."""
+    rests_on: Callable[[Request, int], Sequence[object]] = lambda _request, _subject: ()
+    """See `Routes.form`."""
 
     @property
     def needs_confirmation(self) -> bool:

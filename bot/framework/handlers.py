@@ -17,6 +17,7 @@ from bot.framework.records import handlers as records
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Screen, Text
+from bot.framework.stamps import list_grounds
 from bot.lib.address import EMAIL
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal, require_target
@@ -42,7 +43,11 @@ def show_current_state(request: Request, callback: Confirm | PreviewEmail) -> Sc
     return request.app.routes[type(action)].read_only_handler(request, action)
 
 
-@routes.button(Confirm, refresh=show_current_state)
+def _list_confirmed_grounds(request: Request, callback: Confirm) -> list[object]:
+    return list_grounds(request, decode_and_authorise(request, callback.action))
+
+
+@routes.button(Confirm, refresh=show_current_state, rests_on=_list_confirmed_grounds)
 def run_confirmed(request: Request, callback: Confirm) -> Screen:
     """Act if the confirmation would still read the same; otherwise ask again."""
     action = decode_and_authorise(request, callback.action)

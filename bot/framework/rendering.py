@@ -61,6 +61,8 @@ class Renderer:
 
     translator: Translator
     codec: CallbackCodec
+    stamp: Callable[[Callback], str] = lambda _callback: ""
+    """Returns the end of a button's data. `Context.renderer` sets it."""
 
     def render(
         self,
@@ -78,7 +80,9 @@ class Renderer:
             MissingTextError: If a locale key or variable is missing.
             ValueError: If a callback has no route or cannot be encoded.
         """
-        parts = BlockRenderer(self.translator.for_chat(today), self.codec, language, is_available)
+        parts = BlockRenderer(
+            self.translator.for_chat(today), self.codec, language, is_available, self.stamp
+        )
         message = ChatMessage(parts, screen, is_notice=viewport.is_notice)
         if viewport.more_count:
             return message.render_more(viewport.start, viewport.more_count)
@@ -92,7 +96,7 @@ class Renderer:
         is_available: Callable[[Callback], bool] = lambda _callback: True,
     ) -> RenderedScreen:
         """Render a screen for the website, like `render`. Its `html` is only its words."""
-        parts = BlockRenderer(self.translator, self.codec, language, is_available)
+        parts = BlockRenderer(self.translator, self.codec, language, is_available, self.stamp)
         rendered = _PageRendering(parts, viewport).render(screen.for_page())
         paragraphs = ["\n".join(list_lines(block)) for block in rendered.blocks]
         return replace(rendered, html=join_filled("\n\n", paragraphs))
@@ -112,7 +116,9 @@ class Renderer:
         have complete dates, and times with their zone. For `sender_id`, see `RenderedScreen`.
         """
         for_chat = self.render(screen, language, Viewport(is_notice=True), is_available, today)
-        parts = BlockRenderer(self.translator.with_full_dates(), self.codec, language, is_available)
+        parts = BlockRenderer(
+            self.translator.with_full_dates(), self.codec, language, is_available, self.stamp
+        )
         for_email = _PageRendering(parts, FIRST_PAGE).render(_as_email(screen.for_page()))
         subject = ""
         if screen.email_subject:

@@ -16,8 +16,9 @@ from bot.framework.messages import RECEIPT, MessageKind
 from bot.framework.permissions import Actor, Permission, is_allowed
 from bot.framework.records.models import Record, Subject
 from bot.framework.rendered import RenderedScreen
-from bot.framework.rendering import FIRST_PAGE, Viewport
+from bot.framework.rendering import FIRST_PAGE, Renderer, Viewport
 from bot.framework.screen import Screen
+from bot.framework.stamps import stamping_renderer
 from bot.lib.address import EMAIL, TELEGRAM, Address
 from bot.lib.refusal import Refusal
 
@@ -144,6 +145,11 @@ class Context:
         """The id of the organiser who signs the emails queued now; 0 if the secretariat does."""
         return 0
 
+    @property
+    def renderer(self) -> Renderer:
+        """The renderer whose buttons carry what they show; see `bot.framework.stamps`."""
+        return stamping_renderer(self)
+
     def find_record(self, record_type: RecordType[R], record_id: int) -> R | None:
         """Return a record, or None if there is none. Does not check permissions."""
         return record_type.load(self, record_id)
@@ -219,7 +225,7 @@ class Context:
             language = Language(notification.recipient.language)
             key = (id(notification.screen), language)
             if key not in bodies:
-                rendered = self.app.renderer.render_message(
+                rendered = self.renderer.render_message(
                     notification.screen, language, today=self.today, sender_id=self.sender_id
                 )
                 bodies[key] = rendered.to_json()
@@ -423,7 +429,7 @@ class Request(Context):
         """Render a screen for the user's channel, without buttons for unconfigured channels."""
         if self.is_in_chat:
             return self.render_for_chat(screen, language, viewport)
-        return self.app.renderer.render_page(screen, language, viewport, self._is_available)
+        return self.renderer.render_page(screen, language, viewport, self._is_available)
 
     def render_for_chat(
         self, screen: Screen, language: Language, viewport: Viewport = FIRST_PAGE
@@ -431,7 +437,7 @@ class Request(Context):
         """Translate a screen and lay it out as a chat message, whatever the user's channel."""
         if screen.source and not screen.marker:
             screen = screen.marked(self.app.routes[type(screen.source)].marker)
-        return self.app.renderer.render(screen, language, viewport, self._is_available, self.today)
+        return self.renderer.render(screen, language, viewport, self._is_available, self.today)
 
     @property
     def is_in_chat(self) -> bool:
@@ -455,7 +461,7 @@ class Request(Context):
         if is_chat_only or EMAIL not in self.app.channels:
             rendered = self.render_for_chat(screen, self.language)
         else:
-            rendered = self.app.renderer.render_message(
+            rendered = self.renderer.render_message(
                 screen, self.language, today=self.today, is_available=self._is_available
             )
         delivery_id = self.store.outbox.enqueue(

@@ -258,6 +258,7 @@ class Routes:
         email_preview: EmailPreview | None = None,
         is_answer: bool = False,
         only_opens: bool = False,
+        rests_on: Callable[..., Sequence[object]] | None = None,
     ) -> Callable[[H], H]:
         """Declare the handler of a button that changes something. On the web it is a POST.
 
@@ -276,6 +277,9 @@ class Routes:
                 refused. `refresh` must then return the card.
             only_opens: Whether it only opens a screen, a file or a form's step. It is then never
                 held back as the second tap of a double tap.
+            rests_on: Returns what a press relies on besides its records' `RecordType.wording`, such
+                as the people for whom it acts. If that has changed since the button was shown,
+                the press is refused. Its `repr` must be the same in every process.
         """
 
         def register(handler: H) -> H:
@@ -287,12 +291,13 @@ class Routes:
                 required_channel=required_channel,
                 section=self._section,
                 marker=self._marker,
-                functions=_without_none(handler, refresh, confirm),
+                functions=_without_none(handler, refresh, confirm, rests_on),
                 allows_email_link=allows_email_link,
                 authorise=_bind_optional(authorise),
                 email_preview=email_preview,
                 is_answer=is_answer,
                 only_opens=only_opens,
+                rests_on=_bind_optional(rests_on),
             )
             if confirm:
                 ask_first = partial(run_if_agreed, route, _bind(confirm))
@@ -319,6 +324,7 @@ class Routes:
         checks: Mapping[str, AnswerCheck] | None = None,
         acting: Acting | None = None,
         email_preview: EmailPreview | None = None,
+        rests_on: Callable[..., Sequence[object]] = lambda _request: (),
     ) -> Callable[[H], H]:
         """Declare the handler of a submitted form, and the button that opens the form.
 
@@ -341,6 +347,7 @@ class Routes:
                 again on submission, and returns None to accept it, or a screen to show instead.
             acting: As in `Routes.button`.
             email_preview: Lets staff see the email that submitting would send.
+            rests_on: As in `Routes.button`, for the button of its review.
         """
         permission = self._or_default(permission)
         opener_type = callback_type or Callback
@@ -381,6 +388,7 @@ class Routes:
                 submit_label=submit_label,
                 is_reviewed_on_page=is_reviewed_on_page,
                 marker=lambda _request: self._marker,
+                rests_on=_bind_to_subject(rests_on, opener_type),
                 email_preview=email_preview,
             )
             if acting:

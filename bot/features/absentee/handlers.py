@@ -81,6 +81,7 @@ def _list_scheduled_ids(context: Context) -> list[int]:
 
 ABSENTEE_VOTE = RecordType[AbsenteeVote](
     model=AbsenteeVote,
+    wording=lambda vote: [ballot.words_and_stage for ballot in vote.ballots],
     load=services.find,
     policy=MEETING_POLICY,
     title=lambda vote: show_question(vote.title),

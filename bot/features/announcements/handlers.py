@@ -86,6 +86,7 @@ def _list_search_entries(request: Request) -> Iterator[SearchEntry]:
 
 ANNOUNCEMENT = RecordType[Announcement](
     model=Announcement,
+    wording=lambda announcement: announcement.html,
     load=services.find,
     policy=POLICY,
     title=views.title,

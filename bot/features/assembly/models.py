@@ -530,6 +530,13 @@ class Ballot:
     """How many lines its item had under "Decided" when it opened. Minutes print those first."""
 
     @property
+    def words_and_stage(self) -> tuple[object, ...]:
+        """What a press on it relies on. Its opening is left out: the first hand opens it."""
+        options = [(option.title, option.typed_resolution) for option in self.options]
+        rules = (str(self.kind), str(self.procedure), self.seats)
+        return self.question, options, self.resolution, rules, self.verdict is None
+
+    @property
     def words_to_reuse(self) -> str:
         """What a new ballot or a further correction starts from. To show it, see `show_wording`."""
         return self.correction or self.question

@@ -121,6 +121,7 @@ def _list_search_entries(request: Request) -> Iterator[SearchEntry]:
 
 BALLOT = RecordType[Ballot](
     model=Ballot,
+    wording=lambda ballot: ballot.words_and_stage,
     load=lambda context, ballot_id: context.store.ballots.find(ballot_id),
     policy=PART_POLICY,
     title=lambda ballot: show_wording(ballot, absentee.shorten),

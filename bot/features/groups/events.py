@@ -33,6 +33,7 @@ from bot.framework.records import access
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Screen, Text, screen
+from bot.framework.stamps import acting_as_shown
 from bot.lib.refusal import Refusal
 
 
@@ -149,7 +150,7 @@ def _answer_press(request: Request, chat: GroupChat | None, press: GroupPress) -
         return _link_to_private_chat(request, callback)
 
     try:
-        with request.savepoint():
+        with acting_as_shown(request, callback, press.data):
             acting_for = _find_only_organisation(request, callback)
             if acting_for:
                 action = _ACTIONS[type(callback)]

@@ -82,6 +82,7 @@ def _list_search_entries(request: Request) -> Iterator[SearchEntry]:
 
 MEETING = RecordType[Meeting](
     model=Meeting,
+    wording=lambda meeting: (meeting.title, meeting.starts_at.timestamp(), meeting.place),
     load=services.find,
     policy=MEETING_POLICY,
     title=lambda meeting: meeting.title,

@@ -161,6 +161,11 @@ def _show_if_changed(request: Request, meeting: Meeting, answers: Answers) -> Sc
     return show_minutes(request, meeting).prepend(Text("minutes-changed-meanwhile"))
 
 
+def _list_issued_facts(request: Request, minutes: Meeting) -> list[object]:
+    content = collect(request, minutes)
+    return [content.attendance, content.guests, content.sections, content.dissents]
+
+
 def _issue(
     request: Request, meeting: Meeting, answers: Answers, *, counters: str | None, typo: str | None
 ) -> Screen:
@@ -183,6 +188,7 @@ def _issue(
     refresh=show_minutes,
     initial=open_issue,
     preview=reviews.review_issue,
+    rests_on=_list_issued_facts,
     email_preview=EmailPreview(),
     checks={
         forms.BEGAN: check_times,

@@ -80,6 +80,7 @@ def _list_scheduled_ids(context: Context) -> list[int]:
 
 POLL = RecordType[Poll](
     model=Poll,
+    wording=lambda poll: (poll.question, poll.titles, poll.allows_several, poll.hides_names),
     load=lambda context, poll_id: context.store.polls.find(poll_id),
     policy=Policy(any_object={Permission.READ, Permission.MANAGE}),
     title=lambda poll: poll.question,

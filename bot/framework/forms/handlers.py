@@ -12,10 +12,11 @@ from bot.framework.forms import callbacks, engine, pickers, previews, reviews, s
 from bot.framework.forms.engine import Draft, Question, Widget
 from bot.framework.forms.questions import NO, YES
 from bot.framework.permissions import Permission
-from bot.framework.policies import authorise_form
+from bot.framework.policies import authorise_form, form_object_ids
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Screen, Text
+from bot.framework.stamps import list_wordings
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.USE_OWN_DATA)
@@ -154,7 +155,19 @@ def show_draft_or_subject(
     return services.show_step(request, services.fit_to_form(request, draft))
 
 
-@routes.button(callbacks.SubmitForm, refresh=show_draft_or_subject)
+def _list_review_grounds(request: Request, callback: callbacks.SubmitForm) -> list[object]:
+    """Return nothing for an edit, which asks again for each field that has changed meanwhile."""
+    subject = callback.form_subject
+    route = authorise_form(request, callback.form_name, subject)
+    if route.form.is_edit:
+        return []
+    return [
+        *list_wordings(request, form_object_ids(route, subject)),
+        *route.rests_on(request, subject),
+    ]
+
+
+@routes.button(callbacks.SubmitForm, refresh=show_draft_or_subject, rests_on=_list_review_grounds)
 def submit_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
     """Submit a form from its review screen, or from the preview of its email."""
     return _finish_form(request, callback, services.submit_draft)

@@ -389,7 +389,7 @@ def _plan_update(
     @cache
     def render(identity: int, language: str, sender_id: int, *, is_resent: bool) -> str:
         message = replace(by_identity[identity], is_resent=is_resent)
-        rendered = context.app.renderer.render_message(
+        rendered = context.renderer.render_message(
             message, Language(language), today=context.today, sender_id=sender_id
         )
         return rendered.to_json()

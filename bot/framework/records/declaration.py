@@ -306,6 +306,11 @@ class RecordType(Generic[R]):
     show_parent: Callable[[R], Callback] | None = None
     """Returns where to go instead of `show_list`, for a record that is part of another's card."""
 
+    wording: Callable[[R], object] | None = None
+    """Returns the words, options and stage that people answer, but never anybody's answer.
+
+    Once they change, the record's earlier buttons no longer act; see `bot.framework.stamps`.
+    """
     editing: Editing[R]
     """Who may edit a record, in which form, and how the answers are saved."""
     removal: Removal[R]

@@ -94,6 +94,7 @@ def _is_link_relied_on(_context: Context, link: Link) -> bool:
 
 LINK = RecordType[Link](
     model=Link,
+    wording=forms.link_to_answers,
     load=lambda context, link_id: context.store.use(LinkRepository).find(link_id),
     policy=LINK_POLICY,
     title=views.link_title,

@@ -444,7 +444,7 @@ def prepare_message(
             decision = check(context, message.person_id, Subject.from_key(message.key))
             if isinstance(decision, Screen):
                 sender_id = RenderedScreen.from_json(message.body).sender_id
-                rendered = context.app.renderer.render_message(
+                rendered = context.renderer.render_message(
                     decision, Language(message.language), today=context.today, sender_id=sender_id
                 )
                 return rendered.to_json()

@@ -19,6 +19,7 @@ from bot.framework.permissions import is_allowed
 from bot.framework.policies import authorise_form, decode_and_authorise
 from bot.framework.request import Request
 from bot.framework.screen import Screen, Text
+from bot.framework.stamps import acting_as_shown
 from bot.lib.refusal import Refusal
 from bot.runtime.file_store import MAX_FILE_BYTES, is_program_name
 from bot.runtime.inbound import form_input, free_messages, message_edits, other_content
@@ -126,7 +127,7 @@ class Router:
             callback = decode_and_authorise(request, data)
             route = self._app.routes[type(callback)]
             handler = route.handler if is_new else route.read_only_handler
-            with request.savepoint():
+            with acting_as_shown(request, callback, data):
                 return handler(request, callback)
         except Refusal as refusal:
             return self._with_refusal(request, None, refusal)
@@ -140,7 +141,7 @@ class Router:
                 home = self._app.offer_tasks(request, home)
             return self._with_refusal(request, home, refusal)
         route = self._app.routes[type(callback)]
-        response = self._run_route(request, route, callback, is_new=is_new)
+        response = self._run_route(request, route, callback, data, is_new=is_new)
         # Only the card may take a notice's place. The menu stands in for one that is gone.
         is_card = not isinstance(response.source, (PickOrganisation, type(self._app.menu)))
         if route.is_answer and is_card:
@@ -148,12 +149,12 @@ class Router:
         return response
 
     def _run_route(
-        self, request: Request, route: Route, callback: Callback, *, is_new: bool
+        self, request: Request, route: Route, callback: Callback, data: str, *, is_new: bool
     ) -> Screen:
         if not is_new:
             return self._show_or_home(request, route.read_only_handler, callback)
         try:
-            with request.savepoint():
+            with acting_as_shown(request, callback, data):
                 return route.handler(request, callback)
         except Refusal as refusal:
             current = None

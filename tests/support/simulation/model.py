@@ -852,8 +852,6 @@ class Model:
         """A question of an absentee vote cannot be closed by itself."""
         if ballot.meeting.is_remote or not self.runs(user, ballot.meeting):
             return False
-        if ballot.state == "counted":  # a second press shows the result, and changes nothing
-            return True
         if ballot.state != "open" or ballot.procedure == "paper":
             return False
         self._count(ballot)

@@ -232,7 +232,16 @@ def _show_after_check_in(request: Request, meeting: Meeting, seats: Sequence[Sea
 # Who came?
 
 
-@routes.button(CheckInAll, refresh=show_attendance)
+def _list_expected(request: Request, meeting: Meeting, who: Arrivals) -> list[int]:
+    """Return whom the button names. It makes no difference if one has checked in meanwhile."""
+    rows: list[Seat | Guest] = [*list_seats(request, meeting)]
+    if who is Arrivals.PROMISED:
+        rows += request.store.meetings.list_guests(meeting.id)
+        rows = [row for row in rows if row.rsvp in rules.PROMISES]
+    return sorted(map(forms.option_id, rows))
+
+
+@routes.button(CheckInAll, refresh=show_attendance, rests_on=_list_expected)
 def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seats = list_seats(request, meeting)

@@ -349,13 +349,16 @@ def warn_of_closing(request: Request, ballot: Ballot) -> Confirmation | None:
     )
 
 
-@routes.button(CloseInHall, refresh=show_hands, confirm=warn_of_closing)
+def show_hands_or_result(request: Request, ballot: Ballot) -> Screen:
+    """Show the result to somebody whose colleague was first to count."""
+    if ballot.awaits_signature and not request.store.meetings.get(ballot.meeting_id).is_remote:
+        return show_result(request, ballot)
+    return show_hands(request, ballot)
+
+
+@routes.button(CloseInHall, refresh=show_hands_or_result, confirm=warn_of_closing)
 def close_in_hall(request: Request, ballot: Ballot) -> Screen:
-    """Count the ballot. A second tap gets the result too, and not the marks that change it."""
-    meeting = request.store.meetings.get(ballot.meeting_id)
-    if meeting.is_remote or not ballot.awaits_signature:
-        ballot = ballots.close_ballot(request, ballot)
-    return show_result(request, ballot)
+    return show_result(request, ballots.close_ballot(request, ballot))
 
 
 def show_result(request: Request, ballot: Ballot) -> Screen:
