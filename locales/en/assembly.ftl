@@ -13,6 +13,7 @@ ballot-has-no-voters = Nobody could vote. Add organisations with a vote to the p
 ballot-has-no-next-round = A next round is not needed, or has already been called.
 ballot-differs-from-journal = The data of ballot No. { $number } differ from the journal, so its result cannot become final. Tell the operator, cancel the ballot and hold it again.
 ballot-words-are-fixed = Somebody has voted on these words, so they cannot change. Add an editorial correction, or cancel the ballot.
+ballot-round-is-outdated = The previous round has been corrected, and this one no longer follows from it. Remove this round, and go on from that result.
 ballot-was-reworded = Your vote was not recorded: the wording has been corrected. Read it and vote again.
 ballot-not-on-roll = This organisation has no vote in this ballot.
 ballot-pressed-vote-stands = { $name } has voted. You cannot change or remove a vote that its representative has cast.

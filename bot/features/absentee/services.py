@@ -160,6 +160,7 @@ def check_may_propose(context: Context, ballot: Ballot) -> None:
     """Raise Refusal if an unsaved ballot's subject or previous round no longer calls for it."""
     if ballot.previous_id:
         ballots.prepare_next_round(context, context.store.ballots.get(ballot.previous_id))
+        ballots.check_follows_count(context, ballot)
     subject = ballots.find_subject(context, ballot)
     if subject:
         subject.check_may_open(context, ballot)

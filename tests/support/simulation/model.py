@@ -703,6 +703,12 @@ class Model:
         voters = self.list_voters(invited, ballot.left_out)
         if not voters:
             return False
+        for earlier in meeting.ballots:
+            if (
+                earlier.next_round is ballot
+                and self._find_next_question(earlier) != ballot.question
+            ):
+                return False
         self._begin(meeting)
         ballot.state = "open"
         ballot.roll = {id_: self.list_representatives(id_) for id_ in voters}
@@ -865,21 +871,27 @@ class Model:
         self._count(ballot)
         return True
 
-    def add_next_round(self, user: int, ballot: Ballot, new_id: int) -> bool:
+    def _find_next_question(self, ballot: Ballot) -> Question | None:
         """It is among the options that are still in the running, for the seats that are left."""
-        has_next = ballot.next_round and ballot.next_round.state != "cancelled"
-        if ballot.state not in {"counted", "final"} or not self.runs(user, ballot.meeting):
-            return False
         result, question = ballot.count(), ballot.question
         is_adopted = result.verdict == "adopted"
         has_vacancy = is_adopted and len(result.winners) < question.seats
         running = set(question.letters) - result.winners if has_vacancy else set()
-        if has_next or (is_adopted and not running):
-            return False
+        if ballot.state == "cancelled" or (is_adopted and not running):
+            return None
         if running := running or result.leaders | result.tied:
             titles = dict(zip(question.letters, question.options, strict=True))
             options = tuple(titles[letter] for letter in sorted(running))
-            question = Question(options, question.seats - len(result.winners))
+            return Question(options, question.seats - len(result.winners))
+        return question
+
+    def add_next_round(self, user: int, ballot: Ballot, new_id: int) -> bool:
+        has_next = ballot.next_round and ballot.next_round.state != "cancelled"
+        if ballot.state not in {"counted", "final"} or not self.runs(user, ballot.meeting):
+            return False
+        question = self._find_next_question(ballot)
+        if has_next or question is None:
+            return False
         words, meeting = ballot.correction or ballot.words, ballot.meeting
         ballot.next_round = Ballot(
             new_id, meeting, words, question, ballot.procedure, ballot.rules, set(ballot.left_out)

@@ -105,6 +105,7 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
     store = context.store
     meeting = context.store.meetings.get(ballot.meeting_id)
     meeting.check_is_not_cancelled()
+    check_follows_count(context, ballot)
     roll = build_roll(context, meeting, ballot)
     if all(entry.is_left_out for entry in roll):
         raise Refusal("ballot-has-no-voters")
@@ -348,6 +349,19 @@ def prepare_next_round(context: Context, ballot: Ballot) -> Ballot:
     if following or not rules.may_have_next_round(ballot, outcome):
         raise Refusal("ballot-has-no-next-round")
     return fit_to_body(rules.next_round(ballot, outcome), get_body_terms(context, ballot))
+
+
+def check_follows_count(context: Context, ballot: Ballot) -> None:
+    """Refuse a round that was drafted before a recount gave other finalists or seats, or none."""
+    if ballot.previous_id is None:
+        return
+    previous = context.store.ballots.get(ballot.previous_id)
+    outcome = count(context, previous)
+    if rules.may_have_next_round(previous, outcome):
+        due = fit_to_body(rules.next_round(previous, outcome), get_body_terms(context, previous))
+        if (due.option_titles, due.seats) == (ballot.option_titles, ballot.seats):
+            return
+    raise Refusal("ballot-round-is-outdated")
 
 
 def add_next_round(context: Context, ballot: Ballot) -> Ballot:
