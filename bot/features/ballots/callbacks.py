@@ -46,3 +46,15 @@ class EnterVote(Callback, tag="phoned"):
 class TakeBackVote(Callback, tag="unvote"):
     ballot_id: int
     acting_for: int
+
+
+class ReplaceVote(Callback, tag="rv"):
+    """Cast a vote in place of a colleague's, which was shown with the button."""
+
+    IS_CONFIDENTIAL = True
+
+    ballot_id: int
+    acting_for: int
+    digest: int
+    """The `vote_digest` of the colleague's vote."""
+    choice: Choice

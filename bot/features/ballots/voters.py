@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from zlib import crc32
 
 from bot.features.assembly.models import Ballot, BallotBox, RollEntry, Vote, VoteSource
 from bot.features.assembly.operations import votes
@@ -23,6 +24,8 @@ class Voter:
     """Its vote, if the user may see the choice."""
     may_vote: bool
     """Whether the user may cast or replace its vote, as long as the ballot takes votes."""
+    colleagues_vote: Vote | None
+    """The visible vote, if another person has pressed it."""
 
     @property
     def is_entered(self) -> bool:
@@ -41,6 +44,7 @@ def load_voter(request: Request, ballot: Ballot, box: BallotBox, entry: RollEntr
         request, ballot, vote, request.actor.id, source
     )
     visible_vote = vote if may_vote else None
+    is_colleagues = vote and vote.source.is_pressed and vote.person_id != request.actor.id
     return Voter(
         organisation_id=entry.organisation_id,
         name=entry.name,
@@ -48,7 +52,13 @@ def load_voter(request: Request, ballot: Ballot, box: BallotBox, entry: RollEntr
         has_voted=vote is not None,
         visible_vote=visible_vote,
         may_vote=may_vote,
+        colleagues_vote=visible_vote if is_colleagues else None,
     )
+
+
+def vote_digest(vote: Vote) -> int:
+    """Return a number that tells an open vote from those that replace it."""
+    return crc32(f"{vote.person_id} {vote.choice}".encode())
 
 
 def get_voter(request: Request, ballot: Ballot, box: BallotBox, organisation_id: int) -> Voter:

@@ -19,7 +19,7 @@ from bot.features.ballots import (
     vote_emails,
     voting_section,
 )
-from bot.features.ballots.callbacks import Choose, EnterVote, TakeBackVote
+from bot.features.ballots.callbacks import Choose, EnterVote, ReplaceVote, TakeBackVote
 from bot.features.ballots.links import card_button
 from bot.features.ballots.options_panel import NO_MARKS
 from bot.features.ballots.voter_card import (
@@ -33,6 +33,7 @@ from bot.features.ballots.voters import (
     get_voter,
     list_enterable_ids,
     list_own_voters,
+    vote_digest,
 )
 from bot.features.people.listings.rules import find_listing
 from bot.framework.acting import FIELD, WITHHELD, Acting, ActingFor
@@ -44,6 +45,7 @@ from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
+    Callout,
     Closing,
     Heading,
     Marker,
@@ -58,6 +60,8 @@ from bot.lib.refusal import Refusal
 VOTE_ENTERED = MessageKind("vote entered")
 VOTE_REPLACED = MessageKind("vote replaced")
 VOTING_CANCELLED = MessageKind("voting cancelled")
+KEEP = "keep"
+"""The choice of the button that leaves a colleague's vote as it is."""
 TELL_ENTRIES_JOB = "notify of entered votes"
 
 routes = Routes(Permission.VOTE, section=callbacks.ShowBallots, marker=Marker.BALLOT)
@@ -120,6 +124,8 @@ def choose(
     request: Request, ballot: Ballot, acting_for: ActingFor, choice: callbacks.Choice
 ) -> Screen:
     """Show an organisation's choices, with a `choice` that is still to be confirmed."""
+    if choice == KEEP:
+        return redraw(request, ballot, choice)
     if choice == WITHHELD:
         card = choose(request, ballot, acting_for, NO_MARKS)
         return card.amend_options(prompt=Text("ballot-mark-again"))
@@ -170,11 +176,7 @@ def _quote_question(request: Request, ballot: Ballot) -> Screen:
 def cast_vote(
     request: Request, ballot: Ballot, acting_for: ActingFor, version: int, choice: callbacks.Choice
 ) -> Screen:
-    """Save a vote and show it on the card.
-
-    A receipt is queued in case the reply is lost. That of a secret vote lacks the tracking code,
-    whose only copy is in the reply.
-    """
+    """Save a vote, unless it would replace a colleague's: no card with this button showed one."""
     _check_is_not_over(ballot, acting_for)
     if version != ballot.wording_version:
         card = redraw(request, ballot, choice).prepend(Text("ballot-was-reworded"))
@@ -182,6 +184,48 @@ def cast_vote(
     if not choice:
         card = choose(request, ballot, acting_for, NO_MARKS)
         return replace(card, alert=Text("ballot-mark-first"), is_refusal=True)
+    return replace_vote(request, ballot, acting_for, 0, choice)
+
+
+def _ask_to_replace(request: Request, ballot: Ballot, name: str, vote: Vote, choice: str) -> Screen:
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    votes.check_is_taking_votes(request, meeting, ballot)
+    check_choice(ballot, choice)
+    question = Text.of(
+        "ballot-replace-question",
+        person=voting_section.name_presser(request, vote),
+        old=status_and_terms.choice_text(ballot, vote.choice),
+        new=status_and_terms.choice_text(ballot, choice),
+    )
+    note = lines(Text.of("ballot-pressed-by", name=name, at=vote.at), Text("ballot-replace-note"))
+    keep = Choose(ballot.id, vote.organisation_id, KEEP)
+    yes = ReplaceVote(ballot.id, vote.organisation_id, vote_digest(vote), choice)
+    return screen(
+        *_quote_question(request, ballot).blocks,
+        Closing(Callout("warning", question, text=note)),
+        buttons=[
+            Button(Text("ballot-keep-vote"), keep).in_row(1),
+            Button(Text("ballot-replace-vote"), yes).as_confirmation(),
+        ],
+    ).marked(Marker.BALLOT)
+
+
+@routes.button(ReplaceVote, refresh=redraw, acting=_VOTERS, is_answer=True)
+def replace_vote(
+    request: Request, ballot: Ballot, acting_for: ActingFor, digest: int, choice: callbacks.Choice
+) -> Screen:
+    """Save a vote and show it on the card; ask first if a colleague's is not the one with `digest`.
+
+    A receipt is queued in case the reply is lost. That of a secret vote lacks the tracking code,
+    whose only copy is in the reply.
+    """
+    _check_is_not_over(ballot, acting_for)
+    box = request.store.votes.load_part(ballot.id, [acting_for.organisation_id], request.actor.id)
+    if box.has_pressed(acting_for.organisation_id):
+        voter = get_voter(request, ballot, box, acting_for.organisation_id)
+        standing = voter.colleagues_vote
+        if standing and standing.choice != choice and vote_digest(standing) != digest:
+            return _ask_to_replace(request, ballot, voter.name, standing, choice)
     receipt = votes.cast_vote(request, ballot, acting_for.organisation_id, choice)
     meeting = request.store.meetings.get(ballot.meeting_id)
     if receipt.vote != receipt.previous:

@@ -11,7 +11,7 @@ from bot.features.assembly.models import Ballot, BallotBox, Meeting, Vote, VoteS
 from bot.features.assembly.operations import votes
 from bot.features.assembly.views import covering_text, lines, sentences
 from bot.features.ballots import question_heading, status_and_terms
-from bot.features.ballots.callbacks import Choose
+from bot.features.ballots.callbacks import Choose, ReplaceVote
 from bot.features.ballots.links import details_button
 from bot.features.ballots.options_panel import (
     change_note,
@@ -19,7 +19,8 @@ from bot.features.ballots.options_panel import (
     own_panel,
     takes_one_press,
 )
-from bot.features.ballots.voters import Voter, explain_refusal, list_own_voters
+from bot.features.ballots.voters import Voter, explain_refusal, list_own_voters, vote_digest
+from bot.features.home.views import person_name
 from bot.framework import dates
 from bot.framework.i18n import refusal_text
 from bot.framework.request import Request
@@ -37,6 +38,7 @@ from bot.framework.screen import (
     Options,
     Screen,
     Text,
+    Value,
     by_channel,
     screen,
 )
@@ -115,7 +117,26 @@ def answered_panel(request: Request, meeting: Meeting, ballot: Ballot, voter: Vo
     panel = own_panel(meeting, ballot, voter, vote.choice)
     receipt = _describe_receipt(request, ballot, vote, voter.name)
     note = by_channel(chat=change_note(meeting), elsewhere=panel.note)
-    return replace(panel, receipt=receipt, note=note)
+    if voter.colleagues_vote is None:
+        return replace(panel, receipt=receipt, note=note)
+    buttons = [_as_replacement(button, vote) for button in panel.buttons]
+    note = by_channel(
+        chat=sentences(Text("ballot-one-vote"), change_note(meeting)), elsewhere=panel.note
+    )
+    return replace(panel, receipt=receipt, note=note, buttons=buttons)
+
+
+def _as_replacement(button: Button, shown: Vote) -> Button:
+    """Let one press replace a colleague's vote that the same card shows."""
+    cast = button.callback
+    if not isinstance(cast, callbacks.CastVote):
+        return button
+    callback = ReplaceVote(cast.ballot_id, cast.acting_for, vote_digest(shown), cast.choice)
+    return replace(button, callback=callback)
+
+
+def name_presser(request: Request, vote: Vote) -> Value:
+    return person_name(request.store.people.get(vote.person_id).name)
 
 
 def vote_line(ballot: Ballot, vote: Vote, name: str) -> Text:
@@ -143,7 +164,11 @@ def _describe_receipt(request: Request, ballot: Ballot, vote: Vote, name: str) -
     receipt = by_channel(chat=in_chat, elsewhere=on_page)
     if vote.person_id == request.actor.id:
         return lines(receipt, NOT_OWN_EXPLANATIONS.get(vote.source))
-    return receipt
+    if not vote.source.is_pressed:
+        return receipt
+    return lines(
+        receipt, Text.of("ballot-pressed-by", name=name_presser(request, vote), at=vote.at)
+    )
 
 
 def _state_callout(ballot: Ballot, notes: Sequence[Text], *, is_taking_votes: bool) -> Block:

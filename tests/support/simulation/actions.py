@@ -18,7 +18,7 @@ from zlib import crc32
 from bot.features.absentee.callbacks import CloseEarly
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Presence
-from bot.features.ballots.callbacks import Choose, TakeBackVote
+from bot.features.ballots.callbacks import Choose, ReplaceVote, TakeBackVote
 from bot.features.bodies.callbacks import NewBody
 from bot.features.meetings.agenda.callbacks import FinishMeeting
 from bot.features.meetings.attendance.callbacks import Arrivals, CheckIn, CheckInAll, SetPresence
@@ -388,11 +388,18 @@ class Actions:
     def vote(self, user: int, ballot: Ballot, organisation: int, choice: str, version: int) -> None:
         """`version` is that of the words which were shown with the button."""
         cluster, cast = self.cluster, callbacks.CastVote(ballot.id, organisation, version, choice)
+        old = ballot.votes.get(organisation)
+        is_against_colleague = (
+            old and old.is_pressed and old.person != user and old.choice != choice
+        )
         must_accept = version == ballot.version and self.model.vote(
             user, ballot, organisation, choice
         )
         if not (must_accept and ballot.procedure == "secret"):
-            self._agree(cluster.press(user, cast), must_accept)
+            reply = cluster.press(user, cast)
+            if must_accept and is_against_colleague:
+                reply = cluster.press(user, cluster.find_button(reply, ReplaceVote))
+            self._agree(reply, must_accept)
             return
         rows, shown_count, log_count = (
             cluster.read_tables(),
