@@ -32,6 +32,7 @@ INLINE_IMAGE_TYPES = frozenset({"image/png", "image/jpeg", "image/gif", "image/w
 MAX_UPLOAD_BYTES = 21 * 1024 * 1024
 MAX_BODY_BYTES = 64 * 1024
 MAX_CLOCK_STEP_SECONDS = 366 * 24 * 60 * 60
+MAX_LINE_MILLISECONDS = 5000
 DEFAULT_MESSAGE_LIMIT = 100
 ACTIONS: dict[str, Callable[..., Message | str | None]] = {
     "start": FakeTelegram.start,
@@ -100,6 +101,8 @@ class ControlApi:
             ("POST", "/faults", self.inject_fault),
             ("POST", "/faults/clear", self.clear_faults),
             ("POST", "/pacing", self.set_rate_limits),
+            ("GET", "/line", self.show_line),
+            ("POST", "/line", self.delay_line),
             ("GET", "/clock", self.show_clock),
             ("POST", "/clock", self.advance_clock),
             ("GET", "/log", self.show_log),
@@ -265,6 +268,18 @@ class ControlApi:
         """Enable Telegram's rate limits if the body is `{"on": true}`, else disable them."""
         self.telegram.rate_limits.enabled = (await request.json()) == {"on": True}
         return await self.list_faults(request)
+
+    async def show_line(self, _request: Request) -> Response:
+        """Return the round trip between the bot and Telegram, in `milliseconds`."""
+        return JSONResponse({"milliseconds": round(self.telegram.line.round_trip_seconds * 1000)})
+
+    async def delay_line(self, request: Request) -> Response:
+        """Set that round trip to the body's `milliseconds`."""
+        milliseconds = (await _read_arguments(request)).get("milliseconds")
+        if type(milliseconds) is not int or not 0 <= milliseconds <= MAX_LINE_MILLISECONDS:
+            raise HTTPException(400, f"give `milliseconds` from 0 to {MAX_LINE_MILLISECONDS}")
+        self.telegram.line.round_trip_seconds = milliseconds / 1000
+        return await self.show_line(request)
 
     async def show_clock(self, _request: Request) -> Response:
         """Return the sandbox time and its offset from real time in seconds."""

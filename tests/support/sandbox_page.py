@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 
 import pytest
-from playwright.async_api import Locator, Page, expect
+from playwright.async_api import BrowserContext, Locator, Page, expect
 
 USES_BROWSER_LOOP = pytest.mark.asyncio(loop_scope="session")
 Visit = Callable[..., Awaitable[Page]]
@@ -35,3 +35,13 @@ async def send_text(page: Page, text: str) -> None:
     """Type a message and send it with Enter."""
     await page.get_by_role("textbox", name="Сообщение").fill(text)
     await page.keyboard.press("Enter")
+
+
+async def press_deliberately(context: BrowserContext) -> None:
+    """Let the bot's clock move before each press in the chat, as if the person had looked first."""
+    await context.add_init_script("""{
+      const send = window.fetch;
+      window.fetch = (url, options) => String(url).endsWith("/press")
+        ? send(url, { ...options, body: options.body.replace('"quick":true', '"quick":false') })
+        : send(url, options);
+    }""")

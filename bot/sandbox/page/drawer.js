@@ -44,6 +44,7 @@ export function refreshDrawer(kinds) {
   if (byId("drawer").hidden) return;
   if (kinds.has("clock")) get("/clock").then(setClock).catch(showError);
   if (kinds.has("faults") || kinds.has("log")) get("/faults").then(drawFaults).catch(showError);
+  if (kinds.has("faults")) get("/line").then(drawLine).catch(showError);
   if (kinds.has("log")) get(`/log?after=${lastCall}`).then(addCalls).catch(showError);
 }
 
@@ -97,7 +98,8 @@ function faultSection() {
       make("p", { className: "choice" }, make("button", { className: "main" }, translate("add")),
         button("clear", () => post("/faults/clear").then(drawFaults).catch(showError)))),
     make("ul", { id: "faults-list", className: "list" }),
-    make("label", { className: "check" }, make("input", { type: "checkbox", id: "pacing", onchange: setPacing }), make("span", {}, translate("pacing"))));
+    make("label", { className: "check" }, make("input", { type: "checkbox", id: "pacing", onchange: setPacing }), make("span", {}, translate("pacing"))),
+    make("label", { className: "check" }, make("input", { type: "checkbox", id: "slow-line", onchange: setLine }), make("span", {}, translate("slow_line"))));
 }
 
 function addFault(event) {
@@ -109,6 +111,8 @@ function addFault(event) {
 }
 
 const setPacing = ({ target }) => post("/pacing", { on: target.checked }).then(drawFaults).catch(showError);
+const setLine = ({ target }) => post("/line", { milliseconds: target.checked ? 300 : 0 }).catch(showError);
+const drawLine = ({ milliseconds }) => { byId("slow-line").checked = milliseconds > 0; };
 
 function drawFaults({ faults, pacing }) {
   byId("pacing").checked = pacing;

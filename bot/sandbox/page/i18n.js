@@ -136,6 +136,7 @@ const MESSAGES = {
   add: ["Добавить", "Add"],
   clear: ["Убрать все", "Remove all"],
   no_faults: ["Сбоев нет", "No faults"],
+  slow_line: ["Медленная связь: 300 мс", "A slow line: 300 ms"],
   pacing: ["Пределы скорости Telegram", "Telegram's rate limits"],
   fault_429: ["429: слишком часто", "429: too many requests"],
   fault_403: ["403: бот заблокирован", "403: bot was blocked"],

@@ -7,7 +7,6 @@ import { currentLanguage, day, size, time, translate } from "./i18n.js";
 const BOTTOM_THRESHOLD_PX = 80;
 let isAtBottom = true;
 let position = 0;
-let firstClicked = null;
 let pinnedAfter = null;
 
 // Keep in view the first message after this id, until the user does anything.
@@ -108,21 +107,12 @@ function tools(message, isOwn, handlers) {
     canEdit && make("button", { type: "button", className: "icon", "aria-label": translate("edit"), title: translate("edit"), onclick: () => handlers.edit(message) }, icon("edit")));
 }
 
-// A new message scrolls the chat, so the second click of a double click can land on another button.
-function isStrayClick(event, place) {
-  if (event.detail === 1) firstClicked = place;
-  return event.detail > 1 && place !== firstClicked;
-}
-
 function rows(message, handlers) {
   return make("div", { className: "rows" }, message.buttons.map((row, line) => make("div", {}, row.map((button, position) => {
     const className = `key ${button.style ?? ""}`.trim();
     if (button.url) return link(button.url, [make("span", {}, button.text), icon("out")], { ...handlers, className });
     const isWaiting = handlers.waiting(message) === `${line}:${position}`;
-    const onclick = (event) => {
-      if (isStrayClick(event, `${message.message_id}:${line}:${position}`)) return;
-      handlers.press(message, button.data, `${line}:${position}`);
-    };
+    const onclick = () => handlers.press(message, button.data, `${line}:${position}`);
     return make("button", { type: "button", className, "aria-busy": isWaiting ? "true" : null, onclick }, make("span", {}, button.text));
   }))));
 }

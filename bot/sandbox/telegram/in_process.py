@@ -65,7 +65,7 @@ class InProcessRequest(BaseRequest):
         """Serve a Bot API call or file download from the fake; return (status, body)."""
         prefix, _slash, rest = unquote(urlsplit(url).path).partition("/bot")
         token, _slash, name = rest.partition("/")
-        await asyncio.sleep(0)
+        await asyncio.sleep(self._telegram.line.round_trip_seconds / 2)
         try:
             if prefix.endswith("/file"):
                 return 200, self._telegram.get_file(token, name).content
@@ -76,6 +76,8 @@ class InProcessRequest(BaseRequest):
             request_data = RequestData()
         values = request_data.json_parameters
         response = await self._polling.call(name, values, _read_uploads(request_data))
+        if self._telegram.line.round_trip_seconds:
+            await asyncio.sleep(self._telegram.line.round_trip_seconds / 2)
         timeout = read_timeout if isinstance(read_timeout, int | float) else self._read_timeout
         if response.delay:
             await self._sleep(min(response.delay, timeout))

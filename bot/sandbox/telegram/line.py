@@ -13,10 +13,12 @@ CHUNK_BYTES = 256 * 1024
 
 
 class Line:
-    """Delays uploads, which take turns chunk by chunk. Calls without a file pass at once."""
+    """Delays uploads, which take turns chunk by chunk."""
 
     def __init__(self) -> None:
         self.bits_per_second = math.inf
+        self.round_trip_seconds = 0.0
+        """What the line adds to each call of the sandbox's own bot."""
         self.sleep: Callable[[float], Awaitable[object]] = asyncio.sleep
         """A test can replace it, to hold the line or to use simulated time."""
         self.upload_counts: Counter[str] = Counter()

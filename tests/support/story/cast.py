@@ -17,6 +17,7 @@ from bot.sandbox.demo.cluster import ORGANISERS, DemoParticipant, load_participa
 from bot.sandbox.demo.content import load_content
 from tests.support.samples.calendar import CALENDAR
 from tests.support.sandbox_date import SANDBOX_START
+from tests.support.sandbox_page import press_deliberately
 from tests.support.shipped_demo import Demo, open_website_from_chat, run_demo
 from tests.support.story.tabs import DESKTOP, PHONE, Messenger, Site
 from tests.support.story.texts import TEXTS
@@ -139,6 +140,7 @@ async def new_context(browser: Browser, language: Language) -> BrowserContext:
         reduced_motion="reduce",
     )
     context.set_default_timeout(HANG_TIMEOUT_MS)
+    await press_deliberately(context)
     return context
 
 

@@ -10,7 +10,7 @@ import pytest_asyncio
 from playwright.async_api import Browser, BrowserContext, Page, async_playwright, expect
 
 from tests.support.programs import require_program
-from tests.support.sandbox_page import Visit
+from tests.support.sandbox_page import Visit, press_deliberately
 from tests.support.scripted_bot import IVAN, SandboxHarness, ScriptedBot, serve_sandbox
 from tests.support.timeouts import HANG_TIMEOUT_MS
 
@@ -43,6 +43,7 @@ async def context(browser: Browser) -> AsyncIterator[BrowserContext]:
         locale="ru-RU", viewport={"width": 1200, "height": 800}, reduced_motion="reduce"
     )
     context.set_default_timeout(HANG_TIMEOUT_MS)
+    await press_deliberately(context)
     yield context
     await context.close()
 

@@ -27,19 +27,6 @@ async def test_button_press_edits_the_message_in_place(visit, demo):
     await expect(page.locator(".rows")).to_have_count(0)
 
 
-async def test_second_click_of_a_double_click_does_not_press_another_button(visit):
-    page = await start_chat(visit)
-    await button(page, "Молчать").click()
-    await button(page, "Голосовать").hover()
-    await page.mouse.down(click_count=2)
-    await page.mouse.up(click_count=2)
-
-    # Presses are answered in order, so the menu would be gone before this one's photo came.
-    await button(page, "Файлы").click()
-    await expect(page.get_by_role("img", name="Фотография")).to_be_visible()
-    await expect(page.get_by_text("Открыт опрос")).to_have_count(0)
-
-
 async def test_alert_needs_dismissing_and_unanswered_button_stays_busy(visit):
     page = await start_chat(visit)
     await button(page, ru("menu-help")).click()
