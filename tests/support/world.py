@@ -127,7 +127,7 @@ class World(ChatDriver):
             rate_limiter=rate_limiter
             or RateLimiter(1000, clock=limiter_clock.clock, sleep=limiter_clock.sleep),
             throttle_clock=flood_clock or clock.timestamp,
-            press_clock=lambda: clock.timestamp() + telegram.seconds_looked,
+            press_clock=lambda: clock.now().timestamp() + telegram.seconds_looked,
             mailer=mail,
         )
         world = cls(app, telegram)

@@ -58,3 +58,9 @@ class ReplaceVote(Callback, tag="rv"):
     digest: int
     """The `vote_digest` of the colleague's vote."""
     choice: Choice
+
+
+class KeepVote(Callback, tag="keepvote"):
+    """Put the card back in place of the question whether to replace a colleague's vote."""
+
+    ballot_id: int

@@ -19,7 +19,7 @@ from bot.features.ballots import (
     vote_emails,
     voting_section,
 )
-from bot.features.ballots.callbacks import Choose, EnterVote, ReplaceVote, TakeBackVote
+from bot.features.ballots.callbacks import Choose, EnterVote, KeepVote, ReplaceVote, TakeBackVote
 from bot.features.ballots.links import card_button
 from bot.features.ballots.options_panel import NO_MARKS
 from bot.features.ballots.voter_card import (
@@ -60,8 +60,6 @@ from bot.lib.refusal import Refusal
 VOTE_ENTERED = MessageKind("vote entered")
 VOTE_REPLACED = MessageKind("vote replaced")
 VOTING_CANCELLED = MessageKind("voting cancelled")
-KEEP = "keep"
-"""The choice of the button that leaves a colleague's vote as it is."""
 TELL_ENTRIES_JOB = "notify of entered votes"
 
 routes = Routes(Permission.VOTE, section=callbacks.ShowBallots, marker=Marker.BALLOT)
@@ -124,8 +122,6 @@ def choose(
     request: Request, ballot: Ballot, acting_for: ActingFor, choice: callbacks.Choice
 ) -> Screen:
     """Show an organisation's choices, with a `choice` that is still to be confirmed."""
-    if choice == KEEP:
-        return redraw(request, ballot, choice)
     if choice == WITHHELD:
         card = choose(request, ballot, acting_for, NO_MARKS)
         return card.amend_options(prompt=Text("ballot-mark-again"))
@@ -198,16 +194,21 @@ def _ask_to_replace(request: Request, ballot: Ballot, name: str, vote: Vote, cho
         new=status_and_terms.choice_text(ballot, choice),
     )
     note = lines(Text.of("ballot-pressed-by", name=name, at=vote.at), Text("ballot-replace-note"))
-    keep = Choose(ballot.id, vote.organisation_id, KEEP)
+    keep = KeepVote(ballot.id)
     yes = ReplaceVote(ballot.id, vote.organisation_id, vote_digest(vote), choice)
     return screen(
         *_quote_question(request, ballot).blocks,
         Closing(Callout("warning", question, text=note)),
         buttons=[
-            Button(Text("ballot-keep-vote"), keep).in_row(1),
+            Button(Text("ballot-keep-vote"), keep).as_back(),
             Button(Text("ballot-replace-vote"), yes).as_confirmation(),
         ],
     ).marked(Marker.BALLOT)
+
+
+@routes.button(KeepVote, refresh=ballot_page.show_card, is_answer=True, only_opens=True)
+def keep_vote(request: Request, ballot: Ballot) -> Screen:
+    return ballot_page.show_card(request, ballot)
 
 
 @routes.button(ReplaceVote, refresh=redraw, acting=_VOTERS, is_answer=True)

@@ -22,6 +22,6 @@ The modules:
 * `message_edits`: what an edited message changes.
 * `free_messages`: what a reply is about, and long texts that came in parts.
 * `masking`: removes secret codes from input before it can be stored.
-* `throttling`, `quarantine`: guard against floods, double taps and input that causes crashes.
+* `throttling`, `quick_presses`, `quarantine`: guard against floods, double taps and crashes.
 * `viewports`, `recent_dict`: the little state that is held in memory for each user.
 """

@@ -147,16 +147,18 @@ class QuickPressGuard:
                 self._permanent_messages[message] = True
 
     def _list_successors(self, press: ButtonPress, keyboard: Keyboard) -> set[int]:
-        """Leave out the other marks of the same list, which may have moved but are never held."""
+        """Leave out the list's other marks if they stay put, though rows come or go below them."""
         kind = type(self._codec.find(press.data))
-        siblings = set()
-        for data in chain(*press.keyboard):
-            if isinstance(self._codec.find(data), kind) and data != press.data:
-                siblings.add(self._identify_action(data))
-        in_place = list_in_place(press.data, press.keyboard, keyboard)
-        return {
-            self._identify(data) for data in in_place if self._identify_action(data) not in siblings
-        }
+        in_place = set(list_in_place(press.data, press.keyboard, keyboard))
+        for old, new in zip(chain(*press.keyboard), chain(*keyboard), strict=False):
+            if new in in_place and isinstance(self._codec.find(old), kind) and old != press.data:
+                is_unmoved = self._identify(old) in {
+                    self._identify(new),
+                    self._identify_action(new),
+                }
+                if is_unmoved:
+                    in_place.remove(new)
+        return set(map(self._identify, in_place))
 
     def _identify(self, data: str) -> int:
         return hash(repr(self._codec.find(data)))

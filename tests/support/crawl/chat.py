@@ -387,7 +387,7 @@ class ChatCrawler:
             )
         try:
             send = partial(copy_context().run, dispatcher._process, self._store, update)
-            with pytest.MonkeyPatch.context() as patch, self._layout.recording(self._app.renderer):
+            with pytest.MonkeyPatch.context() as patch, self._layout.recording():
                 patch.setattr(my_tasks, "list_tasks", self.list_tasks)
                 visit.reply = self._growth.send(route, send) if self._growth else send()
             visit.text, visit.changes = reply_text(visit.reply), self._take_changes()

@@ -155,7 +155,7 @@ class Cluster(World):
                 original.backup(cluster.copy)
             cluster.copy.row_factory = sqlite3.Row
             cluster.copy.execute("PRAGMA foreign_keys = ON")
-            with _render_once(cluster.app.context.renderer):
+            with _render_once():
                 yield cluster
         finally:
             cluster.copy.close()
@@ -262,11 +262,12 @@ def ignore_journal_mismatches() -> Iterator[None]:
 
 
 @contextmanager
-def _render_once(renderer: Renderer) -> Iterator[None]:
+def _render_once() -> Iterator[None]:
     """Render equal screens only once: most replies of a crawl are the same few refusals."""
-    render, rendered = renderer.render, {}
+    render, rendered = Renderer.render, {}
 
     def render_cached(
+        renderer: Renderer,
         screen: Screen,
         language: Language,
         viewport: Viewport = FIRST_PAGE,
@@ -274,14 +275,18 @@ def _render_once(renderer: Renderer) -> Iterator[None]:
         today: date | None = None,
     ) -> RenderedScreen:
         if not all(isinstance(block, Text | Heading) for block in screen.blocks):
-            return render(screen, language, viewport, is_available, today)
-        available = [is_available(each.callback) for each in screen.buttons if each.callback]
+            return render(renderer, screen, language, viewport, is_available, today)
+        available = [
+            (is_available(each.callback), renderer.stamp(each.callback))
+            for each in screen.buttons
+            if each.callback
+        ]
         key = pickle.dumps((screen, language, viewport, available, today))
         if key not in rendered:
-            rendered[key] = render(screen, language, viewport, is_available, today)
+            rendered[key] = render(renderer, screen, language, viewport, is_available, today)
         return rendered[key]
 
-    with patch.dict(vars(renderer), render=render_cached):
+    with patch.object(Renderer, "render", render_cached):
         yield
 
 

@@ -29,17 +29,19 @@ class LayoutCheck:
         self._renderers: dict[str, Callable[[Language], RenderedScreen]] = {}
 
     @contextmanager
-    def recording(self, renderer: Renderer) -> Iterator[None]:
+    def recording(self) -> Iterator[None]:
         """Note how each message of the block was rendered, for `check` to render it again."""
-        render = renderer.render
+        render = Renderer.render
         self._renderers = {}
 
-        def record(screen: Screen, language: Language, *rest: object) -> RenderedScreen:
-            rendered = render(screen, language, *rest)
-            self._renderers[rendered.html] = lambda other: render(screen, other, *rest)
+        def record(
+            renderer: Renderer, screen: Screen, language: Language, *rest: object
+        ) -> RenderedScreen:
+            rendered = render(renderer, screen, language, *rest)
+            self._renderers[rendered.html] = lambda other: render(renderer, screen, other, *rest)
             return rendered
 
-        with patch.dict(vars(renderer), render=record):
+        with patch.object(Renderer, "render", record):
             yield
 
     def check(self, visit: Visit) -> None:

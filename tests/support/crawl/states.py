@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.features.absentee.callbacks import AddQuestion, CloseEarly
 from bot.features.announcements.callbacks import KeepNewText, NewAnnouncement
 from bot.features.assembly import callbacks as assembly
-from bot.features.ballots.callbacks import ShowBallotSubject
+from bot.features.ballots.callbacks import ReplaceVote, ShowBallotSubject
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.meetings.agenda.callbacks import UndoNote
@@ -48,7 +48,7 @@ _ALL_VOTE = (Role.EMAIL_MEMBER, *_REMOTE_VOTES, Role.SECRETARY, *_REMOTE_VOTES, 
 _FIND_DRAFT = people.NewOrganisation(), "ООО «Преемник»", people.NewOrganisation()
 
 STATES = (
-    State(_REMOTE_VOTES[:1]),
+    State([_REMOTE_VOTES[0], ReplaceVote(REMOTE_BALLOT, 0, 0, "for")]),
     # People
     State(
         [people.TakeInvitation],

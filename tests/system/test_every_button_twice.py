@@ -1,0 +1,93 @@
+"""Walks the demo's chats, and taps every type of button that it meets twice."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import AsyncIterator, Iterator
+from pathlib import Path
+
+import pytest
+
+from bot.runtime.inbound.quick_presses import QuickPressGuard
+from bot.sandbox.demo.cluster import ORGANISERS, REPRESENTATIVE_ID_BASE
+from tests.support.demo import open_demo
+from tests.support.world import Snapshot, World
+
+MEMBER = REPRESENTATIVE_ID_BASE + 2
+RECORDS = (
+    "SELECT count(*) FROM journal",
+    "SELECT * FROM poll_answers",
+    "SELECT * FROM responses",
+    "SELECT * FROM seats",
+    "SELECT * FROM votes",
+)
+
+Button = tuple[int, int, int, str]
+"""The message, the row counted from the bottom, the left edge in sixtieths, and the data."""
+
+
+def list_buttons(world: World, person: int) -> Iterator[Button]:
+    message = next(world._newest_first(person))
+    for row_number, row in enumerate(reversed(message["buttons"])):
+        for column, button in enumerate(row):
+            if "data" in button:
+                yield message["message_id"], row_number, 60 * column // len(row), button["data"]
+
+
+def name(world: World, button: Button) -> str:
+    return type(world.app.context.renderer.codec.find(button[-1])).__name__
+
+
+async def go_back(world: World, snapshot: Snapshot) -> None:
+    """Restore the data, but number updates and messages on: the bot remembers those it has seen."""
+    counters = world.telegram.data.counters
+    await world.restore_snapshot(snapshot)
+    world.telegram.data.counters = counters
+    world.app.throttle._buckets.clear()
+
+
+async def find_harm(world: World, person: int, limit: int) -> AsyncIterator[str]:
+    """Yield each double tap that changes a record. New types of button are taken first."""
+    await world.says(person, "/menu")
+    start = await world.take_snapshot()
+    waiting = deque((start, button) for button in list_buttons(world, person))
+    seen = set()
+    for _ in range(limit):
+        if not waiting:
+            return
+        snapshot, first = waiting.popleft()
+        message_id, row, left, data = first
+        await go_back(world, snapshot)
+        world.telegram.press(person, message_id, data)
+        await world.settle()
+        after = await world.take_snapshot()
+        records = [await world.rows(query) for query in RECORDS]
+        buttons = list(list_buttons(world, person))
+
+        under_finger = [each for each in buttons if each[1] == row and each[2] <= left][-1:]
+        for second in (first, *under_finger):  # before the redraw, and after it
+            world.telegram.press(person, second[0], second[-1], quick=True)
+            await world.settle()
+            if records != [await world.rows(query) for query in RECORDS]:
+                yield f"{name(world, first)}, then {name(world, second)}"
+
+        for button in buttons:
+            step = (name(world, first), name(world, button))
+            if step not in seen:
+                is_new_type = all(step[1] != earlier for _, earlier in seen)
+                (waiting.appendleft if is_new_type else waiting.append)((after, button))
+                seen.add(step)
+
+
+@pytest.mark.parametrize("limit", [60, pytest.param(1000, marks=pytest.mark.nightly)])
+@pytest.mark.parametrize("person", [ORGANISERS[0], MEMBER])
+async def test_second_tap_changes_no_record(tmp_path: Path, person: int, limit: int) -> None:
+    async with open_demo(tmp_path) as world:
+        assert [harm async for harm in find_harm(world, person, limit)] == []
+
+
+@pytest.mark.nightly
+async def test_the_walk_finds_harm_without_the_guard(tmp_path, monkeypatch) -> None:
+    monkeypatch.setattr(QuickPressGuard, "find_haste", lambda *_: None)
+    async with open_demo(tmp_path) as world:
+        assert await anext(find_harm(world, ORGANISERS[0], 1000), None)
