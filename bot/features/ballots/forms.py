@@ -58,6 +58,7 @@ from bot.framework.screen import Text
 from bot.lib.parsing.text import (
     filled_lines,
     has_list_marker,
+    normalise_filled,
     paragraph_parser,
     reason_parser,
     split_list,
@@ -330,8 +331,8 @@ def _split_text(text: str, context: ParseContext) -> dict[str, str | None]:
 
     They begin at the first line with a number or a bullet, or else at the second line.
     """
-    lines = paragraph_parser(MAX_QUESTION_CHARS + MAX_OPTIONS * MAX_OPTION_CHARS)(text).splitlines()
-    if len(lines) == 1:
+    lines = normalise_filled(text.splitlines())
+    if len(lines) <= 1:
         return {QUESTION: parse_question(text), _TYPED_KEY: None}
     start = next((index for index, line in enumerate(lines) if has_list_marker(line)), 1)
     question = None

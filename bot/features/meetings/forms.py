@@ -38,6 +38,7 @@ from bot.lib.parsing.text import (
     join_filled,
     line_parser,
     name_parser,
+    normalise_filled,
     paragraph_parser,
     strip_list_markers,
 )
@@ -210,8 +211,8 @@ def read_guests(text: str) -> list[GuestLine]:
 
 
 def _parse_guests(text: str) -> str:
-    guests = read_guests(paragraph_parser(MAX_GUEST_LIST_CHARS)(text))
-    return "\n".join(map(str, guests))
+    guests = read_guests("\n".join(normalise_filled(text.splitlines())))
+    return paragraph_parser(MAX_GUEST_LIST_CHARS)("\n".join(map(str, guests)))
 
 
 def _list_people(context: Context, *, with_former: bool = False) -> dict[int, str]:

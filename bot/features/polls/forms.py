@@ -36,7 +36,13 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import Screen, Text, by_channel, joined, lines
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_period
-from bot.lib.parsing.text import paragraph_parser, parse_line, split_list, strip_list_markers
+from bot.lib.parsing.text import (
+    normalise_filled,
+    paragraph_parser,
+    parse_line,
+    split_list,
+    strip_list_markers,
+)
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.dates import NOT_LATER_THAN
@@ -168,7 +174,7 @@ def _split_question(text: str, context: ParseContext) -> Mapping[str, str | None
     """Take the first line of a new poll as its question. `read_further_lines` gets the rest."""
     if _is_edit(context.answers):
         return {QUESTION: _parse_question(text, context)}
-    question, _, further_lines = _parse_lines(text).partition("\n")
+    question, _, further_lines = "\n".join(normalise_filled(text.splitlines())).partition("\n")
     return {QUESTION: _parse_question(question, context), _FURTHER_LINES: further_lines or None}
 
 

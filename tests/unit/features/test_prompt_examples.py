@@ -53,9 +53,9 @@ def list_typed_questions() -> Iterator[tuple[str, Question]]:
                 yield text_keys.prompt_key(route.form, question, {}), question
 
 
-def find_refusal(question: Question, text: str, now: datetime) -> Refusal | None:
+def find_refusal(question: Question, text: str, now: datetime, **answers: str) -> Refusal | None:
     try:
-        parse_answers(question, text, ParseContext({}, now))
+        parse_answers(question, text, ParseContext(answers, now))
     except Refusal as refusal:
         return refusal
     return None
@@ -92,3 +92,14 @@ def test_examples_in_refusals_are_accepted(translate):
                 examples += [(question, each) for each in list_examples(text, question)]
     assert examples
     assert {each for each in list_refused(examples) if each[-1] not in ASKING_FOR_MORE} == set()
+
+
+@pytest.mark.parametrize("key", ["poll_question", "ballot_question", "meeting_guests"])
+def test_a_line_that_is_shortened_as_advised_is_accepted(key):
+    text = "Щедрость" * 400
+    questions = [question for _, question in list_typed_questions() if question.key == key]
+    assert questions
+    for question in questions:
+        refusal = find_refusal(question, text, FIRST_MOMENT, ballot_kind="choice")
+        shortened = text[: -refusal.details["excess"]]
+        assert find_refusal(question, shortened, FIRST_MOMENT, ballot_kind="choice") is None
