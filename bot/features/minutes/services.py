@@ -70,7 +70,7 @@ def issue(
     state = load_state(request, meeting)
     check_may_issue(request, state)
     for ballot in state.ballots:
-        if ballot.verdict:
+        if ballot.verdict and not ballot.cancel_reason:
             ballots.check_is_intact(request, ballot)
     meeting = close_meeting(request, meeting)
     content = replace(collect(request, meeting, state.content), counters=counters)
