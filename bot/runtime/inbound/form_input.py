@@ -63,12 +63,15 @@ def leave_abandoned_prompt(
 ) -> None:
     """Close a one-step text form if a button outside it has led to another screen.
 
-    Otherwise it would take, and often act on, a text that was meant for that screen.
+    Otherwise it would take, and often act on, a text that was meant for that screen. A review
+    likewise gives way to a screen that asks for a text.
     """
     if draft is None or draft.form not in request.app.forms:
         return
     form = request.app.forms[draft.form].form
-    if not form.has_single_step or form.questions[0].accepts_files:
+    is_prompt = form.has_single_step and not form.questions[0].accepts_files
+    is_review_in_the_way = draft.step == engine.REVIEW_STEP and response.text_input is not None
+    if not (is_prompt or is_review_in_the_way):
         return
     callback = request.app.renderer.codec.find(pressed_data)
     is_own_button = isinstance(callback, StepCallback) and callback.version == draft.version
