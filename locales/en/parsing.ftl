@@ -61,7 +61,7 @@ answers-kpp-length = A KPP has 9 characters. You entered { $count } { $count ->
        *[other] characters
     }. Check it and send it again.
 answers-kpp-shape = A KPP consists of digits; only the fifth and sixth characters may be Latin letters. Check it and send it again.
-answers-kpp-zeros = A KPP cannot be all zeros. Send the KPP from the certificate or the register extract, or skip the question if there is none.
+answers-kpp-zeros = A KPP cannot be all zeros. Send the KPP from the certificate or the register extract.
 
 answers-phone-odd = A phone number may contain digits, “+”, brackets and hyphens, but your answer has letters or symbols. Send one number, for example +7 (383) 000-00-01 ext. 12.
 answers-phone-no-code = The area code is missing. Send the whole number, for example +7 (383) 000-00-01.

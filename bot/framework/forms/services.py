@@ -352,7 +352,7 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
         )
     except Refusal as refusal:
         step = show_step(request, draft, refusal=refusal)
-        return views.refused_answer_screen(step, question, refusal) if question else step
+        return views.refused_answer_screen(step, draft, question, refusal) if question else step
     # One text may answer several questions.
     changed = {key for key, value in updated.answers.items() if value != draft.answers.get(key)}
     return _run_checks(request, updated, changed | {draft.step}) or continue_form(request, updated)
