@@ -11,9 +11,10 @@ from bot.features.assembly.callbacks import NewActionItems, ShowBallot
 from bot.features.assembly.models import BallotKind, Meeting, Procedure, Threshold, VotingTerms
 from bot.features.meetings.hall.callbacks import EnterPaperCount, NewAmendment
 from tests.support.labels import en, ru
-from tests.support.steps import assembly
+from tests.support.steps import absentee, assembly, minutes
 from tests.support.steps.agenda import open_hands, open_item
 from tests.support.steps.callbacks import press
+from tests.support.steps.people import open_organisation
 from tests.support.steps.records import wait
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER
@@ -94,3 +95,58 @@ async def test_notes_that_do_not_fit_can_be_added_as_a_file(world: World, text: 
     await world.presses(ORGANISER, edit, text("label-item_files"))
     await world.sends_file(ORGANISER, "notes.pdf", b"%PDF-1.7", mime="application/pdf")
     assert "notes.pdf" in world.screen(ORGANISER)
+
+
+async def test_a_damaged_ballot_once_cancelled_does_not_hold_up_the_minutes(world, text):
+    meeting = await begin_meeting(world)
+    ballot = await assembly.add_ballot(world, meeting)
+    await assembly.enter_hands(world, ballot, dict.fromkeys([1, 2, 3], "for"))
+    await assembly.close_ballot(world, ballot)
+    await world.execute("UPDATE votes SET salt = 'x' WHERE organisation_id = 2")
+    await minutes.review_minutes(world, meeting)
+    await world.presses(ORGANISER, text("form-send-minutes_issue"))
+    assert world.alert(ORGANISER) == text("ballot-differs-from-journal", number="1")
+
+    await press(world, ORGANISER, ShowBallot(ballot.id))
+    await world.presses(ORGANISER, text("ballot-cancel"))
+    await world.says(ORGANISER, "Данные повреждены")
+    await world.presses(ORGANISER, text("ballot-cancel-yes"))
+    await minutes.review_minutes(world, meeting)
+    await world.presses(ORGANISER, text("form-start-over"), text("form-yes-start-over"))
+    await minutes.answer_questions(world)
+    issued = await world.presses(ORGANISER, text("form-send-minutes_issue"))
+    assert text("minutes-state-unsigned") in issued
+
+
+async def test_a_name_can_be_typed_in_the_attendance_opened_from_a_review(world, text):
+    meeting = await begin_meeting(world)
+    await minutes.review_minutes(world, meeting)
+    shown = await world.presses(ORGANISER, text("attendance-who-came-question"))
+    assert text("attendance-press-number") in shown
+    await world.says(ORGANISER, "Имплант")
+    assert text("attendance-set-left") in world.labels(ORGANISER)
+
+
+@pytest.mark.parametrize("mistake", ["abc", "000000000"])
+async def test_a_refused_number_names_the_button_that_does_without_it(world, text, mistake):
+    await open_organisation(world, "Обь-Имплант", text("record-edit"))
+    for button in ("form-remove", "form-skip"):
+        await world.presses(ORGANISER, text("label-organisation_kpp"))
+        assert quoted(await world.says(ORGANISER, mistake)) == [text(button)]
+        await world.presses(ORGANISER, text(button))
+
+
+async def test_a_ballot_that_leaves_everybody_out_names_the_field_to_change(world, text):
+    await world.says(ORGANISER, "/ballots")
+    await world.presses(ORGANISER, text("absentee-new"), text("ballot-kind-motion"))
+    await world.says(ORGANISER, "Утвердить смету")
+    await world.presses(ORGANISER, text("label-ballot_leaves_out"))
+    names = [name for (name,) in await world.rows("SELECT short_name FROM organisations")]
+    await world.presses(ORGANISER, *names, text("form-complete"))
+    await world.says(ORGANISER, "Все заинтересованы")
+    await absentee.start_vote(world)
+
+    [field] = quoted(world.alert(ORGANISER))
+    await world.presses(ORGANISER, field, names[0], text("form-complete"))
+    await absentee.start_vote(world)
+    assert (await assembly.load_ballot(world, 1)).is_open
