@@ -28,7 +28,10 @@ record-edit = Edit
 record-editing = { $kind }: editing
 record-save = Save
 record-saved = Saved.
-record-saved-to-tell = Saved. Recipients will get one message about all your changes, 10 minutes after the last of them.
+record-saved-to-tell = Saved. { $minutes ->
+        [0] Time is short, so recipients are told at once.
+       *[other] Recipients will get one message about all your changes, 10 minutes after the last of them.
+    }
 record-edit-sure = <b>{ $title }: save the change?</b>
 record-change = <b>{ $label }</b>
     It was: <s>{ $old }</s>
@@ -40,7 +43,10 @@ record-goes = { $count ->
 record-correction-goes = The correction goes to { $count ->
         [one] { $count } person
        *[other] { $count } people
-    }, in 10 minutes:
+    }, { $minutes ->
+        [0] at once
+       *[other] in 10 minutes
+    }:
 record-tell-of-notice = <b>Tell them of the correction?</b> The text changes at once in their chats. Unless we tell them, those on email keep the old one.
 record-tell-of-card = <b>Tell them of the correction?</b> Unless we tell them, only those who open the card will see it. Those on email keep the old text.
 record-save-and-tell = Correct it and tell them

@@ -7,7 +7,7 @@ below without writing it. The tests in tests/scenarios/framework/records/ run ov
 field that somebody else has changed meanwhile is asked again. Recipients are told of a change to a
 question marked `Tell.ALWAYS`, and of other changes only if the editor says so, which the review
 asks. Corrections within ten minutes make one message, which also has the facts and the answer
-buttons of the notice.
+buttons of the notice. Within two hours of the old or new start or deadline it goes at once.
 
 **Deleting** is possible while nobody has relied on the record. **Cancelling**, with a reason, is
 offered once it has been sent or relied on. Once it `is_permanent`, neither is. Ids are never reused

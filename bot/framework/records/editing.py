@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from datetime import datetime, timedelta
 from hashlib import sha256
 from typing import Any
 
-from bot.framework import dates
+from bot.framework import dates, sending_time
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirmation
 from bot.framework.forms import engine, pickers, text_keys
@@ -31,6 +32,7 @@ from bot.framework.records.declaration import CancelText, RecordType, marker_of,
 from bot.framework.records.models import (
     CORRECTION_WINDOW,
     MAX_DAILY_CORRECTIONS,
+    URGENT_PERIOD,
     Action,
     Change,
     Copy,
@@ -205,11 +207,13 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     request.use_daily_quota("edit", f"{subject.key}:{request.actor.id}", MAX_DAILY_CORRECTIONS)
     old_addressees = copies.list_addressees(request, record)
     was_read = has_readers(request, record)
+    old_times = _list_times(request, record)
     successor_id = record_type.editing.save(request, record, {**current, **changed})
     if successor_id:
         successor = Subject(subject.type, successor_id)
         return access.show_card(request, successor).prepend(record_type.replaced_text)
 
+    saved = record_type.get(request, record.id)
     keys_to_tell: set[str] = set()
     if was_read:
         keys_to_tell = list_keys_to_tell(record_type, draft) & changed.keys()
@@ -218,9 +222,8 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     _add_to_history(request, subject, old=current, changed=changed, keys_to_tell=keys_to_tell)
     _audit(request, subject, Action.EDITED, changed)
     if keys_to_tell:
-        request.store.jobs.schedule(TELL_CHANGES_JOB, subject.key, request.now + CORRECTION_WINDOW)
+        _schedule_correction(request, saved, old_times)
 
-    saved = record_type.get(request, record.id)
     _share_files(request, saved)
     copies.update_copies(request, saved)
     copies.send_notice(request, saved, except_ids=old_addressees)
@@ -237,12 +240,40 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     return _with_whom_to_call(request, saved, response)
 
 
+def _list_times(context: Context, record: Record) -> set[datetime]:
+    """Return the times that a record announces or, if it names only a day, when answers are due."""
+    record_type = type_of(context, record)
+    answers = record_type.read_answers(context, record)
+    times = set()
+    for question in record_type.editing.form.questions:
+        answer = answers.get(question.key)
+        if answer and question.widget is Widget.DATETIME and question.tell is Tell.ALWAYS:
+            times.add(datetime.fromisoformat(answer))
+    return times or {response.due_at for response in responses.list_for(context, record)}
+
+
+def _schedule_correction(context: Context, record: Record, old_times: set[datetime]) -> None:
+    """Wait for further edits, unless the old or new start or deadline is near."""
+    tell_at = context.now + CORRECTION_WINDOW
+    times = old_times | _list_times(context, record)
+    if any(abs(at - context.now) <= URGENT_PERIOD for at in times):
+        tell_at = context.now
+    context.store.jobs.schedule(TELL_CHANGES_JOB, Subject.of(record).key, tell_at)
+
+
+def minutes_until_told(context: Context, subject: Subject) -> int:
+    """Return how long the message about a record's edits still waits; 0 if it goes at once."""
+    tell_at = sending_time.find_for_job(context, TELL_CHANGES_JOB, subject.key) or context.now
+    return round((tell_at - context.now) / timedelta(minutes=1))
+
+
 def _with_whom_to_call(request: Request, saved: Record, response: Screen) -> Screen:
     """Say that the recipients will be told of an edit, and list those whom that will not reach."""
     calls = responses.whom_to_call(request, saved)
     if calls:
         response = replace(response.prepend(*calls), live=None)  # a refresh would drop them
-    return response.prepend(Text("record-saved-to-tell"))
+    minutes = minutes_until_told(request, Subject.of(saved))
+    return response.prepend(Text.of("record-saved-to-tell", minutes=minutes))
 
 
 def list_keys_to_tell(record_type: RecordType[Any], draft: Draft) -> set[str]:

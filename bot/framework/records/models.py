@@ -11,6 +11,8 @@ from typing import NamedTuple, Protocol
 
 MAX_DAILY_CORRECTIONS = 100
 """How often a member may change one thing in a day. Its history keeps every version."""
+URGENT_PERIOD = timedelta(hours=2)
+"""This close to a start or a deadline, a correction does not wait for further ones."""
 CORRECTION_WINDOW = timedelta(minutes=10)
 """Corrections that follow each other within this time make one message."""
 

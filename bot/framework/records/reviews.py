@@ -15,7 +15,7 @@ from bot.framework.forms.reviews import Review, list_notes, quote_card
 from bot.framework.forms.services import list_previews
 from bot.framework.records import copies, editing, history
 from bot.framework.records.declaration import CancelText, RecordType, TellingChoice, type_of
-from bot.framework.records.models import Record
+from bot.framework.records.models import Record, Subject
 from bot.framework.request import Notification, Request
 from bot.framework.screen import Block, Button, Closing, Screen, Text, Value, joined, lines, screen
 from bot.lib.parsing.rich_text import strip_html
@@ -34,7 +34,7 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
     old = pickers.answers_in_words(request, form, current, draft.subject)
     new = pickers.answers_in_words(request, form, draft.answers, draft.subject)
 
-    messages = _quote_messages(request, draft)
+    messages = _quote_messages(request, draft, Subject.of(record))
     changes = [_describe_change(each, old, new, is_quoted=bool(messages)) for each in questions]
     prompt, buttons = _ask_whether_to_tell(request, record, draft, questions, changed)
     warnings = record_type.editing.warn_of_edit(request, record, {**current, **changed})
@@ -91,17 +91,17 @@ def _ask_whether_to_tell(
     return ask(TellingChoice(Text(key)))
 
 
-def _quote_messages(request: Request, draft: Draft) -> list[Block | None]:
+def _quote_messages(request: Request, draft: Draft, subject: Subject) -> list[Block | None]:
     """Quote each kind of message that saving and telling would send, and say who gets it."""
     captions = []
 
     def choose(rehearsal: Rehearsal) -> list[Screen]:
         screens = []
+        minutes = editing.minutes_until_told(rehearsal.request, subject)
         for group in _group_new_messages(rehearsal):
             key = "record-correction-goes" if group[0].kind is copies.CHANGED else "record-goes"
-            captions.append(
-                lines(Text.of(key, count=len(group)), *_name_recipients(rehearsal.request, group))
-            )
+            caption = Text.of(key, count=len(group), minutes=minutes)
+            captions.append(lines(caption, *_name_recipients(rehearsal.request, group)))
             screens += commonest_notice(replace(rehearsal, notifications=group))
         return screens
 

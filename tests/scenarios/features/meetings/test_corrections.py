@@ -1,0 +1,50 @@
+"""When people hear of an edited meeting, and what a move does to their answers."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.support.labels import ru
+from tests.support.snapshots import cached_step
+from tests.support.steps.meetings import call_meeting, open_meeting
+from tests.support.steps.records import wait
+from tests.support.steps.voters import VOTER_BASE, add_voters
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+FIRST, SECOND, THIRD = (VOTER_BASE + number for number in (2, 3, 4))
+START = ru("label-meeting_start")
+
+
+@pytest.fixture
+@cached_step
+async def cluster(world: World) -> World:
+    """It is 11:00 on 2 March, and a meeting has been called for 10:00 on the 16th."""
+    await add_voters(world, 2, 3, 4)
+    await call_meeting(world, guests="Вера Гостева")
+    await wait(world, hours=1)
+    return world
+
+
+async def review_edit(world: World, label: str, text: str) -> str:
+    await open_meeting(world, ORGANISER, ru("record-edit"), label)
+    return await world.says(ORGANISER, text)
+
+
+@pytest.mark.parametrize(
+    ("hours_later", "label", "text", "news"),
+    [
+        (334, ru("label-meeting_link"), "https://example.org/new", "Новая ссылка"),
+        (334, START, "23.03.2026 10:00", "Собрание перенесено"),
+        (0, START, "02.03.2026 12:30", "Собрание перенесено"),
+    ],
+    ids=["link", "old start", "new start"],
+)
+async def test_correction_near_the_start_goes_at_once(
+    cluster: World, hours_later: int, label: str, text: str, news: str
+) -> None:
+    await wait(cluster, hours=hours_later)
+    assert ", сразу:" in await review_edit(cluster, label, text)
+    assert "уходит сразу" in await cluster.presses(ORGANISER, ru("record-save"))
+    await wait(cluster)
+    assert cluster.screen(FIRST).startswith(news)
