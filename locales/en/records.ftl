@@ -69,6 +69,7 @@ record-changed-kind = { $field ->
         [poll_until] New deadline
         [meeting_format] New format
         [meeting_agenda] The agenda has changed
+        [meeting_files] New files
         [poll_dates] New dates
         [poll_options] New options
        *[other] “{ $label }” has changed

@@ -348,6 +348,11 @@ def _update(
         if new_screen is not None:
             screens[copy.id] = new_screen
     plan = _plan_update(context, copies, screens)
+    if plan.to_resend and context.store.changes.list_to_tell(subject):
+        # Added files wait for the correction, which updates the copies again.
+        plan.to_resend = [
+            copy for copy in plan.to_resend if not _lacks_files(copy, _list_files(screens[copy.id]))
+        ]
     if answers:
         for copy in (*plan.to_edit, *plan.to_resend):
             screens[copy.id] = answers.show(copy.person_id, screens[copy.id])
@@ -472,6 +477,19 @@ def _queue_again(
         for copy in to_warn
     )
     context.notify_each(new_messages)
+
+
+def _lacks_files(copy: Copy, files: Collection[str]) -> bool:
+    """Return whether files have been added since a copy was made, and none taken out."""
+    return set(_parse(copy.body).files) < set(files)
+
+
+def remove_incomplete(context: Context, record: Record, notices: Sequence[Copy]) -> set[int]:
+    """Remove those of the notices that lack added files, and return who now needs a new one."""
+    files = type_of(context, record).files(record)
+    incomplete = [copy for copy in notices if _lacks_files(copy, files) and not copy.is_being_sent]
+    _remove(context, Subject.of(record), incomplete, Text("record-placeholder-replaced"))
+    return {copy.person_id for copy in incomplete}
 
 
 def _list_files(message: Screen) -> set[str]:

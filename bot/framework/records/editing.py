@@ -18,7 +18,6 @@ from bot.framework.forms.engine import (
     Answers,
     Draft,
     Form,
-    Question,
     Tell,
     Widget,
 )
@@ -40,7 +39,7 @@ from bot.framework.records.models import (
     Subject,
 )
 from bot.framework.request import Context, JobContext, Notification, Request
-from bot.framework.screen import Button, Heading, Screen, Text, screen
+from bot.framework.screen import Attachments, Button, Heading, Screen, Text, screen
 from bot.lib.parsing.text import reason_parser
 from bot.lib.refusal import Refusal
 
@@ -216,7 +215,10 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     saved = record_type.get(request, record.id)
     keys_to_tell: set[str] = set()
     if was_read:
-        keys_to_tell = list_keys_to_tell(record_type, draft) & changed.keys()
+        keys_to_tell = list_keys_to_tell(record_type, draft)
+        if set(record_type.files(record)) < set(record_type.files(saved)):
+            keys_to_tell |= list_file_keys(record_type)
+        keys_to_tell &= changed.keys()
     if SILENT_KEY not in draft.answers:
         record_type.messages.tell_more(request, record, changed)
     _add_to_history(request, subject, old=current, changed=changed, keys_to_tell=keys_to_tell)
@@ -281,16 +283,16 @@ def list_keys_to_tell(record_type: RecordType[Any], draft: Draft) -> set[str]:
     is_requested = SILENT_KEY not in draft.answers
     keys = set()
     for question in record_type.editing.form.questions:
-        if resends_notice(record_type, question):
-            continue
         if question.tell is Tell.ALWAYS or (question.tell is Tell.ON_REQUEST and is_requested):
             keys.add(question.key)
-    return keys
+    return keys - list_file_keys(record_type)
 
 
-def resends_notice(record_type: RecordType[Any], question: Question) -> bool:
-    """Return whether a new answer sends the notice again: Telegram cannot edit its files."""
-    return record_type.messages.notice is not None and question.accepts_files
+def list_file_keys(record_type: RecordType[Any]) -> set[str]:
+    """Return the questions whose change sends the notice again: Telegram cannot edit its files."""
+    if record_type.messages.notice is None:
+        return set()
+    return {each.key for each in record_type.editing.form.questions if each.accepts_files}
 
 
 def _add_to_history(
@@ -352,7 +354,11 @@ def _delete_unlisted_files(context: Context, old: Record, new: Record | None) ->
 
 
 def tell_changes(job: JobContext) -> None:
-    """Send one "was / now" message for the edits that those who have a record must hear of."""
+    """Send one "was / now" message for the edits that those who have a record must hear of.
+
+    If files were added too, it carries the files and takes the notice's place. If that is the only
+    change, the notice itself is sent again.
+    """
     subject = Subject.from_key(job.key)
     record_type = type_of(job, subject)
     changes = job.store.changes.take_to_tell(subject)
@@ -365,9 +371,13 @@ def tell_changes(job: JobContext) -> None:
     useful_until = record_type.messages.useful_until(record)
     if job.has_failed and useful_until and useful_until < job.now:
         return
-    lines = history.describe_net_changes(job, record, changes)
-    if not lines:  # the edits have been undone
-        _tell_of_undoing(job, record, changes)
+    file_keys = list_file_keys(record_type)
+    besides_files = [change for change in changes if change.field not in file_keys]
+    as_editor = job.on_behalf_of(changes[-1].author_id)
+    if not history.describe_net_changes(job, record, besides_files):
+        if besides_files:
+            _tell_of_undoing(job, record, besides_files)
+        copies.update_copies(as_editor, record)
         return
 
     questions = record_type.editing.form.questions
@@ -387,17 +397,28 @@ def tell_changes(job: JobContext) -> None:
     opening = Text("record-changed-opening")
     if notices:
         opening = Text.of("record-notice-changed-opening", day=dates.local_day(job, sent_at))
+    lines = history.describe_net_changes(job, record, changes)
     message = build_correction(job, record, changes, opening=opening, lines=lines)
     message_for = copies.fit_to_readers(job, record, message)
     answers = ReadersAnswers(job, record)
+    told_ids = addressees.keys() - skipped_ids
+    their_notices = [copy for copy in notices if copy.person_id in told_ids]
+    replaced_ids = copies.remove_incomplete(job, record, their_notices)
+    copies.update_copies(as_editor, record)
+
+    files = Attachments(" ".join(record_type.files(record)))
     key = str(changes[-1].id)
     notifications = []
-    for person_id, addressee in addressees.items():
-        if person_id in skipped_ids:
-            continue
+    for person_id in sorted(told_ids):
         correction = answers.show(person_id, message_for(person_id))
-        notifications.append(Notification(addressee, correction, copies.CHANGED, key, about=record))
-    job.on_behalf_of(changes[-1].author_id).notify_each(notifications)
+        kind = copies.CHANGED
+        if person_id in replaced_ids:
+            correction = correction.append(files)
+            kind = copies.NOTICE
+        notifications.append(
+            Notification(addressees[person_id], correction, kind, key, about=record)
+        )
+    as_editor.notify_each(notifications)
 
 
 def _tell_of_undoing(context: Context, record: Record, changes: Sequence[Change]) -> None:

@@ -239,5 +239,6 @@ def erase_old_values(request: Request, callback: callbacks.EraseOldValues) -> Sc
     if _has_old_values(request.store.changes.list_for(subject)):
         request.store.changes.erase_values(subject)
         copies.remove_corrections(request, subject)
+        copies.update_copies(request, subject)  # a correction may have taken a notice's place
         request.audit(f"{subject.type} history erased", **{subject.type: subject.id})
     return history_screen(request, subject)

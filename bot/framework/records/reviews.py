@@ -85,7 +85,8 @@ def _ask_whether_to_tell(
     told = [question for question in questions if question.tell is not Tell.NEVER]
     if not told or not editing.has_readers(request, record):
         return None, [Button(Text("record-save"), submit).as_primary().in_row(1)]
-    if any(each.tell is Tell.ALWAYS or editing.resends_notice(record_type, each) for each in told):
+    file_keys = editing.list_file_keys(record_type)
+    if any(each.tell is Tell.ALWAYS or each.key in file_keys for each in told):
         return None, [Button(Text("record-save-and-tell"), submit).as_primary().in_row(1)]
     key = "record-tell-of-notice" if messages.notice else "record-tell-of-card"
     return ask(TellingChoice(Text(key)))

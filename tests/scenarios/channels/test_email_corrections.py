@@ -53,7 +53,7 @@ async def test_an_invitation_with_other_files_says_that_it_replaces_the_first(
     await meetings.open_meeting(cluster, ORGANISER, ru("record-edit"), ru("label-meeting_files"))
     await attach(cluster, "Смета.pdf")
     await cluster.presses(ORGANISER, ru("record-save"))
-    await wait(cluster)
+    await wait(cluster, minutes=10)
 
     email = read_newest(cluster)
     assert email.startswith("Исправлено: Приглашение на 16 марта")

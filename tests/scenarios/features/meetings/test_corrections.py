@@ -6,8 +6,8 @@ import pytest
 
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
-from tests.support.steps.meetings import call_meeting, open_meeting
-from tests.support.steps.records import wait
+from tests.support.steps.meetings import TITLE, call_meeting, edit_meeting, open_meeting
+from tests.support.steps.records import attach, file_names, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -48,3 +48,24 @@ async def test_correction_near_the_start_goes_at_once(
     assert "уходит сразу" in await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster)
     assert cluster.screen(FIRST).startswith(news)
+
+
+@pytest.mark.parametrize("is_moved", [False, True])
+async def test_added_files_and_other_corrections_make_one_message(
+    cluster: World, *, is_moved: bool
+) -> None:
+    names = ["1.pdf", "2.pdf", "3.pdf"]
+    for name in names:
+        await open_meeting(cluster, ORGANISER, ru("record-edit"))
+        await attach(cluster, name)
+        assert "через 10 минут" in await cluster.presses(ORGANISER, ru("record-save"))
+        await wait(cluster, minutes=1)
+    if is_moved:
+        await edit_meeting(cluster, START, "17.03.2026 10:00")
+    assert file_names(cluster, FIRST) == []
+
+    await wait(cluster, minutes=10)
+
+    assert file_names(cluster, FIRST) == names
+    [message] = texts(cluster, FIRST, TITLE)
+    assert message.startswith("Собрание перенесено") == is_moved

@@ -132,6 +132,8 @@ async def test_with_other_files_the_notice_is_replaced(
         await attach(cluster, name)
     await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster)
+    if {*old} < {*new}:
+        await wait(cluster, minutes=10)
     assert file_names(cluster, ANNA) == list(new)
     assert len(texts(cluster, ANNA, ANNOUNCEMENT_TEXT)) == 1
     assert not texts(cluster, ANNA, RECALLED)
