@@ -71,6 +71,9 @@ class AttendanceRepository(Repository):
             is_entered=int(is_entered),
         )
 
+    def clear_guest_rsvps(self, meeting_id: int, person_ids: Sequence[int]) -> None:
+        self._sql.change("clear_guest_rsvps", meeting_id=meeting_id, ids=json.dumps(person_ids))
+
     def list_attendee_names(self, meeting_id: int) -> dict[int, str | None]:
         """Return the names of the attendees who are known people, by organisation id."""
         rows = self._sql.all("list_attendee_names", meeting_id=meeting_id)

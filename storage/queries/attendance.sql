@@ -9,6 +9,11 @@ WHERE meeting_id = :meeting_id AND is_present <> :is_present
 UPDATE meeting_guests SET rsvp = :rsvp, rsvp_at = :now, is_rsvp_entered = :is_entered
 WHERE meeting_id = :meeting_id AND person_id = :person_id;
 
+-- name: clear_guest_rsvps!
+-- Forget these guests' answers to an invitation.
+UPDATE meeting_guests SET rsvp = NULL, rsvp_at = NULL, is_rsvp_entered = 0
+WHERE meeting_id = :meeting_id AND person_id IN (SELECT value FROM json_each(:ids));
+
 -- name: list_attendee_names
 -- List who attended a meeting for each organisation, by the name under which it last listed them, or else their own.
 SELECT s.organisation_id, COALESCE((

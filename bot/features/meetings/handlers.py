@@ -96,6 +96,7 @@ MEETING = RecordType[Meeting](
         related_answers=forms.related_answers,
         editable=services.list_editable_keys,
         save=services.save_edit,
+        warn_of_edit=services.warn_of_edit,
         describe_effect=_describe_move,
     ),
     removal=Removal(

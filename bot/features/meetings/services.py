@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
+from textwrap import shorten
 
 from bot.features.assembly.models import OVERRUN, Guest, Meeting, Rsvp, Stage
 from bot.features.assembly.operations import meetings
@@ -18,8 +19,14 @@ from bot.features.meetings import forms, rules, views
 from bot.features.meetings.agenda import services as item_services
 from bot.features.meetings.agenda.parser import decode_agenda
 from bot.features.meetings.agenda_question import AGENDA
+from bot.features.meetings.attendance import moves
 from bot.features.meetings.attendance.guests import guest_options
-from bot.features.meetings.attendance.rules import PROMISES, has_anybody_come, takes_rsvps
+from bot.features.meetings.attendance.rules import (
+    PROMISES,
+    has_anybody_come,
+    list_answers,
+    takes_rsvps,
+)
 from bot.features.meetings.attendance.views import rsvp_options
 from bot.features.meetings.rules import GuestLine
 from bot.features.people.listings.services import find_or_add_person, find_other_holder
@@ -34,6 +41,7 @@ from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import ChatOnly, Screen, Text, joined
 from bot.lib.refusal import Refusal
 
+MAX_WARNED_NAMES_CHARS = 300
 REMIND_JOB = "remind of meeting"
 CLOSE_JOB = "close meeting"
 INVITE_JOB = "invite to meeting"
@@ -123,12 +131,31 @@ def list_editable_keys(request: Request, meeting: Meeting) -> Collection[str]:
 
 def _has_begun(context: Context, meeting: Meeting) -> bool:
     """Return whether anybody has come or anything has been put to the vote or minuted."""
-    store = context.store
-    return (
-        has_anybody_come(store.seats.list_for(meeting.id))
-        or any(ballot.opened_at for ballot in store.ballots.list_for_meeting(meeting.id))
-        or store.minutes.find_latest(meeting.id) is not None
+    seats = context.store.seats.list_for(meeting.id)
+    return has_anybody_come(seats) or moves.is_on_record(context, meeting)
+
+
+def warn_of_edit(request: Request, old: Meeting, answers: Answers) -> list[Text]:
+    """Say whose answers and check-ins an edit erases."""
+    meeting = forms.from_answers(answers, old)
+    told_start, moved_at = _read_move(
+        request, old, request.store.changes.list_to_tell(Subject.of(old))
     )
+    if meeting.starts_at != old.starts_at:
+        moved_at = request.now
+    reopened = replace(meeting, closed_at=None)  # as a postponed one will be
+    losses = {
+        "meeting-edit-drops-rsvps": moves.list_outdated_rsvps(
+            request, reopened, told_start, moved_at
+        ),
+        "meeting-edit-clears-check-ins": moves.list_outdated_check_ins(request, old, meeting),
+    }
+    warnings = []
+    for key, (seats, guests) in losses.items():
+        if names := [seat.name for seat in seats] + [guest.name for guest in guests]:
+            listed = shorten(", ".join(names), MAX_WARNED_NAMES_CHARS, placeholder="…")
+            warnings.append(Text.of(key, count=len(names), names=listed))
+    return warnings
 
 
 def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
@@ -143,6 +170,7 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
     meeting = forms.from_answers(answers, old)
     if meeting.ends_at <= meeting.starts_at:  # two editors have changed one of them each
         raise Refusal("date-end-early")
+    moves.clear_outdated_check_ins(request, old, meeting)
     has_begun = _has_begun(request, old)
     day = _local_day(request, meeting)
     is_new_day = day != _local_day(request, old)
@@ -155,6 +183,8 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
         meeting = replace(meeting, closed_at=None, quorum=None)
     follow_moved_meeting(request, old, meeting)
     _save(request, meeting, answers, old=old)
+    if not editing.has_readers(request, old):  # so no correction will follow
+        moves.drop_outdated_rsvps(request, meeting, old.starts_at, request.now)
 
 
 def _find_old_start(meeting: Meeting, changes: Sequence[Change]) -> datetime | None:
@@ -167,6 +197,14 @@ def _find_old_start(meeting: Meeting, changes: Sequence[Change]) -> datetime | N
     if old_start == meeting.starts_at:
         return None
     return old_start
+
+
+def _read_move(
+    context: Context, meeting: Meeting, changes: Sequence[Change]
+) -> tuple[datetime, datetime]:
+    """Return the start that people were last told, and when the present one was set."""
+    times = [change.at for change in changes if change.field == forms.START]
+    return _find_old_start(meeting, changes) or meeting.starts_at, max(times, default=context.now)
 
 
 def _besides_time(changes: Sequence[Change]) -> list[Change]:
@@ -183,7 +221,8 @@ def word_correction(context: Context, meeting: Meeting, changes: Sequence[Change
 def amend_correction(
     context: Context, meeting: Meeting, changes: Sequence[Change], message: Screen
 ) -> Screen:
-    """Show the old start, and offer to answer anew. An RSVP stands until it is changed."""
+    """Show the old start, drop the answers that no longer hold, and offer to answer anew."""
+    moves.drop_outdated_rsvps(context, meeting, *_read_move(context, meeting, changes))
     if told_start := _find_old_start(meeting, changes):
         message = views.with_old_start(context, meeting, message, told_start)
         others = describe_net_changes(context, meeting, _besides_time(changes))
@@ -447,7 +486,7 @@ def _build_reminders(context: Context, meeting: Meeting) -> dict[Addressee, Scre
     list_addressees = context.store.copies.list_addressees
     seats = list_seats(context, meeting)
     reminders: dict[Addressee, Screen] = {}
-    for answer in sorted(PROMISES):
+    for answer in sorted(PROMISES.intersection(list_answers(meeting))):
         answered = reminder.append(ChatOnly(rsvp_options(meeting, answer)))
         ids = [seat.organisation_id for seat in seats if seat.rsvp is answer]
         for addressee in list_addressees(Audience(ids)):
@@ -462,7 +501,7 @@ def _build_reminders(context: Context, meeting: Meeting) -> dict[Addressee, Scre
     for addressee in list_addressees(Audience(person_ids=list(answers))):
         if addressee.person_id not in invited_ids:  # their organisation answers for them
             reminders.setdefault(addressee, reminder)
-        elif given := answers[addressee.person_id]:
+        elif (given := answers[addressee.person_id]) in list_answers(meeting):
             reminders[addressee] = reminder.append(ChatOnly(guest_options(meeting, given)))
         else:  # an email asks too
             reminders[addressee] = replace(

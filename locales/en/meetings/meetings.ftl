@@ -144,7 +144,9 @@ meeting-short-notice = ⚠️ The rules ask for { $required ->
     }.
 meeting-title-lines = The title must be one line, but you sent { $count }. Send the title only: the agenda is asked for later.
 meeting-link-shape = There is no link here. Send it in full, for example https://meet.example.org/assembly.
-meeting-has-begun = People have already checked in or voted at this meeting, so it cannot be postponed. Keep its date, and call a new meeting for the other day.
+meeting-edit-drops-rsvps = ⚠️ Replies that no longer fit will be erased and asked for again ({ $count }): { $names }
+meeting-edit-clears-check-ins = ⚠️ Check-in closes again, and these check-ins will be erased ({ $count }): { $names }
+meeting-has-begun = This meeting has already begun or been held, so it cannot be postponed. Keep its date, and call a new meeting for the other day.
 meeting-guest-one-per-line = One line has several addresses. Put each guest on a line of their own.
 meeting-guest-needs-name = Add the guest’s name: “Ann Lee, { $email }”.
 meeting-guest-address-known = The address { $email } is on record for somebody else, { $name }. Under “Guests”, correct the name or the address, or leave the address out.

@@ -6,6 +6,7 @@ import pytest
 
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
+from tests.support.steps import assembly
 from tests.support.steps.meetings import TITLE, call_meeting, edit_meeting, open_meeting
 from tests.support.steps.records import attach, file_names, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
@@ -69,3 +70,60 @@ async def test_added_files_and_other_corrections_make_one_message(
     assert file_names(cluster, FIRST) == names
     [message] = texts(cluster, FIRST, TITLE)
     assert message.startswith("Собрание перенесено") == is_moved
+
+
+async def list_rsvps(world: World) -> list[object]:
+    """Return the answers of the organisations in order, and then the guest's."""
+    seats = await world.rows("SELECT rsvp FROM seats ORDER BY organisation_id")
+    return [rsvp for (rsvp,) in seats + await world.rows("SELECT rsvp FROM meeting_guests")]
+
+
+async def test_new_day_asks_again_only_those_who_declined_the_old_one(cluster: World) -> None:
+    await cluster.all_press({FIRST: ru("rsvp-coming"), SECOND: ru("rsvp-not_coming")})
+    await cluster.execute("UPDATE meeting_guests SET rsvp = 'not_coming', rsvp_at = 1")
+    assert "спросим заново (2)" in await review_edit(cluster, START, "17.03.2026 10:00")
+    await cluster.presses(ORGANISER, ru("record-save"))
+    await wait(cluster, minutes=1)
+    await cluster.presses(THIRD, ru("rsvp-not_coming"))
+    await wait(cluster, minutes=10)
+
+    assert await list_rsvps(cluster) == ["coming", None, "not_coming", None]
+    assert ru("rsvp-receipt-coming") in cluster.screen(FIRST)
+    assert ru("rsvp-question") in cluster.screen(SECOND)
+    count = len(cluster.messages(SECOND))
+    await wait(cluster, days=9)
+    assert len(cluster.messages(SECOND)) > count, "she is reminded to answer"
+
+
+@pytest.mark.parametrize("hour", ["10:00", "16:00"])
+async def test_move_back_to_the_same_day_loses_no_answer(cluster: World, hour: str) -> None:
+    await cluster.presses(FIRST, ru("rsvp-not_coming"))
+    await edit_meeting(cluster, START, "17.03.2026 10:00")
+    assert "сотрём" not in await review_edit(cluster, START, f"16.03.2026 {hour}")
+    await cluster.presses(ORGANISER, ru("record-save"))
+    await wait(cluster, minutes=10)
+    assert await list_rsvps(cluster) == ["not_coming", None]
+
+
+async def test_without_the_hall_those_coming_in_person_are_asked_again(cluster: World) -> None:
+    await cluster.all_press({FIRST: ru("rsvp-coming"), SECOND: ru("rsvp-online")})
+    await open_meeting(cluster, ORGANISER, ru("record-edit"), ru("label-meeting_format"))
+    await cluster.presses_keys(ORGANISER, "meeting-mode-online", "meeting-as-before", "record-save")
+    await wait(cluster, minutes=10)
+    assert await list_rsvps(cluster) == [None, "online", None]
+    assert ru("rsvp-question") in cluster.screen(FIRST)
+
+
+@pytest.mark.parametrize(
+    ("start", "present_count"), [("10:15", 3), ("16:00", 0), ("23.03.2026 10:00", 0)]
+)
+async def test_move_that_closes_check_in_clears_it(
+    cluster: World, start: str, present_count: int
+) -> None:
+    await wait(cluster, hours=334, minutes=30)
+    meeting = await cluster.app.database.read(lambda store: store.meetings.get(1))
+    await assembly.check_in(cluster, meeting)
+    review = await review_edit(cluster, START, start)
+    assert ("Отметки о приходе сотрём (3)" in review) == (present_count == 0)
+    await cluster.presses(ORGANISER, ru("record-save"))
+    assert len(await cluster.rows("SELECT 1 FROM seats WHERE is_present = 1")) == present_count
