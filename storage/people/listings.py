@@ -212,9 +212,9 @@ class ActivityRepository(Repository):
     def has_membership_changed(self, body_id: int, since: datetime) -> bool:
         return bool(self._sql.value("has_membership_changed_since", body_id=body_id, since=since))
 
-    def count_leavings_and_returns(self, since: datetime) -> int:
+    def count_leavings_and_returns(self, since: datetime, until: datetime) -> int:
         """Return a number that grows whenever somebody leaves a body, or comes back to it."""
-        return int(self._sql.value("count_leavings_and_returns", since=since))
+        return int(self._sql.value("count_leavings_and_returns", since=since, until=until))
 
     def list_all(self) -> list[Activity]:
         """Return the whole log, newest first."""

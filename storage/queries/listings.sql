@@ -174,11 +174,11 @@ ORDER BY id DESC LIMIT 1;
 
 -- name: count_leavings_and_returns$
 -- Count the changes of a status or of a body's list, from the first one at or after :since by which somebody may have
--- left.
+-- left, up to :until.
 SELECT count(*) FROM activity
 WHERE act IN ('status_changed', 'organisation_deleted', 'body_left', 'body_joined', 'body_elected') AND id >= (
     SELECT min(id) FROM activity WHERE at >= :since AND act IN ('status_changed', 'organisation_deleted', 'body_left')
-);
+) AND at <= :until;
 
 -- name: list_activity
 -- List the whole activity log with the names that it refers to, newest first.

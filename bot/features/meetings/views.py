@@ -22,6 +22,7 @@ from bot.features.meetings import rules
 from bot.features.meetings.agenda.overview import agenda_section
 from bot.features.meetings.agenda.parser import format_agenda
 from bot.features.meetings.attendance.guests import guest_options
+from bot.features.meetings.attendance.replies import calendar_version
 from bot.features.meetings.attendance.views import rsvp_options
 from bot.framework.dates import (
     by_time,
@@ -370,17 +371,11 @@ def amend_recall(context: Context, meeting: Meeting, message: Screen) -> Screen:
 
 
 def _calendar_event(context: Context, meeting: Meeting) -> CalendarEvent:
-    """Return the event without its words.
-
-    A calendar ignores a version that it already has. So every edit and the removal raise it, and so
-    does an organisation that leaves or comes back.
-    """
-    version = len(context.store.changes.list_for(Subject.of(meeting))[1:])
-    if meeting.called_at:
-        version += context.store.activity.count_leavings_and_returns(meeting.called_at)
+    """Return the event without its words."""
+    edit_count = len(context.store.changes.list_for(Subject.of(meeting))[1:])
     return CalendarEvent(
         uid=f"{meeting.ref}@veche",
-        version=version,
+        version=calendar_version(context, meeting, edit_count, context.now),
         starts_at=meeting.starts_at,
         ends_at=meeting.ends_at,
         created_at=context.now,

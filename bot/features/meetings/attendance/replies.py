@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
+from datetime import datetime
 
 from bot.features.assembly.models import MEETING_START_KEY, Meeting, Rsvp
 from bot.features.assembly.operations.roll import list_seats
@@ -36,11 +37,25 @@ def find_calendar_meeting(context: Context, uid: str) -> Meeting | None:
     return None
 
 
+def calendar_version(context: Context, meeting: Meeting, edit_count: int, at: datetime) -> int:
+    """Return the version that the calendar file had at this time, after so many edits.
+
+    A calendar ignores a version that it already has. So every edit and the removal raise it, and so
+    does an organisation that leaves or comes back.
+    """
+    if meeting.called_at is None:
+        return edit_count
+    return edit_count + context.store.activity.count_leavings_and_returns(meeting.called_at, at)
+
+
 def has_moved_since(context: Context, meeting: Meeting, version: int) -> bool:
     """Return whether the start has changed since this version of the calendar file."""
     oldest_first = context.store.changes.list_for(Subject.of(meeting))[::-1]
-    later_changes = oldest_first[version + 1 :]  # version 0 is the creation
-    return any(change.field == MEETING_START_KEY for change in later_changes)
+    return any(
+        version < calendar_version(context, meeting, edit_count, change.at)
+        for edit_count, change in enumerate(oldest_first)  # the first is the creation
+        if change.field == MEETING_START_KEY
+    )
 
 
 def list_calendar_rsvps(

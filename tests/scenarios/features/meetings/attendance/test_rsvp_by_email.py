@@ -28,6 +28,7 @@ from tests.support.steps.emails import (
 )
 from tests.support.steps.inbox import let_staff_hear
 from tests.support.steps.incoming_email import deliver
+from tests.support.steps.meetings import edit_meeting
 from tests.support.steps.people import as_organiser, list_by_email
 from tests.support.steps.records import wait
 from tests.support.steps.voters import add_voters
@@ -239,3 +240,22 @@ async def test_a_guests_reply_is_entered_from_the_inbox_but_never_over_a_later_a
     else:
         await cluster.presses(ORGANISER, label)
         assert await cluster.rows("SELECT rsvp FROM meeting_guests") == [("not_coming",)]
+
+
+async def test_calendar_yes_counts_only_for_its_own_date_after_somebody_has_left(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
+    await cluster.execute(
+        "INSERT INTO activity (at, act, is_by_organiser) SELECT called_at, 'body_left', 1 FROM meetings"
+    )
+    replies = []
+    for start in ("17.03.2026 10:00", "18.03.2026 10:00"):
+        await wait(cluster, minutes=1)
+        await edit_meeting(cluster, ru("label-meeting_start"), start, title="Собрание участников")
+        await wait(cluster, minutes=10)
+        replies.append(calendar_reply(cluster, "ACCEPTED", notice=-1))
+
+    await deliver(cluster, inbox, replies[0])
+    assert await list_rsvps(cluster) == []
+    await deliver(cluster, inbox, replies[1])
+    assert await list_rsvps(cluster) == [("coming",)]
