@@ -25,9 +25,14 @@ class CallMeeting(Callback, tag="bodycall"):
     """Open the meeting form for a body."""
 
     body_id: int
-    start: Annotated[str, 32] = ""
-    """From a poll on dates: a time with its offset in ISO format, or a period such as
-    "10.03.2026 15:00-17:30". "" asks for it."""
+
+
+class CallMeetingFromPoll(Callback, tag="pollmeet"):
+    """Open the meeting form for a poll's body, with one of its dates."""
+
+    poll_id: int
+    start: Annotated[str, 32]
+    """A time with its offset in ISO format, or a period such as "10.03.2026 15:00-17:30"."""
 
 
 # Polls

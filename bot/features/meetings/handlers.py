@@ -25,10 +25,12 @@ from bot.features.meetings.card import meeting_card, next_meeting_screen
 from bot.features.meetings.hall import handlers as hall_handlers
 from bot.features.meetings.hall import paper_count, tasks
 from bot.features.people.reachability import describe_audience, warn_of_unreached
+from bot.features.polls import services as polls
+from bot.features.polls.models import Poll
 from bot.framework.dates import local_day, short_day
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import CommandPlace, Feature, MenuSection, Task, merge_features
-from bot.framework.forms.engine import Answers, Draft, ParseContext
+from bot.framework.forms.engine import PRESET_KEY, Answers, Draft, ParseContext
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
@@ -205,6 +207,18 @@ _EDITS = (
 )
 
 
+def _find_poll_to_end(request: Request, answers: Answers) -> Poll | None:
+    """Return the open poll from which the form was started, if it still invites that body."""
+    if PRESET_KEY not in answers:
+        return None
+    poll = request.store.polls.find(int(answers[PRESET_KEY]))
+    meeting = forms.from_answers(answers)
+    is_called = meeting.ends_at > request.now
+    if is_called and poll and poll.is_open(request.now) and poll.body_id == meeting.body_id:
+        return poll
+    return None
+
+
 def describe_calling(request: Request, answers: Answers) -> Review:
     """Quote the notice, and say who gets it, whom it will not reach, and whether it is late."""
     meeting = forms.from_answers(answers)
@@ -222,6 +236,8 @@ def describe_calling(request: Request, answers: Answers) -> Review:
     warnings = warn_of_unreached(request, member_ids)
     if warning := _warn_of_short_notice(request, meeting):
         warnings.insert(0, warning)
+    if poll := _find_poll_to_end(request, answers):
+        warnings.append(Text.of("meeting-ends-poll", question=poll.question))
     quoted_keys = answers.keys() - {forms.FILES, forms.GUESTS}
     if len(answers[AGENDA]) > views.MAX_NOTICE_AGENDA_CHARS:
         quoted_keys.remove(AGENDA)
@@ -261,6 +277,8 @@ def _is_ahead(request: Request, draft: Draft) -> bool:
     email_preview=EmailPreview(when=_is_ahead),
 )
 def submit_meeting(request: Request, answers: Answers) -> Screen:
+    if poll := _find_poll_to_end(request, answers):
+        polls.end(request, poll)  # the invitation stands in for the notice of its result
     return created(request, MEETING, services.add(request, answers))
 
 
@@ -276,12 +294,21 @@ def start_copy(request: Request, meeting: Meeting) -> Screen:
 @routes.button(
     callbacks.CallMeeting, only_opens=True, permission=Permission.MANAGE, refresh=show_meetings
 )
-def start_for_body(request: Request, body: Body, start: Annotated[str, 32]) -> Screen:
-    """Open the form for a meeting of this body, with its start filled in unless `start` is ""."""
+def start_for_body(request: Request, body: Body) -> Screen:
     services.check_may_meet(request, body.id)
-    answers = {forms.BODY: str(body.id)}
-    if start:
-        answers |= forms.apply_start(start, ParseContext({}, request.local_now))
+    return open_form_with_defaults(request, forms.MEETING_FORM, answers={forms.BODY: str(body.id)})
+
+
+@routes.button(
+    callbacks.CallMeetingFromPoll,
+    only_opens=True,
+    permission=Permission.MANAGE,
+    refresh=show_meetings,
+)
+def start_from_poll(request: Request, poll: Poll, start: Annotated[str, 32]) -> Screen:
+    services.check_may_meet(request, poll.body_id)
+    answers = {forms.BODY: str(poll.body_id), PRESET_KEY: str(poll.id)}
+    answers |= forms.apply_start(start, ParseContext({}, request.local_now))
     return open_form_with_defaults(request, forms.MEETING_FORM, answers=answers)
 
 

@@ -250,8 +250,8 @@ def restore_marks(request: Request, poll: Poll, earlier: Response, keys: Collect
     copies.schedule_posts(request, poll)
 
 
-def close(context: Context, poll: Poll) -> None:
-    """Stop taking answers, and tell those who were asked and the staff. There is no verdict."""
+def end(context: Context, poll: Poll) -> Poll:
+    """Stop taking answers and reminding, and return the poll as saved."""
     store = context.store
     poll = replace(poll, closes_at=min(poll.closes_at, context.now))
     context.store.polls.update(poll)
@@ -259,6 +259,13 @@ def close(context: Context, poll: Poll) -> None:
     store.jobs.cancel(CLOSING_JOB, str(poll.id), context.now)
     context.audit("poll closed", poll=poll.id)
     copies.schedule_posts(context, poll)
+    return poll
+
+
+def close(context: Context, poll: Poll) -> None:
+    """End a poll, and tell those who were asked and the staff. There is no verdict."""
+    store = context.store
+    poll = end(context, poll)
     staff_ids = store.organisers.list_ids()
     recipients = store.copies.list_addressees(
         replace(audience(context, poll), person_ids=staff_ids)

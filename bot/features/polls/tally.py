@@ -101,5 +101,5 @@ def meeting_buttons(context: Context, poll: Poll, tally: DateTally) -> list[Butt
             chat=Text.of(chat_key, day=start.day, month=month, time=f"{start:%H:%M}"),
             elsewhere=Text.of("poll-call-meeting", day=labels[key]),
         )
-        buttons.append(Button(label, callbacks.CallMeeting(poll.body_id, when), row=1))
+        buttons.append(Button(label, callbacks.CallMeetingFromPoll(poll.id, when), row=1))
     return [buttons[0].as_primary(), *buttons[1:MAX_MEETING_BUTTONS]]

@@ -144,6 +144,7 @@ meeting-short-notice = ⚠️ The rules ask for { $required ->
     }.
 meeting-title-lines = The title must be one line, but you sent { $count }. Send the title only: the agenda is asked for later.
 meeting-link-shape = There is no link here. Send it in full, for example https://meet.example.org/assembly.
+meeting-ends-poll = The poll “{ $question }” will end, with no more reminders.
 meeting-edit-drops-rsvps = ⚠️ Replies that no longer fit will be erased and asked for again ({ $count }): { $names }
 meeting-edit-clears-check-ins = ⚠️ Check-in closes again, and these check-ins will be erased ({ $count }): { $names }
 meeting-has-begun = This meeting has already begun or been held, so it cannot be postponed. Keep its date, and call a new meeting for the other day.

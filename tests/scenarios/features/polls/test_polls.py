@@ -26,6 +26,7 @@ from tests.support.steps.polls import (
     send_poll,
     write_poll,
 )
+from tests.support.steps.records import texts
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.web_client import PUBLIC_URL, WebSite, telegram_user_browser
 from tests.support.world import World
@@ -513,3 +514,23 @@ async def test_result_names_the_best_date_and_lets_staff_call_the_meeting(cluste
 async def test_options_typed_in_one_line_go_out_apart(cluster: World):
     await send_poll(cluster, "Какое обучение нужно?\nЭкспорт, Гранты или Сбыт (опт, розница)")
     assert cluster.labels(FIRST)[:3] == ["Экспорт", "Гранты", "Сбыт (опт, розница)"]
+
+
+async def test_calling_the_meeting_ends_its_poll(cluster: World):
+    question = "Какой день подходит?"
+    await send_date_poll(cluster)
+    await cluster.all_press({FIRST: "11 марта", SECOND: "11 марта"})
+    await press(cluster, ORGANISER, ShowPoll(1))
+    await cluster.presses(ORGANISER, CALL_MEETING)
+    await cluster.says(ORGANISER, "Собрание")
+    await cluster.presses(ORGANISER, ru("meeting-mode-hall"))
+    review = await cluster.says(ORGANISER, "Технопарк", "О плане")
+    assert ru("meeting-ends-poll", question=question) in review
+    now = cluster.clock.now()
+    assert await cluster.app.database.read(lambda store: store.polls.list_open_ids(now)) == [1]
+
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
+    for _day in range(9):
+        await advance_time(cluster, days=1)
+
+    assert len(texts(cluster, THIRD, question)) == 1
