@@ -27,3 +27,6 @@ class ExpiringCache:
         if key not in values:
             values[key] = compute()
         return cast("T", values[key])
+
+    def clear(self) -> None:
+        self._values = {}

@@ -122,6 +122,7 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
     ballot = replace(ballot, terms=terms, opened_at=context.now, decided_line_count=line_count)
     store.ballots.update(ballot)
     store.votes.add_roll(ballot.id, roll)
+    context.app.cache.clear()  # a preview may have opened it with another roll, and rolled back
     store.agenda.update(replace(item, is_reached=True))
     times.record_business(context, meeting.id)
     integrity.commit(context, "ballot opened", ballot, "definition")

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import pytest
 
+from bot.features.assembly.callbacks import ShowBallot
 from bot.features.assembly.operations import ballots
+from bot.features.ballots.question_heading import get_roll_notes
 from bot.features.ballots.sending_to_phones import send_ballot
 from bot.features.people.listings import services as listings
 from bot.features.people.models import ListingDetails, ListingRole
+from bot.framework.email_preview import rolled_back
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.request import Request
 from bot.sandbox.demo.cluster import start_and_consent
@@ -144,3 +147,19 @@ async def test_the_first_notice_names_organisers_and_leads_to_the_representative
     details = await world.presses(READER, ru("ballot-details"))
     assert f"Человек {DIRECTOR}, {name} (организатор)" in details
     assert "Человек 504" in details
+
+
+async def test_a_card_has_the_roll_of_the_opening_and_not_of_a_preview(cluster):
+    meeting = await assembly.add_meeting(cluster)
+    await assembly.check_in(cluster, meeting)
+    ballot = await assembly.add_ballot(cluster, meeting)
+
+    def preview(request: Request) -> None:
+        with rolled_back(request):
+            get_roll_notes(request, meeting, ballots.open_ballot(request, ballot))
+
+    await as_organiser(cluster, preview)
+    await add_organisations(cluster, "ООО «Рога»", "ООО «Копыта»")
+    await as_organiser(cluster, lambda request: send_ballot(request, meeting, ballot))
+    await cluster.settle()
+    assert TWO_NEW in await press(cluster, READER, ShowBallot(ballot.id))
