@@ -207,6 +207,14 @@ def _read_move(
     return _find_old_start(meeting, changes) or meeting.starts_at, max(times, default=context.now)
 
 
+def _find_old_place(meeting: Meeting, changes: Sequence[Change]) -> str | None:
+    """Return the place that people were last told, if another has replaced it."""
+    old_place = next((each.old_value for each in changes if each.field == forms.PLACE), None)
+    if meeting.place in {None, old_place}:
+        return None
+    return old_place
+
+
 def _besides_time(changes: Sequence[Change]) -> list[Change]:
     return [change for change in changes if change.field not in {forms.START, forms.END}]
 
@@ -224,7 +232,10 @@ def amend_correction(
     """Show the old start, drop the answers that no longer hold, and offer to answer anew."""
     moves.drop_outdated_rsvps(context, meeting, *_read_move(context, meeting, changes))
     if told_start := _find_old_start(meeting, changes):
-        message = views.with_old_start(context, meeting, message, told_start)
+        old_place = _find_old_place(meeting, changes)
+        message = views.with_old_start(context, meeting, message, told_start, old_place)
+        if old_place:
+            changes = [change for change in changes if change.field != forms.PLACE]
         others = describe_net_changes(context, meeting, _besides_time(changes))
         message = message.append(ChatOnly(*others))
     if meeting.starts_at <= context.now:

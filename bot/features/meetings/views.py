@@ -298,11 +298,26 @@ def moved_news(context: Context, meeting: Meeting) -> Text:
 
 
 def with_old_start(
-    context: Context, meeting: Meeting, message: Screen, old_start: datetime
+    context: Context, meeting: Meeting, message: Screen, old_start: datetime, old_place: str | None
 ) -> Screen:
-    """Put the old time in place of the new one, which the first line of a chat message has."""
-    was = Text.of("meeting-was-at", when=weekday_and_time(context, old_start).words)
-    return message.amend_heading(meta=_message_heading(context, meeting, time_in_chat=was).meta)
+    """Add the old time to a chat message whose first line has the new one.
+
+    The present place stands above "It was", or it would read as the old one.
+
+    Args:
+        old_place: Given if the meeting has moved from there to another place.
+    """
+    old: Value = weekday_and_time(context, old_start).words
+    meta = _list_place_meta(context, meeting)
+    if old_place:
+        old = Text.of("meeting-time-and-place", when=old, place=old_place)
+        meta = [each for each in meta if each.icon is not Icon.PLACE]
+        place = Linkified(str(meeting.place))
+        new_place = by_channel(chat=Text.of("meeting-new-place", place=place), elsewhere=place)
+        meta.append(Meta(Icon.PLACE, new_place, Text("email-where")))
+    meta.append(_time_meta(period(context, meeting), in_chat=Text.of("meeting-was-at", when=old)))
+    meta.sort(key=lambda each: each.icon is Icon.VIDEO)  # the link comes last
+    return message.amend_heading(meta=meta)
 
 
 def amend_correction(meeting: Meeting, message: Screen) -> Screen:

@@ -200,6 +200,8 @@ meeting-to-time = to { $weekday ->
         [6] Saturday
        *[7] Sunday
     } { $day }, { $time }
+meeting-new-place = <b>New place:</b> { $place }
+meeting-time-and-place = { $when }; { $place }
 meeting-was-at = It was: <s>{ $when }</s>
 meeting-cancelled-title = Meeting cancelled: { $title }
 meeting-cancelled-news = The meeting of { $day } is cancelled

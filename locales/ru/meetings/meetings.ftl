@@ -209,6 +209,8 @@ meeting-to-time = на { $weekday ->
         [6] субботу
        *[7] воскресенье
     }, { $day }, { $time }
+meeting-new-place = <b>Новое место:</b> { $place }
+meeting-time-and-place = { $when }; { $place }
 meeting-was-at = Было: <s>{ $when }</s>
 meeting-cancelled-title = Собрание отменено: { $title }
 meeting-cancelled-news = Собрание { $day } отменено

@@ -7,7 +7,7 @@ import pytest
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
-from tests.support.steps.meetings import TITLE, call_meeting, edit_meeting, open_meeting
+from tests.support.steps.meetings import PLACE, TITLE, call_meeting, edit_meeting, open_meeting
 from tests.support.steps.records import attach, file_names, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
@@ -127,3 +127,17 @@ async def test_move_that_closes_check_in_clears_it(
     assert ("Отметки о приходе сотрём (3)" in review) == (present_count == 0)
     await cluster.presses(ORGANISER, ru("record-save"))
     assert len(await cluster.rows("SELECT 1 FROM seats WHERE is_present = 1")) == present_count
+
+
+async def test_new_hall_does_not_read_as_the_old_one(cluster: World) -> None:
+    await edit_meeting(cluster, START, "17.03.2026 10:00")
+    await edit_meeting(cluster, ru("label-meeting_place"), "Министерство")
+    await wait(cluster, minutes=10)
+    assert cluster.screen(FIRST).splitlines()[:6] == [
+        "Собрание перенесено на вторник, 17 марта, 10:00 · Новое место",
+        TITLE,
+        "",
+        "Новое место: Министерство",
+        f"Было: понедельник, 16 марта, 10:00; {PLACE}",
+        "Онлайн: meet.example.org/assembly",
+    ]

@@ -269,7 +269,7 @@ async def test_a_new_place_or_hour_is_told_and_keeps_rsvps(cluster: World) -> No
     await wait(cluster, minutes=10)
     [message] = texts(cluster, FIRST, "Собрание перенесено")
     assert message.splitlines()[0].endswith("16 марта, 11:00 · Новое место")
-    assert "Стало: Зал 2" in message
+    assert "Новое место: Зал 2" in message
     assert ru("rsvp-receipt-coming") in message
     assert TITLE not in await cluster.says(FIRST, "/desk")
 
