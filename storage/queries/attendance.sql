@@ -12,7 +12,7 @@ WHERE meeting_id = :meeting_id AND person_id = :person_id;
 -- name: clear_guest_rsvps!
 -- Forget these guests' answers to an invitation.
 UPDATE meeting_guests SET rsvp = NULL, rsvp_at = NULL, is_rsvp_entered = 0
-WHERE meeting_id = :meeting_id AND person_id IN (SELECT value FROM json_each(:ids));
+WHERE meeting_id = :meeting_id AND person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: list_attendee_names
 -- List who attended a meeting for each organisation, by the name under which it last listed them, or else their own.

@@ -320,10 +320,16 @@ def with_old_start(
     return message.amend_heading(meta=meta)
 
 
-def amend_correction(meeting: Meeting, message: Screen) -> Screen:
-    """Add the ways to answer anew and to correct one's calendar."""
+def amend_correction(meeting: Meeting, message: Screen, *, is_asking: bool) -> Screen:
+    """Add the ways to answer anew and to correct one's calendar.
+
+    Args:
+        is_asking: Some answers were dropped, so an email must not suggest that its reader's stands.
+    """
     message = replace(message, buttons=_notice_buttons(meeting))
-    prompt = by_channel(chat=Text("rsvp-question"), elsewhere=Text("rsvp-question-again"))
+    prompt = Text("rsvp-question")
+    if not is_asking:
+        prompt = by_channel(chat=prompt, elsewhere=Text("rsvp-question-again"))
     return message.amend_options(prompt=prompt, note=None)
 
 

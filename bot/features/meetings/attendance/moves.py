@@ -50,13 +50,14 @@ def list_outdated_rsvps(
 
 def drop_outdated_rsvps(
     context: Context, meeting: Meeting, old_start: datetime, moved_at: datetime
-) -> None:
-    """Await new answers from those of `list_outdated_rsvps`."""
+) -> bool:
+    """Await new answers from those of `list_outdated_rsvps`; return whether there are any."""
     store = context.store
     seats, guests = list_outdated_rsvps(context, meeting, old_start, moved_at)
     store.seats.save(meeting.id, [replace(seat, rsvp=None, rsvp_by=None) for seat in seats])
     store.responses.clear(Subject.of(meeting), [seat.organisation_id for seat in seats])
     store.attendance.clear_guest_rsvps(meeting.id, [guest.person_id for guest in guests])
+    return bool(seats or guests)
 
 
 def is_on_record(context: Context, meeting: Meeting) -> bool:

@@ -246,7 +246,8 @@ async def test_calendar_yes_counts_only_for_its_own_date_after_somebody_has_left
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:
     await cluster.execute(
-        "INSERT INTO activity (at, act, is_by_organiser) SELECT called_at, 'body_left', 1 FROM meetings"
+        "INSERT INTO activity (at, act, is_by_organiser) "
+        "SELECT called_at, 'body_left', 1 FROM meetings"
     )
     replies = []
     for start in ("17.03.2026 10:00", "18.03.2026 10:00"):
@@ -259,3 +260,16 @@ async def test_calendar_yes_counts_only_for_its_own_date_after_somebody_has_left
     assert await list_rsvps(cluster) == []
     await deliver(cluster, inbox, replies[1])
     assert await list_rsvps(cluster) == [("coming",)]
+
+
+async def test_email_of_a_new_day_asks_somebody_who_had_declined(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
+    await deliver(cluster, inbox, calendar_reply(cluster, "DECLINED"))
+    await edit_meeting(
+        cluster, ru("label-meeting_start"), "17.03.2026 10:00", title="Собрание участников"
+    )
+    await wait(cluster, minutes=10)
+    email = email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
+    assert "17 марта" in email
+    assert ru("rsvp-question") in email
