@@ -373,13 +373,17 @@ def tell_changes(job: JobContext) -> None:
         return
     file_keys = list_file_keys(record_type)
     besides_files = [change for change in changes if change.field not in file_keys]
-    as_editor = job.on_behalf_of(changes[-1].author_id)
-    if not history.describe_net_changes(job, record, besides_files):
-        if besides_files:
-            _tell_of_undoing(job, record, besides_files)
-        copies.update_copies(as_editor, record)
+    if history.describe_net_changes(job, record, besides_files):
+        _send_correction(job, record, changes)
         return
+    if besides_files:
+        _tell_of_undoing(job, record, besides_files)
+    copies.update_copies(job.on_behalf_of(changes[-1].author_id), record)
 
+
+def _send_correction(job: JobContext, record: Record, changes: Sequence[Change]) -> None:
+    subject = Subject.of(record)
+    record_type = type_of(job, record)
     questions = record_type.editing.form.questions
     date_keys = {question.key for question in questions if question.widget is Widget.DATETIME}
     date_changes = [change for change in changes if change.field in date_keys]
@@ -404,6 +408,7 @@ def tell_changes(job: JobContext) -> None:
     told_ids = addressees.keys() - skipped_ids
     their_notices = [copy for copy in notices if copy.person_id in told_ids]
     replaced_ids = copies.remove_incomplete(job, record, their_notices)
+    as_editor = job.on_behalf_of(changes[-1].author_id)
     copies.update_copies(as_editor, record)
 
     files = Attachments(" ".join(record_type.files(record)))

@@ -152,7 +152,7 @@ async def test_the_first_notice_names_organisers_and_leads_to_the_representative
 async def test_a_card_has_the_roll_of_the_opening_and_not_of_a_preview(cluster):
     meeting = await assembly.add_meeting(cluster)
     await assembly.check_in(cluster, meeting)
-    ballot = await assembly.add_ballot(cluster, meeting)
+    ballot = await assembly.add_ballot(cluster, meeting, is_open=False)
 
     def preview(request: Request) -> None:
         with rolled_back(request):
@@ -160,6 +160,5 @@ async def test_a_card_has_the_roll_of_the_opening_and_not_of_a_preview(cluster):
 
     await as_organiser(cluster, preview)
     await add_organisations(cluster, "ООО «Рога»", "ООО «Копыта»")
-    await as_organiser(cluster, lambda request: send_ballot(request, meeting, ballot))
-    await cluster.settle()
+    await as_organiser(cluster, lambda request: ballots.open_ballot(request, ballot))
     assert TWO_NEW in await press(cluster, READER, ShowBallot(ballot.id))

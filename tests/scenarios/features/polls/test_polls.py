@@ -361,7 +361,7 @@ async def test_later_deadline_reopens_a_poll_that_was_closed_by_mistake(cluster:
     assert "до 20 марта, 18:00" in await edit_poll(cluster, ru("label-poll_until"), "20 марта")
     assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
     await advance_time(cluster, days=10)
-    assert "В зале — 2" in await cluster.presses(SECOND, "В зале")
+    assert "В зале — 2" in await cluster.presses(SECOND, "Где встретимся", "В зале")
 
 
 async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
