@@ -74,6 +74,7 @@ record-changed-kind = { $field ->
         [poll_options] New options
        *[other] “{ $label }” has changed
     }
+record-news = <b>{ $news }</b>
 record-changed-news = Changed
 record-changed-subject = { $kind }: { $title }
 record-changed-opening = Please note these changes.

@@ -76,6 +76,7 @@ record-changed-kind = { $field ->
         [poll_options] Новые варианты
        *[other] Исправлено поле «{ $label }»
     }
+record-news = <b>{ $news }</b>
 record-changed-news = Исправлено
 record-changed-subject = { $kind }: { $title }
 record-changed-opening = Просим учесть изменения.

@@ -236,7 +236,8 @@ def amend_correction(
         message = views.with_old_start(context, meeting, message, told_start, old_place)
         if old_place:
             changes = [change for change in changes if change.field != forms.PLACE]
-        others = describe_net_changes(context, meeting, _besides_time(changes))
+        besides_start = [change for change in changes if change.field != forms.START]
+        others = describe_net_changes(context, meeting, besides_start)
         message = message.append(ChatOnly(*others))
     if meeting.starts_at <= context.now:
         return message

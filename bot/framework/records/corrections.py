@@ -51,7 +51,7 @@ def build_correction(
     news = record_type.messages.correction_news(context, record, changes)
     was_now = Text.of("lines", lines=tuple(lines))
     facts = [block for block in notice.for_page().blocks if isinstance(block, Facts | Callout)]
-    message = repeat_notice(context, record, news or kind)
+    message = repeat_notice(context, record, Text.of("record-news", news=news or kind))
     first_line, _heading, *rest = message.blocks
     heading = notice.heading or Heading(record_type.title(record))
     title = Text.of("record-changed", title=record_type.title(record))

@@ -125,7 +125,7 @@ async def test_a_meeting_is_moved_to_the_same_hour_by_video(cluster: World) -> N
     await wait(cluster, minutes=11)
 
     news = cluster.screen(MEMBER)
-    assert "9 марта, 14:30–16:30" in news
+    assert "9 марта, 14:30 · Новый формат" in news.splitlines()[0]
     assert LINK.removeprefix("https://") in news
     assert ru("rsvp-online") in cluster.labels(MEMBER)
     assert ru("rsvp-coming") not in cluster.labels(MEMBER)
