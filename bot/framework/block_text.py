@@ -41,7 +41,8 @@ def _list_heading_lines(heading: RenderedBlock) -> list[str]:
 def bold(html: str) -> str:
     if not html:
         return ""
-    return f"<b>{html}</b>"
+    plain = html.replace("<b>", "").replace("</b>", "")
+    return f"<b>{plain}</b>"
 
 
 def _quotation(html: str) -> str:

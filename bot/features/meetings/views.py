@@ -15,6 +15,7 @@ from bot.features.assembly.models import (
     MeetingFormat,
     Stage,
 )
+from bot.features.assembly.operations.times import calendar_version
 from bot.features.assembly.views import card_status, covering_text
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
@@ -22,7 +23,6 @@ from bot.features.meetings import rules
 from bot.features.meetings.agenda.overview import agenda_section
 from bot.features.meetings.agenda.parser import format_agenda
 from bot.features.meetings.attendance.guests import guest_options
-from bot.features.meetings.attendance.replies import calendar_version
 from bot.features.meetings.attendance.views import rsvp_options
 from bot.framework.dates import (
     by_time,

@@ -104,3 +104,14 @@ def follow_edit(context: Context, meeting: Meeting, old: Meeting | None, *, has_
     if began_at and ended_at and ended_at < began_at:
         ended_at = None
     context.store.meetings.save_real_times(replace(meeting, began_at=began_at, ended_at=ended_at))
+
+
+def calendar_version(context: Context, meeting: Meeting, edit_count: int, at: datetime) -> int:
+    """Return the version that the calendar file had at this time, after so many edits.
+
+    A calendar ignores a version that it already has. So every edit and the removal raise it, and so
+    does an organisation that leaves or comes back.
+    """
+    if meeting.called_at is None:
+        return edit_count
+    return edit_count + context.store.activity.count_leavings_and_returns(meeting.called_at, at)

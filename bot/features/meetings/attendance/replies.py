@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
-from datetime import datetime
 
 from bot.features.assembly.models import MEETING_START_KEY, Meeting, Rsvp
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.operations.times import calendar_version
 from bot.features.meetings.attendance import guests, rules, services
 from bot.features.meetings.attendance.callbacks import RecordGuestRsvp, RecordRsvp
 from bot.features.meetings.attendance.labels import RSVP_LABELS
@@ -35,17 +35,6 @@ def find_calendar_meeting(context: Context, uid: str) -> Meeting | None:
         if meeting.ref == ref:
             return meeting
     return None
-
-
-def calendar_version(context: Context, meeting: Meeting, edit_count: int, at: datetime) -> int:
-    """Return the version that the calendar file had at this time, after so many edits.
-
-    A calendar ignores a version that it already has. So every edit and the removal raise it, and so
-    does an organisation that leaves or comes back.
-    """
-    if meeting.called_at is None:
-        return edit_count
-    return edit_count + context.store.activity.count_leavings_and_returns(meeting.called_at, at)
 
 
 def has_moved_since(context: Context, meeting: Meeting, version: int) -> bool:
