@@ -13,8 +13,6 @@ BODY_RETENTION = timedelta(days=180)
 """How long the text of an outbox message is kept after it was sent or given up."""
 ATTEMPT_RETENTION = timedelta(days=90)
 """How long the records of delivery attempts are kept."""
-DORMANT_CARD_TTL = timedelta(days=30)
-"""How long a dormant live card is tracked after its last change."""
 UNCHANGED_DRAFT_TTL = timedelta(days=1)
 """How long a form that was left without a new answer can still be sent from its page."""
 TYPED_MESSAGE_TTL = timedelta(days=3)

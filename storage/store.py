@@ -11,6 +11,7 @@ from storage.announcements import AnnouncementRepository
 from storage.attendance import AttendanceRepository
 from storage.ballots import BallotRepository, VoteRepository
 from storage.bodies import BodyRepository
+from storage.cards import CardRepository
 from storage.cluster_settings import ClusterSettingsRepository
 from storage.decisions import DecisionRepository, DissentRepository
 from storage.drafts import DraftRepository
@@ -24,7 +25,6 @@ from storage.ids import IdRepository
 from storage.inbox import InboxRepository
 from storage.jobs import JobRepository
 from storage.journal import JournalRepository
-from storage.live_cards import LiveCardRepository
 from storage.meetings import AgendaRepository, MeetingRepository, SeatRepository
 from storage.minutes import MinutesRepository
 from storage.outbox import AttemptRepository, OutboxRepository
@@ -91,7 +91,7 @@ class Store:
     jobs = _repository(JobRepository)
     journal = _repository(JournalRepository)
     listings = _repository(ListingRepository)
-    live_cards = _repository(LiveCardRepository)
+    cards = _repository(CardRepository)
     meetings = _repository(MeetingRepository)
     minutes = _repository(MinutesRepository)
     organisations = _repository(OrganisationRepository)

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 from enum import Enum, auto
-from typing import TYPE_CHECKING, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar
 
 from bot.framework.records.models import Subject
 from bot.framework.screen import Screen
 
 if TYPE_CHECKING:
-    from bot.framework.request import Context
+    from bot.framework.request import Context, Request
 
 
 class Sound(Enum):
@@ -47,6 +47,15 @@ class MessageKind:
     is_reminder: bool = False
     """Whether the bot leaves it out for somebody who has had the record's notice that day."""
     sound: Sound = Sound.IN_WORKING_HOURS
+    redraw: Callable[[Request, Any], Screen | None] | None = None
+    """Makes a sent message follow its record. Given the reader and the record, it builds it anew.
+
+    If it returns None, the message becomes the record's card, as it would after an answer.
+    """
+    is_whole_card: bool = False
+    """Whether it says all that the notice does, so that earlier such messages shrink to a line."""
+    keeps_words: bool = False
+    """Whether a sent message stays as it is, except for `Context.remark_on_cards`."""
 
     def __post_init__(self) -> None:
         if self.DECLARED.setdefault(self.name, self) is not self:

@@ -324,12 +324,8 @@ class RenderedScreen:
         return _dump_json(self)
 
     def content_hash(self) -> str:
-        """Return the hex SHA-256 of everything except `alert` and `live`, to detect changes.
-
-        It may differ in another version, which then refreshes each live card once.
-        """
-        content = replace(self, alert="", live="")
-        return hashlib.sha256(content.to_json().encode()).hexdigest()
+        """Return the hex SHA-256 of what a chat shows: the text and the buttons."""
+        return hashlib.sha256(json.dumps([self.html, self.buttons]).encode()).hexdigest()
 
     @classmethod
     def from_json(cls, body: str) -> RenderedScreen:

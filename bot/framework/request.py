@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterable, Iterator
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from functools import partial
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
-from bot.framework.callbacks import Callback, mark_permanent
+from bot.framework.callbacks import Callback
 from bot.framework.forms.typed_messages import TypedMessage, fingerprint
 from bot.framework.i18n import Language
 from bot.framework.messages import RECEIPT, MessageKind
@@ -17,7 +17,7 @@ from bot.framework.permissions import Actor, Permission, is_allowed
 from bot.framework.records.models import Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.rendering import FIRST_PAGE, Renderer, Viewport
-from bot.framework.screen import Screen
+from bot.framework.screen import Screen, Text
 from bot.framework.stamps import stamping_renderer
 from bot.lib.address import EMAIL, TELEGRAM, Address
 from bot.lib.refusal import Refusal
@@ -170,18 +170,32 @@ class Context:
         """The current time in the cluster's time zone."""
         return self.now.astimezone(self.app.zone)
 
-    def refresh_live_cards(self, callback: Callback) -> None:
-        """Schedule an update of the notifications that were sent with `Screen.live == callback`."""
-        data = mark_permanent(self.app.renderer.codec.encode(callback))
-        self.store.live_cards.mark_stale(data, self.now)
-
-    def clear_secret_marks(self, source: Callback, person_id: int = 0) -> None:
-        """Redraw the messages that have this `Screen.source` and `Screen.has_secret_marks`.
+    def redraw_cards(
+        self, record: Record, *, only_pages: bool = False, keeps_marks: bool = False
+    ) -> None:
+        """Have the chat messages that show a record redrawn, silently, after the commit.
 
         Args:
-            person_id: Whose messages to redraw; 0 for everybody's.
+            only_pages: Leave the notices that nobody has pressed, since they say nothing of it.
+            keeps_marks: Leave the cards with unconfirmed marks, since that vote can still be cast.
         """
-        self.store.live_cards.clear_marks(self.app.renderer.codec.encode(source), person_id)
+        self.store.cards.mark_stale(
+            Subject.of(record), self.now, only_pages=only_pages, keeps_marks=keeps_marks
+        )
+
+    def redraw_answers(self, record: Record, organisation_ids: Collection[int]) -> None:
+        """Like `redraw_cards`, only for these organisations' people and the cards with progress."""
+        self.store.cards.mark_stale_for_organisations(
+            Subject.of(record), organisation_ids, self.now
+        )
+
+    def remark_on_cards(self, record: Record, remark: Text) -> None:
+        """Put a line above the sent results or minutes, and take off their buttons that act.
+
+        It replaces an earlier remark, and can have no variables.
+        """
+        kinds = [name for name, kind in MessageKind.DECLARED.items() if kind.keeps_words]
+        self.store.cards.set_remark(Subject.of(record), kinds, remark.key, self.now)
 
     def notify(
         self,

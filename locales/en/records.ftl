@@ -117,6 +117,14 @@ record-reason = Reason: { $reason }
 record-cancelled = Withdrawn.
 record-is-cancelled = This has been cancelled or withdrawn and can no longer be changed.
 
+card-superseded = { $title } — <i>see below</i>
+card-unavailable = This has been deleted, or is no longer open to you.
+card-changed = This has changed. Open it to read the present text.
+card-result-cancelled = ⚠️ <b>A result in this message has been cancelled</b>
+card-result-corrected = ⚠️ <b>The count was corrected after this message</b>
+card-minutes-replaced = ⚠️ <b>These minutes have a newer edition</b>
+card-minutes-signed = <b>This message is out of date: the latest edition of the minutes is signed</b>
+
 record-placeholder = This message has been recalled.
 record-placeholder-replaced = This message has been replaced with a corrected one.
 record-recalled-title = Recalled: { $title }

@@ -119,6 +119,14 @@ record-reason = Причина: { $reason }
 record-cancelled = Отозвано.
 record-is-cancelled = Это уже отменено или отозвано, изменить ничего нельзя.
 
+card-superseded = { $title } — <i>см. ниже</i>
+card-unavailable = Это удалено или больше вам не доступно.
+card-changed = Здесь есть изменения. Откройте, чтобы прочитать новый текст.
+card-result-cancelled = ⚠️ <b>Итог голосования из этого сообщения отменён</b>
+card-result-corrected = ⚠️ <b>После этого сообщения подсчёт исправлен</b>
+card-minutes-replaced = ⚠️ <b>У этого протокола есть новая редакция</b>
+card-minutes-signed = <b>Сообщение устарело: последняя редакция протокола подписана</b>
+
 record-placeholder = Сообщение отозвано.
 record-placeholder-replaced = Сообщение заменено исправленным.
 record-recalled-title = Отозвано: { $title }

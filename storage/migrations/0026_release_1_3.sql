@@ -65,6 +65,63 @@ LEFT JOIN projects j ON j.id = a.project_id;
 ALTER TABLE changes ADD COLUMN is_untold BIGINT NOT NULL DEFAULT 0 CHECK (is_untold IN (0, 1));
 
 -- =============================================================================
+-- Cards
+-- =============================================================================
+
+-- The messages in private chats that show a record. storage/cards.py describes the columns.
+CREATE TABLE cards (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    message_id BIGINT NOT NULL,
+    subject_type TEXT NOT NULL,
+    subject_id BIGINT NOT NULL,
+    page TEXT NOT NULL DEFAULT '',
+    outbox_id BIGINT REFERENCES outbox (id) ON DELETE CASCADE,
+    digest TEXT NOT NULL DEFAULT '',
+    remark TEXT NOT NULL DEFAULT '',
+    is_permanent BIGINT NOT NULL DEFAULT 0 CHECK (is_permanent IN (0, 1)),
+    is_whole BIGINT NOT NULL DEFAULT 0 CHECK (is_whole IN (0, 1)),
+    is_live BIGINT NOT NULL DEFAULT 0 CHECK (is_live IN (0, 1)),
+    is_watched BIGINT NOT NULL DEFAULT 0 CHECK (is_watched IN (0, 1)),
+    has_lost_buttons BIGINT NOT NULL DEFAULT 0 CHECK (has_lost_buttons IN (0, 1)),
+    has_marks BIGINT NOT NULL DEFAULT 0 CHECK (has_marks IN (0, 1)),
+    shown_at BIGINT NOT NULL,
+    due_at BIGINT,
+    version BIGINT NOT NULL DEFAULT 0,
+    UNIQUE (person_id, message_id),
+    CHECK (has_marks = 0 OR digest = '')
+);
+CREATE INDEX cards_by_subject ON cards (subject_type, subject_id, person_id);
+CREATE INDEX cards_by_outbox ON cards (outbox_id) WHERE outbox_id IS NOT NULL;
+CREATE INDEX cards_by_age ON cards (shown_at);
+CREATE INDEX cards_stale ON cards (due_at, id) WHERE due_at IS NOT NULL;
+CREATE INDEX cards_watched ON cards (id) WHERE is_watched = 1;
+
+-- A live card named no subject, so it takes that of its notice. One with secret marks had its page in place of the
+-- digest, and the message's id after its callback. It is redrawn at once, without the marks.
+INSERT INTO cards (
+    person_id, message_id, subject_type, subject_id, outbox_id, is_permanent, is_watched, has_lost_buttons, shown_at, page, due_at
+)
+SELECT l.person_id, l.message_id, COALESCE(o.subject_type, ''), COALESCE(o.subject_id, 0), o.id,
+    l.is_dormant, 1 - l.is_dormant, l.has_lost_buttons, l.opened_at,
+    CASE WHEN l.is_dormant = 1 AND l.digest <> '' AND l.callback_data LIKE ('%' || l.digest || '_%') THEN l.digest ELSE l.callback_data END,
+    CASE WHEN l.digest <> 'dormant' THEN l.opened_at END
+FROM live_cards l LEFT JOIN outbox o ON o.person_id = l.person_id AND o.message_id = l.message_id AND o.replaces_message_id IS NULL
+WHERE l.message_id > 0 ORDER BY l.id
+ON CONFLICT (person_id, message_id) DO NOTHING;
+DROP TABLE live_cards;
+
+INSERT INTO cards (person_id, message_id, subject_type, subject_id, outbox_id, is_permanent, is_whole, shown_at)
+SELECT o.person_id, o.message_id, o.subject_type, o.subject_id, o.id, 1,
+    CASE WHEN o.kind IN ('notice', 'reminder') THEN 1 ELSE 0 END, o.created_at
+FROM outbox o JOIN identities i ON i.person_id = o.person_id AND i.channel = 'telegram'
+WHERE o.message_id > 0 AND o.subject_type IS NOT NULL AND o.recalled_at IS NULL AND o.body <> '' AND o.kind IN (
+    'notice', 'notice changed', 'reminder', 'entry undone', 'meeting reminder', 'hall ballot', 'roadmap news',
+    'absentee result', 'minutes issued', 'minutes reminder'
+) ORDER BY o.id DESC
+ON CONFLICT (person_id, message_id) DO NOTHING;
+
+-- =============================================================================
 -- Polls
 -- =============================================================================
 

@@ -31,7 +31,7 @@ class AccountRepository(Repository):
         removed = self._sql.find("find_verified_identity", RemovedAddress, **params)
         deleted_count = self._sql.change("delete_identity", **params)
         if deleted_count and channel == TELEGRAM:
-            self._sql.change("delete_live_cards_for_person", person_id=person_id)
+            self._sql.change("delete_cards_for_person", person_id=person_id)
         return removed
 
     def list_removed_addresses(self) -> list[RemovedAddress]:
@@ -66,7 +66,7 @@ class AccountRepository(Repository):
         self._sql.change("absorb_inbox_items", **ids)
         self._sql.change("absorb_ballot_comments", **ids)
         self._sql.change("absorb_deliveries", **ids)
-        self._sql.change("absorb_live_cards", **ids)
+        self._sql.change("absorb_cards", **ids)
         self._sql.change("absorb_offices", **ids)
         self._sql.change("absorb_guest_places", **ids)
         self._sql.change("absorb_attendance", **ids)

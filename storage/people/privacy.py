@@ -35,7 +35,7 @@ ERASURE: dict[tuple[str, str], str | None] = {
     ("inbox_items", "person_id"): DELETE,
     ("listings", "person_id"): f"""name = NULL, position = NULL, phone = NULL, power_number = NULL,
         power_date = NULL, power_until = NULL, power_scan = NULL, {_SET_ENDED_AT}""",
-    ("live_cards", "person_id"): DELETE,
+    ("cards", "person_id"): DELETE,
     ("meeting_guests", "person_id"): DELETE,
     ("organisers", "person_id"): _SET_ENDED_AT,
     ("outbox", "mentions_id"): _BLANK_MESSAGE,

@@ -88,9 +88,9 @@ WHERE person_id = :source_id AND (state = 'ready' OR (state = 'sent' AND channel
 -- Cancel the queued messages that absorb_deliveries did not move, because the target has the same ones.
 UPDATE outbox SET state = 'cancelled', finished_at = :now WHERE person_id = :source_id AND state = 'ready';
 
--- name: absorb_live_cards!
+-- name: absorb_cards!
 -- Move the source person's live cards to the target. They cannot clash: only one of the two has a Telegram account.
-UPDATE live_cards SET person_id = :target_id WHERE person_id = :source_id;
+UPDATE cards SET person_id = :target_id WHERE person_id = :source_id;
 
 -- name: mark_person_absorbed!
 -- Point the source person at the target. Records that it absorbed earlier follow, so that merged_into_id is never a

@@ -294,8 +294,8 @@ class ReplySender:
                 await self.sender.uploads.report_not_sent(pending.incoming.chat_id, None)
             raise
         self._remember_message(pending, message_id)
-        if pending.reply.live_callback or pending.reply.has_secret_marks:
-            await self.live_cards.register_card(pending.incoming.chat_id, message_id, pending.reply)
+        if pending.reply.card:
+            await self.live_cards.register_card(replace(pending.reply.card, message_id=message_id))
 
     async def _send_once(self, pending: PendingReply) -> int:
         chat_id = pending.incoming.chat_id

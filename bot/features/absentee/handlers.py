@@ -106,6 +106,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
     messages=Messages(
         audience=services.audience,
         notice=views.notice,
+        becomes_card=services.has_outcome_for_reader,
         is_stated_in_full=True,
         amend_correction=views.amend_correction,
         cancellation_notice=lambda _context, vote: views.cancellation_notice(vote),

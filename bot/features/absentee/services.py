@@ -27,7 +27,7 @@ from bot.framework.messages import MessageKind, Sound
 from bot.framework.records import copies
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
-from bot.framework.screen import Attachments, Button, Marker
+from bot.framework.screen import Button
 from bot.lib.refusal import Refusal, require_target
 
 OPEN_JOB = "open absentee vote"
@@ -44,7 +44,7 @@ def _is_unsent(context: Context, _person_id: int, subject: Subject) -> bool:
     return context.store.meetings.get(subject.id).stage(context.now) is Stage.BEFORE
 
 
-RESULT = MessageKind("absentee result", is_bulk=True)
+RESULT = MessageKind("absentee result", is_bulk=True, keeps_words=True)
 EXTENDED = MessageKind("absentee vote extended", before_send=_is_running, is_bulk=True)
 NOT_OPENED = MessageKind("absentee vote not opened", before_send=_is_unsent, sound=Sound.ALWAYS)
 
@@ -76,6 +76,15 @@ def audience(context: Context, vote: AbsenteeVote) -> Audience:
         return Audience()
     informed_ids = context.store.absentee_votes.list_informed_ids(vote.id)
     return Audience(list(has_vote_by_id), informed_ids=informed_ids)
+
+
+def has_outcome_for_reader(request: Request, vote: AbsenteeVote) -> bool:
+    """Return whether it is counted, or the reader's organisation has answered its only question."""
+    if vote.closed_at or len(vote.ballots) > 1:
+        return bool(vote.closed_at)
+    acting_ids = request.list_acting_ids()
+    box = request.store.votes.load_part(vote.ballots[0].id, acting_ids, request.actor.id)
+    return not box.votes.keys().isdisjoint(acting_ids)
 
 
 # Preparing
@@ -368,21 +377,11 @@ def may_close_early(context: Context, vote: AbsenteeVote) -> bool:
 
 
 def close(context: Context, vote: AbsenteeVote) -> None:
-    """Count every question, mark the notices as closed, and tell the result.
-
-    A chat message that may hold an open vote's receipt is left alone until it is pressed.
-    """
+    """Count every question, mark the notices as closed, and tell the result."""
     meetings.close_meeting(context, vote)
     context.store.responses.delete_all(Subject.of(vote))
     vote = _reload(context, vote)
-    if views.has_receipt_on_notice(vote):
-        outside_chats = [copy for copy in copies.list_notices(context, vote) if not copy.message_id]
-        closed = views.notice(context, vote).append(Attachments(vote.files)).marked(Marker.BALLOT)
-        copies.edit_messages(context, Subject.of(vote), outside_chats, lambda _copy: closed)
-        copies.update_posts(context, vote)
-        copies.schedule_posts(context, vote)
-    else:
-        copies.update_copies(context, vote)
+    copies.update_copies(context, vote)
     tell_result(context, vote)
 
 

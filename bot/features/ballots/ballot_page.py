@@ -175,12 +175,16 @@ def _describe_own_vote(request: Request, ballot: Ballot, box: BallotBox) -> Meta
 
 
 def _own_receipts(request: Request, ballot: Ballot, box: BallotBox) -> Block:
-    """Repeat the reader's open votes, since in a chat the result may replace their receipt."""
+    """Repeat the reader's votes, since in a chat the result may replace their receipt."""
     own_ids = request.list_own_ids()
-    receipts = []
+    receipts: list[Text | None] = []
     for entry in box.voters:
         vote = box.votes.get(entry.organisation_id)
-        if vote and vote.organisation_id in own_ids and not ballot.is_secret:
+        if vote is None or vote.organisation_id not in own_ids:
+            continue
+        if ballot.is_secret:
+            receipts.append(Text.of("ballot-secret-cast", name=entry.name))
+        else:
             line = Text.of("ballot-ticked", text=vote_line(ballot, vote, entry.name))
             receipts.append(lines(line, code_line(vote)))
     return ChatOnly(Closing(*receipts))

@@ -14,7 +14,6 @@ from bot.features.assembly.policies import PART_POLICY, limiting_guest_id
 from bot.features.ballots import downloads, forms, withdrawal
 from bot.features.ballots.hall_form import BALLOT_FORM
 from bot.features.ballots.new_body import add_new_body
-from bot.features.ballots.sending_to_phones import correct_sent_ballot
 from bot.framework.forms.engine import Answers
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, editing
@@ -44,9 +43,8 @@ def save_answers(request: Request, ballot: Ballot, answers: Answers) -> None:
     answers = add_new_body(request, answers)
     edited = forms.from_answers(request, answers, ballot)
     if ballot.opened_at:
-        saved = ballots.save_wording(request, edited)
-        if saved.is_open:
-            correct_sent_ballot(request, saved)
+        ballots.save_wording(request, edited)
+        request.redraw_cards(ballot, keeps_marks=True)
     else:
         request.store.ballots.update(edited)
 

@@ -12,9 +12,8 @@ from bot.features.ballots import question_heading
 from bot.features.ballots.links import details_button
 from bot.features.ballots.options_panel import takes_one_press
 from bot.framework.messages import MessageKind, Sound
-from bot.framework.records import copies
 from bot.framework.records.models import Subject
-from bot.framework.request import Context, Notification
+from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Marker, Screen, Text, screen
 
 
@@ -42,7 +41,17 @@ def _current_notice(context: Context, _person_id: int, subject: Subject) -> bool
     return voting_notice(context, ballot)
 
 
-HALL_BALLOT = MessageKind("hall ballot", before_send=_current_notice, sound=Sound.ALWAYS)
+def _redraw_notice(request: Request, ballot: Ballot) -> Screen | None:
+    """Return the notice while the reader has yet to vote. After that it is the ballot's card."""
+    box = request.store.votes.load_part(ballot.id, request.list_acting_ids(), request.actor.id)
+    if ballot.is_open and box.votes.keys().isdisjoint(request.list_acting_ids()):
+        return voting_notice(request, ballot)
+    return None
+
+
+HALL_BALLOT = MessageKind(
+    "hall ballot", redraw=_redraw_notice, before_send=_current_notice, sound=Sound.ALWAYS
+)
 
 
 def send_ballot(
@@ -76,28 +85,3 @@ def send_to_latecomers(context: Context, meeting: Meeting, arrived_ids: Collecti
     """Send the open ballots to organisations that have just been checked in."""
     for ballot in context.store.ballots.list_for_meeting(meeting.id):
         send_ballot(context, meeting, ballot, arrived_ids)
-
-
-def correct_sent_ballot(context: Context, ballot: Ballot) -> None:
-    """Edit the messages in place, so that nobody votes on words that have been corrected.
-
-    Whoever has pressed a vote keeps its receipt.
-    """
-    box = context.store.votes.load_box(ballot)
-    voter_ids = {vote.person_id for vote in box.pressed_votes.values()}
-    notice = voting_notice(context, ballot)
-    key = context.app.new_ref()
-    replacements = []
-    for copy in context.store.copies.list_current(Subject.of(ballot)):
-        if copy.kind != HALL_BALLOT.name or not copy.message_id or copy.person_id in voter_ids:
-            continue
-        replacement = Notification(
-            copy,
-            notice,
-            copies.REPLACEMENT,
-            f"{key}:{copy.id}",
-            about=ballot,
-            replaces_message_id=copy.message_id,
-        )
-        replacements.append(replacement)
-    context.notify_each(replacements)

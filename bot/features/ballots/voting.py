@@ -150,7 +150,6 @@ def choose(
     if has_marks:
         check_choice(ballot, choice)
     card = replace(voter_card(request, ballot, box, voter, choice), alert=alert)
-    card = replace(card, has_secret_marks=ballot.is_secret and has_marks)
     return _in_place(replace(card, has_marks=bool(choice)), ballot, choice)
 
 
@@ -231,9 +230,6 @@ def replace_vote(
     meeting = request.store.meetings.get(ballot.meeting_id)
     if receipt.vote != receipt.previous:
         _tell_others(request, meeting, ballot, acting_for, receipt)
-    if ballot.is_secret:
-        for listing in request.store.listings.list_for(acting_for.organisation_id):
-            request.clear_secret_marks(callbacks.ShowBallot(ballot.id), listing.person_id)
     _queue_receipt(request, ballot, receipt)
     return _show_saved_vote(request, meeting, ballot, acting_for, receipt)
 

@@ -38,7 +38,7 @@ def tell(context: Context, vote: Meeting, ballot: Ballot, reason: str | None) ->
     context.notify_all(
         [addressee for addressee in addressees.values() if addressee.person_id in told_ids],
         _build_message(context, vote, ballots, _describe(ballot, reason)),
-        kind=copies.CHANGED,
+        kind=copies.PART_WITHDRAWN,
         key=f"withdrawn {ballot.id}",
         about=vote,
     )

@@ -59,13 +59,13 @@ def _save_item(request: Request, item: InboxItem, answers: Answers) -> None:
 
 def _save_answer(request: Request, answer: InboxAnswer, answers: Answers) -> None:
     services.save_answer(request, answer, forms.answer(answers))
-    request.refresh_live_cards(callbacks.ShowInboxItem(answer.item_id))
+    request.redraw_cards(Subject("inbox_item", answer.item_id))
 
 
 def _delete_answer(request: Request, answer: InboxAnswer) -> None:
     """Delete an answer, also from the notices of its item that other organisers have."""
     request.store.inbox.delete_answer(answer.id)
-    request.refresh_live_cards(callbacks.ShowInboxItem(answer.item_id))
+    request.redraw_cards(Subject("inbox_item", answer.item_id))
 
 
 ITEM = RecordType[InboxItem](

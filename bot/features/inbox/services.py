@@ -382,7 +382,7 @@ def set_state(request: Request, item: InboxItem, state: ItemState) -> None:
     if state is not item.state:
         request.audit(f"inbox item {state}", inbox_item=item.id)
     request.store.inbox.save(replace(item, state=state))
-    request.refresh_live_cards(type_of(request, item).show(item.id))
+    request.redraw_cards(item)
 
 
 def save_edit(request: Request, item: InboxItem, content: RichText) -> None:

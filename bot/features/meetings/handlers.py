@@ -111,6 +111,7 @@ MEETING = RecordType[Meeting](
     messages=Messages(
         audience=services.audience,
         notice=views.notice,
+        becomes_card=lambda _request, meeting: meeting.is_finished,
         useful_until=lambda meeting: meeting.ends_at,
         correction_news=services.word_correction,
         amend_correction=services.amend_correction,

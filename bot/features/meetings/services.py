@@ -58,7 +58,13 @@ def _is_eve(context: Context, _person_id: int, subject: Subject) -> bool:
     return _reminder_time(context, meeting) <= context.now
 
 
-REMINDER = MessageKind("meeting reminder", before_send=_is_eve, is_bulk=True, is_reminder=True)
+REMINDER = MessageKind(
+    "meeting reminder",
+    before_send=_is_eve,
+    is_bulk=True,
+    is_reminder=True,
+    redraw=copies.redraw_notice,
+)
 
 
 def find(context: Context, meeting_id: int) -> Meeting | None:

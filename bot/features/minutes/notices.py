@@ -30,7 +30,9 @@ def _is_not_cancelled(context: Context, _person_id: int, subject: Subject) -> bo
     return not context.store.meetings.get(subject.id).cancel_reason
 
 
-ISSUED = MessageKind("minutes issued", before_send=_is_not_cancelled, is_bulk=True)
+ISSUED = MessageKind(
+    "minutes issued", before_send=_is_not_cancelled, is_bulk=True, keeps_words=True
+)
 SIGNED = MessageKind("minutes signed")
 SCANNED = MessageKind("minutes scanned", is_bulk=True)
 
@@ -113,6 +115,12 @@ def _prepare_notices(
     return build_notice
 
 
+def _remark(context: Context, edition: Edition, remark: Text) -> None:
+    """Put a remark on the messages about the minutes, and redraw the pages that show them."""
+    context.remark_on_cards(Subject("minutes", edition.meeting_id), remark)
+    context.redraw_cards(Subject("minutes", edition.meeting_id), only_pages=True)
+
+
 def send_issue(
     context: Context,
     edition: Edition,
@@ -129,6 +137,7 @@ def send_issue(
             message it replaces.
     """
     subject = Subject("minutes", edition.meeting_id)
+    _remark(context, edition, Text("card-minutes-replaced"))
     earlier = context.store.copies.list_current(subject)
     unsent = [copy for copy in earlier if copy.kind == ISSUED.name and copy.state == "ready"]
     context.store.outbox.cancel([copy.id for copy in unsent], context.now)
@@ -157,6 +166,7 @@ def show_signature(context: Context, edition: Edition, content: Content) -> None
     """
     subject = Subject("minutes", edition.meeting_id)
     content = with_current_dissents(context, edition.meeting_id, content)
+    _remark(context, edition, Text("card-minutes-signed"))  # the edited notices lose it again
     latest = {}
     for copy in context.store.copies.list_current(subject):  # oldest first
         if copy.kind == ISSUED.name and copy.has_access and (copy.message_id or copy.is_pending):

@@ -30,7 +30,9 @@ def _is_still_asked(context: Context, person_id: int, subject: Subject) -> bool:
     return is_asked_to_sign(context, state, person_id)
 
 
-REMINDER = MessageKind("minutes reminder", before_send=_is_still_asked, is_reminder=True)
+REMINDER = MessageKind(
+    "minutes reminder", before_send=_is_still_asked, is_reminder=True, keeps_words=True
+)
 
 REMIND_JOB = "remind of minutes"
 SIGNING_WORKING_DAYS = 5

@@ -102,6 +102,7 @@ POLL = RecordType[Poll](
     messages=Messages(
         audience=services.audience,
         notice=views.notice,
+        becomes_card=lambda request, poll: not poll.is_open(request.now),
         useful_until=lambda poll: poll.closes_at,
     ),
     responding=Responding(

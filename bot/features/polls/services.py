@@ -219,6 +219,7 @@ def answer(
         responses.undo_entry(request, poll, organisation_id)
     else:
         request.store.responses.clear(Subject.of(poll), [organisation_id])
+        request.redraw_answers(poll, [organisation_id])
     copies.schedule_posts(request, poll)
 
 
@@ -258,6 +259,7 @@ def end(context: Context, poll: Poll) -> Poll:
     responses.stop_asking(context, poll)
     store.jobs.cancel(CLOSING_JOB, str(poll.id), context.now)
     context.audit("poll closed", poll=poll.id)
+    context.redraw_cards(poll)
     copies.schedule_posts(context, poll)
     return poll
 

@@ -33,6 +33,7 @@ def save(context: Context, item: ActionItem, *, is_new: bool = False) -> ActionI
     author_id = None if item.decision_id else context.actor_id
     repository.update(replace(item, changed_by=author_id or None))
     item = repository.get(item.id)
+    context.redraw_cards(item)
     if item.is_open and not item.is_backdated:
         responses.ask(context, item, news.list_asked_ids(context, item), deadline(context, item))
     else:

@@ -44,7 +44,7 @@ OTHER_CHANGES = "other items"
 """The key of the JOB that tells of all other changes."""
 REMIND_JOB = "remind of milestones"
 
-NEWS = MessageKind("roadmap news", is_bulk=True, keeps_old_values=True)
+NEWS = MessageKind("roadmap news", is_bulk=True, keeps_old_values=True, redraw=copies.redraw_notice)
 SOON = MessageKind("milestones soon", is_bulk=True, keeps_old_values=True, sound=Sound.NEVER)
 WITHDRAWN = MessageKind("action item withdrawn", is_bulk=True)
 ROADMAP = Subject("roadmap", 0)

@@ -21,7 +21,7 @@ from bot.framework.records.answered import ReadersAnswers
 from bot.framework.records.declaration import marker_of, type_of
 from bot.framework.records.models import Addressee, Audience, Copy, Record, Subject
 from bot.framework.rendered import RenderedScreen
-from bot.framework.request import Context, JobContext, Notification
+from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import Attachments, Button, Screen, Text, screen
 from bot.lib.parsing.rich_text import fits_in_message
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
@@ -40,7 +40,20 @@ CATCH_UP_INTERVAL = timedelta(hours=1)
 MISSED_CORRECTION_TTL = timedelta(days=30)
 """How old a correction may be, and still go to an address that works again."""
 
-NOTICE = MessageKind("notice", is_bulk=True)
+
+def redraw_notice(request: Request, record: Record) -> Screen | None:
+    """Return the notice with the reader's answer; None if the record's card takes its place."""
+    messages = type_of(request, record).messages
+    if messages.notice is None or messages.becomes_card(request, record):
+        return None
+    person_id = request.actor.id
+    guest_ids = list_guest_ids(request, record)
+    is_invited = person_id in list_invited_ids(request, record, guest_ids)
+    notice = _build_notice(request, record, is_guest=person_id in guest_ids, is_invited=is_invited)
+    return ReadersAnswers(request, record).show(person_id, notice)
+
+
+NOTICE = MessageKind("notice", is_bulk=True, redraw=redraw_notice, is_whole_card=True)
 REPLACEMENT = MessageKind("notice replacement", is_bulk=True)
 TEXT_REMOVAL = MessageKind("text removal", is_bulk=True)
 """Deletes a message or, once Telegram forbids that, replaces its text."""
@@ -50,7 +63,11 @@ CHANGED = MessageKind(
     before_send=lambda context, _person_id, subject: not is_cancelled(context, subject),
     is_bulk=True,
     keeps_old_values=True,
+    redraw=redraw_notice,
+    is_whole_card=True,
 )
+PART_WITHDRAWN = replace(CHANGED, name="part withdrawn", is_whole_card=False)
+"""A correction that does not repeat the notice."""
 RECALLED = MessageKind("notice recalled", is_bulk=True)
 NEWS_POST = MessageKind("group news", is_bulk=True, keeps_old_values=True)
 """A post that says what was so on its day. It is never edited, and goes only with its record."""
@@ -146,7 +163,7 @@ def reopen_address(context: Context, person_id: int, channel: str) -> None:
     if context.store.people.mark_reachable(person_id, channel=channel):
         context.store.outbox.retry_unreached(
             person_id,
-            (CHANGED.name, RECALLED.name),
+            (CHANGED.name, PART_WITHDRAWN.name, RECALLED.name),
             since=context.now - MISSED_CORRECTION_TTL,
             now=context.now,
         )
@@ -282,6 +299,7 @@ def update_copies(context: Context, record: Record) -> None:
     else:
         being_sent = _update_copies_of_existing(context, current, copies)
     context.store.copies.mark_outdated(subject, [copy.id for copy in being_sent])
+    context.redraw_cards(subject, only_pages=True, keeps_marks=current is not None)
     schedule_posts(context, subject)
 
 
@@ -429,10 +447,18 @@ def _queue_edits(
     screens: Mapping[int, Screen],
     key: str,
 ) -> None:
-    """Queue an edit of each copy that is already a message in a chat."""
+    """Queue an edit of each copy that is already a message in a chat.
+
+    A card is redrawn instead, together with its holder's reminders and corrections.
+    """
+    if not copies:
+        return
+    cards = context.store.cards
+    cards.mark_stale_for_people(subject, [copy.person_id for copy in copies], context.now)
+    redrawn_ids = cards.clear_remarks([copy.id for copy in copies])
     edits = []
     for copy in copies:
-        if copy.message_id:
+        if copy.message_id and copy.id not in redrawn_ids:
             edit = Notification(
                 copy,
                 screens[copy.id],
@@ -525,6 +551,7 @@ def remove_corrections(context: Context, subject: Subject) -> None:
     copies = context.store.copies.list_current(subject)
     corrections = [copy for copy in copies if copy.kind in kinds and not copy.is_being_sent]
     _remove(context, subject, corrections, Text("record-placeholder"))
+    context.redraw_cards(subject, keeps_marks=True)  # a notice that they had shrunk comes back
     context.store.copies.erase_emailed_titles(subject)
 
 
@@ -534,6 +561,7 @@ def _remove(context: Context, subject: Subject, copies: Sequence[Copy], placehol
     `placeholder` replaces the text of a message that is too old to delete.
     """
     context.store.copies.mark_recalled([copy.id for copy in copies], context.now)
+    context.store.cards.delete_by_outbox_ids([copy.id for copy in copies])
     parse = cache(_parse)
 
     def removal(copy: Copy, message_id: int, kind: MessageKind, fallback: Screen) -> Notification:

@@ -152,6 +152,8 @@ class Messages(Generic[R]):
     """
     notice: Callable[[Context, R], Screen] | None = None
     """Builds the message for the audience. The framework adds the files and corrects the copies."""
+    becomes_card: Callable[[Request, R], bool] = lambda _request, _record: False
+    """Whether this reader's notice is now redrawn as the record's card, which has the outcome."""
     is_stated_in_full: bool = False
     """Whether its notice says all that its page does, so that an email needs no "Open" button."""
     useful_until: Callable[[R], datetime | None] = lambda _record: None

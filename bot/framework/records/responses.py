@@ -106,11 +106,29 @@ def _current_reminder(context: Context, person_id: int, subject: Subject) -> Scr
     return copies.fit_to_readers(context, record, reminder)(person_id)
 
 
+def _redraw_reminder(request: Request, record: Record) -> Screen | None:
+    """Return the reminder in the record's present words or, once it is answered, the notice."""
+    for response in request.store.responses.list_awaited_from(request.actor.id):
+        if response.subject == Subject.of(record):
+            remainder = type_of(request, record).responding.describe_remainder(request, [response])
+            reminder = build_reminder(request, record, response.due_at, remainder)
+            return copies.fit_to_readers(request, record, reminder)(request.actor.id)
+    return copies.redraw_notice(request, record)
+
+
 REMINDER = MessageKind(
-    "reminder", before_send=_current_reminder, is_bulk=True, is_reminder=True, keeps_old_values=True
+    "reminder",
+    before_send=_current_reminder,
+    is_bulk=True,
+    is_reminder=True,
+    keeps_old_values=True,
+    redraw=_redraw_reminder,
+    is_whole_card=True,
 )
 ENTERED = MessageKind("response entered", before_send=_is_still_entered)
-ENTRY_UNDONE = MessageKind("entry undone", before_send=is_awaited_from, keeps_old_values=True)
+ENTRY_UNDONE = MessageKind(
+    "entry undone", before_send=is_awaited_from, keeps_old_values=True, redraw=copies.redraw_notice
+)
 OWN_RESTORED = MessageKind("own response restored", before_send=_is_not_entered)
 
 
@@ -157,6 +175,7 @@ def mark_answered(
     with the `answer` if the request has more than one.
     """
     copies.schedule_posts(request, record)
+    request.redraw_answers(record, [acting_for.organisation_id])
     has_changed = request.store.responses.mark_answered(
         Subject.of(record),
         acting_for.organisation_id,
@@ -231,6 +250,7 @@ def undo_entry(
     if not request.store.responses.clear_entered(subject, organisation_id):
         return
     copies.schedule_posts(request, record)
+    request.redraw_answers(record, [organisation_id])
     entry_hash = request.audit(
         "entry undone", **{subject.type: subject.id}, organisation=organisation_id
     )

@@ -91,7 +91,7 @@ class Screen:
     """The callback that rebuilds this screen, which makes it a live card.
 
     A card sent as a direct reply is refreshed periodically; one sent through the outbox is
-    refreshed on `Request.refresh_live_cards`. Only the first page of a list is live.
+    refreshed on `Request.redraw_cards`. Only the first page of a list is live.
     """
     permanent: bool = False
     """Whether later screens leave it in the chat. It is a new message, unless `edit_in_place`."""
@@ -102,8 +102,6 @@ class Screen:
     """
     secret_receipt: Screen | None = None
     """A second chat message, with a secret vote's code. It is sent directly and never stored."""
-    has_secret_marks: bool = False
-    """Whether it shows an unconfirmed secret choice, until `Request.clear_secret_marks`."""
     erases_pressed: bool = False
     """Whether the pressed message may show a secret choice, and must go if it cannot be edited."""
     edit_in_place: bool = False

@@ -16,6 +16,7 @@ import structlog
 from bot.features.groups import services as groups
 from bot.features.groups.models import ChatProblem
 from bot.framework.app_context import AppContext
+from bot.framework.email_links import subject_of
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
 from bot.framework.records.copies import UPDATE_COPIES_JOB, schedule_posts
@@ -24,6 +25,7 @@ from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context
 from bot.framework.screen import Screen, Text
 from bot.lib.address import EMAIL, TELEGRAM
+from bot.lib.parsing.rich_text import fits_in_message
 from bot.lib.refusal import Refusal
 from bot.lib.threads import await_for_future, finish_or_cancel, wait_for_event
 from bot.runtime.delivery import timing
@@ -39,6 +41,7 @@ from bot.runtime.delivery.retry import (
 from bot.runtime.failpoints import FailPoints
 from bot.runtime.metrics import ClusterMetrics
 from bot.runtime.workers.base import POLL_INTERVAL_SECONDS, SleepingWorker
+from storage.cards import NewCard
 from storage.database import Database, DatabaseUnavailableError
 from storage.outbox import (
     AttemptResult,
@@ -243,12 +246,8 @@ class OutboxWorker(SleepingWorker):
         is_group = delivery.chat_id < 0 and delivery.address.channel == TELEGRAM
         if is_group:
             _update_group_state(Context(now, store, self._app), delivery, result)
-        if result.message_id is not None:
-            live_callback = _load_body(delivery.body).live
-            if live_callback:
-                store.live_cards.add_dormant(
-                    delivery.person_id, result.message_id, live_callback, now
-                )
+        elif result.message_id and delivery.replaces_message_id is None:
+            _save_card(Context(now, store, self._app), delivery, result.message_id)
         if result.state is DeliveryState.FAILED and result.outcome == SendOutcome.RECIPIENT_GONE:
             store.outbox.fail_queued(delivery.person_id, now)
 
@@ -398,6 +397,32 @@ def _finish(store: Store, delivery: Delivery, result: AttemptResult, now: dateti
         subject = Subject(delivery.subject_type, delivery.subject_id)
         store.jobs.schedule(UPDATE_COPIES_JOB, subject.key, now)
     return True
+
+
+def _save_card(context: Context, delivery: Delivery, message_id: int) -> None:
+    """Remember a sent message that is to follow its record. One in several parts cannot."""
+    sent = _load_body(delivery.body)
+    kind = MessageKind.DECLARED.get(delivery.kind)
+    if kind is None or not fits_in_message(sent.html):
+        return
+    if page := context.app.renderer.codec.find(sent.live):
+        subject = subject_of(page)
+    elif (kind.redraw or kind.keeps_words) and delivery.subject_type and delivery.subject_id:
+        subject = Subject(delivery.subject_type, delivery.subject_id)
+    else:
+        return
+    card = NewCard(
+        person_id=delivery.person_id,
+        message_id=message_id,
+        subject_type=subject.type,
+        subject_id=subject.id,
+        page=sent.live,
+        outbox_id=delivery.id,
+        digest=sent.content_hash(),
+        is_permanent=True,
+        is_whole=kind.is_whole_card,
+    )
+    context.store.cards.save(card, context.now)
 
 
 def _update_group_state(context: Context, delivery: Delivery, result: AttemptResult) -> None:

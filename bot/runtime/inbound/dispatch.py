@@ -14,7 +14,6 @@ import structlog
 from bot.features.groups import events as groups
 from bot.features.groups.models import GroupCommand, GroupEvent, GroupPress
 from bot.framework.app_context import AppContext
-from bot.framework.callbacks import is_marked_permanent
 from bot.framework.email_links import load_link_actor
 from bot.framework.feature import Command
 from bot.framework.forms.engine import Draft
@@ -41,13 +40,18 @@ from bot.runtime.inbound.events import (
 from bot.runtime.inbound.free_messages import FirstPartTracker, PasteTracker
 from bot.runtime.inbound.quick_presses import Haste, QuickPressGuard
 from bot.runtime.inbound.recent_dict import RecentDict
-from bot.runtime.inbound.reply import Reply, is_permanent_reply, track_live_cards, track_text_target
+from bot.runtime.inbound.reply import (
+    Reply,
+    describe_card,
+    is_permanent_reply,
+    track_cards,
+    track_text_target,
+)
 from bot.runtime.inbound.router import MAX_ALERT_CHARS, Router
 from bot.runtime.inbound.throttling import Throttle, ThrottleDecision
 from bot.runtime.inbound.viewports import ViewportTracker
 from bot.runtime.metrics import UpdateMetrics
 from storage.database import Database, DatabaseUnavailableError, is_unavailable
-from storage.live_cards import LiveCard
 from storage.store import Store
 
 T = TypeVar("T")
@@ -282,21 +286,10 @@ class Dispatcher:
         reply = self._quick_presses.protect_permanent(incoming, unguarded_reply)
         if not incoming.is_from_web:  # a page leaves the chat as it is
             reply = contact_keyboard.adjust_reply(request, draft, response, reply)
-            track_live_cards(request, incoming.event, reply)
+            reply = replace(reply, card=describe_card(request, response, reply))
+            track_cards(request, incoming.event, reply)
         track_text_target(request, incoming, response)
         return reply
-
-    async def render_live_card(self, card: LiveCard) -> Reply | None:
-        """Render a live card's current state, or return None if its viewer lost access."""
-
-        def unit(request: Request) -> Reply | None:
-            response = self._router.refresh_screen(request, card.source)
-            if response is None:
-                return None
-            response = replace(response, permanent=is_marked_permanent(card.callback_data))
-            return self._build_reply(request, response, None)
-
-        return await self.read_as(Sender(telegram_address(card.telegram_id), name=""), unit)
 
     async def alert_organisers(self, text: Text, key: str) -> None:
         """Queue a notice of a technical problem for every organiser, once per `key`."""
@@ -424,7 +417,6 @@ class Dispatcher:
             permanent=permanent,
             has_secret=response.has_secret,
             secret_receipt=secret_receipt,
-            has_secret_marks=response.has_secret_marks,
             erases_pressed=response.erases_pressed,
             edit_in_place=response.edit_in_place,
             has_marks=response.has_marks,

@@ -1,15 +1,14 @@
-"""The reply sent after a commit: how it is shown, its files, its effect on live cards."""
+"""The reply sent after a commit: how it is shown, its files, its effect on cards."""
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass, field
-from datetime import datetime
+from dataclasses import dataclass, field, replace
 from weakref import WeakValueDictionary
 
-from bot.framework.callbacks import mark_permanent
+from bot.framework.email_links import NO_SUBJECT, subject_of
 from bot.framework.i18n import Language
 from bot.framework.permissions import Role
 from bot.framework.rendered import RenderedScreen
@@ -25,7 +24,7 @@ from bot.runtime.inbound.events import (
     IncomingUpdate,
     MessageEdit,
 )
-from storage.store import Store
+from storage.cards import NewCard
 
 _RENDER_POOL = ThreadPoolExecutor(4, "render")
 """The threads that render files. They are few, because they compete with request handling."""
@@ -51,8 +50,6 @@ class Reply:
     """Whether this is the receipt of a secret vote; see `Screen.has_secret`."""
     secret_receipt: RenderedScreen | None = None
     """A message to send after this one; see `Screen.secret_receipt`."""
-    has_secret_marks: bool = False
-    """Whether it shows an unconfirmed secret choice; see `Screen.has_secret_marks`."""
     erases_pressed: bool = False
     """Whether to delete the pressed message if the reply cannot replace it."""
     edit_in_place: bool = False
@@ -73,11 +70,8 @@ class Reply:
     """Rows of labels for under the input field; the first shares a contact. () removes them."""
     keyboard_removal: RenderedScreen | None = None
     """A line to send before this message, which removes those rows."""
-
-    @property
-    def live_callback(self) -> str:
-        """The encoded callback that renders this live card again; "" for other screens."""
-        return self.rendered.live
+    card: NewCard | None = None
+    """What to remember of the message, apart from its id, if it is to follow a record."""
 
     def can_replace_message(self, press: ButtonPress) -> bool:
         """Return whether the reply can be shown by editing the message that was pressed.
@@ -109,39 +103,54 @@ def is_permanent_reply(
     return updates_same_message and isinstance(event, ButtonPress) and event.is_on_permanent
 
 
-def track_live_cards(request: Request, event: InboundEvent, reply: Reply) -> None:
-    """Record how a reply changes the live cards in a chat.
+def describe_card(request: Request, response: Screen, reply: Reply) -> NewCard | None:
+    """Return `Reply.card`: None unless the reply is live, or one message that shows a record."""
+    rendered = reply.rendered
+    page = response.live or response.source
+    if page is None or request.actor.person_id is None:
+        return None
+    subject = subject_of(page)
+    is_plain = not (reply.file or response.permanent or exceeds_message_limit(rendered))
+    shows_record = is_plain and subject != NO_SUBJECT
+    if not (shows_record or rendered.live or response.has_marks):
+        return None
+    return NewCard(
+        person_id=request.actor.id,
+        message_id=0,
+        subject_type=subject.type,
+        subject_id=subject.id,
+        page=request.app.renderer.codec.encode(page),
+        digest="" if response.has_marks else rendered.content_hash(),
+        is_permanent=reply.permanent,
+        is_live=bool(rendered.live),
+        is_watched=bool(rendered.live) and request.actor.is_organiser,
+        has_marks=response.has_marks,
+    )
 
-    An edited message starts or stops being a live card, so that a refresh cannot overwrite another
-    screen, or the buttons behind "More". A reply to a message or command marks earlier cards as
-    having lost their buttons. Only organisers get live cards, but anybody can have secret marks.
+
+def track_cards(request: Request, event: InboundEvent, reply: Reply) -> None:
+    """Record how a reply changes the cards in a chat.
+
+    An edited message starts or stops being a card, so that a redrawing cannot overwrite another
+    screen. A reply to a message or command marks the watched cards as having lost their buttons.
     """
     if not (reply.rendered.html or reply.rendered.buttons):
         return
     is_side_note = reply.keeps_previous_buttons and not isinstance(event, ButtonPress)
     if is_side_note or request.actor.person_id is None:
         return
-    cards = request.store.live_cards
+    cards = request.store.cards
     person_id = request.actor.id
     if not isinstance(event, ButtonPress):
         cards.mark_buttons_removed(person_id)
     elif event.message_id is None or not reply.can_replace_message(event):
         return
-    elif reply.has_secret_marks or (reply.live_callback and request.actor.is_organiser):
-        save_card(request.store, person_id, event.message_id, reply, request.now)
+    elif reply.rendered.has_only_buttons:
+        cards.pause(person_id, event.message_id)
+    elif reply.card:
+        cards.save(replace(reply.card, message_id=event.message_id), request.now)
     else:
         cards.delete_by_message(person_id, event.message_id)
-
-
-def save_card(store: Store, person_id: int, message_id: int, reply: Reply, now: datetime) -> None:
-    """Remember a message that is to be redrawn, because it is live or shows secret marks."""
-    if reply.has_secret_marks:
-        source = reply.rendered.source
-        callback_data = mark_permanent(source) if reply.permanent else source
-        store.live_cards.add_marked(person_id, message_id, callback_data, source, now)
-    else:
-        digest = reply.rendered.content_hash()
-        store.live_cards.add(person_id, message_id, reply.live_callback, digest=digest, now=now)
 
 
 def track_text_target(request: Request, incoming: IncomingUpdate, response: Screen) -> None:

@@ -100,7 +100,7 @@ def delete_expired_data(store: Store, now: datetime) -> None:
     store.drafts.delete_expired_unchanged(now)
     store.typed_messages.delete_expired(now)
     store.use(ImportErasure).delete_expired(now)
-    store.live_cards.delete_expired(now)
+    store.cards.delete_expired(now)
     store.outbox.purge(now)
     store.applications.erase_expired_answers(now)
     store.sessions.delete_expired(now)

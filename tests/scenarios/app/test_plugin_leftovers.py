@@ -16,6 +16,7 @@ from bot.framework.records.callbacks import ShowCallList, ShowHistory
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import Request
 from bot.framework.screen import Button, Text, screen
+from storage.cards import NewCard
 from tests.support.labels import ru
 from tests.support.steps.callbacks import dispatch_callbacks, press
 from tests.support.steps.people import as_organiser
@@ -40,7 +41,15 @@ def leave_traces(request: Request) -> int:
         if job_type.about == ANY_RECORD:
             store.jobs.schedule(kind, RECIPE.key, now)
     store.changes.add(RECIPE, Action.DELETED, person_id, now)
-    store.live_cards.add(person_id, 999, OLD_BUTTON, digest="", now=now)
+    card = NewCard(
+        person_id=person_id,
+        message_id=999,
+        subject_type="",
+        subject_id=0,
+        page=OLD_BUTTON,
+        is_watched=True,
+    )
+    store.cards.save(card, now)
 
     renderer = request.app.renderer
     button = Button(Text("record-open"), ShowInboxItem(1))
@@ -83,7 +92,7 @@ async def test_nothing_fails_or_waits_for_ever(world: World) -> None:
 
     await world.settle()
     assert QUEUED_TEXT in world.screen(ORGANISER)
-    assert await world.rows("SELECT id FROM live_cards WHERE message_id = 999") == []
+    assert await world.rows("SELECT id FROM cards WHERE message_id = 999 AND is_watched = 1") == []
     jobs = "SELECT DISTINCT state FROM jobs WHERE kind = 'cook recipe' OR key = 'recipe:1'"
     assert await world.rows(jobs) == [("done",)]
 

@@ -200,7 +200,7 @@ async def test_absentee_vote_is_closed_once_by_two_organisers(cluster: World) ->
         await cluster.presses(organiser, ru("absentee-close"))
     await double_tap(cluster, ru("absentee-close-yes"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "ballot counted") == 1
-    assert count_messages(cluster, VERA, ", кворум — ") == 1
+    assert count_messages(cluster, VERA, ", кворум — ") == 2, "the card and the result"
     assert "только пока оно идёт" in cluster.alert(ORGANISER) + cluster.alert(SECOND_ORGANISER)
 
 

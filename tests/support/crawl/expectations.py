@@ -255,7 +255,7 @@ _SIDE_EFFECTS = {
     "outbox_parts",
     "jobs",
     "journal",
-    "live_cards",
+    "cards",
     "activity",
     "account_messages",
     "files",

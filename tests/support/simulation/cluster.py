@@ -14,6 +14,7 @@ from dataclasses import replace
 from datetime import datetime
 from itertools import count
 from pathlib import Path
+from random import Random
 from tempfile import TemporaryDirectory
 from typing import Any, TypeVar
 
@@ -31,6 +32,7 @@ from bot.framework.forms.callbacks import (
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Sender
 from bot.lib.address import TELEGRAM, Address, telegram_address
+from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.runtime.inbound.events import (
     ButtonPress,
     FileMessage,
@@ -61,15 +63,30 @@ class Chats:
     def __init__(self) -> None:
         self.shown: list[tuple[int, RenderedScreen]] = []
         """(account, screen) of every reply, message and edit since this was last cleared."""
+        self.notices: dict[tuple[int, int], RenderedScreen] = {}
+        """What each queued message shows now, by account and message id."""
+        self.failed_edits: set[tuple[int, int]] = set()
+        """Those of `notices` whose last redrawing failed."""
+        self._random = Random(0)
 
     async def deliver(self, to: Address, rendered: RenderedScreen, **_options: object):
         return (await self.edit(to, next(_update_ids), rendered),)
 
     async def edit(self, to: Address, message_id: int, rendered: RenderedScreen) -> int:
         self.shown.append((int(to.value), rendered))
+        self.notices[int(to.value), message_id] = rendered
         return message_id
 
+    async def edit_text_or_caption(self, chat_id: int, message_id: int, rendered: RenderedScreen):
+        """Redraw a card or, one time in ten, fail."""
+        if self._random.randrange(10) == 0:
+            self.failed_edits.add((chat_id, message_id))
+            raise DeliveryError(SendFailure(SendOutcome.NOT_SENT))
+        self.failed_edits.discard((chat_id, message_id))
+        self.notices[chat_id, message_id] = rendered
+
     async def withdraw(self, to: Address, message_id: int, rendered: RenderedScreen) -> int:
+        self.notices.pop((int(to.value), message_id), None)
         return 0
 
 
@@ -99,6 +116,7 @@ class Cluster:
         world = self._run(World.open(self._settings, clock=self.clock, flood_clock=flood_clock))
         self._app = world.app
         self._app.telegram_outbox._channel = self.chats
+        self._app.live_card_updater._sender = self.chats
         self._app.file_fetcher._file_store._download = _download
         self.codec = self._app.context.renderer.codec
         self._reader = sqlite3.connect(self._settings.database_path, isolation_level=None)
@@ -147,6 +165,10 @@ class Cluster:
             self._run(self._app.scheduler.run_due_jobs())
         if has_jobs or has_messages:
             self._run(self._app.telegram_outbox.deliver_due())
+        self._raise_logged_error()
+
+    def redraw_cards(self) -> None:
+        self._run(self._app.live_card_updater.refresh_due_cards())
         self._raise_logged_error()
 
     def _raise_logged_error(self) -> None:

@@ -19,6 +19,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.rendered import RenderedScreen
 from tests.support.simulation.actions import Actions, sign_button
+from tests.support.simulation.cards import find_untrue_cards
 from tests.support.simulation.cluster import Cluster, Row
 from tests.support.simulation.counting import split_marks
 from tests.support.simulation.model import ASSEMBLY, Ballot, Meeting, Papers
@@ -69,6 +70,7 @@ class Invariant(StrEnum):
     RESULTS = "everybody gets the result, and finds their own vote in it"
     REMINDERS = "the bot reminds nobody of a request more than twice"
     PROGRESS = "every unfinished thing has an action that finishes it"
+    CARDS = "no notice has a tick or an acting button that contradicts the database"
 
 
 class InvariantError(AssertionError):
@@ -145,6 +147,7 @@ class Checker:
             Invariant.RESULTS: self._find_unseen_results,
             Invariant.REMINDERS: self._find_third_reminders,
             Invariant.PROGRESS: self._find_dead_ends,
+            Invariant.CARDS: partial(find_untrue_cards, self._cluster),
         }
         for invariant in Invariant:
             if details := next(checks[invariant](), None):

@@ -47,6 +47,7 @@ def sync_with_ballots(context: Context, vote: Meeting) -> None:
             title = context.app.in_default_language(Text("guide-agenda-item"))
         item = store.agenda.get(ballot.agenda_item_id)
         store.agenda.update(replace(item, number=number, title=title))
+        context.redraw_cards(ballot, keeps_marks=True)
     if vote.called_at and not vote.closed_at:
         voter_ids = list_voter_ids(context, vote)
         responses.ask(context, vote, voter_ids, vote.ends_at)

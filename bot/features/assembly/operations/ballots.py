@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
-from bot.features.assembly import callbacks
 from bot.features.assembly.counting import rules
 from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.majorities import (
@@ -20,7 +19,9 @@ from bot.features.assembly.operations.roll import build_roll
 from bot.features.roadmap.lifecycle import close as close_milestone
 from bot.framework.feature import BallotSubject
 from bot.framework.records import copies
+from bot.framework.records.models import Subject
 from bot.framework.request import Context
+from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 
 RESULT_JOB = "send absentee result"
@@ -160,7 +161,10 @@ def recount(context: Context, ballot: Ballot) -> Ballot:
         return ballot
     meeting = context.store.meetings.get(ballot.meeting_id)
     _schedule_result(context, meeting)
-    return _save_count(context, meeting, ballot)
+    recounted = _save_count(context, meeting, ballot)
+    if meeting.is_remote or recounted.verdict is not ballot.verdict:
+        _remark_on_result(context, ballot, Text("card-result-corrected"))
+    return recounted
 
 
 def _save_count(context: Context, meeting: Meeting, ballot: Ballot) -> Ballot:
@@ -176,10 +180,20 @@ def _save_count(context: Context, meeting: Meeting, ballot: Ballot) -> Ballot:
 
 
 def _refresh_cards(context: Context, ballot: Ballot) -> None:
-    context.refresh_live_cards(callbacks.ShowBallot(ballot.id))
-    if not ballot.is_open:
-        context.clear_secret_marks(callbacks.ShowBallot(ballot.id))
-    copies.schedule_posts(context, context.store.meetings.get(ballot.meeting_id))
+    """Redraw what shows a ballot. While it is open, a vote redraws its own organisation's cards."""
+    meeting = context.store.meetings.get(ballot.meeting_id)
+    copies.schedule_posts(context, meeting)
+    if ballot.is_open:
+        return
+    context.redraw_cards(ballot)
+    context.redraw_cards(Subject("minutes", meeting.id), only_pages=True)
+    if meeting.is_remote:
+        context.redraw_cards(meeting)
+
+
+def _remark_on_result(context: Context, ballot: Ballot, remark: Text) -> None:
+    context.remark_on_cards(Subject("absentee_vote", ballot.meeting_id), remark)
+    context.remark_on_cards(Subject("minutes", ballot.meeting_id), remark)
 
 
 def _schedule_result(context: Context, meeting: Meeting) -> None:
@@ -246,6 +260,8 @@ def cancel_ballot(context: Context, ballot: Ballot, reason: str) -> Ballot:
     ballot = replace(ballot, cancel_reason=reason)
     context.store.ballots.update(ballot)
     context.audit("voting cancelled", ballot=ballot.id)
+    if ballot.verdict:
+        _remark_on_result(context, ballot, Text("card-result-cancelled"))
     _refresh_cards(context, ballot)
     _schedule_result(context, context.store.meetings.get(ballot.meeting_id))
     return ballot

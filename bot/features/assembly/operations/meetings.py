@@ -29,6 +29,7 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     meeting = replace(meeting, closed_at=context.now, quorum=quorum)
     store.meetings.update(meeting)
     context.audit("meeting closed", meeting=meeting.id)
+    context.redraw_cards(meeting)
     for ballot in store.ballots.list_for_meeting(meeting.id):
         if ballot.is_open_electronically:
             ballots.close_ballot(context, ballot)
@@ -147,4 +148,5 @@ def delete_meeting(context: Context, meeting: Meeting) -> None:
     """Delete a meeting that nobody has relied on, with its ballots."""
     for ballot in reversed(context.store.ballots.list_for_meeting(meeting.id)):
         context.store.ballots.delete(ballot.id)
+        context.redraw_cards(ballot)
     context.store.meetings.delete(meeting.id)

@@ -228,10 +228,19 @@ def _save_pressed_vote(request: Request, meeting: Meeting, ballot: Ballot, vote:
         request.store.ballots.update(replace(ballot, is_pressed=True))
     request.store.votes.save(ballot.id, [stored])
     integrity.commit_votes(request, ballot, [stored])
+    _redraw_votes(request, meeting, ballot, [vote.organisation_id])
     if meeting.is_remote:
         absentee.update_responses(request, meeting, [vote.organisation_id])
     else:
         _check_in_voter(request, meeting, ballot, vote.organisation_id)
+
+
+def _redraw_votes(
+    request: Request, meeting: Meeting, ballot: Ballot, organisation_ids: Collection[int]
+) -> None:
+    request.redraw_answers(ballot, organisation_ids)
+    if meeting.is_remote:  # its notice is the ballot's card too
+        request.redraw_answers(meeting, organisation_ids)
 
 
 def enter_hands(request: Request, ballot: Ballot, choices: Mapping[int, str | None]) -> Ballot:
@@ -272,6 +281,7 @@ def enter_hands(request: Request, ballot: Ballot, choices: Mapping[int, str | No
     store.votes.delete(ballot.id, removed_ids)
     store.votes.save(ballot.id, new_votes)
     integrity.commit_votes(request, ballot, new_votes, removed_ids)
+    _redraw_votes(request, meeting, ballot, choices.keys())
     if meeting.is_remote:
         absentee.update_responses(request, meeting, choices.keys())
         return ballots.recount(request, ballot)

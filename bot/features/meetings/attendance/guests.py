@@ -12,6 +12,7 @@ from bot.features.meetings.attendance import rules
 from bot.features.meetings.attendance.callbacks import RecordGuestRsvp
 from bot.features.meetings.attendance.labels import GUEST_STATUS_LABELS, RSVP_LABELS, ask_for_rsvp
 from bot.features.meetings.attendance.seats import rsvp_version
+from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Avatar,
@@ -56,6 +57,7 @@ def save_rsvp(
     request.store.attendance.save_guest_rsvp(
         meeting.id, guest.person_id, answer, request.now, is_entered=is_entered
     )
+    request.store.cards.mark_stale_for_people(Subject.of(meeting), [guest.person_id], request.now)
     if guest.rsvp is not answer:
         request.audit("guest rsvp saved", meeting=meeting.id, answer=answer)
 

@@ -57,6 +57,7 @@ def drop_outdated_rsvps(
     store.seats.save(meeting.id, [replace(seat, rsvp=None, rsvp_by=None) for seat in seats])
     store.responses.clear(Subject.of(meeting), [seat.organisation_id for seat in seats])
     store.attendance.clear_guest_rsvps(meeting.id, [guest.person_id for guest in guests])
+    context.redraw_cards(meeting)
     return bool(seats or guests)
 
 

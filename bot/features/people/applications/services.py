@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.features.people import callbacks
 from bot.features.people.applications import forms, views
 from bot.features.people.applications.models import (
     MAX_APPLICATIONS_PER_DAY,
@@ -146,7 +145,7 @@ def send(request: Request, answers: Answers) -> Application:
         if answers != latest.answers:
             applications.correct(latest.id, answers)
             request.audit("application corrected", application=latest.id)
-            request.refresh_live_cards(callbacks.ShowApplication(latest.id))
+            request.redraw_cards(latest)
         return applications.get(latest.id)
     own_ids = request.list_own_ids()
     if latest and latest.organisation_id in own_ids and _repeats(latest, answers):
@@ -197,7 +196,7 @@ def close(
         application.id, status, request.now, reason=reason, organisation_id=organisation_id
     )
     request.audit(f"application {status}", application=application.id)
-    request.refresh_live_cards(callbacks.ShowApplication(application.id))
+    request.redraw_cards(application)
     return applications.get(application.id)
 
 

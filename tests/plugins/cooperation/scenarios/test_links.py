@@ -117,7 +117,6 @@ async def test_disputed_link_is_corrected_and_confirmed_by_the_other_side(cluste
     assert not (await open_link(cluster, ORGANISER)).find(callbacks.ConfirmLink)
 
     assert ru("link-disputed") in cluster.unfolded(CUSTOMER)
-    await cluster.presses(CUSTOMER, ru("link-correct"))
     await edit_fields(cluster, CUSTOMER, {ru("label-link_subject"): "Картонные коробки"})
     assert cluster.screen(SUPPLIER).startswith("Связь ждёт подтверждения\nКартонные коробки")
     assert ru("link-confirm") in cluster.labels(SUPPLIER)
@@ -129,7 +128,6 @@ async def test_disputed_link_is_corrected_and_confirmed_by_the_other_side(cluste
 
 async def test_edit_of_a_confirmed_link_is_told_and_a_new_side_is_asked(cluster: World) -> None:
     await add_link(cluster)
-    await cluster.presses(CUSTOMER, ru("link-details"))
     await edit_fields(cluster, CUSTOMER, {ru("label-link_status"): ru("link-status-planned")})
     assert "Всего связей: 1\nНи одна пока не действует" in await show_connectedness(cluster)
     cluster.clock.tick(minutes=11)
@@ -178,7 +176,7 @@ async def test_silence_becomes_a_task_and_staff_enter_the_answer(cluster: World)
 
 async def test_confirmed_link_is_ended_with_a_reason(cluster: World) -> None:
     await add_link(cluster)
-    await cluster.presses(CUSTOMER, ru("link-details"))
+    await press(cluster, CUSTOMER, callbacks.ShowLink(1))
     await cluster.presses(CUSTOMER, ru("link-cancel"))
     await cluster.says(CUSTOMER, "Договор закончился")
     await cluster.presses(CUSTOMER, ru("link-cancel-yes"))
@@ -235,7 +233,6 @@ async def test_the_review_in_the_chat_asks_for_a_contract_until_it_is_given(clus
 
 async def test_contract_and_share_reach_only_the_sides_and_the_organisers(cluster: World) -> None:
     await add_link(cluster)
-    await cluster.presses(CUSTOMER, ru("link-details"))
     await edit_fields(cluster, CUSTOMER, {ru("label-link_contract"): "Д-17"})
     assert "Д-17" in (await open_link(cluster, SUPPLIER)).text
     await cluster.says(SUPPLIER, "/organisation")
@@ -332,7 +329,6 @@ async def test_history_is_closed_to_an_author_who_no_longer_acts_for_a_side(
     cluster: World, change: str
 ) -> None:
     await add_link(cluster)
-    await cluster.presses(CUSTOMER, ru("link-details"))
     await edit_fields(cluster, CUSTOMER, {ru("label-link_subject"): "Картонные коробки"})
     author = await open_link(cluster, SUPPLIER)
     assert SUBJECT in await author.send(ShowHistory(1, "link"))

@@ -32,6 +32,7 @@ from tests.support.samples.word import strategy_file
 from tests.support.snapshots import cached_step
 from tests.support.steps.callbacks import press, press_old
 from tests.support.steps.files import docx_text, last_file
+from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import texts, wait
 from tests.support.steps.voters import add_representative, add_voters
@@ -88,6 +89,7 @@ async def file_reply(world: World, type_name: str, reply: Reply, number: int) ->
 
 @pytest.mark.essential
 async def test_only_those_who_have_not_answered_are_reminded(cluster: World):
+    stop_redrawing(cluster)
     assert last_file(cluster, THIRD) == sent_file()
     await write_comment(cluster, FIRST, "Сократить")
     await cluster.presses(SECOND, ru("review-no-comments"))

@@ -46,6 +46,7 @@ from tests.support.steps.absentee import (
 )
 from tests.support.steps.callbacks import press
 from tests.support.steps.counting import CountedChat
+from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import add_organisations, attach, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
@@ -136,6 +137,7 @@ async def test_own_votes_give_a_final_result_and_minutes_in_one_message(cluster:
         cluster, ru("ballot-choice-for"), ru("ballot-choice-for"), ru("ballot-choice-against")
     )
     before = {person: len(cluster.messages(person)) for person in (ANNA, SECOND_ORGANISER)}
+    stop_redrawing(cluster)
 
     await reach_deadline(cluster, vote)
 
@@ -427,7 +429,7 @@ async def test_vote_is_closed_early_only_when_all_have_voted_themselves(cluster:
     await reach_deadline(cluster, vote)
 
     assert "Решение принято" in card
-    assert len(texts(cluster, ANNA, RESULT)) == 1
+    assert len(texts(cluster, ANNA, RESULT)) == 2, "the card and the result"
     assert await register(cluster) == [QUESTION]
 
 
@@ -439,7 +441,7 @@ async def test_recount_is_told_only_if_the_verdict_changes(cluster: World):
     for choices, count in [({4: "for"}, 1), ({2: "against", 3: "against"}, 2), ({2: "for"}, 3)]:
         await assembly.enter_hands(cluster, vote.ballots[0], choices)
         await cluster.settle()
-        assert len(texts(cluster, ANNA, RESULT)) == count
+        assert len(texts(cluster, ANNA, RESULT)) == 1 + count, "the card and the results"
 
 
 # Corrections
@@ -467,7 +469,7 @@ async def test_mistyped_ballot_is_cancelled_and_sent_again_in_six_actions(cluste
     [cancellation] = texts(cluster, BORIS, "Взнос 500 000")
     assert "Лишний ноль" in cancellation
     await reach_deadline(cluster, mistyped)
-    assert len(texts(cluster, BORIS, RESULT)) == 1
+    assert len(texts(cluster, BORIS, RESULT)) == 2, "the card and the result"
 
 
 async def test_a_file_adds_no_row_to_the_notice_and_is_under_details(cluster: World):

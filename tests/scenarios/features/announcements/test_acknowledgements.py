@@ -15,6 +15,7 @@ from tests.support.steps.announcements import (
     set_up_audience,
 )
 from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.people import download_personal_data
 from tests.support.steps.records import (
     ANNAS_ORGANISATION,
@@ -154,6 +155,7 @@ async def test_the_silent_are_reminded_and_then_become_a_task_for_staff(asked: W
 
 
 async def test_staff_remind_by_hand_once_a_day(asked: World) -> None:
+    stop_redrawing(asked)
     await asked.presses(ANNA, ru("announcement-acknowledge"))
     await open_card(asked, ru("call-list-button"), person=SECOND_ORGANISER)
     assert "Напоминание отправлено" in await open_card(

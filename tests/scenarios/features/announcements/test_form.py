@@ -110,7 +110,7 @@ async def test_the_longest_text_passes_every_screen(cluster: World) -> None:
 
     await edit(cluster, ru("record-save-and-tell"), text="щ" * 3800)
     await wait(cluster, minutes=10)
-    assert len(texts(cluster, ANNA, "щ" * 3800)) == 2, "the notice and the correction"
+    assert len(texts(cluster, ANNA, "щ" * 3800)) == 1, "the correction, which shrinks the notice"
 
 
 async def test_the_rest_of_a_text_that_telegram_split_is_not_taken(cluster: World) -> None:

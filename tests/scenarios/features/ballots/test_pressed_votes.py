@@ -147,6 +147,8 @@ async def test_a_director_who_presses_after_an_organiser_has_the_last_word(clust
     ballot = await open_remote_ballot(cluster)
     await vote(cluster, ORGANISER, ballot, first_choice)
     await press(cluster, DIRECTOR, callbacks.CastVote(1, 1, 0, "against"))
+    if first_choice != AGAINST:
+        await cluster.presses_keys(DIRECTOR, "ballot-replace-vote")
 
     [told] = texts(cluster, ORGANISER, "заменил другой представитель")
     assert AGAINST not in told

@@ -63,7 +63,6 @@ async def test_the_code_stays_on_the_notice_through_a_correction_and_the_close(c
     for action in (extend, services.close):
         await act_on_vote(cluster, action)
         assert code in cluster.messages(VOTER)[index]["text"]
-    await cluster.presses_keys(VOTER, "ballot-choice-abstain")
 
     closed = cluster.messages(VOTER)[index]["text"]
     assert "Голосование завершено" in closed
@@ -151,7 +150,7 @@ async def test_marks_on_other_messages_go_with_the_vote_or_the_close(cluster, is
         await cluster.says(VOTER, "/vote")
         await cluster.presses(VOTER, "Утвердить план", AGAINST)
     assert str(cluster.messages(VOTER)).count("Вы выбрали") == 4
-    assert "against" not in str(await cluster.rows("SELECT * FROM live_cards"))
+    assert "against" not in str(await cluster.rows("SELECT * FROM cards"))
 
     if is_cast:
         await cluster.presses(VOTER, CONFIRM)

@@ -28,7 +28,7 @@ async def test_an_absentee_vote_that_ran_since_the_backup_is_cancelled_and_not_r
     restored = await restart_from_backup(world, backup)
 
     for account in (504, ORGANISER):
-        texts = [message["text"] for message in restored.messages(account)]
+        texts = [each["text"] for each in restored.messages(account) if not each["edited"]]
         assert sum("восстановлены из резервной копии" in text for text in texts) == 1
     assert "Голосования, которые тогда шли, отменены" in restored.screen(ORGANISER)
     await absentee.open_vote_card(restored, vote)

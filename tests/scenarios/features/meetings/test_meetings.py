@@ -300,8 +300,8 @@ async def test_a_new_date_reaches_somebody_who_had_blocked_the_bot(cluster: Worl
     await wait(cluster, minutes=11)
     cluster.telegram.unblock(FIRST)
     await wait(cluster)
-    notice, correction = texts(cluster, FIRST, "19 марта")
-    assert notice.startswith(TITLE)
+    notice, correction = texts(cluster, FIRST, TITLE)
+    assert notice.endswith("ниже")
     assert correction.startswith("Собрание перенесено на четверг, 19 марта, 11:00")
 
 
@@ -442,8 +442,9 @@ async def test_those_coming_get_one_reminder_and_the_meeting_closes_itself(clust
     assert ru("rsvp-receipt-online") in reminder
     assert SHORT_LINK in reminder
     assert not texts(cluster, SECOND, "Ждём")
-    first, last = texts(cluster, THIRD, "Ждём ответа")
-    assert all(PLACE in text for text in (first, last))
+    assert len(texts(cluster, THIRD, "см. ниже")) == 2, "the invitation and the first reminder"
+    [last] = texts(cluster, THIRD, "Ждём ответа")
+    assert PLACE in last
     assert not (await load(cluster)).closed_at
     await wait(cluster, hours=10)
     assert (await load(cluster)).closed_at

@@ -20,6 +20,7 @@ from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.labels import ru, ru_prefix
 from tests.support.steps.callbacks import press
 from tests.support.steps.inbox import let_staff_hear, reply_to_newest
+from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.people import as_organiser, change_status
 from tests.support.steps.records import edit_fields, file_names, texts, wait
 from tests.support.steps.roadmap import (
@@ -75,6 +76,7 @@ async def test_closing_and_reopening_is_told_to_those_who_have_not_reported(clus
 
 @pytest.mark.essential
 async def test_forgotten_item_is_reminded_of_twice_and_then_reaches_staff(cluster: World) -> None:
+    stop_redrawing(cluster)
     await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
     assert "Вам дано поручение" in cluster.screen(OWNER)
 
@@ -141,7 +143,7 @@ async def test_milestone_is_renamed_and_deleted(cluster: World) -> None:
     await add_item(cluster, "Коталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await edit_fields(cluster, ORGANISER, {ru("label-action_text"): "Каталог"})
     assert await list_messages_of_days(cluster, 1, OWNER) == [[]]
-    assert cluster.screen(OWNER).startswith("Вы отвечаете за пункт дорожной карты\nКоталог")
+    assert "Каталог" in cluster.screen(OWNER)
 
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     await wait(cluster)

@@ -43,6 +43,7 @@ from bot.framework.screen import Button, Screen, Text, screen
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.labels import ru
 from tests.support.steps.announcements import ANNA, BORIS, ORGANISER, set_up_audience
+from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.records import (
     ANNAS_ORGANISATION,
     BORISS_ORGANISATION,
@@ -298,7 +299,7 @@ async def test_a_new_date_is_told_unasked_and_a_new_title_is_not(cluster: World)
     await change(cluster, "Дата", "23.03.2026")
     await wait(cluster, minutes=10)
     notice, correction = texts(cluster, ANNA)[-2:]
-    assert notice == "Визит: Осмотр"
+    assert notice == "Осмотр — см. ниже"
     assert correction.startswith("Исправлено поле «Дата»\nОсмотр\n")
     assert "\nДата\nБыло: 20 марта" in correction
     assert "Стало: 23 марта" in correction
@@ -318,6 +319,7 @@ async def test_a_notice_goes_at_night_and_is_recalled_by_that_time(cluster: Worl
 
 async def list_reminder_days(world: World, *, days: int) -> list[int]:
     """Let the days pass; return those of the month on which Anna was reminded."""
+    stop_redrawing(world)
     reminded = []
     for _ in range(days):
         before = len(texts(world, ANNA, "Ждём ответа"))

@@ -179,7 +179,7 @@ async def test_widening_sends_only_the_notice_and_only_to_those_added(cluster: W
         text=NEW_TEXT,
     )
     await wait(cluster, minutes=10)
-    assert [len(texts(cluster, person, NEW_TEXT)) for person in (ANNA, BORIS)] == [2, 1]
+    assert [len(texts(cluster, person, NEW_TEXT)) for person in (ANNA, BORIS)] == [1, 1]
     assert [len(texts(cluster, person, CHANGED)) for person in (ANNA, BORIS)] == [1, 0]
 
 
@@ -314,12 +314,15 @@ async def test_erasing_old_values_takes_back_the_messages_that_quote_them(cluste
     await announce(cluster)
     await edit(cluster, ru("record-save-and-tell"), text="Пароль 1234")
     await wait(cluster, minutes=10)
-    await edit(cluster, text=NEW_TEXT)
-    assert texts(cluster, ANNA, "1234")
+    await edit(cluster, ru("record-save-and-tell"), text=NEW_TEXT)
+    await wait(cluster, minutes=10)
+    assert texts(cluster, ANNA, CHANGED)
     await cluster.presses(
         ORGANISER, ru("record-history"), ru("history-erase"), ru("history-erase-yes")
     )
+    assert not texts(cluster, ANNA, CHANGED)
     assert not texts(cluster, ANNA, "1234")
+    assert texts(cluster, ANNA, NEW_TEXT), "the notice that had shrunk is back"
 
 
 @pytest.mark.parametrize(("length", "is_in_place"), [(10, True), (1100, False)])

@@ -8,7 +8,6 @@ from typing import Any
 
 import pytest
 
-from bot.features.assembly.callbacks import ShowBallot
 from bot.features.assembly.models import (
     AGAINST,
     FOR,
@@ -22,6 +21,7 @@ from bot.features.assembly.models import (
     Verdict,
 )
 from bot.features.assembly.operations import ballots, integrity, meetings, votes
+from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.lib.refusal import Refusal
 from tests.support import engines
@@ -324,14 +324,16 @@ async def test_own_votes_in_a_hall_wait_for_the_signature_and_have_the_meetings_
 
 @pytest.mark.parametrize(
     ("stage", "name"),
-    [("open", "hand"), ("open", "close"), ("open", "cancel"), ("counted", "finalise")],
+    [("open", "close"), ("open", "cancel"), ("counted", "finalise")],
 )
 async def test_each_change_refreshes_the_cards_that_were_sent(world, monkeypatch, stage, name):
     await prepare(world, stage)
     refreshed = []
-    monkeypatch.setattr(Context, "refresh_live_cards", lambda _, card: refreshed.append(card))
+    monkeypatch.setattr(
+        Context, "redraw_cards", lambda _, record, **_how: refreshed.append(Subject.of(record))
+    )
     await change(world, name)
-    assert ShowBallot(1) in refreshed
+    assert Subject("ballot", 1) in refreshed
 
 
 async def test_an_objection_keeps_only_its_own_ballot_from_being_deleted(world: World):

@@ -253,7 +253,7 @@ async def test_a_double_tap_does_not_say_that_nobody_was_checked_in(
     for _ in range(2):
         press_label(world.telegram, ORGANISER, card, label)
     await world.settle()
-    assert world.alert(ORGANISER) == "Все они отмечены"
+    assert world.alert(ORGANISER) == ru("attendance-marked", count=2, unnamed=0)
 
 
 async def test_ticking_off_is_offered_once_and_above_the_list(

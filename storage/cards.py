@@ -1,0 +1,180 @@
+"""Cards: the messages in private chats that show a record, and are redrawn when it changes."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import datetime
+
+from bot.framework.records.models import Subject
+from storage.message_retention import BODY_RETENTION
+from storage.sql import Repository
+
+
+@dataclass(frozen=True, kw_only=True)
+class NewCard:
+    """What a message shows."""
+
+    person_id: int
+    message_id: int
+    subject_type: str
+    subject_id: int
+    page: str = ""
+    """The encoded read-only callback that draws it; "" for a notice that nobody has pressed."""
+    outbox_id: int | None = None
+    """The queued message as which it was sent; None for a reply."""
+    digest: str = ""
+    """The hash of its text and buttons; "" if they are unknown or secret."""
+    is_permanent: bool = False
+    """Whether it is drawn as a notice: without navigation, and never replaced by other screens."""
+    is_whole: bool = False
+    """See `MessageKind.is_whole_card`."""
+    is_live: bool = False
+    """Whether it shows progress, and so follows every organisation's answer."""
+    is_watched: bool = False
+    """Whether it is checked after any change to the database, without being marked as stale."""
+    has_marks: bool = False
+    """Whether it shows an unconfirmed choice. That may be secret, so it has no `digest`."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Card(NewCard):
+    """A stored card, with all that is needed to draw it."""
+
+    id: int
+    version: int
+    """Grows with every press and stale mark, so that a slow redrawing cannot undo them."""
+    telegram_id: int
+    kind: str
+    """The kind of its queued message; "" for a reply."""
+    body: str
+    """The body of its queued message; "" for a reply, or once that is erased."""
+    remark: str
+    """The locale key of the line above a message that keeps its words; "" for none."""
+    has_lost_buttons: bool
+    is_superseded: bool
+    """Whether a newer notice with the whole card stands below it."""
+    shown_at: datetime
+    """When it was sent or last pressed."""
+    due_at: datetime | None
+    """When to redraw it; None unless it is stale."""
+
+    @property
+    def subject(self) -> Subject:
+        return Subject(self.subject_type, self.subject_id)
+
+
+class CardRepository(Repository):
+    """Tracks which message shows which record, until it shows something else."""
+
+    def save(self, card: NewCard, now: datetime) -> None:
+        """Note what a message shows. Of a person's copies of a page, only the last is watched."""
+        if card.is_watched:
+            self._sql.change("unwatch_cards_of_page", person_id=card.person_id, page=card.page)
+        self._sql.change("save_card", **vars(card), now=now)
+        if card.is_whole:
+            self._sql.change(
+                "mark_superseded_cards_stale",
+                subject_type=card.subject_type,
+                subject_id=card.subject_id,
+                now=now,
+                person_id=card.person_id,
+                message_id=card.message_id,
+            )
+
+    def pause(self, person_id: int, message_id: int) -> None:
+        """Keep a card from following progress, which would close its "More"."""
+        self._sql.change("pause_card", person_id=person_id, message_id=message_id)
+
+    def mark_stale(
+        self, subject: Subject, now: datetime, *, only_pages: bool, keeps_marks: bool
+    ) -> None:
+        """See `Context.redraw_cards`."""
+        self._sql.change(
+            "mark_cards_stale",
+            **_about(subject),
+            now=now,
+            only_pages=only_pages,
+            keeps_marks=keeps_marks,
+        )
+
+    def mark_stale_for_organisations(
+        self, subject: Subject, ids: Collection[int], now: datetime
+    ) -> None:
+        """See `Context.redraw_answers`."""
+        self._sql.change(
+            "mark_cards_of_organisations_stale",
+            **_about(subject),
+            now=now,
+            ids=json.dumps(list(ids)),
+        )
+
+    def mark_stale_for_people(self, subject: Subject, ids: Collection[int], now: datetime) -> None:
+        """Ask for these people's cards to be redrawn, except those with unconfirmed marks."""
+        self._sql.change(
+            "mark_cards_of_people_stale", **_about(subject), now=now, ids=json.dumps(list(ids))
+        )
+
+    def set_remark(
+        self, subject: Subject, kinds: Collection[str], remark: str, now: datetime
+    ) -> None:
+        """See `Context.remark_on_cards`."""
+        self._sql.change(
+            "set_card_remarks",
+            **_about(subject),
+            now=now,
+            remark=remark,
+            kinds=json.dumps(list(kinds)),
+        )
+
+    def clear_remarks(self, outbox_ids: Collection[int]) -> set[int]:
+        """Take the remarks off these sent messages; return the ids of those that are cards."""
+        rows = self._sql.all("clear_card_remarks", ids=json.dumps(list(outbox_ids)))
+        return {row["outbox_id"] for row in rows}
+
+    def mark_buttons_removed(self, person_id: int) -> None:
+        """Record that a person's watched cards have lost their buttons."""
+        self._sql.change("mark_card_buttons_removed", person_id=person_id)
+
+    def list_to_draw(self, now: datetime, *, limit: int) -> list[Card]:
+        """Return the watched cards and, unless a message waits to go, up to `limit` stale ones."""
+        if self._sql.value("is_chat_message_due", now=now):
+            limit = 0
+        return self._sql.list_of("list_cards_to_draw", Card, now=now, limit=limit)
+
+    def is_any_stale(self) -> bool:
+        return bool(self._sql.value("is_any_card_stale"))
+
+    def is_unchanged(self, card: Card) -> bool:
+        """Return whether the card's row still exists and is as it was when `card` was read."""
+        return bool(self._sql.value("is_card_unchanged", id=card.id, version=card.version))
+
+    def save_drawing(self, card: Card) -> None:
+        """Save `digest`, `due_at` and `is_watched`. A card that was marked again stays stale."""
+        self._sql.change(
+            "save_card_drawing",
+            id=card.id,
+            version=card.version,
+            digest=card.digest,
+            due_at=card.due_at,
+            is_watched=card.is_watched,
+        )
+
+    def delete(self, card: Card) -> None:
+        """Forget a card, unless it has changed since `card` was read."""
+        self._sql.change("delete_card", id=card.id, version=card.version)
+
+    def delete_by_message(self, person_id: int, message_id: int) -> None:
+        self._sql.change("delete_card_by_message", person_id=person_id, message_id=message_id)
+
+    def delete_by_outbox_ids(self, outbox_ids: Collection[int]) -> None:
+        self._sql.change("delete_cards_of_deliveries", ids=json.dumps(list(outbox_ids)))
+
+    def delete_expired(self, now: datetime) -> None:
+        """Forget the cards that have not been pressed for BODY_RETENTION."""
+        self._sql.change("delete_old_cards", before=now - BODY_RETENTION)
+
+
+def _about(subject: Subject) -> dict[str, object]:
+    return {"subject_type": subject.type, "subject_id": subject.id}

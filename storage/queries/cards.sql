@@ -1,0 +1,126 @@
+-- name: save_card!
+-- Note what a message shows now. A notice that a press has redrawn stays the notice of its subject.
+INSERT INTO cards (
+    person_id, message_id, subject_type, subject_id, page, outbox_id, digest,
+    is_permanent, is_whole, is_live, is_watched, has_marks, shown_at
+) SELECT
+    :person_id, :message_id, :subject_type, :subject_id, :page, :outbox_id, :digest,
+    :is_permanent, :is_whole, :is_live, :is_watched, :has_marks, :now
+WHERE EXISTS (SELECT 1 FROM identities WHERE person_id = :person_id AND channel = 'telegram')
+ON CONFLICT (person_id, message_id) DO UPDATE SET
+    subject_type = CASE WHEN cards.outbox_id IS NULL OR excluded.is_permanent = 0 THEN excluded.subject_type ELSE cards.subject_type END,
+    subject_id = CASE WHEN cards.outbox_id IS NULL OR excluded.is_permanent = 0 THEN excluded.subject_id ELSE cards.subject_id END,
+    page = excluded.page, digest = excluded.digest, is_permanent = excluded.is_permanent, is_live = excluded.is_live,
+    is_watched = excluded.is_watched, has_marks = excluded.has_marks, shown_at = excluded.shown_at,
+    is_whole = cards.is_whole * excluded.is_permanent, has_lost_buttons = 0, due_at = NULL, version = cards.version + 1;
+
+-- name: unwatch_cards_of_page!
+-- Stop watching a person's earlier messages with the same page.
+UPDATE cards SET is_watched = 0 WHERE person_id = :person_id AND page = :page AND is_watched = 1;
+
+-- name: pause_card!
+-- Keep a message from following progress, until it is saved again.
+UPDATE cards SET is_watched = 0, is_live = 0, version = version + 1 WHERE person_id = :person_id AND message_id = :message_id;
+
+-- name: mark_cards_stale!
+-- Ask for a record's cards to be redrawn.
+UPDATE cards SET due_at = :now, version = version + 1
+WHERE subject_type = :subject_type AND subject_id = :subject_id
+    AND (page <> '' OR :only_pages = 0) AND (has_marks = 0 OR :keeps_marks = 0);
+
+-- name: mark_cards_of_organisations_stale!
+-- Ask for the cards that show these organisations' answers to be redrawn: their people's, and those with progress.
+-- A watched card needs no mark, and in a burst of answers the marks would outdate each drawing of it.
+UPDATE cards SET due_at = :now, version = version + 1
+WHERE subject_type = :subject_type AND subject_id = :subject_id AND is_watched = 0 AND (is_live = 1 OR person_id IN (
+    SELECT person_id FROM listings
+    WHERE ended_at IS NULL AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+));
+
+-- name: mark_cards_of_people_stale!
+-- Ask for these people's cards of a record to be redrawn.
+UPDATE cards SET due_at = :now, version = version + 1
+WHERE subject_type = :subject_type AND subject_id = :subject_id AND has_marks = 0
+    AND person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
+-- name: mark_superseded_cards_stale!
+-- Ask for the notices above a newer one to be redrawn.
+UPDATE cards SET due_at = :now, version = version + 1
+WHERE person_id = :person_id AND message_id < :message_id AND subject_type = :subject_type AND subject_id = :subject_id
+    AND is_whole = 1 AND has_marks = 0;
+
+-- name: set_card_remarks!
+-- Put a remark on the messages of these kinds about a record.
+UPDATE cards SET remark = :remark, due_at = :now, version = version + 1
+WHERE subject_type = :subject_type AND subject_id = :subject_id
+    AND (SELECT o.kind FROM outbox o WHERE o.id = cards.outbox_id) IN (SELECT value FROM json_each(:kinds));
+
+-- name: clear_card_remarks
+-- Take the remarks off messages that have new bodies, and return those of them that are cards.
+UPDATE cards SET remark = '' WHERE outbox_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) RETURNING outbox_id;
+
+-- name: mark_card_buttons_removed!
+-- Redraw a person's watched cards without buttons from now on.
+UPDATE cards SET has_lost_buttons = 1, version = version + 1 WHERE person_id = :person_id AND has_lost_buttons = 0 AND is_watched = 1;
+
+-- name: list_cards_to_draw
+-- List the watched cards, and the stale ones that have waited longest.
+SELECT c.*, CAST(i.address AS BIGINT) AS telegram_id, COALESCE(o.kind, '') AS kind, COALESCE(o.body, '') AS body,
+    CASE WHEN c.is_whole = 1 AND EXISTS (
+        SELECT 1 FROM cards n
+        WHERE n.person_id = c.person_id AND n.message_id > c.message_id
+            AND n.subject_type = c.subject_type AND n.subject_id = c.subject_id AND n.is_whole = 1
+    ) THEN 1 ELSE 0 END AS is_superseded
+FROM cards c LEFT JOIN outbox o ON o.id = c.outbox_id CROSS JOIN identities i
+WHERE i.person_id = c.person_id AND i.channel = 'telegram' AND c.id IN (
+    SELECT id FROM cards WHERE is_watched = 1
+    UNION ALL
+    SELECT id FROM (SELECT id FROM cards WHERE due_at <= :now AND is_watched = 0 ORDER BY due_at, id LIMIT :limit) stale
+)
+ORDER BY c.id;
+
+-- name: is_any_card_stale$
+-- Return whether a card that is not watched waits to be redrawn.
+SELECT EXISTS (SELECT 1 FROM cards WHERE due_at IS NOT NULL AND is_watched = 0);
+
+-- name: is_chat_message_due$
+-- Return whether a message waits to be sent to somebody who has a private chat.
+-- Full scan: only of the index of the queued messages.
+SELECT EXISTS (
+    SELECT 1 FROM outbox o CROSS JOIN identities i
+    WHERE o.state = 'ready' AND o.not_before <= :now
+        AND i.person_id = o.person_id AND i.channel = 'telegram' AND substr(i.address, 1, 1) <> '-'
+);
+
+-- name: is_card_unchanged$
+-- Return whether a card's row is still as it was read.
+SELECT EXISTS (SELECT 1 FROM cards WHERE id = :id AND version = :version);
+
+-- name: save_card_drawing!
+-- Store the outcome of a redrawing. If the row has changed meanwhile, what the message shows is unknown.
+UPDATE cards SET
+    digest = CASE WHEN version = :version THEN :digest ELSE '' END,
+    due_at = CASE WHEN version = :version THEN :due_at ELSE due_at END,
+    is_watched = CASE WHEN version = :version AND :is_watched = 0 THEN 0 ELSE is_watched END,
+    has_marks = CASE WHEN version = :version THEN 0 ELSE has_marks END
+WHERE id = :id;
+
+-- name: delete_card!
+-- Forget a card, unless it has changed since it was read.
+DELETE FROM cards WHERE id = :id AND version = :version;
+
+-- name: delete_card_by_message!
+-- Forget a message that now shows something else.
+DELETE FROM cards WHERE person_id = :person_id AND message_id = :message_id;
+
+-- name: delete_cards_of_deliveries!
+-- Forget the messages that are being recalled.
+DELETE FROM cards WHERE outbox_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
+-- name: delete_old_cards!
+-- Forget the cards that were sent or last pressed long ago.
+DELETE FROM cards WHERE shown_at < :before;
+
+-- name: delete_cards_for_person!
+-- Forget all cards of a person who no longer has that chat.
+DELETE FROM cards WHERE person_id = :person_id;
