@@ -390,6 +390,8 @@ async def vote_on_legal_form(world: World, choices: Sequence[str], **fields: obj
         Option("ooo", "ООО"),
         Option("fund", "Фонд"),
     )
+    if "previous_id" in fields:  # a run-off has only the two leaders
+        options = options[:2]
     vote = await steps.add_meeting(world, "Форма", is_remote=True)
     ballot = await steps.add_ballot(
         world, vote, "Какую форму выбрать?", kind=BallotKind.CHOICE, options=options, **fields
@@ -418,7 +420,7 @@ async def test_second_round_on_the_legal_form_reads_as_a_decision(world: World) 
         "Второй тур. Итоги первого тура — в протоколе № 1 от 9 марта 2026 г.",
         "ГОЛОСОВАЛИ по вопросу: «Какую форму выбрать?»",
         *("Вариант", "Голосов", "Ассоциация", "3", "Действующая организация", "1"),
-        *("ООО; Фонд", "по 0", "Против всех", "0", "Воздержались", "0"),
+        *("Против всех", "0", "Воздержались", "0"),
         (
             "Для принятия решения требуется более половины голосов участвовавших, то есть не менее "
             "3. Решение принято."
@@ -476,3 +478,8 @@ async def test_dissent_to_a_typed_resolution_follows_it(world: World) -> None:
         "1.1.\tВвести взнос.",
         f"Особое мнение ({name_of(1)}): «Дорого».",
     ]
+
+
+async def test_options_without_votes_share_a_row(world: World) -> None:
+    lines = await read_minutes_of(world, await vote_on_legal_form(world, "BAAA"))
+    assert lines_after(lines, "ООО; Фонд", 1) == ["по 0"]
