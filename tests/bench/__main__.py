@@ -19,6 +19,7 @@ from structlog.testing import capture_logs
 from tests.bench import (
     attachment,
     broadcasts,
+    cards,
     check_in,
     documents,
     groups,
@@ -47,6 +48,7 @@ BENCHMARKS = {
     "broadcast.unlimited": broadcasts.measure_unlimited,
     "broadcast.interactive_p99": broadcasts.measure_reply_latency,
     "attachment": attachment.measure,
+    "cards.close": cards.measure_closing,
     "crowd.start": broadcasts.measure_crowd_start,
     "crowd.vote": broadcasts.measure_crowd_vote,
     "group.presses": groups.measure,

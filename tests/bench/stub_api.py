@@ -43,6 +43,9 @@ class StubApi:
         self.url = ""
         self.sent: list[tuple[float, int, bytes]] = []
         """(`time.perf_counter`, chat, request body) of each accepted sendMessage."""
+        self.edited: list[tuple[int, int]] = []
+        """(chat, message id) of each edit."""
+        self._last_presses: dict[int, tuple[str, int]] = {}
         self._ids = itertools.count(10**9)  # above those that the demo cluster has handled
         self._updates: list[Json] = []
         self._poll: tuple[HttpConnection, asyncio.TimerHandle] | None = None
@@ -75,8 +78,13 @@ class StubApi:
     async def press(self, account: int, data: str, message_id: int = 1) -> float:
         """Press a button; return the milliseconds until it is answered and its message edited.
 
-        Concurrent presses must come from different accounts.
+        Concurrent presses must come from different accounts. The same button is pressed on another
+        message each time, since a repeat gets no edit.
         """
+        last_data, last_id = self._last_presses.get(account, ("", 0))
+        if data == last_data and message_id == last_id:
+            message_id += 1
+        self._last_presses[account] = data, message_id
         loop, started_at = asyncio.get_running_loop(), time.perf_counter()
         edit = self._edits[account] = loop.create_future()
         answer = self._answers[self._push_press(account, data, message_id)] = loop.create_future()
@@ -119,7 +127,8 @@ class StubApi:
         """Deliver a button press and return the id of its callback query."""
         update_id = next(self._ids)
         message = _message(chat or account, message_id, "Голосование № 1\n\nУтвердить название?")
-        message["reply_markup"] = {"inline_keyboard": [[{"text": "За", "callback_data": data}]]}
+        # The pressed button has no place on it, so the next press is never a second tap there.
+        message["reply_markup"] = {"inline_keyboard": [[{"text": "За", "callback_data": "other"}]]}
         query = {
             "id": str(update_id),
             "from": _person(account),
@@ -150,6 +159,7 @@ class StubApi:
             case b"editmessagetext" | b"editmessagereplymarkup":
                 chat = extract_number(CHAT_ID, body)
                 self._show(connection, chat, extract_number(MESSAGE_ID, body), body)
+                self.edited.append((chat, extract_number(MESSAGE_ID, body)))
                 if method == b"editmessagetext":
                     _record_time(self._edits, chat)
             case b"answercallbackquery":
