@@ -193,15 +193,18 @@ def _ask_to_replace(request: Request, ballot: Ballot, name: str, vote: Vote, cho
         new=status_and_terms.choice_text(ballot, choice),
     )
     note = lines(Text.of("ballot-pressed-by", name=name, at=vote.at), Text("ballot-replace-note"))
+    # A chat's message must still follow the ballot. A page with a source would give way to it.
+    source = callbacks.ShowBallot(ballot.id) if request.is_in_chat else None
     keep = KeepVote(ballot.id)
     yes = ReplaceVote(ballot.id, vote.organisation_id, vote_digest(vote), choice)
     return screen(
         *_quote_question(request, ballot).blocks,
         Closing(Callout("warning", question, text=note)),
         buttons=[
-            Button(Text("ballot-keep-vote"), keep).as_back(),
+            Button(Text("ballot-keep-vote"), keep).in_row(1),
             Button(Text("ballot-replace-vote"), yes).as_confirmation(),
         ],
+        source=source,
     ).marked(Marker.BALLOT)
 
 

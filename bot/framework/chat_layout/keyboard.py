@@ -56,7 +56,8 @@ def compose_keyboard(
     actions = list(map(_with_count, actions))
     options = [each for each in actions if each.kind == ButtonKind.OPTION]
     exits = [each for each in actions if each.kind == ButtonKind.BACK]
-    exits += filter(attrgetter("is_confirmation"), actions)
+    confirmations = list(filter(attrgetter("is_confirmation"), actions))
+    exits += confirmations
     others = [each for each in actions if each not in options + exits and not _is_current(each)]
 
     main_rows, numbered_options = _lay_out_options(options)
@@ -79,7 +80,7 @@ def compose_keyboard(
     hidden = [button for button in loose if button not in visible]
     hidden.sort(key=lambda button: button.kind == ButtonKind.DESTRUCTIVE)
     if is_notice and can_hide:
-        exits = []
+        exits = confirmations
         hidden = []
     elif len(hidden) == 1 or not can_hide:
         visible += hidden

@@ -203,3 +203,24 @@ async def test_colleagues_vote_that_the_card_shows_is_replaced_by_one_press(clus
 
     await cluster.presses(COLLEAGUE, AGAINST)
     assert await cluster.rows("SELECT choice FROM votes") == [("against",)]
+
+
+async def test_page_asks_before_replacing_a_colleagues_vote(cluster: World) -> None:
+    await absentee.send_vote(cluster)
+    browser = await telegram_user_browser(cluster, COLLEAGUE)
+    await browser.opens("/ballots/1")
+    await cluster.presses(ANNA, FOR)
+
+    assert "уже голосует" in await browser.presses(AGAINST)
+    await browser.presses(ru("ballot-replace-vote"))
+    assert await cluster.rows("SELECT choice FROM votes") == [("against",)]
+
+
+async def test_unanswered_question_about_replacing_ends_with_the_ballot(cluster: World) -> None:
+    vote = await absentee.send_vote(cluster)
+    against = await hold(cluster, COLLEAGUE, AGAINST)
+    await cluster.presses(ANNA, FOR)
+    await tap(cluster, against)
+
+    await absentee.reach_deadline(cluster, vote)
+    assert "уже голосует" not in str(cluster.messages(COLLEAGUE))
