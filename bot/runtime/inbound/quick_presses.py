@@ -6,6 +6,7 @@ only by a hash that is salted for this process, because they may hold a secret c
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum, auto
@@ -21,6 +22,8 @@ SECOND_TAP_SECONDS = 0.8
 """For how long a button that has taken the pressed one's place does not act."""
 REPEAT_SECONDS = 2.0
 """For how long the same button gets its first answer again."""
+UNAWARE_SECONDS = 1.0
+"""How long it takes for the refusal of a mark to reach the voter."""
 DRAWING_LOST_SECONDS = 10.0
 """After so long, a press on earlier marks means that the newer ones never reached the screen."""
 
@@ -54,12 +57,14 @@ class _Press:
     """The buttons that its reply has put under the finger."""
 
 
-@dataclass(frozen=True)
+@dataclass
 class _Drawing:
     """The newest state of a message with marks that are still to be confirmed."""
 
     at: float
     buttons: Collection[int]
+    refused_at: float = -math.inf
+    """When a press on earlier marks was last refused."""
 
 
 class QuickPressGuard:
@@ -96,9 +101,13 @@ class QuickPressGuard:
     def _compare_marks(
         self, press: ButtonPress, drawing: _Drawing, *, is_confirmation: bool
     ) -> Haste | None:
+        now = self._clock()
         if self._identify_action(press.data) in drawing.buttons:
-            return None
-        if self._clock() - drawing.at < DRAWING_LOST_SECONDS:
+            # She cannot know yet that her last mark was refused, and would confirm without it.
+            is_unaware = now - drawing.refused_at < UNAWARE_SECONDS
+            return Haste.EARLIER_MARKS if is_confirmation and is_unaware else None
+        if now - drawing.at < DRAWING_LOST_SECONDS:
+            drawing.refused_at = now
             return Haste.EARLIER_MARKS
         return Haste.LOST_MARKS if is_confirmation else None
 

@@ -57,6 +57,7 @@ async def test_confirm_does_not_cast_the_mark_that_she_has_just_changed(cluster:
     assert cluster.alert(ANNA) == ru("press-marks-changed")
     assert await cluster.rows("SELECT 1 FROM votes") == []
 
+    cluster.clock.tick(seconds=1)
     confirm = await hold(cluster, ANNA, CONFIRM)
     await tap(cluster, confirm, confirm, quick=True)
     assert cluster.alert(ANNA) == ru("ballot-vote-recorded")
@@ -85,6 +86,10 @@ async def test_quick_second_mark_does_not_undo_the_first(cluster: World) -> None
 
     assert cluster.labels(ANNA)[:2] == ["✓ Томск", "Омск"]
     assert cluster.alert(ANNA) == ru("press-marks-changed")
+
+    cluster.clock.tick(seconds=0.3)  # the card has arrived, but the refusal has not
+    await tap(cluster, await hold(cluster, ANNA, CONFIRM), quick=True)
+    assert await cluster.rows("SELECT 1 FROM votes") == []
 
 
 async def test_quick_marks_in_a_poll_all_count_but_a_double_tap_is_one(cluster: World) -> None:
