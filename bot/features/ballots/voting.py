@@ -179,7 +179,7 @@ def cast_vote(
     if not choice:
         card = choose(request, ballot, acting_for, NO_MARKS)
         return replace(card, alert=Text("ballot-mark-first"), is_refusal=True)
-    return replace_vote(request, ballot, acting_for, 0, choice)
+    return _save_vote(request, ballot, acting_for, 0, choice)
 
 
 def _ask_to_replace(request: Request, ballot: Ballot, name: str, vote: Vote, choice: str) -> Screen:
@@ -217,12 +217,20 @@ def keep_vote(request: Request, ballot: Ballot) -> Screen:
 def replace_vote(
     request: Request, ballot: Ballot, acting_for: ActingFor, digest: int, choice: callbacks.Choice
 ) -> Screen:
+    if acting_for.is_entered or ballot.is_secret:  # neither can replace a pressed vote
+        raise Refusal("button-expired")
+    _check_is_not_over(ballot, acting_for)
+    return _save_vote(request, ballot, acting_for, digest, choice)
+
+
+def _save_vote(
+    request: Request, ballot: Ballot, acting_for: ActingFor, digest: int, choice: str
+) -> Screen:
     """Save a vote and show it on the card; ask first if a colleague's is not the one with `digest`.
 
     A receipt is queued in case the reply is lost. That of a secret vote lacks the tracking code,
     whose only copy is in the reply.
     """
-    _check_is_not_over(ballot, acting_for)
     box = request.store.votes.load_part(ballot.id, [acting_for.organisation_id], request.actor.id)
     if box.has_pressed(acting_for.organisation_id):
         voter = get_voter(request, ballot, box, acting_for.organisation_id)

@@ -213,7 +213,6 @@ _ROUTE_GRANTS = {
     ("AnswerPoll", "jobs"): [Grant(INFORMED)],  # even the same answer refreshes the notices
     # The first pressed vote fixes a ballot's words. Whose a secret vote is shows in `votes`.
     ("ReplaceVote", "ballots"): [Grant(VOTERS)],
-    ("ReplaceVote", "secret_votes"): [Grant(VOTERS)],
     ("CastVote", "ballots"): [Grant(VOTERS)],
     ("CastVote", "secret_votes"): [Grant(VOTERS)],
     # A signature makes the meeting's results final.
