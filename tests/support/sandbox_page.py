@@ -41,7 +41,7 @@ async def press_deliberately(context: BrowserContext) -> None:
     """Let the bot's clock move before each press in the chat, as if the person had looked first."""
     await context.add_init_script("""{
       const send = window.fetch;
-      window.fetch = (url, options) => String(url).endsWith("/press")
+      window.fetch = (url, options) => /^.sandbox.*press$/.test(url)
         ? send(url, { ...options, body: options.body.replace('"quick":true', '"quick":false') })
         : send(url, options);
     }""")

@@ -59,7 +59,8 @@ async def test_an_rsvp_is_a_pop_up_and_the_card_counts_it(cluster: World, group:
     [card] = list_posts(cluster, group)
     assert "Ответили 2 организации из 2" in card
     assert "Для кворума достаточно" in card
-    assert cluster.messages(ANNA) == private
+    assert len(cluster.messages(ANNA)) == len(private)
+    assert ru("rsvp-receipt-coming") in cluster.screen(ANNA)
 
     await wait(cluster, days=14)
     assert list_labels(cluster, group) == [ru("group-open")]

@@ -31,6 +31,7 @@ from tests.support.samples.minutes import (
     vote_by_hands,
 )
 from tests.support.snapshots import cached_step
+from tests.support.steps.absentee import send_vote
 from tests.support.steps.accounts import open_world_with_mail
 from tests.support.steps.groups import TITLE, connect_group
 from tests.support.steps.minutes import issue_minutes, person_id, review_minutes
@@ -112,6 +113,12 @@ async def cancel_meeting(author: Reviewing) -> None:
     await submit(CancelRecord(meeting_id, "meeting"), author, record_reason="Зал закрыт")
 
 
+async def withdraw_question(author: Reviewing) -> None:
+    vote = await send_vote(author.world, "1. Утвердить план\n2. Утвердить смету")
+    await wait(author.world, minutes=11)
+    await submit(CancelRecord(vote.ballots[0].id, "ballot"), author, record_reason="План не готов")
+
+
 async def assign(author: Reviewing) -> int:
     return await create("action_item", author, action_for="organisation", action_organisation=1)
 
@@ -175,6 +182,7 @@ CASES = [
     ),
     ("notice changed", move_meeting),
     ("notice recalled", cancel_meeting),
+    ("part withdrawn", withdraw_question),
     ("group card", partial(create, "poll")),
     ("group new date", move_meeting),
     ("group result", cancel_meeting),
