@@ -409,7 +409,8 @@ def _send_correction(job: JobContext, record: Record, changes: Sequence[Change])
     their_notices = [copy for copy in notices if copy.person_id in told_ids]
     replaced_ids = copies.remove_incomplete(job, record, their_notices)
     as_editor = job.on_behalf_of(changes[-1].author_id)
-    copies.update_copies(as_editor, record)
+    if list_file_keys(record_type) & {change.field for change in changes}:
+        copies.update_copies(as_editor, record)
 
     files = Attachments(" ".join(record_type.files(record)))
     key = str(changes[-1].id)

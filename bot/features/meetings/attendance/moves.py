@@ -57,8 +57,10 @@ def drop_outdated_rsvps(
     store.seats.save(meeting.id, [replace(seat, rsvp=None, rsvp_by=None) for seat in seats])
     store.responses.clear(Subject.of(meeting), [seat.organisation_id for seat in seats])
     store.attendance.clear_guest_rsvps(meeting.id, [guest.person_id for guest in guests])
+    if not (seats or guests):
+        return False
     context.redraw_cards(meeting)
-    return bool(seats or guests)
+    return True
 
 
 def is_on_record(context: Context, meeting: Meeting) -> bool:
