@@ -13,6 +13,7 @@ _ID_COUNTER = """
 INSERT INTO last_deleted_ids VALUES ('{table}', 0);
 CREATE TRIGGER record_deleted_ids AFTER DELETE ON {table} REFERENCING OLD TABLE AS deleted
 FOR EACH STATEMENT EXECUTE FUNCTION record_deleted_ids();"""
+_DROP_ID_COUNTER = "DELETE FROM last_deleted_ids WHERE table_name = '{table}';"
 
 
 def translate(script: str) -> str:
@@ -29,6 +30,8 @@ def translate(script: str) -> str:
             definition, foreign_keys = _translate_table(table[1], statement)
             statements.append(definition)
             postponed += foreign_keys
+        elif dropped := re.match(r"DROP TABLE (\w+)", statement):
+            statements += [statement, _DROP_ID_COUNTER.format(table=dropped[1])]
         elif statement.startswith("CREATE VIEW"):
             postponed.append(statement)
         else:

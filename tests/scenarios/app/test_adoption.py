@@ -116,11 +116,12 @@ def test_adopted_database_has_all_its_rows_and_the_schema_of_a_new_one(
     for table in ("journal", "jobs", "outbox"):
         assert after[table] == before[table], table
     del before["drafts"]  # their forms have changed
+    assert after["cards"].total() >= before.pop("live_cards").total()
     for table, rows in before.items():
         assert after[table].total() >= rows.total(), table
     last_ids = dict(after["sqlite_sequence"].keys())
     for table, last_id in before["sqlite_sequence"]:
-        assert last_ids[table] >= last_id, table
+        assert table == "live_cards" or last_ids[table] >= last_id, table
 
 
 def test_backup_that_is_taken_before_adoption_can_be_restored(settings: Settings, tmp_path: Path):
