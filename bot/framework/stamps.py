@@ -71,10 +71,11 @@ def stamping_renderer(context: Context) -> Renderer:
 def acting_as_shown(request: Request, callback: Callback, data: str) -> Iterator[None]:
     """Run a press in a savepoint; undo it and raise Refusal if its stamp was outdated.
 
-    The block runs first because its own refusal, such as "Voting has closed", says more.
+    The block runs first because its own refusal, such as "Voting has closed", says more. A press
+    that rests on nothing any more is left to it altogether.
     """
     stamp = read_stamp(data)
-    is_outdated = stamp and stamp != _find_stamp(request, callback)
+    is_outdated = stamp and _find_stamp(request, callback) not in {stamp, ""}
     with request.savepoint():
         yield
         if is_outdated:

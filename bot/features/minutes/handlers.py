@@ -162,6 +162,10 @@ def _show_if_changed(request: Request, meeting: Meeting, answers: Answers) -> Sc
 
 
 def _list_issued_facts(request: Request, minutes: Meeting) -> list[object]:
+    """Return nothing once the form itself is outdated: `_show_if_changed` then starts it over."""
+    answers = forms.find_issue_answers(request, minutes.id)
+    if not answers or answers[PRESET_KEY] != describe_state(load_state(request, minutes)):
+        return []
     content = collect(request, minutes)
     return [content.attendance, content.guests, content.sections, content.dissents]
 
