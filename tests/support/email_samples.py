@@ -19,7 +19,7 @@ from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.features.absentee import services as absentee
 from bot.features.absentee import views as absentee_views
 from bot.features.assembly.models import AbsenteeVote, Meeting
-from bot.features.ballots import restore, voting
+from bot.features.ballots import restore, voting, withdrawal
 from bot.features.bodies import services as bodies
 from bot.features.groups import services as groups
 from bot.features.groups.models import ChatProblem
@@ -263,6 +263,11 @@ def _extend_vote(request: Request) -> None:
     absentee._extend(_job(request), _open_vote(request))
 
 
+def _withdraw_question(request: Request) -> None:
+    vote = _open_vote(request)
+    withdrawal.tell(request, vote, vote.ballots[0], None)
+
+
 def _close_vote(request: Request) -> None:
     absentee.close(_job(request), _open_vote(request))
 
@@ -429,6 +434,7 @@ STEPS: tuple[Callable[[Request], None], ...] = (
     _take_back_vote,
     _replace_vote,
     _extend_vote,
+    _withdraw_question,
     _close_vote,
     _fail_to_open_vote,
     _restore_backup,

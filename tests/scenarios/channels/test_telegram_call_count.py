@@ -10,6 +10,7 @@ from bot.sandbox.demo.cluster import requisites_text, start_and_consent
 from tests.support import users
 from tests.support.labels import en, ru
 from tests.support.steps.application_form import fill_application
+from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.people import (
     add_colleague,
     admit_organisation,
@@ -49,6 +50,7 @@ class CallCountingWorld(World):
         return self.screen(person)
 
     async def _settle_and_read(self, person: int) -> str:
+        stop_redrawing(self)  # other cards are redrawn after the reply, and nobody waits for them
         last = self.telegram.log[-1].number if self.telegram.log else 0
         await self.settle()
         calls = [

@@ -133,6 +133,8 @@ async def test_log_of_changed_repeated_refused_and_last_second_votes(world: Worl
         person = users.COLLEAGUE if event["representative"] == "rep-b" else account(event["org"])
         person = users.STRANGER if event["org"] == APPLICANT else person
         await press(world, person, CastVote(ballot.id, 0, 0, event["option"]))
+        if ru("ballot-replace-vote") in world.labels(person):
+            await world.presses_keys(person, "ballot-replace-vote")
         assert ("Голос принят" in world.alert(person)) == event["accepted"], event
 
     final = LOG["expected_final_votes"]

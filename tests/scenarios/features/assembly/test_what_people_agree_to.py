@@ -19,6 +19,7 @@ from bot.framework.records.callbacks import EditRecord
 from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, minutes
 from tests.support.steps.callbacks import press
+from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import texts, wait
 from tests.support.steps.voters import add_representative, add_voters
@@ -45,6 +46,7 @@ async def edit(world: World, ballot, key: str, text: str) -> None:
 async def test_a_press_under_earlier_words_shows_the_new_ones_instead_of_voting(cluster):
     [ballot] = (await absentee.send_vote(cluster, "Провести семинар в мае")).ballots
     await open_card(cluster, 501, ballot)
+    stop_redrawing(cluster)
     await edit(cluster, ballot, "ballot_question", FEE)
 
     assert FEE in await cluster.presses(501, ru("ballot-choice-for"))
