@@ -119,8 +119,10 @@ async def play_round(
     await advance_until(lambda: all(received(result)))
     for copies in (*received(announcement), *received(result)):
         assert sum(not text.startswith(REPEAT_MARK) for text in copies) <= 1
-    for voter in VOTERS:  # only the reply and its queued copy cannot know of each other
-        assert sum(not text.startswith(REPEAT_MARK) for text in receipts(voter)) <= 2
+    # Every card of the ballot is redrawn with the receipt, but only its queued copy is ever sent.
+    for copies in received(f"№ {number}"):
+        sent = [text for text in copies if "код голоса" in text.lower()]
+        assert sum(not text.startswith(REPEAT_MARK) for text in sent) <= 1
 
 
 async def assert_only_the_owner_answers(bots: Bots) -> None:
