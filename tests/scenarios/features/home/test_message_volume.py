@@ -10,6 +10,7 @@ from tests.support.labels import ru
 from tests.support.steps import absentee, agenda, attendance, meetings, minutes, polls, roadmap
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.callbacks import send_callback
+from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import wait
 from tests.support.steps.roadmap import MARK_DONE
@@ -102,6 +103,7 @@ def read_news(text: str) -> str:
 
 
 async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: World) -> None:
+    stop_redrawing(world)  # count the messages as they came
     await roadmap.add_responsible_organisations(world)
     await add_voters(world, 2, 3)
     await wait(world, hours=1)
