@@ -370,16 +370,22 @@ class Dispatcher:
     ) -> bool:
         """Return whether an update counts against the user's limit.
 
-        The first press on a new screen, an answer to the open form and the later parts of a
-        member's long text are free.
+        The first press on a new screen, a mark in the hall, an answer to the open form and the
+        later parts of a member's long text are free. Whatever is refused is charged afterwards.
         """
         if not is_new:
             return True
         if isinstance(incoming.event, ButtonPress):
-            return not self._throttle.use_free_press(incoming.chat_id, incoming.event.message_id)
+            is_first = self._throttle.use_free_press(incoming.chat_id, incoming.event.message_id)
+            return not (is_first or self._runs_meeting(incoming.event))
         if isinstance(incoming.event, TextMessage) and incoming.event.paste and is_member:
             return False
         return draft is None or isinstance(incoming.event, Command)
+
+    def _runs_meeting(self, press: ButtonPress) -> bool:
+        callback = self._app.renderer.codec.find(press.data)
+        route = callback and self._app.routes[type(callback)]
+        return bool(route and route.permission is Permission.RUN_MEETING)
 
     def _build_request(self, store: Store, sender: Sender, now: datetime) -> Request:
         """Identify the sender, and load their roles and language."""

@@ -7,6 +7,7 @@ import pytest
 from bot.features.assembly.callbacks import NextRoundInHall, ShowAttendance
 from bot.features.assembly.models import BallotKind, Option, Procedure, Rsvp
 from bot.features.meetings.attendance.callbacks import RecordRsvp
+from bot.features.meetings.hall.callbacks import EnterHand
 from bot.framework.records.callbacks import EditRecord
 from tests.support.labels import has_text, ru
 from tests.support.steps import absentee, agenda, assembly, meetings, minutes, polls, voting
@@ -229,3 +230,19 @@ async def test_unanswered_question_about_replacing_ends_with_the_ballot(cluster:
 
     await absentee.reach_deadline(cluster, vote)
     assert "уже голосует" not in str(cluster.messages(COLLEAGUE))
+
+
+async def test_quick_hands_do_not_meet_the_flood_limit(world: World) -> None:
+    await add_voters(world, *range(2, 26))
+    meeting = await assembly.add_meeting(world, "О взносе")
+    await assembly.check_in(world, meeting)
+    ballot = await assembly.add_ballot(world, meeting, "Взнос 5000")
+    await agenda.open_hands(world, ballot)
+    _, message_id, _ = await hold(world, ORGANISER, ru("form-back"))
+    encode = world.app.context.renderer.codec.encode
+    world.app.throttle.grant_free_press = lambda *_: None  # no redrawing arrives in between
+
+    for (voter,) in await world.rows("SELECT id FROM organisations"):
+        await tap(world, (ORGANISER, message_id, encode(EnterHand(ballot.id, voter, 1, "against"))))
+
+    assert await world.rows("SELECT count(*) FROM votes") == [(24,)]
