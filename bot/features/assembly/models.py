@@ -534,7 +534,7 @@ class Ballot:
         """What a press on it relies on. Its opening is left out: the first hand opens it."""
         options = [(option.title, option.typed_resolution) for option in self.options]
         rules = (str(self.kind), str(self.procedure), self.seats)
-        return self.question, options, self.resolution, rules, self.verdict is None
+        return self.question, self.correction, options, self.resolution, rules, self.verdict is None
 
     @property
     def words_to_reuse(self) -> str:

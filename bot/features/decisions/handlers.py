@@ -131,7 +131,13 @@ def repeal_decision(request: Request, decision: Decision, answers: Answers) -> S
     return _save_repeal(request, decision, repealed_by_id)
 
 
-@routes.button(UndoRepeal, permission=Permission.MANAGE, refresh=show_decision)
+def _list_repeal(_request: Request, decision: Decision) -> list[int | None]:
+    return [decision.repealed_by_id]
+
+
+@routes.button(
+    UndoRepeal, permission=Permission.MANAGE, refresh=show_decision, rests_on=_list_repeal
+)
 def undo_repeal(request: Request, decision: Decision) -> Screen:
     return _save_repeal(request, decision, None)
 

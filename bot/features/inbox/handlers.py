@@ -68,11 +68,17 @@ def _delete_answer(request: Request, answer: InboxAnswer) -> None:
     request.redraw_cards(Subject("inbox_item", answer.item_id))
 
 
+def _read_sent_words(item: InboxItem) -> str:
+    """Leave out an offer, which stands for all the parts of a long paste that are still to come."""
+    return "" if item.state is ItemState.HELD else item.html
+
+
 ITEM = RecordType[InboxItem](
     model=InboxItem,
     load=lambda context, item_id: context.store.inbox.find(item_id),
     policy=ITEM_POLICY,
     title=views.title,
+    wording=_read_sent_words,
     show=callbacks.ShowInboxItem,
     show_list=callbacks.ShowInbox(),
     editing=Editing(

@@ -117,6 +117,7 @@ ACTION_ITEM = RecordType[ActionItem](
     load=lambda context, item_id: context.store.action_items.find(item_id),
     policy=policies.ITEM_POLICY,
     title=lambda item: item.text,
+    wording=lambda item: item.text,
     show=callbacks.ShowActionItem,
     show_list=callbacks.ShowRoadmap(),
     show_parent=_show_parent,

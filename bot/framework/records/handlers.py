@@ -13,6 +13,7 @@ from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Text
+from bot.framework.stamps import list_wordings
 
 T = TypeVar("T")
 
@@ -34,6 +35,10 @@ def _on_subject(function: Callable[[Request, Subject], T]) -> Callable[..., T]:
 def _check_may_erase(request: Request, subject: Subject) -> None:
     access.check_may_see_history(request, subject)
     access.check_may_edit(request, subject)
+
+
+def _list_wording(request: Request, subject: Subject) -> list[object]:
+    return list_wordings(request, {subject.type: subject.id})
 
 
 _show_card = _on_subject(access.show_card)
@@ -81,6 +86,7 @@ routes.button(
     refresh=responses.show_call_list,
     authorise=_may_follow_up,
     email_preview=EmailPreview(),
+    rests_on=_on_subject(_list_wording),
 )(responses.remind_by_hand)
 
 # Files

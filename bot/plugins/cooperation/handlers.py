@@ -147,6 +147,7 @@ PROJECT = RecordType[Project](
     load=lambda context, project_id: context.store.use(ProjectRepository).find(project_id),
     policy=PROJECT_POLICY,
     title=lambda project: project.title,
+    wording=lambda project: project.title,
     show=callbacks.ShowProject,
     show_list=callbacks.ShowProjects(),
     editing=Editing(

@@ -126,6 +126,7 @@ DOCUMENT = RecordType[Document](
     load=lambda context, document_id: context.store.use(DocumentRepository).find(document_id),
     policy=policies.DOCUMENT_POLICY,
     title=lambda document: document.title,
+    wording=lambda document: document.title,
     show=callbacks.ShowDocument,
     show_list=callbacks.ShowDocuments(),
     editing=Editing(

@@ -46,6 +46,7 @@ AGENDA_ITEM = RecordType[AgendaItem](
     load=lambda context, item_id: context.store.agenda.find(item_id),
     policy=PART_POLICY,
     title=lambda item: item.title,
+    wording=lambda item: item.title,
     show=callbacks.ShowAgendaItem,
     show_list=callbacks.ShowMeetings(),
     show_parent=lambda item: callbacks.ShowMeeting(item.meeting_id),

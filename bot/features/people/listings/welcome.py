@@ -151,7 +151,16 @@ def show_not_joined(request: Request) -> Screen:
     return screen(*blocks, buttons=buttons, source=callbacks.ShowNotJoined())
 
 
-@routes.button(callbacks.WelcomeEverybody, refresh=show_not_joined, email_preview=EmailPreview())
+def _list_welcomed_next(request: Request) -> list[int]:
+    return sorted(list_unwelcomed_ids(request))
+
+
+@routes.button(
+    callbacks.WelcomeEverybody,
+    refresh=show_not_joined,
+    email_preview=EmailPreview(),
+    rests_on=_list_welcomed_next,
+)
 def welcome_everybody(request: Request) -> Screen:
     done = _send(request, list_unwelcomed_ids(request))
     return show_not_joined(request).prepend(done)

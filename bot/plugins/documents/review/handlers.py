@@ -118,6 +118,7 @@ COMMENT = RecordType[Comment](
     load=lambda context, comment_id: context.store.use(ReviewRepository).find_comment(comment_id),
     policy=policies.COMMENT_POLICY,
     title=views.excerpt,
+    wording=lambda comment: comment.html,
     show=callbacks.ShowComment,
     show_list=callbacks.ShowDocuments(),
     show_parent=lambda comment: callbacks.ShowReview(comment.review_id),
