@@ -8,13 +8,18 @@ from unittest.mock import patch
 import pytest
 
 from bot.features.people.callbacks import InviteEverybody
+from bot.features.polls.callbacks import AnswerPoll, ShowPoll
+from bot.framework import stamps
 from bot.framework.feature import Route
 from bot.framework.policies import Policy
+from bot.runtime.inbound.quick_presses import QuickPressGuard
 from storage.people.organisations import OrganisationRepository
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.expectations import Checker
 from tests.support.crawl.growth import GrowthCheck
+from tests.support.crawl.presses import PressCheck
+from tests.support.crawl.roles import Role
 from tests.support.plugins import ALL_FEATURES
 
 pytestmark = pytest.mark.nightly
@@ -58,3 +63,18 @@ async def test_the_crawl_fails_if_a_route_loads_organisations_one_by_one(tmp_pat
         with patch.object(OrganisationRepository, "get_many", get_each):
             list(ChatCrawler(cluster, growth).crawl(routes))
     assert growth.findings == {"InviteEverybody": "get_organisation +2"}
+
+
+@pytest.mark.parametrize(
+    ("owner", "mechanism", "finding"),
+    [(QuickPressGuard, "find_haste", "second tap"), (stamps, "read_stamp", "unseen words")],
+)
+async def test_the_crawl_fails_without_a_guard_of_presses(
+    tmp_path: Path, owner: object, mechanism: str, finding: str
+) -> None:
+    routes = [route for route in ALL_FEATURES.routes if route.trigger in {ShowPoll, AnswerPoll}]
+    async with Cluster.build(tmp_path, is_imported=False) as cluster:
+        presses = PressCheck(cluster, is_thorough=False)
+        with patch.object(owner, mechanism, return_value=None):
+            list(ChatCrawler(cluster, roles=[Role.MAIN], observer=presses).crawl(routes))
+    assert any(each.startswith(finding) for each in presses.findings)

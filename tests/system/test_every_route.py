@@ -1,5 +1,6 @@
 """Every route as every role: no exception, disclosure, unauthorised change or growing cost.
 
+The chat's crawl also taps every button twice, and presses it after somebody else has acted.
 The expectations are in tests/support/crawl/expectations.py. The web crawl of the complete cluster
 is in browser/test_every_page.py, which also shows its pages to a browser.
 """

@@ -97,6 +97,16 @@ class _WatchedQueries(dict[str, str]):
         return super().__getitem__(name)
 
 
+class Observer:
+    """Makes further attempts from the states that a crawl passes through. This one makes none."""
+
+    def continue_from(self, visit: Visit) -> None:
+        """Get an accepted visit before it is rolled back."""
+
+    def try_again(self, visit: Visit) -> None:
+        """Get an accepted visit after it was rolled back."""
+
+
 class ChatCrawler:
     """Produces visits, without judging them, on the cluster's in-memory copy of its database."""
 
@@ -107,7 +117,9 @@ class ChatCrawler:
         layout: LayoutCheck | None = None,
         *,
         roles: Sequence[Role] = CRAWLED_ROLES,
+        observer: Observer | None = None,
     ) -> None:
+        self._observer = observer or Observer()
         self._roles = roles
         self._layout = layout or LayoutCheck()
         self._growth = growth
@@ -319,6 +331,8 @@ class ChatCrawler:
             visit = self._send(role, action, route, is_repeat=is_repeat)
             read_tables = sorted(self._queries.read_tables)
             visits = [visit, *self._complete_new_form(visit)]
+        if visit.is_accepted:
+            self._observer.try_again(visit)
         if visit.is_accepted and visit.reply.edit_in_place:
             with self._rolled_back():
                 show_card = partial(self._send, role, action, route, is_repeat=True)
@@ -399,6 +413,7 @@ class ChatCrawler:
             visit.error = traceback.format_exc(limit=-4, chain=False)
         self._history += (visit,)
         if visit.is_accepted:
+            self._observer.continue_from(visit)
             self._accepted_routes.add(route)
             for data in visit.buttons:
                 self._buttons.setdefault(data.partition(":")[0], (data, self._history))

@@ -22,11 +22,12 @@ from itertools import chain
 from pathlib import Path
 from typing import Literal
 
-from tests.support.crawl.chat import ChatCrawler, route_name
+from tests.support.crawl.chat import ChatCrawler, Observer, route_name
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.expectations import READERS, Checker
 from tests.support.crawl.growth import GrowthCheck
 from tests.support.crawl.layout import LayoutCheck
+from tests.support.crawl.presses import PressCheck
 from tests.support.crawl.roles import CRAWLED_ROLES, Role
 from tests.support.crawl.visits import Visit
 from tests.support.crawl.web import WebCrawler
@@ -50,13 +51,14 @@ async def crawl(
     layout: LayoutCheck | None = None,
     *,
     chat_roles: Sequence[Role] = CRAWLED_ROLES,
+    observer: Observer | None = None,
 ) -> AsyncIterator[Visit]:
     """Yield the visits of every role to every route."""
     if channel == "web":
         async for visit in WebCrawler(cluster, samples).crawl():
             yield visit
     else:
-        crawler = ChatCrawler(cluster, growth, layout, roles=chat_roles)
+        crawler = ChatCrawler(cluster, growth, layout, roles=chat_roles, observer=observer)
         for visit in chain(
             crawler.crawl(), crawler.crawl_states(), crawler.crawl_searches(READERS)
         ):
@@ -82,7 +84,10 @@ async def assert_crawl_finds_nothing(
     async with Cluster.build(folder, is_imported=is_imported) as cluster:
         findings, checker = list(Checker(cluster).check_setup()), Checker(cluster)
         growth = GrowthCheck(cluster)
-        async for visit in crawl(cluster, channel, growth, samples, layout, chat_roles=chat_roles):
+        presses = PressCheck(cluster, is_thorough=chat_roles == CRAWLED_ROLES and not is_imported)
+        async for visit in crawl(
+            cluster, channel, growth, samples, layout, chat_roles=chat_roles, observer=presses
+        ):
             findings += checker.check(visit)
             changed_tables.update(change.table for change in visit.changes)
             is_form = visit.route.startswith("form ")
@@ -94,7 +99,7 @@ async def assert_crawl_finds_nothing(
             if is_accepted and (is_submitted or not is_form):
                 accepted.add(visit.route)
     examples = {(finding.visit.route, finding.detail): str(finding) for finding in findings}
-    faults = list(examples.values())
+    faults = [*examples.values(), *sorted(presses.findings)]
     faults += [f"{name} grows with the cluster: {sql}" for name, sql in growth.findings.items()]
     faults += [f"{name} does not fit a phone: {fault}" for name, fault in layout.findings.items()]
     if chat_roles != CRAWLED_ROLES:
