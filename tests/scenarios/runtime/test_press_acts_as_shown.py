@@ -242,7 +242,10 @@ async def test_quick_hands_do_not_meet_the_flood_limit(world: World) -> None:
     encode = world.app.context.renderer.codec.encode
     world.app.throttle.grant_free_press = lambda *_: None  # no redrawing arrives in between
 
-    for (voter,) in await world.rows("SELECT id FROM organisations"):
-        await tap(world, (ORGANISER, message_id, encode(EnterHand(ballot.id, voter, 1, "against"))))
+    roll = await world.app.database.read(lambda store: store.votes.list_roll(ballot.id))
+    for mark in ("abstain", "against"):
+        for entry in roll:
+            hand = EnterHand(ballot.id, entry.organisation_id, 1, mark)
+            await tap(world, (ORGANISER, message_id, encode(hand)))
 
-    assert await world.rows("SELECT count(*) FROM votes") == [(24,)]
+    assert await world.rows("SELECT choice FROM votes") == [("against",)] * 21
