@@ -199,7 +199,7 @@ poll-how-to-enter = To enter an organisation’s answer, choose it in the list.
 poll-enter = Enter an answer
 poll-correct-entry = Correct the answer
 
-poll-close = Close poll
+poll-close = Close and send the outcome
 poll-close-sure = Close the poll?
 poll-cannot-reopen = It hides names, so it cannot be opened again.
 poll-is-closed = The poll is closed.

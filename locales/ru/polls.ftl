@@ -199,7 +199,7 @@ poll-how-to-enter = Чтобы внести ответ за организаци
 poll-enter = Внести ответ
 poll-correct-entry = Исправить ответ
 
-poll-close = Закрыть опрос
+poll-close = Закрыть и разослать итог
 poll-close-sure = Закрыть опрос?
 poll-cannot-reopen = В нём скрыты имена, поэтому открыть его снова будет нельзя.
 poll-is-closed = Опрос закрыт.
