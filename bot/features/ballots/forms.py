@@ -61,6 +61,7 @@ from bot.lib.parsing.text import (
     normalise_filled,
     paragraph_parser,
     reason_parser,
+    shorten_line,
     split_list,
     strip_list_markers,
 )
@@ -150,8 +151,7 @@ def parse_options(text: str, _context: ParseContext) -> str:
     Raises:
         Refusal: If there are too many, or one is too long, repeated or a built-in choice.
     """
-    lines = paragraph_parser(MAX_OPTIONS * (MAX_OPTION_CHARS + 5))(text).splitlines()
-    titles = strip_list_markers(lines)
+    titles = strip_list_markers(normalise_filled(text.splitlines()))
     if not titles:
         raise Refusal("answers-empty")
     if len(titles) > MAX_OPTIONS:
@@ -159,7 +159,11 @@ def parse_options(text: str, _context: ParseContext) -> str:
     seen = set()
     for title in titles:
         if len(title) > MAX_OPTION_CHARS:
-            raise Refusal("ballot-option-too-long", option=title, most=MAX_OPTION_CHARS)
+            raise Refusal(
+                "ballot-option-too-long",
+                option=shorten_line(title, MAX_OPTION_CHARS),
+                most=MAX_OPTION_CHARS,
+            )
         if title.casefold() in seen:
             raise Refusal("ballot-same-options", option=title)
         if _is_built_in(title):

@@ -38,8 +38,8 @@ from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_period
 from bot.lib.parsing.text import (
     normalise_filled,
-    paragraph_parser,
     parse_line,
+    shorten_line,
     split_list,
     strip_list_markers,
 )
@@ -73,7 +73,6 @@ USUAL = "usual"
 """The answer that stands for `rules.default_deadline`."""
 
 _KIND_LABELS = {DATE: Text("poll-kind-date"), OPINION: Text("poll-kind-opinion")}
-_parse_lines = paragraph_parser(2000)
 _NOT_LATER_THAN = re.compile(rf"\b(?:{NOT_LATER_THAN})\b")
 
 
@@ -130,7 +129,7 @@ def _parse_line_of_dates(line: str, local_now: datetime) -> list[str]:
 
 def _split_titles(key: str, text: str, context: ParseContext) -> list[str]:
     """Read one title per line. In a chat, a single line is added to those already there."""
-    titles = strip_list_markers(_parse_lines(text).splitlines())
+    titles = strip_list_markers(normalise_filled(text.splitlines()))
     if len(titles) == 1 and not context.is_whole_answer:
         return [*context.answers.get(key, "").splitlines(), *titles]
     return titles
@@ -144,7 +143,11 @@ def _join_titles(titles: Sequence[str]) -> str:
         raise Refusal("poll-too-many-options", most=MAX_OPTIONS)
     for title in titles:
         if len(title) > MAX_OPTION_CHARS:
-            raise Refusal("poll-option-too-long", option=title, longest=MAX_OPTION_CHARS)
+            raise Refusal(
+                "poll-option-too-long",
+                option=shorten_line(title, MAX_OPTION_CHARS),
+                longest=MAX_OPTION_CHARS,
+            )
     if len({fold_case(title) for title in titles}) < len(titles):
         raise Refusal("poll-same-options")
     return "\n".join(titles)

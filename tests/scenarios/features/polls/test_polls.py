@@ -534,3 +534,15 @@ async def test_calling_the_meeting_ends_its_poll(cluster: World):
         await advance_time(cluster, days=1)
 
     assert len(texts(cluster, THIRD, question)) == 1
+
+
+async def test_a_very_long_list_is_told_how_many_options_fit(cluster: World) -> None:
+    options = [f"Зал {number} " + "большой " * 8 for number in range(40)]
+    await write_poll(cluster, "Где встретимся?", "poll-kind-opinion")
+
+    refusal = await cluster.says(ORGANISER, "\n".join(options))
+    assert ru("poll-too-many-options", most=20) in refusal
+
+    cluster.clock.tick(minutes=1)
+    await cluster.says(ORGANISER, "\n".join(options[:20]))
+    assert ru("poll-names-shown") in cluster.labels(ORGANISER)

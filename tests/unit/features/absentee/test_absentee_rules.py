@@ -145,6 +145,7 @@ def test_options_lose_their_markers_and_keep_similar_words():
         ("Фонд\nфонд", "ballot-same-options"),
         ("я" * 81, "ballot-option-too-long"),
         ("\n".join(f"Вариант {n}" for n in range(21)), "ballot-too-many-options"),
+        ("\n".join(f"Вариант {n}" for n in range(300)), "ballot-too-many-options"),
         ("•", "answers-empty"),
     ],
 )
