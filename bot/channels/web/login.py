@@ -296,11 +296,11 @@ class EmailLogin:
         text = (await read_form_field(request, "code"))[:_MAX_ENTERED_CHARS]
         try:
             result = await _transact(self.actions, partial(self._sign_in, code_request, text))
-        except Refusal as refusal:
-            return self._email_page(request, "", code_request.next_path, refusal_text(refusal))
         except DatabaseUnavailableError:
             return self._code_page(request, code_request, error=Text("page-busy"))
         if isinstance(result, Refusal):
+            if result.key == "account-shared-mailbox":  # no other code would help
+                return self._email_page(request, "", code_request.next_path, refusal_text(result))
             return self._code_page(request, code_request, error=refusal_text(result))
         self.limits.refund(result.address.value, _subscriber_network(request))
         response = await self.actions.continue_after_sign_in(request, result)
@@ -310,16 +310,17 @@ class EmailLogin:
     def _sign_in(self, code_request: CodeRequest, text: str, context: Context) -> Visitor | Refusal:
         """Open a session if the text has the code.
 
-        The refusal of a wrong code is returned, so that the attempt is committed and counts.
-
-        Raises:
-            Refusal: If the address is a mailbox that several people share.
+        A refusal is returned, so that the attempt is committed: a wrong code counts, and a right
+        one resumes the mail even of a shared mailbox, which gets no session.
         """
         email = codes.redeem_code(context, code_request.requester, text)
         if isinstance(email, Refusal):
             return email
         address = context.store.people.as_stored(email_address(email))
-        services.check_not_shared(context, address)
+        try:
+            services.check_not_shared(context, address)
+        except Refusal as refusal:
+            return refusal
         pending_data = ""
         if is_same_mailbox(email, code_request.email):
             pending_data = code_request.pending_data

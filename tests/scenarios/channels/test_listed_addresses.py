@@ -121,6 +121,17 @@ async def test_stop_survives_erasure_and_a_new_listing(cluster: EmailWorld) -> N
     assert "отказался от писем" in await cluster.says(ORGANISER, "/desk")
 
 
+async def test_code_resumes_a_shared_mailbox_but_does_not_sign_it_in(cluster: EmailWorld) -> None:
+    await cluster.execute("UPDATE people SET is_shared_mailbox = 1 WHERE name = 'Орлова Вера'")
+    await stop_mail(cluster)
+
+    browser = await WebSite(cluster).new_client().logs_in(ANNA_EMAIL)
+
+    assert ru("account-shared-mailbox", email=ANNA_EMAIL) in browser.text
+    assert await cluster.rows("SELECT 1 FROM sessions") == []
+    assert await is_written_to(cluster)
+
+
 async def test_only_a_code_lifts_a_stop(cluster: EmailWorld, inbox: ImapInbox) -> None:
     site = WebSite(cluster)
     browser = await site.new_client().logs_in(ANNA_EMAIL)
