@@ -54,7 +54,7 @@ class EmailComposer:
         if person_id is not None:
             recipient = store.emails.find_recipient(person_id)
         links = LinkBuilder(self.app, self.link_tokens, store, recipient)
-        frame = self._build_frame(store, rendered, links, language)
+        frame = self._build_frame(store, rendered, links, language, about)
         if has_invitation(store, rendered.html):  # it was meant for a chat that cannot be reached
             rendered = _with_note(
                 _without_invitations(store, rendered), frame, Text("invitation-not-emailed")
@@ -74,11 +74,17 @@ class EmailComposer:
         return render_email(rendered, frame, to_url=links.to_url, subject_type=about.type)
 
     def _build_frame(
-        self, store: Store, rendered: RenderedScreen, links: LinkBuilder, language: Language
+        self,
+        store: Store,
+        rendered: RenderedScreen,
+        links: LinkBuilder,
+        language: Language,
+        about: Subject,
     ) -> Frame:
         frame = replace(Frame.of_cluster(self.app, language), is_signed=rendered.is_email_signed)
         footer = []
-        if self.accepts_replies:
+        # An organiser's reply to an inbox item goes to its sender, as that notice says.
+        if self.accepts_replies and about.type != "inbox_item":
             footer.append(Text("email-footer-reply"))
         recipient = links.recipient
         if recipient:

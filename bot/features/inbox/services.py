@@ -25,7 +25,7 @@ from bot.framework.records.models import Subject
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.screen import Screen, Text, screen
 from bot.lib.address import EMAIL, TELEGRAM
-from bot.lib.parsing.rich_text import RichText, sanitise_html, strip_html
+from bot.lib.parsing.rich_text import RichText, reveal_links, sanitise_html, strip_html
 from bot.lib.refusal import Refusal
 
 NOTIFY_JOB = "notify of inbox item"
@@ -209,6 +209,8 @@ def send(request: Request, item: InboxItem) -> InboxItem:
     elif is_new:
         limit = STRANGER_DAILY_ITEMS if is_stranger(request) else DAILY_ITEMS
         _use_quota(request, "item", limit)
+    if is_stranger(request):  # staff must see where a link leads before they follow it
+        item = replace(item, html=reveal_links(item.html))
     item = request.store.inbox.save(replace(item, state=ItemState.OPEN, changed_at=request.now))
     request.link_message(item)
     if is_new:

@@ -310,6 +310,7 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
     notice = screen(
         item_heading(item, find_subject_link(context, item.subject)),
         *with_context(item, [text]),
+        Text("inbox-reply-goes-to-sender"),
         *filing.blocks,
         Attachments(item.files),
         buttons=[*action_buttons(context, item), to_card],
@@ -323,7 +324,7 @@ def notice_without_words(context: Context, item: InboxItem, note: Text) -> Scree
     link = find_subject_link(context, item.subject)
     show = Button(Text("record-open"), callbacks.ShowInboxItem(item.id)).as_primary()
     heading = item_heading(replace(item, email_subject=""), link)
-    return screen(heading, note, buttons=[show])
+    return screen(heading, note, Text("inbox-reply-goes-to-sender"), buttons=[show])
 
 
 def send_button(held: InboxItem) -> Button:

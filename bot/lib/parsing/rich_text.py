@@ -167,7 +167,12 @@ def _map_position(position: int, spans: list[_Span], *, is_closing: bool) -> int
 
 def html_to_text_with_urls(markup: str) -> str:
     """Convert HTML to plain text, writing each link as "label (URL)"."""
-    return strip_html(_LINK.sub(_link_as_text, markup))
+    return strip_html(reveal_links(markup))
+
+
+def reveal_links(markup: str) -> str:
+    """Write each link of sanitised HTML as "label (URL)", and keep the other formatting."""
+    return _LINK.sub(_link_as_text, markup)
 
 
 def _link_as_text(link: re.Match[str]) -> str:

@@ -85,7 +85,8 @@ async def test_reply_reaches_the_inbox_and_is_answered_in_the_same_thread(
     reply.add_attachment(PDF, maintype="application", subtype="pdf", filename="Доверенность.pdf")
     card = await receive(cluster, inbox, reply)
     assert "Объявление «Собрание" in card
-    assert card.endswith("\n\nМожно ли прийти вдвоём?\n\nС уважением,\nАнна Демидова")
+    words = "Можно ли прийти вдвоём?\n\nС уважением,\nАнна Демидова"
+    assert card.endswith(f"\n\n{words}\n\n{ru('inbox-reply-goes-to-sender')}")
     assert received_files(cluster) == [PDF]
     receipt = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     assert ru("email-inbox-receipt") in email_text(receipt)
@@ -500,3 +501,15 @@ async def test_emails_in_a_row_are_an_item_each(cluster: EmailWorld, inbox: Imap
         await poll_inbox(cluster)
     subjects = await cluster.rows("SELECT email_subject FROM inbox_items ORDER BY id")
     assert subjects == [("Счёт за март",), ("Акт сверки",)]
+
+
+async def test_staff_are_told_who_gets_their_reply(cluster: EmailWorld, inbox: ImapInbox) -> None:
+    await set_up_audience(cluster)
+    await link_email(cluster, ANNA)
+    await link_email(cluster, ORGANISER, ORGANISER_EMAIL)
+
+    await receive(cluster, inbox, make_email("Когда собрание?"))
+
+    notice = email_text(cluster.mail.emails_to(ORGANISER_EMAIL)[-1])
+    assert ru("inbox-reply-goes-to-sender") in notice
+    assert ru("email-footer-reply") not in notice

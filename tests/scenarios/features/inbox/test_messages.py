@@ -368,3 +368,13 @@ async def test_a_text_right_after_an_answer_is_only_offered(cluster: World) -> N
     assert await cluster.says(ANNA, "банкротство") == ru("inbox-offer")
     assert "банкротство" not in await let_staff_hear(cluster)
     assert not texts(cluster, ANNA, "долги")
+
+
+@pytest.mark.parametrize(
+    "typed", ["[устав](https://bad.example/a)", "устав (https://bad.example/a)"]
+)
+async def test_staff_see_where_a_strangers_link_leads(cluster: World, typed: str) -> None:
+    await start_and_consent(cluster, STRANGER)
+    await write_to_organisers(cluster, STRANGER, typed)
+
+    assert "устав (https://bad.example/a)" in await let_staff_hear(cluster)
