@@ -114,7 +114,7 @@ delivery-buttons = The earlier message cannot be changed, so its buttons are her
 delivery-too-large = <i>The file is larger than the 50 MB that Telegram allows. { $advice }</i>
 delivery-too-large-advice = Download it on the cluster’s website or, if there is none, ask the server’s administrator.
 delivery-without-file = <i>The file could not be generated, so here is the same information as text. Request the file again in a few minutes.</i>
-daily-quota = You have reached the daily limit for this ({ $limit }). Try again tomorrow, or ask the organisers.
+daily-quota = You have reached the daily limit for this ({ $limit }). Try again in 24 hours, or ask the organisers.
 
 confirm-changed = Something has changed in the meantime. Please check again.
 confirm-keep = Keep it

@@ -325,9 +325,7 @@ def _wrong_input_key(question: Question | None) -> str:
     if question is None:
         return "form-review-takes-buttons"
     if question.input_kind is InputKind.FILE:
-        if question.optional:
-            return "form-expects-file"
-        return "form-expects-this-file"
+        return "form-expects-file"
     if question.input_kind is InputKind.MESSAGE:
         return "form-expects-message"
     if question.choices:
