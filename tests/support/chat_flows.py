@@ -147,7 +147,7 @@ class ChatFlows:
         await self._press("milestone-delete", STAFF, "record-delete")
         await self._press("milestone-result", STAFF, "confirm-keep", "action-done")
         await self._press_at("milestone-when", STAFF, 0)
-        await self._press("milestone-marked", STAFF, "action-today")
+        await self._press("milestone-marked", STAFF, "action-today", "form-send-milestone_result")
         await self._world.presses_keys(STAFF, "action-tell-now")
         self._keep("milestone-reached", MEMBER)
 

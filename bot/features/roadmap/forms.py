@@ -240,7 +240,6 @@ RESULT_FORM = Form(
         ),
         DONE_ON_QUESTION,
     ),
-    is_sent_at_once=True,
     echo=_echo_result,
 )
 REPORT_FORM = Form(

@@ -450,17 +450,19 @@ def prepare_result(request: Request, action_item: ActionItem) -> Answers:
 
 
 @routes.form(
-    callbacks.MarkReached, forms.RESULT_FORM, refresh=show_action_item, initial=prepare_result
+    callbacks.MarkReached,
+    forms.RESULT_FORM,
+    refresh=show_action_item,
+    initial=prepare_result,
+    preview=services.review_result,
+    email_preview=EmailPreview(job=news.JOB),
 )
 def submit_result(request: Request, action_item: ActionItem, answers: Answers) -> Screen:
     prepare_result(request, action_item)
     services.mark_reached(request, action_item, answers)
     item = ACTION_ITEM.get(request, action_item.id)
     receipt = Text.of("action-marked", day=ShortDate(item.day, "d MMMM yyyy"))
-    on_page = [receipt]
-    if news.find_telling_time(request, item) and notices.quote_report(request, item):
-        on_page.append(Text("report-will-be-quoted"))
-    return item_card(request, item, receipt).prepend(NotInChat(*on_page))
+    return item_card(request, item, receipt).prepend(NotInChat(receipt))
 
 
 @routes.button(callbacks.TellNow, refresh=show_action_item)

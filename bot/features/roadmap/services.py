@@ -118,6 +118,19 @@ def _corrects_news(item: ActionItem, changed: Answers) -> bool:
     return was_told and is_corrected and not rules.is_history(item)
 
 
+def review_result(_request: Request, action_item: ActionItem, answers: Answers) -> Review:
+    """Quote the news of a reached milestone, or say that nobody will get any."""
+    question = Text.of("action-done-review", text=action_item.text)
+    if rules.is_history(replace(action_item, done_on=forms.read_done_on(answers))):
+        return Review(question, Text("action-is-history"))
+    return Review(
+        question,
+        Text("action-done-review-told"),
+        cards=commonest_notice,
+        quoted_keys=(forms.ACHIEVED_RESULT, forms.DONE_ON),
+    )
+
+
 def mark_reached(request: Request, item: ActionItem, answers: Answers) -> None:
     """Close a milestone with its result and day. Its history keeps when they were entered."""
     reached = replace(item, achieved_result=answers[forms.ACHIEVED_RESULT] or None)

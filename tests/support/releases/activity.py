@@ -352,6 +352,7 @@ class Activity:
             await self.submit(NewRoadmapItem(), answers | {"action_phase": "0"})
         await self.press(MarkReached(await self.find_latest_id("action_items")))
         await self.world.says(SECRETARY, "Осмотрены три площадки", "сегодня")
+        await self.world.presses_keys(SECRETARY, "form-send-milestone_result")
 
     async def _add_edited_poll(self) -> None:
         """Take away an option that was chosen, so that the poll keeps a dropped answer."""

@@ -145,6 +145,7 @@ async def test_milestone_from_planning_to_completion(detector: RussianTextDetect
     await world.says(ANNA, "Printed", "yesterday")
     await world.presses(ANNA, en("form-send-report"))
     await world.presses(ORGANISER, en("action-done"), en("form-skip"), en("action-today"))
+    await world.presses(ORGANISER, en("form-send-milestone_result"))
     world.clock.tick(days=1)
     await world.settle()
     assert "Done: Catalogue" in world.screen(VERA)

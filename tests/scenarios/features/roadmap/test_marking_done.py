@@ -21,6 +21,7 @@ from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 EXPECTED = "Издано 500 штук"
+CONFIRM = ru("form-send-milestone_result")
 RESULTS = "SELECT state, achieved_result FROM action_items"
 
 
@@ -38,7 +39,7 @@ async def test_expected_result_is_announced_only_if_she_chooses_it(
     await press(planned, ORGANISER, ShowMilestonesInProgress())
     await planned.presses(ORGANISER, "Каталог", ru("action-done"))
     assert EXPECTED in planned.unfolded(ORGANISER)
-    card = await planned.presses(ORGANISER, ru(key), ru("action-today"))
+    card = await planned.presses(ORGANISER, ru(key), ru("action-today"), CONFIRM)
     assert ru("action-marked", day="2 марта 2026") in card
     await wait(planned, minutes=10)
 
@@ -51,9 +52,9 @@ async def test_page_does_not_fill_in_the_expected_result(planned: World) -> None
     page = await telegram_user_browser(planned, ORGANISER)
     await page.opens("/action-items/1")
     assert EXPECTED in await page.presses(ru("action-done"))
-    await page.presses(ru("form-send-milestone_result"))
+    await page.presses(ru("page-next"))
     assert list(page.errors) == ["action_done_on"]
-    await page.presses(ru("action-yesterday"), ru("form-send-milestone_result"))
+    await page.presses(ru("action-yesterday"), ru("page-next"), CONFIRM)
     assert await planned.rows(RESULTS) == [("done", None)]
 
 
@@ -62,7 +63,10 @@ async def test_second_organiser_is_told_that_her_result_came_too_late(planned: W
         await open_item(planned, organiser, "Каталог")
         await planned.presses(organiser, ru("action-done"))
     await planned.says(ORGANISER, "Издан", "сегодня")
-    assert ru("action-is-done") in await planned.says(SECOND_ORGANISER, "Напечатан", "сегодня")
+    await planned.presses(ORGANISER, CONFIRM)
+    await planned.says(SECOND_ORGANISER, "Напечатан", "сегодня")
+    await planned.presses(SECOND_ORGANISER, CONFIRM)
+    assert ru("action-is-done") in planned.alert(SECOND_ORGANISER)
     assert await planned.rows(RESULTS) == [("done", "Издан")]
 
 
@@ -82,6 +86,7 @@ async def test_the_day_is_asked_and_never_read_out_of_the_result(planned: World)
     assert "ещё не наступил" in await planned.says(ORGANISER, "03.03.2026")
 
     await planned.says(ORGANISER, "27 февраля")
+    await planned.presses(ORGANISER, CONFIRM)
     await wait(planned, minutes=10)
 
     assert await planned.rows("SELECT done_on FROM action_items") == [("2026-02-27",)]
@@ -93,6 +98,7 @@ async def test_the_example_of_a_day_is_understood(planned: World, translate) -> 
     example = translate("question-action_done_on").rstrip(".").rpartition(", ")[2]
     await planned.presses(ORGANISER, ru("action-done"), ru("form-skip"))
     await planned.says(ORGANISER, example)
+    await planned.presses(ORGANISER, CONFIRM)
     assert await planned.rows("SELECT done_on FROM action_items") == [("2025-12-15",)]
 
 
@@ -104,7 +110,7 @@ async def test_the_day_in_the_owners_report_is_offered_to_staff(planned: World) 
 
     await open_item(planned, ORGANISER, "Каталог")
     as_reported = ru("action-as-reported", day="26 февраля")
-    await planned.presses(ORGANISER, ru("action-done"), ru("form-skip"), as_reported)
+    await planned.presses(ORGANISER, ru("action-done"), ru("form-skip"), as_reported, CONFIRM)
 
     assert await planned.rows("SELECT done_on FROM action_items") == [("2026-02-26",)]
 
@@ -112,6 +118,7 @@ async def test_the_day_in_the_owners_report_is_offered_to_staff(planned: World) 
 async def test_a_corrected_result_goes_to_everybody_if_she_says_so(planned: World) -> None:
     await planned.presses(ORGANISER, ru("action-done"))
     await planned.says(ORGANISER, "Издано 50 штук", "вчера")
+    await planned.presses(ORGANISER, CONFIRM)
     await wait(planned, minutes=10)
     await planned.presses(ORGANISER, ru("action-correct"), ru("label-action_achieved_result"))
     await planned.says(ORGANISER, EXPECTED)

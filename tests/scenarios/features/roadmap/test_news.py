@@ -197,7 +197,10 @@ async def test_history_is_recorded_with_its_dates_and_without_messages(cluster: 
     await add_item(cluster, "Справка", EVERYBODY, "20.01.2026")
     await add_item(cluster, "Каталог", OWNER_NAME, "15.01.2026", ru("phase-initiation"))
     await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
-    assert "Выполнено 15 января" in await cluster.says(ORGANISER, "15 января")
+    await cluster.says(ORGANISER, "15 января")
+    assert "Выполнено 15 января" in await cluster.presses(
+        ORGANISER, ru("form-send-milestone_result")
+    )
 
     await list_messages_of_days(cluster, 50)
 
@@ -301,7 +304,9 @@ async def test_reached_milestone_quotes_the_owners_report(cluster: World) -> Non
     await send_report(cluster, OWNER, "Издан тиражом 500 штук")
     assert "Издан тиражом 500 штук" in await open_item(cluster, OTHER, "Каталог")
     await open_item(cluster, ORGANISER, "Каталог")
-    assert ru("report-will-be-quoted") in await cluster.presses(ORGANISER, *MARK_DONE)
+    *to_review, confirm = MARK_DONE
+    assert "Издан тиражом 500 штук" in await cluster.presses(ORGANISER, *to_review)
+    assert ru("report-will-be-quoted") in await cluster.presses(ORGANISER, confirm)
     [[news]] = await list_messages_of_days(cluster, 2, OTHER)
     assert "Издан тиражом 500 штук" in news
 
@@ -312,8 +317,10 @@ async def test_milestone_added_after_the_event_is_told_or_says_that_it_is_not(
 ) -> None:
     await add_item(cluster, "Меморандум", NOBODY, day, PHASE)
     await cluster.presses_keys(ORGANISER, "action-done", "form-skip")
-    card = await cluster.says(ORGANISER, day)
+    review = await cluster.says(ORGANISER, day)
+    card = await cluster.presses(ORGANISER, ru("form-send-milestone_result"))
     await wait(cluster, minutes=10)
 
     assert bool(texts(cluster, OTHER, "Меморандум")) is is_news
     assert (ru("action-is-history") in card) is not is_news
+    assert (ru("action-is-history") in review) is not is_news

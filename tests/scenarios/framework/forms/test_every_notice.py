@@ -13,6 +13,7 @@ from bot.features.assembly.models import Meeting
 from bot.features.meetings.hall.callbacks import PutToVote
 from bot.features.minutes.callbacks import AddMinutesScan
 from bot.features.people import callbacks as people
+from bot.features.roadmap.callbacks import MarkReached
 from bot.framework.callbacks import Callback
 from bot.framework.forms.callbacks import ResumeForm, SubmitForm
 from bot.framework.records.callbacks import CancelRecord
@@ -37,6 +38,7 @@ from tests.support.steps.groups import TITLE, connect_group
 from tests.support.steps.minutes import issue_minutes, person_id, review_minutes
 from tests.support.steps.people import list_by_email, submit_applications
 from tests.support.steps.records import wait
+from tests.support.steps.roadmap import NOBODY, add_item
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
@@ -82,7 +84,6 @@ _REASONS = {
         "application sent",
         "inbox item",
     ),
-    "The bot gathers it from the changes to several milestones.": ("group news",),
 }
 TYPES = ALL_FEATURES.record_types
 
@@ -126,6 +127,14 @@ async def assign(author: Reviewing) -> int:
 async def reassign(author: Reviewing) -> None:
     item_id = await assign(author)
     await author.edit(TYPES["action_item"], item_id, typed(action_organisation=2), tell=True)
+
+
+async def reach_milestones(author: Reviewing, count: int = 1) -> None:
+    for number in range(1, count + 1):
+        await add_item(author.world, f"Том {number}", NOBODY, "20.04.2026", ru("phase-initiation"))
+        await submit(
+            MarkReached(number), author, action_achieved_result="Издан", action_done_on="2026-03-01"
+        )
 
 
 async def hold(world: World) -> Meeting:
@@ -187,6 +196,9 @@ CASES = [
     ("group new date", move_meeting),
     ("group result", cancel_meeting),
     ("roadmap news", assign),
+    ("roadmap news", reach_milestones),
+    ("group card", reach_milestones),
+    ("group news", partial(reach_milestones, count=2)),
     ("action item withdrawn", reassign),
     ("body changed", partial(create, "body", body_members=1)),
     ("hall ballot", put_to_vote),
