@@ -7,8 +7,9 @@ from unittest.mock import patch
 
 import pytest
 
+from bot.features.assembly.callbacks import ShowPoll
 from bot.features.people.callbacks import InviteEverybody
-from bot.features.polls.callbacks import AnswerPoll, ShowPoll
+from bot.features.polls.callbacks import AnswerPoll
 from bot.framework import stamps
 from bot.framework.feature import Route
 from bot.framework.policies import Policy
