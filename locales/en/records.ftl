@@ -144,6 +144,7 @@ recall-progress = Removed from chats: { $removed } of { $total }.{ $waiting ->
         [0] {""}
        *[other] {" "}Queued: { $waiting }.
     }
+record-show-recall = Who still has the message
 recall-may-still-have = Who may still have it
 recall-holder = { $name }, { $organisation }, { $phone }
 recall-by-email = an email cannot be deleted; links to deleted files are closed

@@ -146,6 +146,7 @@ recall-progress = Убрано из чатов: { $removed } из { $total }.{ $
         [0] {""}
        *[other] {" "}В очереди: { $waiting }.
     }
+record-show-recall = У кого осталось сообщение
 recall-may-still-have = У кого могло остаться
 recall-holder = { $name }, { $organisation }, { $phone }
 recall-by-email = письмо не удалить; ссылки на удалённые файлы закрыты

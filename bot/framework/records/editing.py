@@ -239,7 +239,8 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
         response = response.prepend(effect)
     if not keys_to_tell:
         return response.prepend(Text("record-saved"))
-    return _with_whom_to_call(request, saved, response)
+    receipt = Text.of("record-saved-to-tell", minutes=minutes_until_told(request, subject))
+    return _with_whom_to_call(request, saved, response).prepend(receipt)
 
 
 def _list_times(context: Context, record: Record) -> set[datetime]:
@@ -270,12 +271,11 @@ def minutes_until_told(context: Context, subject: Subject) -> int:
 
 
 def _with_whom_to_call(request: Request, saved: Record, response: Screen) -> Screen:
-    """Say that the recipients will be told of an edit, and list those whom that will not reach."""
+    """List, above a response, those whom no message about the record will reach."""
     calls = responses.whom_to_call(request, saved)
     if calls:
         response = replace(response.prepend(*calls), live=None)  # a refresh would drop them
-    minutes = minutes_until_told(request, Subject.of(saved))
-    return response.prepend(Text.of("record-saved-to-tell", minutes=minutes))
+    return response
 
 
 def list_keys_to_tell(record_type: RecordType[Any], draft: Draft) -> set[str]:
@@ -571,11 +571,16 @@ def _show_if_allowed(request: Request, callback: Callback) -> Screen:
 
 
 def submit_cancellation(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:
-    """Cancel a record and show its history, where the progress of the recall can be followed."""
+    """Cancel a record and show its card, with those whom the news will not reach."""
     record = _get_removable(record_type, request, draft.subject)
     follow_up = cancel_record(request, record, draft.answers[REASON_KEY])
     receipt = Text(record_type.removal.cancel_text_key(CancelText.RECEIPT))
-    response = history.history_screen(request, Subject.of(record)).prepend(receipt)
+    card = _show_if_allowed(request, record_type.show(record.id))
+    response = _with_whom_to_call(request, record, card).prepend(receipt)
+    is_recalled = record_type.messages.cancellation_notice is None
+    if is_recalled and request.store.copies.list_holders(Subject.of(record)):
+        holders = Button(Text("record-show-recall"), callbacks.ShowHistory.of(record))
+        response = response.prepend_buttons(holders.in_row(1))
     if follow_up:
         return response.prepend_buttons(follow_up.as_primary())
     return response

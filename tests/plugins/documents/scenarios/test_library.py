@@ -209,7 +209,7 @@ async def test_a_wrong_file_is_recalled_with_its_document_version_or_review(
     if is_answered:
         await cluster.presses(ORGANISER, *part, ru("record-cancel"))
         await cluster.says(ORGANISER, "Не тот файл")
-        await cluster.presses(ORGANISER, ru("record-cancel-yes"))
+        await cluster.presses(ORGANISER, ru("record-cancel-yes"), ru("record-show-recall"))
     else:
         await cluster.presses(ORGANISER, *part, ru("record-delete"), ru("record-delete-yes"))
     await wait(cluster, seconds=30)
