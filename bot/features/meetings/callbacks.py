@@ -1,4 +1,4 @@
-"""The buttons of the lists of meetings that no other subpackage shows."""
+"""The buttons of meetings that no other subpackage shows."""
 
 from __future__ import annotations
 
@@ -10,4 +10,12 @@ class ShowPastMeetings(Callback, tag="mtgspast"):
 
 
 class ShowNextMeeting(Callback, tag="mtgnext"):
+    pass
+
+
+class CallAfterMessage(Callback, tag="mtgtypednew"):
+    pass
+
+
+class ChangeAfterMessage(Callback, tag="mtgtypededit"):
     pass

@@ -383,7 +383,9 @@ async def test_after_an_rsvp_it_is_cancelled_with_its_ballots_and_its_event(clus
     await cluster.presses(SECOND, ru("rsvp-coming"))
     await open_meeting(cluster, ORGANISER, ru("meeting-cancel"))
     await cluster.says(ORGANISER, "Зал занят")
-    await cluster.presses(ORGANISER, ru("meeting-cancel-yes"))
+    card = await cluster.presses(ORGANISER, ru("meeting-cancel-yes"))
+    assert "Зал занят" in card
+    assert ru("history-title") not in card
     await wait(cluster)
     await open_meeting(cluster, FIRST)
     calendars.append(await calendar_lines(cluster, ru("meeting-calendar-remove")))
@@ -574,4 +576,13 @@ async def test_organisers_typed_text_leads_to_calling_or_changing_a_meeting(clus
 
     await call_meeting(cluster)
     await cluster.says(ORGANISER, "Не в три, а в четыре")
-    assert TITLE in await cluster.presses_keys(ORGANISER, "typed-change-meeting")
+    assert ru("typed-how-to-change") in await cluster.presses_keys(
+        ORGANISER, "typed-change-meeting"
+    )
+    await cluster.presses(ORGANISER, TITLE)
+    assert ru("record-edit") in cluster.labels(ORGANISER)
+
+
+async def test_form_says_that_it_took_nothing_from_the_typed_text(cluster: World) -> None:
+    await cluster.says(ORGANISER, "Собираемся в четверг в три, об уставе")
+    assert ru("typed-how-to-call") in await cluster.presses_keys(ORGANISER, "shortcut-meeting")
