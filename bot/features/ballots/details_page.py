@@ -134,6 +134,8 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
         question_heading.full_words(ballot),
         _rules_aside(ballot, box, body),
     ]
+    if draft := status_and_terms.find_draft_resolution(ballot):
+        blocks.append(ChatOnly(Text.of("ballot-resolution", text=draft)))
     if meeting.is_remote and meeting.files:  # on the card, their numbers would look like options
         blocks.append(ChatOnly(file_table(request, meeting)))
     if ballot.verdict:

@@ -116,6 +116,8 @@ def summary(ballot: Ballot) -> Text | None:
 def heading(context: Context, meeting: Meeting, ballot: Ballot) -> Heading:
     """Return the question above the facts of a ballot that is still to be counted."""
     kind = Text("ballot-kind-secret" if ballot.is_secret else "ballot-kind-open")
+    if ballot.is_election:
+        kind = Text("ballot-secret-election" if ballot.is_secret else "ballot-open-election")
     seats = None
     if ballot.seats > 1:
         seats = Text.of("ballot-seat-count", seats=ballot.seats)
@@ -169,16 +171,16 @@ def list_blocks(
 
 
 def _quote_resolution(ballot: Ballot) -> Block | None:
-    """Quote what a choice will resolve."""
+    """Quote what a choice will resolve. A chat has an election's ready-made words in "Details"."""
     caption = Text("ballot-draft")
     draft = status_and_terms.find_draft_resolution(ballot)
     words = draft or status_and_terms.find_common_resolution(ballot)
     if words is None:
         return None
-    return Group(
-        ChatOnly(Text.of("ballot-captioned", caption=caption, text=words)),
-        NotInChat(Callout("neutral", caption, quote=words)),
-    )
+    on_page = NotInChat(Callout("neutral", caption, quote=words))
+    if ballot.is_election and ballot.subject_resolution:
+        return on_page
+    return Group(ChatOnly(Text.of("ballot-captioned", caption=caption, text=words)), on_page)
 
 
 def _quote_typed_options(ballot: Ballot) -> Block | None:
@@ -211,8 +213,14 @@ def resolutions_part(ballot: Ballot) -> Block | None:
     return NotInChat(Heading(Text("ballot-draft"), link=resolutions_button(ballot)), gist)
 
 
+def always_states_rules(meeting: Meeting, ballot: Ballot) -> bool:
+    """Return whether its card has even the usual rules: in a choice, leading may not be enough."""
+    is_choice = not (ballot.is_for_or_against or ballot.is_election)
+    return ballot.is_on_legal_form or (is_choice and meeting.is_remote)
+
+
 def _fold(meeting: Meeting, ballot: Ballot, roll: RollNotes) -> Folded:
-    """Return the ready-made words, the covering text and the rules; never the usual rules alone."""
+    """Return the ready-made words, the covering text and the rules."""
     paragraphs: list[Text | None] = []
     if gist := _find_gist(ballot):
         paragraphs.append(Text.of("ballot-captioned", caption=Text("ballot-draft"), text=gist))
@@ -224,7 +232,11 @@ def _fold(meeting: Meeting, ballot: Ballot, roll: RollNotes) -> Folded:
             hint = status_and_terms.describe_option(option)
             hints.append(Text.of("ballot-captioned", caption=show_title(option), text=hint))
     paragraphs.append(lines(*hints))
-    if any(paragraphs) or needs_more_than_simple_majority(ballot.terms):
+    if (
+        always_states_rules(meeting, ballot)
+        or any(paragraphs)
+        or needs_more_than_simple_majority(ballot.terms)
+    ):
         paragraphs.append(roll.terms)
     return Folded(*paragraphs)
 

@@ -24,6 +24,7 @@ from bot.features.ballots import election_form, forms
 from bot.features.ballots.election_form import CANDIDATES
 from bot.features.ballots.legal_form import OFFERED
 from bot.features.ballots.milestones import list_milestone_titles
+from bot.features.ballots.question_heading import always_states_rules
 from bot.features.ballots.sending_to_phones import voting_notice
 from bot.features.ballots.status_and_terms import describe_majority
 from bot.features.decisions.wording import voted_resolution
@@ -163,7 +164,7 @@ def _describe_rules(context: Context, meeting: Meeting, ballot: Ballot) -> Text 
     eligible = len(list_voter_ids(context, meeting, ballot))
     needed = quorum_needed(meeting.quorum or terms.quorum, eligible)
     rules = [] if ballot.is_procedural else [_LEGAL_FORCES[terms.legal_force]]
-    if not ballot.is_on_legal_form:  # whose card states them
+    if not always_states_rules(meeting, ballot):
         rules.append(Text.of("ballot-quorum", needed=needed, eligible=eligible))
         if ballot.seats:
             majority = describe_majority(replace(ballot, terms=terms))

@@ -292,11 +292,11 @@ def _majority_note(context: Context, ballot: Ballot) -> Text | None:
 
 def _seats_note(context: Context, ballot: Ballot) -> Text:
     """Say how many seats an election fills, and in which body unless its own words say that."""
-    shows_resolution = ballot.subject_resolution and ballot.verdict in {None, Verdict.ADOPTED}
+    shows_resolution = ballot.subject_resolution and ballot.verdict is Verdict.ADOPTED
     if shows_resolution or not ballot.subject_id:
         return Text.of("ballot-seats", seats=ballot.seats)
     body = context.store.bodies.get(ballot.subject_id)
-    if body.name and body.name in ballot.question:
+    if body.name and body.name.casefold() in ballot.question.casefold():
         return Text.of("ballot-seats", seats=ballot.seats)
     return Text.of("ballot-seats-in-body", seats=ballot.seats, body=body.name)
 

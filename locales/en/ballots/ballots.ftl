@@ -76,6 +76,8 @@ ballot-in-hall = { $body }, in the hall
 ballot-notice-in-hall = A ballot in the hall
 ballot-kind-open = Voting
 ballot-kind-secret = Secret ballot
+ballot-open-election = Open election
+ballot-secret-election = Secret election
 ballot-kind-in-hall = { $kind } in the hall
 ballot-seat-count = { $seats } { $seats ->
         [one] seat

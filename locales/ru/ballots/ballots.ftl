@@ -78,6 +78,8 @@ ballot-in-hall = { $body }, в зале
 ballot-notice-in-hall = Голосование в зале
 ballot-kind-open = Голосование
 ballot-kind-secret = Тайное голосование
+ballot-open-election = Открытые выборы
+ballot-secret-election = Тайные выборы
 ballot-kind-in-hall = { $kind } в зале
 ballot-seat-count = { $seats } { $seats ->
         [one] место

@@ -199,10 +199,12 @@ async def test_review_under_an_item_is_the_card_that_the_hall_gets(cluster: Worl
     await cluster.presses_keys(ORGANISER, "form-send-ballot")
     await press(cluster, ORGANISER, PutToVote(1))
 
-    assert "Избрать совет" in cluster.screen(ANNA)
+    assert ru("ballot-secret-election") in cluster.screen(ANNA)
+    assert "Избрать совет" not in cluster.screen(ANNA)
     assert set(cluster.screen(ANNA).split()) <= set(review.split())
     assert has_text(review, "ballot-warn-few-candidates", seats=3)
     assert has_text(review, "ballot-warn-unseated", names=...)
+    assert "Избрать совет" in await cluster.presses(ANNA, "Подробнее")
 
 
 async def test_website_asks_the_kind_first_and_then_shows_only_its_fields(cluster: World):
