@@ -17,6 +17,7 @@ MAX_OTHER_BUTTONS = 4
 MAX_OPTION_ROWS = 9
 OPTIONS_PER_ROW = 3
 MAX_BUTTONS_PER_ROW = 5
+MAX_OPTION_NUMBERS_PER_ROW = 7
 _ORDINARY_KINDS = (ButtonKind.PRIMARY, ButtonKind.SECONDARY, ButtonKind.SECTION, ButtonKind.TAB)
 
 
@@ -144,7 +145,7 @@ def _lay_out_options(
         else:
             numbered.append(option)
             numbers.append(option._replace(label=str(len(numbered))))
-    return number_grid(numbers) + _fill_fixed_rows(worded), numbered
+    return number_grid(numbers, MAX_OPTION_NUMBERS_PER_ROW) + _fill_fixed_rows(worded), numbered
 
 
 def _fill_fixed_rows(buttons: Sequence[RenderedButton]) -> list[ButtonRow]:
@@ -165,9 +166,11 @@ def fill_rows(buttons: Sequence[RenderedButton], per_row: int = 2) -> list[Butto
     return rows
 
 
-def number_grid(buttons: Sequence[RenderedButton]) -> list[ButtonRow]:
-    """Return even rows of up to five buttons: seven make a row of four and a row of three."""
-    row_count = ceil(len(buttons) / MAX_BUTTONS_PER_ROW)
+def number_grid(
+    buttons: Sequence[RenderedButton], per_row: int = MAX_BUTTONS_PER_ROW
+) -> list[ButtonRow]:
+    """Return even rows of up to `per_row` buttons: eight make two rows of four."""
+    row_count = ceil(len(buttons) / per_row)
     remaining = iter(buttons)
     rows = []
     for index in range(row_count):

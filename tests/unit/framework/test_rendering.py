@@ -227,6 +227,11 @@ def test_one_long_option_turns_all_into_numbers_but_abstaining() -> None:
     assert rendered.html.endswith(f"<b>1.</b> {long}\n<b>2.</b> Graft\n\n<b>Which?</b>")
 
 
+def test_seven_numbered_options_share_one_row() -> None:
+    options = Options("Who?", [button(letter * 40) for letter in "abcdefg"])
+    assert rows(render(screen(Heading("Election"), options))) == [[*"1234567"]]
+
+
 def test_fixed_rows_put_other_buttons_under_more_and_a_notice_has_no_navigation() -> None:
     fixed = [button("a").in_row(2), button("b").in_row(1), button("c").in_row(2)]
     buttons = [*fixed, button("d"), button("Up").as_back()]
