@@ -86,7 +86,11 @@ def cancel(request: Request) -> Screen:
     command_place=CommandPlace(10),
 )
 def show_tasks(request: Request) -> Screen:
-    return my_tasks.tasks_screen(request)
+    """List the tasks. If setting up the cluster is the only one, a chat shows its steps at once."""
+    tasks = my_tasks.tasks_screen(request)
+    if tasks.task_count == 1 and not request.sender.session:
+        return dashboard_sections.find_urgent(request) or tasks
+    return tasks
 
 
 @routes.page(

@@ -91,6 +91,12 @@ async def test_an_empty_cluster_shows_the_first_steps_once(world: World) -> None
     assert page.button(ru("organisation-new"))
 
 
+async def test_my_tasks_of_an_empty_cluster_are_the_first_steps(world: World) -> None:
+    await start_and_consent(world, ORGANISER)
+    await world.says(ORGANISER, "/desk")
+    assert ru("applicants-invite") in world.labels(ORGANISER)
+
+
 async def test_the_footer_switches_the_language_and_stays_on_the_page(cluster: World) -> None:
     page = await telegram_user_browser(cluster, MEMBER)
     await page.opens("/help")
