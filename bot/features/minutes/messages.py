@@ -7,7 +7,7 @@ from dataclasses import replace
 from bot.features.assembly.ballot_words import show_question
 from bot.features.minutes import wording
 from bot.features.minutes.models import Content, Edition
-from bot.features.minutes.summary import show_reference, summarise
+from bot.features.minutes.summary import fold_assignments, show_reference, summarise
 from bot.features.minutes.views import (
     chat_heading,
     open_button,
@@ -42,11 +42,13 @@ from bot.framework.screen import (
 
 def notice(edition: Edition, content: Content) -> Screen:
     """Return what every recipient's message about an issue begins with. It has no buttons."""
-    message = screen(
-        chat_heading(edition, content),
-        typo_line(edition),
-        *summarise(content, content.dissents),
-    ).marked(Marker.DOCUMENT)
+    summary = summarise(content, content.dissents)
+    if not fold_assignments(content).blocks:
+        # A signer's fold then has only those present, who belong right under their number.
+        summary = [Closing(*summary)]
+    message = screen(chat_heading(edition, content), typo_line(edition), *summary).marked(
+        Marker.DOCUMENT
+    )
     minutes = title(edition, content.day)
     opening = Text.of("email-minutes-opening", title=show_question(content.title))
     message = replace(

@@ -178,6 +178,14 @@ async def test_somebody_who_was_not_at_the_meeting_is_not_offered(cluster: World
     assert NAMES[7] not in form
 
 
+async def test_form_names_its_meeting_above_the_fields(cluster: World) -> None:
+    meeting = await hold_meeting(cluster, chair_id=None)
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    await browser.opens(f"/minutes/{meeting.id}")
+    form = await browser.presses(ru("minutes-issue"))
+    assert form.index(meeting.title) < form.index(NAMES[6])
+
+
 async def test_full_name_is_asked_once_and_shown_on_the_screens(cluster: World) -> None:
     world = cluster
     renamed_id = await person_id(world, CHAIR)
@@ -210,3 +218,14 @@ async def test_chair_who_is_also_the_secretary_signs_on_one_line(cluster: World)
     lines = [line for line in await read_minutes(cluster, meeting) if "\t\t\t" in line]
 
     assert lines == [f"Председатель, секретарь\t\t\t{NAMES[0]}"]
+
+
+async def test_chair_finds_those_present_above_the_resolutions(cluster: World) -> None:
+    meeting = await hold_meeting(cluster)
+    ballot = await steps.add_ballot(cluster, meeting, "Утвердить смету")
+    await steps.enter_hands(cluster, ballot, dict.fromkeys(range(1, 8), "for"))
+    await samples.close(cluster, meeting)
+    await issue_minutes(cluster, meeting)
+
+    notice = cluster.screen(CHAIR)
+    assert notice.index("Присутствовали:") < notice.index("Утвердить смету")
