@@ -98,7 +98,7 @@ def load_form_view(
         submit_label = route.form.submit_label or Text(submit_key)
     retyped_keys = _list_retyped_keys(request, route.form, draft, entered)
     folded_keys = fields.list_folded_keys(route.form, draft, [*refused_keys, *retyped_keys])
-    related_pages = screen(buttons=route.form.related_pages(draft.subject))
+    related_pages = screen(buttons=route.form.related_pages(request, draft.subject))
     return FormView(
         route.form,
         draft,

@@ -100,6 +100,26 @@ def _list_people(context: Context) -> dict[int, str]:
     return dict(sorted(names.items(), key=lambda pair: pair[1]))
 
 
+def _list_people_with_organisations(context: Context) -> dict[int, str]:
+    """Add their organisations to the names, so that typing one finds its people."""
+    labels = _list_people(context)
+    names = {each.id: each.name for each in context.store.organisations.list_participants()}
+    for listing in context.store.listings.list_of_participants():
+        if listing.person_id in labels:
+            labels[listing.person_id] += f", {names[listing.organisation_id]}"
+    return labels
+
+
+def _ask_for_assignee(kinds: tuple[str, ...]) -> Question:
+    return replace(
+        questions.choice_question(ASSIGNEE, kinds, tell=Tell.NEVER),
+        choice_pickers={
+            AssigneeKind.ORGANISATION.value: ORGANISATION,
+            AssigneeKind.PERSON.value: PERSON,
+        },
+    )
+
+
 def _parse_any_date(text: str, context: ParseContext) -> str:
     """Accept "yesterday" too, and a past date with its year. One without is its next occurrence."""
     with suppress(Refusal):
@@ -193,7 +213,13 @@ _TEXT_QUESTION = questions.text_question(TEXT, line_parser(MAX_TEXT_CHARS))
 _OWNER_KINDS = tuple(kind.value for kind in AssigneeKind if kind is not AssigneeKind.NOBODY)
 _DETAIL_QUESTIONS = (
     questions.pick_organisation(ORGANISATION, when=_is_for_organisation, tell=Tell.NEVER),
-    questions.pick(PERSON, options=_list_people, when=_is_for_person, tell=Tell.NEVER),
+    questions.pick(
+        PERSON,
+        options=_list_people_with_organisations,
+        labels=_list_people,
+        when=_is_for_person,
+        tell=Tell.NEVER,
+    ),
     DUE_QUESTION,
     replace(
         questions.text_question(
@@ -204,7 +230,7 @@ _DETAIL_QUESTIONS = (
 )
 BASIC_QUESTIONS = (
     _TEXT_QUESTION,
-    questions.choice_question(ASSIGNEE, _OWNER_KINDS, tell=Tell.NEVER),
+    _ask_for_assignee(_OWNER_KINDS),
     *_DETAIL_QUESTIONS,
 )
 
@@ -212,9 +238,7 @@ ITEM_FORM = Form(
     "action_item",
     (
         _TEXT_QUESTION,
-        questions.choice_question(
-            ASSIGNEE, (*_OWNER_KINDS, AssigneeKind.NOBODY.value), tell=Tell.NEVER
-        ),
+        _ask_for_assignee((*_OWNER_KINDS, AssigneeKind.NOBODY.value)),
         *_DETAIL_QUESTIONS,
         questions.pick(PHASE, options=_list_phases),
         DONE_ON_QUESTION,

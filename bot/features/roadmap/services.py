@@ -90,7 +90,9 @@ def offer_to_tell_everybody(
 ) -> TellingChoice | None:
     """Ask whether all are to hear of a milestone's new date, or of its corrected result or day."""
     if _is_moved(context, item, changed):
-        return TellingChoice(Text("action-tell-of-move"), "action-tell-all", "action-tell-owner")
+        return TellingChoice(
+            Text("action-tell-of-move"), "action-tell-all", "action-tell-owner", is_no_first=True
+        )
     if _corrects_news(item, changed):
         return TellingChoice(Text("action-tell-of-result"))
     return None

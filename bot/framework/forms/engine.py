@@ -176,6 +176,8 @@ class Question:
     """Those of `choices` that are offered only where one is the answer already."""
     choice_hints: Mapping[str, Text] = field(default_factory=dict, hash=False)
     """A line that explains a choice, for those that need one."""
+    choice_pickers: Mapping[str, str] = field(default_factory=dict, hash=False)
+    """The key of the picker that follows a choice. A name that is typed here is sought in each."""
     offers: Callable[[str, Answers], bool] = lambda _choice, _answers: True
     """Whether a choice is shown, given the earlier answers."""
     label_prefix: str = ""
@@ -318,7 +320,7 @@ class Form:
     """
     summary: Text | None = None
     """A sentence under the title of its page."""
-    related_pages: Callable[[int], Sequence[Button]] = lambda _subject: ()
+    related_pages: Callable[[Request, int], Sequence[Button]] = lambda _request, _subject: ()
     """Given `Draft.subject`, returns links to what users expect among its fields, but is not."""
     submit_label: Text | None = None
     """Replaces the message `form-send-<name>` on the button that submits it."""

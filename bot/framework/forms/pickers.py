@@ -176,7 +176,7 @@ def match_typed(
     for name in names:
         if not name.strip():
             continue
-        ids = _find_options(options, name)
+        ids = find_options(options, name)
         if not ids:
             raise Refusal("pick-not-found", words=name.strip())
         if len(ids) == 1:
@@ -186,7 +186,7 @@ def match_typed(
     return named_ids, fitting_ids
 
 
-def _find_options(options: Mapping[int, str], name: str) -> list[int]:
+def find_options(options: Mapping[int, str], name: str) -> list[int]:
     """Return the options with exactly this name or, if there are none, those with its words."""
     fitting_ids = []
     exact_ids = []

@@ -241,7 +241,7 @@ def answers_screen(request: Request, form: Form, draft: Draft) -> Screen:
     if not form.is_edit:
         return listing
     changes = Quoted(views.answer_facts(cut_changes, in_words))
-    listing = listing.append_buttons(*form.related_pages(draft.subject))
+    listing = listing.append_buttons(*form.related_pages(request, draft.subject))
     return listing.append(changes, *list_notes(questions, in_words))
 
 

@@ -341,6 +341,8 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
     try:
         if question:
             text = resolve_answer(request, question, draft, text)
+            if matches := _search_next_pickers(request, route.form, draft, question, text):
+                return matches
         updated = engine.apply_answer(route.form, draft, text, now=request.local_now)
     except engine.PartlyReadError as refusal:
         draft = replace(draft, answers=engine.merge(draft.answers, refusal.updates))
@@ -356,6 +358,22 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
     # One text may answer several questions.
     changed = {key for key, value in updated.answers.items() if value != draft.answers.get(key)}
     return _run_checks(request, updated, changed | {draft.step}) or continue_form(request, updated)
+
+
+def _search_next_pickers(
+    request: Request, form: Form, draft: Draft, question: Question, text: str
+) -> Screen | None:
+    """Offer what fits a name that was typed one step early, as at "Who is responsible?"."""
+    if text in question.choices:
+        return None
+    questions = {each.key: each for each in form.questions}
+    for choice, key in question.choice_pickers.items():
+        chosen = replace(draft, answers={**draft.answers, question.key: choice})
+        if ids := pickers.find_options(pickers.list_offered(request, questions[key], chosen), text):
+            chosen = engine.jump_to_question(form, chosen, key)
+            save_draft(request, chosen)
+            return show_step(request, chosen, only_ids=ids)
+    return None
 
 
 def _pick_by_name(request: Request, draft: Draft, question: Question, text: str) -> Screen:

@@ -64,6 +64,8 @@ class TellingChoice:
     question: Text
     yes_key: str = "record-save-and-tell"
     no_key: str = "record-save-silently"
+    is_no_first: bool = False
+    """Set it where "no" is the usual answer: people in a hurry press the first button."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -101,7 +103,7 @@ class Editing(Generic[R]):
         lambda _context, _record: lambda _change: None
     )
     """Returns what words an entry of its history that is about no question, such as a cell."""
-    related_pages: Callable[[int], Sequence[Button]] = lambda _record_id: ()
+    related_pages: Callable[[Request, int], Sequence[Button]] = lambda _request, _record_id: ()
     """The `Form.related_pages` of the edit, such as the way to an organisation's telephones."""
     long_job: LongJob | None = None
     """Set if a chat first offers to edit it on the website."""

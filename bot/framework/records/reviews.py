@@ -74,9 +74,11 @@ def _ask_whether_to_tell(
     submit_silently = SubmitSilently(draft.version, draft.subject, draft.form)
 
     def ask(choice: TellingChoice) -> tuple[Text, list[Button]]:
-        yes = Button(Text(choice.yes_key), submit).in_row(1)
-        no = Button(Text(choice.no_key), submit_silently).in_row(2)
-        return choice.question, [yes, no]
+        yes = Button(Text(choice.yes_key), submit)
+        no = Button(Text(choice.no_key), submit_silently)
+        if choice.is_no_first:
+            return choice.question, [no.in_row(1), yes.in_row(2)]
+        return choice.question, [yes.in_row(1), no.in_row(2)]
 
     record_type = type_of(request, record)
     messages = record_type.messages

@@ -55,6 +55,7 @@ organisation-has-nobody = Nobody represents it yet
 organisation-has-nobody-body = Until somebody is listed for this organisation, it gets no messages.
 organisation-people = Representatives
 organisation-people-button = People
+organisation-edit-phone = Main telephone
 organisation-edit-people = People, phones and emails
 organisation-is-voter = Participant with a vote
 organisation-is-observer = Observer

@@ -55,6 +55,7 @@ organisation-has-nobody = Представителей пока нет
 organisation-has-nobody-body = Пока в организации никто не указан, сообщения ей не приходят.
 organisation-people = Представители
 organisation-people-button = Люди
+organisation-edit-phone = Основной телефон
 organisation-edit-people = Люди, телефоны и почта
 organisation-is-voter = Участник с правом голоса
 organisation-is-observer = Наблюдатель

@@ -9,12 +9,13 @@ from datetime import timedelta
 from bot.features.people import callbacks
 from bot.features.people.labels import STATUS_LABELS
 from bot.features.people.listings import views as listing_views
+from bot.features.people.listings.forms import PHONE
 from bot.features.people.listings.rules import find_listing
 from bot.features.people.merge_choice import merge_choice_screen
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations import forms, rules, services, views
 from bot.features.people.organisations.search_entries import list_search_entries
-from bot.features.people.policies import ORGANISATION_POLICY
+from bot.features.people.policies import ORGANISATION_POLICY, may_manage_people
 from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
@@ -23,6 +24,7 @@ from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Loss, Review
 from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
     Editing,
@@ -95,8 +97,14 @@ def _warn_of_edit(_request: Request, organisation: Organisation, answers: Answer
     return []
 
 
-def _list_related_pages(organisation_id: int) -> list[Button]:
-    return [Button(Text("organisation-edit-people"), callbacks.ShowPeople(organisation_id))]
+def _list_related_pages(request: Request, organisation_id: int) -> list[Button]:
+    """Lead to the telephones, which belong to an organisation's people and not to its form."""
+    buttons = []
+    for listing in request.store.listings.list_for(organisation_id):
+        if listing.is_main and may_manage_people(request, request.actor.id, organisation_id):
+            buttons.append(Button(Text("organisation-edit-phone"), EditRecord.at(listing, PHONE)))
+    buttons.append(Button(Text("organisation-edit-people"), callbacks.ShowPeople(organisation_id)))
+    return buttons
 
 
 ORGANISATION = RecordType[Organisation](

@@ -80,6 +80,18 @@ async def test_editing_an_organisation_leads_to_its_telephones(cluster: World) -
     assert "+7" in await browser.presses(*way)
 
 
+async def test_main_telephone_is_asked_two_presses_from_the_card(cluster: World) -> None:
+    way = (ru("record-edit"), ru("organisation-edit-phone"))
+    await open_organisation(cluster, IMPLANT.short_name)
+    await cluster.presses(ORGANISER, *way)
+    assert "Заречный" in await cluster.says(ORGANISER, "+7 383 111-22-33")
+    assert "111-22-33" in await cluster.presses(ORGANISER, ru("record-save"))
+
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    await browser.opens("/participants/1")
+    assert "Заречный" in await browser.presses(*way)
+
+
 async def test_pasted_details_fill_the_form(cluster: World) -> None:
     firm = participant(4)
     await open_organisation(cluster, ru("organisation-new"))

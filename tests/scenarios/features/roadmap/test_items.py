@@ -304,3 +304,26 @@ async def test_date_owner_and_state_are_edited_in_the_table(cluster: World) -> N
     member = await telegram_user_browser(cluster, OWNER)
     assert "Каталог" in await member.opens("/roadmap")
     assert "editable" not in member.html
+
+
+@pytest.mark.parametrize(("name", "is_person"), [(OWNER_NAME, False), ("Заречный", True)])
+async def test_name_typed_at_who_is_responsible_is_offered(
+    cluster: World, name: str, *, is_person: bool
+) -> None:
+    await cluster.execute("UPDATE people SET name = 'Борис Заречный' WHERE ref = 'ref-502'")
+    await press(cluster, ORGANISER, NewRoadmapItem())
+    await cluster.says(ORGANISER, "Каталог", name)
+    await cluster.presses(ORGANISER, name)
+    await cluster.says(ORGANISER, "06.03.2026")
+    card = await cluster.presses_keys(ORGANISER, "phase-initiation", "form-send-action_item")
+
+    assert name in card
+    assert ("Заречный" in card) == is_person
+
+
+async def test_organisations_name_finds_its_person(cluster: World) -> None:
+    await cluster.execute("UPDATE people SET name = 'Борис Заречный' WHERE ref = 'ref-502'")
+    await press(cluster, ORGANISER, NewRoadmapItem())
+    await cluster.says(ORGANISER, "Каталог", ru("action-for-person"), OWNER_NAME, "06.03.2026")
+
+    assert "Заречный" in await cluster.presses(ORGANISER, ru("phase-initiation"))

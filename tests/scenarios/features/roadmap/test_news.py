@@ -280,6 +280,7 @@ async def test_new_date_goes_to_the_owner_and_to_everybody_if_staff_say_so(
     assert cluster.screen(OWNER) in review
     await cluster.presses(ORGANISER, ru("record-edit"), ru("label-action_due"))
     review = await cluster.says(ORGANISER, "27.04.2026")
+    assert cluster.labels(ORGANISER)[0] == ru("action-tell-owner")
 
     await cluster.presses(ORGANISER, ru(key))
     [for_owner], others = await list_messages_of_days(cluster, 2, OWNER, OTHER)
