@@ -180,7 +180,7 @@ async def test_by_election_in_a_hall_is_edited_and_committed(cluster: World):
     card = await press(cluster, PEOPLE[0], callbacks.ShowBallot(1))
     assert ru("ballot-is-by-election") in card
     assert ru("ballot-seats", seats=1) in card
-    assert ru("ballot-is-by-election") in card
+    assert COUNCIL.lower() in card
     assert COUNCIL not in card
 
     await cluster.execute("UPDATE ballots SET subject_kind = 'body'")
