@@ -767,7 +767,8 @@ class Model:
             return False
         previous = ballot.votes.get(organisation)
         is_own = self._is_own(user, ballot, organisation)
-        is_same = previous and (previous.person, previous.choice) == (user, choice)
+        is_organisers = previous and previous.person != user and previous.person in ballot.staff
+        is_same = previous and previous.choice == choice and not is_organisers
         is_repeated = is_same and previous.is_pressed and (previous.is_own or not is_own)
         if not is_repeated:
             ballot.votes[organisation] = Vote(choice, user, is_pressed=True, is_own=is_own)

@@ -197,23 +197,24 @@ def cast_vote(request: Request, ballot: Ballot, organisation_id: int, choice: st
         )
 
     check_choice(ballot, choice)
-    if previous and _is_repeated(previous, request.actor.id, choice, source):
+    if previous and _is_repeated(request, ballot, previous, choice, source):
         return Receipt(previous, previous, entry.name)
     vote = _new_vote(request, organisation_id, choice, source)
     _save_pressed_vote(request, meeting, ballot, vote)
     return Receipt(vote, previous, entry.name)
 
 
-def _is_repeated(previous: Vote, person_id: int, choice: str, source: VoteSource) -> bool:
-    """Return whether a press would change nothing: the same person has pressed the same before.
+def _is_repeated(
+    request: Request, ballot: Ballot, previous: Vote, choice: str, source: VoteSource
+) -> bool:
+    """Return whether a press changes nothing, because the same choice has been pressed before.
 
-    A colleague who presses the same choice takes the vote over, so that an organiser who pressed it
-    first can no longer change it. A vote that was not own becomes so once its presser's would be.
+    An own vote still replaces one that is not own. It also takes over an organiser's, who could
+    otherwise change what her colleague has pressed too.
     """
-    if not previous.source.is_pressed or (previous.person_id, previous.choice) != (
-        person_id,
-        choice,
-    ):
+    if not previous.source.is_pressed or previous.choice != choice:
+        return False
+    if previous.person_id != request.actor.id and is_staff_in(request, ballot, previous.person_id):
         return False
     return previous.is_own or source is not VoteSource.OWN
 

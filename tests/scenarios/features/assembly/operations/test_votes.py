@@ -39,7 +39,7 @@ async def refuse_entry(world: World, ballot: Ballot) -> Refusal:
     return refused.value
 
 
-async def test_only_the_same_press_by_the_same_person_keeps_the_tracking_code(cluster: World):
+async def test_pressing_the_same_choice_keeps_the_tracking_code(cluster: World):
     ballot = await open_remote_ballot(cluster)
     await add_representative(cluster, 3, 603)
     for account in (501, 603):
@@ -47,8 +47,8 @@ async def test_only_the_same_press_by_the_same_person_keeps_the_tracking_code(cl
         assert (await steps.cast_vote(cluster, ballot, account, FOR)).vote == first.vote
         assert (await steps.cast_vote(cluster, ballot, account, AGAINST)).vote.choice == AGAINST
 
-    taken_over = await steps.cast_vote(cluster, ballot, COLLEAGUE, AGAINST)
-    assert taken_over.vote.person_id != taken_over.previous.person_id
+    repeated = await steps.cast_vote(cluster, ballot, COLLEAGUE, AGAINST)
+    assert repeated.vote == repeated.previous
 
 
 async def test_pressing_again_makes_a_vote_own_and_never_the_reverse(cluster: World):
