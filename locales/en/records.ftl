@@ -122,6 +122,9 @@ card-unavailable = This has been deleted, or is no longer open to you.
 card-changed = This has changed. Open it to read the present text.
 card-result-cancelled = ⚠️ <b>A result in this message has been cancelled</b>
 card-result-corrected = ⚠️ <b>The count was corrected after this message</b>
+card-organisations-answer = Your organisation’s answer: { $answer }
+card-colleagues-answer = Answer of { $organisation }: { $answer }
+    { $name }, { $at }
 card-minutes-replaced = ⚠️ <b>These minutes have a newer edition</b>
 card-minutes-signed = <b>This message is out of date: the latest edition of the minutes is signed</b>
 

@@ -124,6 +124,9 @@ card-unavailable = Это удалено или больше вам не дос�
 card-changed = Здесь есть изменения. Откройте, чтобы прочитать новый текст.
 card-result-cancelled = ⚠️ <b>Итог голосования из этого сообщения отменён</b>
 card-result-corrected = ⚠️ <b>После этого сообщения подсчёт исправлен</b>
+card-organisations-answer = Ответ вашей организации: { $answer }
+card-colleagues-answer = Ответ { $organisation }: { $answer }
+    { $name }, { $at }
 card-minutes-replaced = ⚠️ <b>У этого протокола есть новая редакция</b>
 card-minutes-signed = <b>Сообщение устарело: последняя редакция протокола подписана</b>
 

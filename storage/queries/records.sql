@@ -300,6 +300,10 @@ UPDATE responses SET answered_at = :now, answered_by = :person_id, is_entered = 
 WHERE subject_type = :type AND subject_id = :id AND organisation_id = :organisation_id
     AND (answered_at IS NULL OR is_entered > :is_entered);
 
+-- name: find_response^
+-- Find one organisation's response to a request, given or missing.
+SELECT * FROM responses WHERE subject_type = :type AND subject_id = :id AND organisation_id = :organisation_id;
+
 -- name: renew_own_response!
 -- Update who answered and when, after an organisation has changed or repeated its own answer.
 UPDATE responses SET answered_at = :now, answered_by = :person_id

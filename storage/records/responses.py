@@ -40,6 +40,11 @@ class ResponseRepository(Repository):
     def list_for(self, subject: Subject) -> list[Response]:
         return self._sql.list_of("list_responses", Response, **subject._asdict())
 
+    def find(self, subject: Subject, organisation_id: int) -> Response | None:
+        return self._sql.find(
+            "find_response", Response, **subject._asdict(), organisation_id=organisation_id
+        )
+
     def list_missing(self, organisation_ids: Collection[int], since: datetime) -> list[Response]:
         """Return the responses that these organisations owe, due from `since`, earliest first."""
         ids = json.dumps([*organisation_ids])

@@ -11,6 +11,7 @@ from bot.features.polls.callbacks import ClosePoll, ShowPollAnswers, ShowPollFor
 from bot.features.polls.models import Poll, PollAnswer
 from bot.features.polls.tally import chat_bars, meeting_buttons, tally_dates
 from bot.features.polls.wording import marks_text, numbered_options, short_marks_text
+from bot.framework.records.answered import find_colleagues_receipt
 from bot.framework.records.cards import card
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -21,6 +22,7 @@ from bot.framework.screen import (
     ButtonKind,
     Callout,
     ChatOnly,
+    Closing,
     Group,
     Heading,
     NotInChat,
@@ -46,15 +48,18 @@ def poll_card(request: Request, poll: Poll) -> Screen:
     is_open = poll.is_open(request.now)
     is_run_by_user = is_open and request.actor.is_organiser
     answers = request.store.polls.list_answers(poll.id)
+    own_answers = list_own_answers(request, answers)
     question = None
     if is_open:
-        question = _question_block(poll, list_own_answers(request, answers))
+        question = _question_block(request, poll, own_answers)
     if not may_see_names(request, poll):
         blocks = [question, *_blocks_without_names(request, poll, answers)]
         return card(request, poll, *blocks, heading=heading, has_progress=False)
 
     link_label = Text("poll-enter") if is_run_by_user else views.answers_title(poll)
     blocks = [question, *_result_blocks(request, poll, answers, link_label)]
+    if not is_open:
+        blocks.append(ChatOnly(Closing(*_repeat_answers(poll, own_answers))))
     buttons = [views.answers_button(poll)]
     if request.actor.is_organiser:
         for call in meeting_buttons(request, poll, tally_dates(request, poll, answers)):
@@ -95,10 +100,14 @@ def _blocks_without_names(
     blocks: list[Block | None] = [Text("poll-too-few-answers")]
     if rules.has_public_totals(poll, answers, request.now):
         blocks = [chat_bars(request, poll, answers), views.outcome_text(poll, answers)]
-    for answer in own_answers:
-        marks = marks_text(poll, answer.keys)
-        blocks.append(Text.of("poll-answer-named", name=answer.name, answer=marks))
-    return blocks
+    return [*blocks, *_repeat_answers(poll, own_answers)]
+
+
+def _repeat_answers(poll: Poll, own_answers: Sequence[PollAnswer]) -> list[Text]:
+    return [
+        Text.of("poll-answer-named", name=answer.name, answer=marks_text(poll, answer.keys))
+        for answer in own_answers
+    ]
 
 
 def _result_blocks(
@@ -140,12 +149,19 @@ def list_own_answers(request: Request, answers: Sequence[PollAnswer]) -> list[Po
     return [by_id[own.id] for own in request.list_own_organisations() if own.id in by_id]
 
 
-def _question_block(poll: Poll, own_answers: Sequence[PollAnswer]) -> Block | None:
+def _question_block(
+    request: Request, poll: Poll, own_answers: Sequence[PollAnswer]
+) -> Block | None:
     """Return the options or, if the user answers for several organisations, a row for each."""
     if not own_answers:
         return None
     if len(own_answers) == 1:
-        return views.options(poll, own_answers[0])
+        [own] = own_answers
+        receipt = None
+        if own.keys and not poll.hides_names:
+            marks = short_marks_text(poll, own.keys)
+            receipt = find_colleagues_receipt(request, poll, own.organisation_id, marks)
+        return views.options(poll, own, receipt)
 
     def to_row(answer: PollAnswer) -> Row:
         return Row(

@@ -86,7 +86,9 @@ def terms_text(poll: Poll) -> Text:
     )
 
 
-def options(poll: Poll, answer: PollAnswer | None = None) -> Options:
+def options(
+    poll: Poll, answer: PollAnswer | None = None, colleagues_receipt: Text | None = None
+) -> Options:
     """Return the options, each of which a press ticks or unticks.
 
     Without `answer` they suit every recipient: the organisation is found at the press.
@@ -121,7 +123,7 @@ def options(poll: Poll, answer: PollAnswer | None = None) -> Options:
         return replace(block, note=terms)
     if answer.keys:
         how_to_change = Text.of("poll-how-to-change", several=int(block.is_multiple))
-        receipt = lines(_name_answer(poll, answer.keys), how_to_change)
+        receipt = lines(colleagues_receipt or _name_answer(poll, answer.keys), how_to_change)
         receipt = by_channel(chat=receipt, elsewhere=Text("poll-receipt"))
         return replace(block, receipt=lines(receipt, totals_follow))
     if answer.has_lost_marks:
@@ -200,10 +202,11 @@ def list_given_answers(context: Context, poll: Poll) -> list[tuple[Audience, Giv
             dropped_ids.append(answer.organisation_id)
     given = [(Audience(dropped_ids), GivenAnswer(Text("poll-answer-dropped"), is_dropped=True))]
     for keys, ids in ids_by_marks.items():
-        pressed = None
-        if len(keys) == 1:
-            pressed = AnswerPoll(poll.id, 0, min(keys), 1)
-        given.append((Audience(ids), GivenAnswer(_name_answer(poll, keys), pressed)))
+        ticked = options(poll, PollAnswer(0, "", keys)).buttons
+        shown = GivenAnswer(_name_answer(poll, keys), options=ticked)
+        if not poll.hides_names:
+            shown = replace(shown, words=short_marks_text(poll, keys))
+        given.append((Audience(ids), shown))
     return given
 
 

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache
 
 from bot.framework.callbacks import Callback
 from bot.framework.records.declaration import GivenAnswer, type_of
-from bot.framework.records.models import Audience, Record, Subject
-from bot.framework.request import Context
+from bot.framework.records.models import Audience, Record, Response, Subject
+from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Button,
     ChatOnly,
@@ -21,6 +21,7 @@ from bot.framework.screen import (
     joined,
     lines,
 )
+from bot.lib.refusal import require_target
 
 _RECORDED = GivenAnswer(Text("response-recorded"))
 
@@ -28,8 +29,11 @@ _RECORDED = GivenAnswer(Text("response-recorded"))
 class ReadersAnswers:
     """The answers in force to one record."""
 
-    def __init__(self, context: Context, record: Record) -> None:
-        """Load them. Somebody who still owes an answer for another organisation stays asked."""
+    def __init__(self, context: Context, record: Record, *, is_redrawing: bool = False) -> None:
+        """Load them. Somebody who still owes an answer for another organisation stays asked.
+
+        Only a redrawing names the colleague who answered: it stores no text that outlasts erasure.
+        """
         list_listings = cache(context.store.listings.list_by_organisation)
 
         def list_ids(audience: Audience) -> set[int]:
@@ -42,6 +46,9 @@ class ReadersAnswers:
         answered = Audience([each.organisation_id for each in responses if each.answered_at])
         awaited = Audience([each.organisation_id for each in responses if not each.answered_at])
         self._awaited_ids = list_ids(awaited)
+        self._by_colleague = _map_colleagues(responses, list_ids)
+        self._context = context
+        self._is_redrawing = is_redrawing
         self._partial: dict[int, list[Text | None]] = {}
         self._dropped: dict[int, list[Text | None]] = {}
         named: dict[int, GivenAnswer] = {}
@@ -59,7 +66,7 @@ class ReadersAnswers:
                     name = context.store.organisations.get(organisation_id).name
                     self._partial.setdefault(person_id, []).append(joined(name, answer.receipt))
         self._by_person = dict.fromkeys(list_ids(answered), _RECORDED) | named
-        self._screens: dict[tuple[int, int], Screen] = {}
+        self._screens: dict[tuple[int, int, bool], Screen] = {}
 
     def show(self, person_id: int, message: Screen) -> Screen:
         """Return the message for one reader. Equal answers share a screen, to be rendered once."""
@@ -74,7 +81,51 @@ class ReadersAnswers:
         answer = self._by_person.get(person_id)
         if answer is None or person_id in self._awaited_ids:
             return message
-        return self._screens.setdefault((id(message), id(answer)), with_answer(message, answer))
+        response = self._by_colleague.get(person_id)
+        key = (id(message), id(answer), response is None)
+        if response and answer.words:
+            receipt = Text.of("card-organisations-answer", answer=answer.words)
+            if self._is_redrawing:
+                receipt = _name_colleague(self._context, response, answer.words)
+            answer = replace(answer, receipt=receipt)
+        return self._screens.setdefault(key, with_answer(message, answer))
+
+
+def _is_by_colleague(response: Response, reader_id: int) -> bool:
+    return not response.is_entered and response.answered_by not in {None, reader_id}
+
+
+def _map_colleagues(
+    responses: Sequence[Response], list_ids: Callable[[Audience], set[int]]
+) -> dict[int, Response]:
+    """Return {person id: the response that a colleague of theirs has given}."""
+    by_person = {}
+    for response in responses:
+        for person_id in list_ids(Audience([response.organisation_id])):
+            if _is_by_colleague(response, person_id):
+                by_person[person_id] = response
+    return by_person
+
+
+def _name_colleague(context: Context, response: Response, words: Text) -> Text:
+    colleague = context.store.people.get(require_target(response.answered_by))
+    return Text.of(
+        "card-colleagues-answer",
+        organisation=context.store.organisations.get(response.organisation_id).name,
+        answer=words,
+        name=colleague.name or Text("rsvp-your-colleague"),
+        at=response.answered_at,
+    )
+
+
+def find_colleagues_receipt(
+    request: Request, record: Record, organisation_id: int, words: Text
+) -> Text | None:
+    """Return an organisation's answer with who gave it and when, if the user's colleague did."""
+    response = request.store.responses.find(Subject.of(record), organisation_id)
+    if response and _is_by_colleague(response, request.actor.id):
+        return _name_colleague(request, response, words)
+    return None
 
 
 def with_answer(message: Screen, answer: GivenAnswer) -> Screen:
@@ -87,6 +138,11 @@ def with_answer(message: Screen, answer: GivenAnswer) -> Screen:
     for block in message.blocks:
         if isinstance(block, Options):
             options = list(_choose(block.buttons, answer.callback))
+            if answer.options:
+                options = [
+                    *map(Button.chat_only, answer.options),
+                    *map(Button.not_in_chat, block.buttons),
+                ]
             note = block.note
             if answer.note:
                 note = by_channel(chat=answer.note, elsewhere=note)

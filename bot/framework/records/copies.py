@@ -50,7 +50,7 @@ def redraw_notice(request: Request, record: Record) -> Screen | None:
     guest_ids = list_guest_ids(request, record)
     is_invited = person_id in list_invited_ids(request, record, guest_ids)
     notice = _build_notice(request, record, is_guest=person_id in guest_ids, is_invited=is_invited)
-    return ReadersAnswers(request, record).show(person_id, notice)
+    return ReadersAnswers(request, record, is_redrawing=True).show(person_id, notice)
 
 
 NOTICE = MessageKind("notice", is_bulk=True, redraw=redraw_notice, is_whole_card=True)

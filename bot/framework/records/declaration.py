@@ -55,6 +55,10 @@ class GivenAnswer:
     """Replaces the line under the prompt in a chat, such as a request to answer by a date."""
     is_dropped: bool = False
     """An edit has taken the answer away. `receipt` then says why, in an email too."""
+    words: Text | None = None
+    """The answer without "you", for the colleagues of whoever gave it."""
+    options: Sequence[Button] = ()
+    """Replace the notice's options in a chat, if turning one green is not enough."""
 
 
 @dataclass(frozen=True)

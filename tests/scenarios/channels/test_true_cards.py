@@ -52,6 +52,13 @@ def list_all_labels(world: World, person: int) -> list[str]:
     return labels
 
 
+async def name_colleague(world: World) -> None:
+    await world.execute(
+        "UPDATE people SET name = 'Борис Заречный'"
+        " WHERE id IN (SELECT person_id FROM identities WHERE address = '602')"
+    )
+
+
 async def test_a_colleagues_vote_shows_only_in_that_organisation(cluster):
     await send_vote(cluster)
     count = len(cluster.messages(BEN))
@@ -157,6 +164,31 @@ async def test_after_a_move_only_one_invitation_takes_answers(cluster):
 async def test_a_closed_poll_loses_its_answers(cluster):
     await send_poll(cluster)
     option = cluster.labels(BEN)[0]
+    await cluster.presses(COLLEAGUE, option)
     await as_organiser(cluster, lambda r: polls.close(r, access.load(r, Subject("poll", 1))))
     await cluster.settle()
-    assert option not in list_all_labels(cluster, BEN)
+    assert {option, ticked(option)}.isdisjoint(list_all_labels(cluster, BEN))
+    assert cluster.messages(BEN)[-2]["text"].endswith(f": {option}")
+
+
+@pytest.mark.parametrize("send", [call_meeting, send_poll])
+@pytest.mark.parametrize("has_answered", [False, True])
+async def test_a_colleagues_answer_shows_with_their_name(cluster, send, has_answered):
+    await name_colleague(cluster)
+    await send(cluster)
+    first, second, *_rest = cluster.labels(BEN)
+    if has_answered:
+        await cluster.presses(BEN, first)
+    await cluster.presses(COLLEAGUE, second)
+    assert "Заречный" in cluster.screen(BEN)
+    assert ticked(second) in cluster.labels(BEN)
+    assert "Заречный" not in cluster.screen(COLLEAGUE) + cluster.screen(OTHER)
+
+
+async def test_the_same_vote_as_a_colleagues_changes_nothing(cluster):
+    await name_colleague(cluster)
+    await send_vote(cluster)
+    await cluster.presses(COLLEAGUE, FOR)
+    before = cluster.messages(COLLEAGUE)
+    assert "Заречный" in await cluster.presses(BEN, ticked(FOR))
+    assert cluster.messages(COLLEAGUE) == before

@@ -27,6 +27,7 @@ from bot.features.meetings.attendance.seats import (
 from bot.features.meetings.attendance.sign_in_sheet import build_sign_in_sheet
 from bot.framework.dates import by_time, local_day, until_day
 from bot.framework.records import responses
+from bot.framework.records.answered import find_colleagues_receipt
 from bot.framework.records.declaration import GivenAnswer
 from bot.framework.records.models import Audience, Response, Subject
 from bot.framework.request import Context, Request
@@ -69,8 +70,12 @@ def own_answer(request: Request, meeting: Meeting) -> Options | Text | None:
         chosen = own_seats[0].rsvp if len(own_seats) == 1 else None
         options = views.rsvp_options(meeting, chosen)
         if chosen:
-            own_receipt = by_channel(chat=options.receipt, elsewhere=receipt)
-            receipt = _name_colleague(request, own_seats[0]) or own_receipt
+            [seat] = own_seats
+            named = find_colleagues_receipt(
+                request, meeting, seat.organisation_id, RSVP_LABELS[chosen]
+            )
+            own_receipt = by_channel(chat=named or options.receipt, elsewhere=receipt)
+            receipt = _name_colleague(request, seat) or own_receipt
         return replace(options, note=_rsvp_note(request, meeting, own_seats), receipt=receipt)
     return receipt
 
@@ -159,7 +164,9 @@ def list_answers(context: Context, meeting: Meeting) -> list[tuple[Audience, Giv
     answers = []
     for answer, receipt in RSVP_RECEIPTS.items():
         if ids := [seat.organisation_id for seat in seats if seat.rsvp is answer]:
-            given = GivenAnswer(receipt, RecordRsvp(meeting.id, answer), note)
+            given = GivenAnswer(
+                receipt, RecordRsvp(meeting.id, answer), note, words=RSVP_LABELS[answer]
+            )
             answers.append((Audience(ids), given))
     for guest in context.store.meetings.list_guests(meeting.id):
         if guest.rsvp:
