@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection
-from dataclasses import dataclass
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.framework.records.models import Subject
+from bot.lib.parsing.splitting import split_html
 from storage.message_retention import BODY_RETENTION
 from storage.sql import Repository
 
@@ -36,6 +37,16 @@ class NewCard:
     """Whether it is checked after any change to the database, without being marked as stale."""
     has_marks: bool = False
     """Whether it shows an unconfirmed choice. That may be secret, so it has no `digest`."""
+    first_item: int = 0
+    """Where the shown page of its list begins; see `Viewport.start`."""
+    part_number: int = 1
+    """Which of the `part_count` messages of a long text it is."""
+    part_count: int = 1
+
+    @property
+    def has_secret_code(self) -> bool:
+        """Whether it holds a secret vote's code. Nothing can draw that text again."""
+        return not self.page and self.outbox_id is None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -48,6 +59,8 @@ class Card(NewCard):
     telegram_id: int
     kind: str
     """The kind of its queued message; "" for a reply."""
+    outbox_key: str
+    """The stored key of its queued message; "" for a reply."""
     body: str
     """The body of its queued message; "" for a reply, or once that is erased."""
     remark: str
@@ -59,6 +72,11 @@ class Card(NewCard):
     """When it was sent or last pressed."""
     due_at: datetime | None
     """When to redraw it; None unless it is stale."""
+
+    @property
+    def key(self) -> str:
+        """The `key` with which its message was queued."""
+        return self.outbox_key.removeprefix(f"{self.subject.key}:")
 
     @property
     def subject(self) -> Subject:
@@ -82,6 +100,16 @@ class CardRepository(Repository):
                 person_id=card.person_id,
                 message_id=card.message_id,
             )
+
+    def save_sent(
+        self, card: NewCard, html: str, message_ids: Sequence[int], now: datetime
+    ) -> None:
+        """Note each message with a part of a card's text. They are the last of `message_ids`."""
+        text_ids = message_ids[-len(split_html(html)) :]
+        if len(text_ids) > 1:
+            card = replace(card, part_count=len(text_ids), digest="", is_whole=False)
+        for number, message_id in enumerate(text_ids, 1):
+            self.save(replace(card, message_id=message_id, part_number=number), now)
 
     def pause(self, person_id: int, message_id: int) -> None:
         """Keep a card from following progress, which would close its "More"."""
@@ -128,11 +156,6 @@ class CardRepository(Repository):
             kinds=json.dumps(list(kinds)),
         )
 
-    def clear_remarks(self, outbox_ids: Collection[int]) -> set[int]:
-        """Take the remarks off these sent messages; return the ids of those that are cards."""
-        rows = self._sql.all("clear_card_remarks", ids=json.dumps(list(outbox_ids)))
-        return {row["outbox_id"] for row in rows}
-
     def mark_buttons_removed(self, person_id: int) -> None:
         """Record that a person's watched cards have lost their buttons."""
         self._sql.change("mark_card_buttons_removed", person_id=person_id)
@@ -172,7 +195,7 @@ class CardRepository(Repository):
         self._sql.change("delete_cards_of_deliveries", ids=json.dumps(list(outbox_ids)))
 
     def delete_expired(self, now: datetime) -> None:
-        """Forget the cards that have not been pressed for BODY_RETENTION."""
+        """Forget the cards that have not been pressed for BODY_RETENTION, except notices."""
         self._sql.change("delete_old_cards", before=now - BODY_RETENTION)
 
 

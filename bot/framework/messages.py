@@ -56,6 +56,11 @@ class MessageKind:
     """Whether it says all that the notice does, so that earlier such messages shrink to a line."""
     keeps_words: bool = False
     """Whether a sent message stays as it is, except for `Context.remark_on_cards`."""
+    restate: Callable[[Request, Subject, str], Screen | None] = lambda _request, _about, _key: None
+    """Like `redraw`, for a message that is about no record type. It also gets the message's key.
+
+    If it returns None, the message keeps its words.
+    """
 
     def __post_init__(self) -> None:
         if self.DECLARED.setdefault(self.name, self) is not self:

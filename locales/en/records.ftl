@@ -125,6 +125,9 @@ card-result-corrected = ⚠️ <b>The count was corrected after this message</b>
 card-organisations-answer = Your organisation’s answer: { $answer }
 card-colleagues-answer = Answer of { $organisation }: { $answer }
     { $name }, { $at }
+card-code-cancelled = ⚠️ The ballot was cancelled
+card-see-below = <i>See below</i>
+card-news-changed = This news has changed. As it stands now:
 card-minutes-replaced = ⚠️ <b>These minutes have a newer edition</b>
 card-minutes-signed = <b>This message is out of date: the latest edition of the minutes is signed</b>
 

@@ -127,6 +127,9 @@ card-result-corrected = ⚠️ <b>После этого сообщения по�
 card-organisations-answer = Ответ вашей организации: { $answer }
 card-colleagues-answer = Ответ { $organisation }: { $answer }
     { $name }, { $at }
+card-code-cancelled = ⚠️ Голосование отменено
+card-see-below = <i>См. ниже</i>
+card-news-changed = Здесь были изменения. Сейчас так:
 card-minutes-replaced = ⚠️ <b>У этого протокола есть новая редакция</b>
 card-minutes-signed = <b>Сообщение устарело: последняя редакция протокола подписана</b>
 

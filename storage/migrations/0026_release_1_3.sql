@@ -79,6 +79,9 @@ CREATE TABLE cards (
     outbox_id BIGINT REFERENCES outbox (id) ON DELETE CASCADE,
     digest TEXT NOT NULL DEFAULT '',
     remark TEXT NOT NULL DEFAULT '',
+    first_item BIGINT NOT NULL DEFAULT 0,
+    part_number BIGINT NOT NULL DEFAULT 1,
+    part_count BIGINT NOT NULL DEFAULT 1,
     is_permanent BIGINT NOT NULL DEFAULT 0 CHECK (is_permanent IN (0, 1)),
     is_whole BIGINT NOT NULL DEFAULT 0 CHECK (is_whole IN (0, 1)),
     is_live BIGINT NOT NULL DEFAULT 0 CHECK (is_live IN (0, 1)),
@@ -115,7 +118,7 @@ INSERT INTO cards (person_id, message_id, subject_type, subject_id, outbox_id, i
 SELECT o.person_id, o.message_id, o.subject_type, o.subject_id, o.id, 1,
     CASE WHEN o.kind IN ('notice', 'reminder') THEN 1 ELSE 0 END, o.created_at
 FROM outbox o JOIN identities i ON i.person_id = o.person_id AND i.channel = 'telegram'
-WHERE o.message_id > 0 AND o.subject_type IS NOT NULL AND o.recalled_at IS NULL AND o.body <> '' AND o.kind IN (
+WHERE o.message_id > 0 AND o.subject_type IS NOT NULL AND o.recalled_at IS NULL AND (o.body <> '' OR o.kind = 'notice') AND o.kind IN (
     'notice', 'notice changed', 'reminder', 'entry undone', 'meeting reminder', 'hall ballot', 'roadmap news',
     'absentee result', 'minutes issued', 'minutes reminder'
 ) ORDER BY o.id DESC

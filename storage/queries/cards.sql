@@ -1,16 +1,17 @@
 -- name: save_card!
 -- Note what a message shows now. A notice that a press has redrawn stays the notice of its subject.
 INSERT INTO cards (
-    person_id, message_id, subject_type, subject_id, page, outbox_id, digest,
+    person_id, message_id, subject_type, subject_id, page, outbox_id, digest, first_item, part_number, part_count,
     is_permanent, is_whole, is_live, is_watched, has_marks, shown_at
 ) SELECT
-    :person_id, :message_id, :subject_type, :subject_id, :page, :outbox_id, :digest,
+    :person_id, :message_id, :subject_type, :subject_id, :page, :outbox_id, :digest, :first_item, :part_number, :part_count,
     :is_permanent, :is_whole, :is_live, :is_watched, :has_marks, :now
 WHERE EXISTS (SELECT 1 FROM identities WHERE person_id = :person_id AND channel = 'telegram')
 ON CONFLICT (person_id, message_id) DO UPDATE SET
     subject_type = CASE WHEN cards.outbox_id IS NULL OR excluded.is_permanent = 0 THEN excluded.subject_type ELSE cards.subject_type END,
     subject_id = CASE WHEN cards.outbox_id IS NULL OR excluded.is_permanent = 0 THEN excluded.subject_id ELSE cards.subject_id END,
     page = excluded.page, digest = excluded.digest, is_permanent = excluded.is_permanent, is_live = excluded.is_live,
+    first_item = excluded.first_item, part_number = excluded.part_number, part_count = excluded.part_count,
     is_watched = excluded.is_watched, has_marks = excluded.has_marks, shown_at = excluded.shown_at,
     is_whole = cards.is_whole * excluded.is_permanent, has_lost_buttons = 0, due_at = NULL, version = cards.version + 1;
 
@@ -50,14 +51,12 @@ WHERE person_id = :person_id AND message_id < :message_id AND subject_type = :su
     AND is_whole = 1 AND has_marks = 0;
 
 -- name: set_card_remarks!
--- Put a remark on the messages of these kinds about a record.
+-- Put a remark on the messages of these kinds about a record, and on those with a secret vote's code.
 UPDATE cards SET remark = :remark, due_at = :now, version = version + 1
-WHERE subject_type = :subject_type AND subject_id = :subject_id
-    AND (SELECT o.kind FROM outbox o WHERE o.id = cards.outbox_id) IN (SELECT value FROM json_each(:kinds));
-
--- name: clear_card_remarks
--- Take the remarks off messages that have new bodies, and return those of them that are cards.
-UPDATE cards SET remark = '' WHERE outbox_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) RETURNING outbox_id;
+WHERE subject_type = :subject_type AND subject_id = :subject_id AND (
+    (page = '' AND outbox_id IS NULL)
+    OR (SELECT o.kind FROM outbox o WHERE o.id = cards.outbox_id) IN (SELECT value FROM json_each(:kinds))
+);
 
 -- name: mark_card_buttons_removed!
 -- Redraw a person's watched cards without buttons from now on.
@@ -66,6 +65,7 @@ UPDATE cards SET has_lost_buttons = 1, version = version + 1 WHERE person_id = :
 -- name: list_cards_to_draw
 -- List the watched cards, and the stale ones that have waited longest.
 SELECT c.*, CAST(i.address AS BIGINT) AS telegram_id, COALESCE(o.kind, '') AS kind, COALESCE(o.body, '') AS body,
+    COALESCE(o.key, '') AS outbox_key,
     CASE WHEN c.is_whole = 1 AND EXISTS (
         SELECT 1 FROM cards n
         WHERE n.person_id = c.person_id AND n.message_id > c.message_id
@@ -118,8 +118,8 @@ DELETE FROM cards WHERE person_id = :person_id AND message_id = :message_id;
 DELETE FROM cards WHERE outbox_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: delete_old_cards!
--- Forget the cards that were sent or last pressed long ago.
-DELETE FROM cards WHERE shown_at < :before;
+-- Forget the cards that were sent or last pressed long ago. A notice can be corrected for as long as its delivery is kept.
+DELETE FROM cards WHERE shown_at < :before AND is_whole = 0;
 
 -- name: delete_cards_for_person!
 -- Forget all cards of a person who no longer has that chat.

@@ -86,11 +86,12 @@ class LiveCardUpdater(SleepingWorker):
             is_full_pass = len(self._refresh_tasks) >= MAX_CARDS_PER_PASS
             await self._shut_down()
 
-    async def register_card(self, card: NewCard) -> None:
+    async def register_card(self, card: NewCard, html: str, message_ids: tuple[int, ...]) -> None:
         """Remember a reply that was sent as a new message. Skipped if the database is busy."""
         try:
             await self._database.transaction(
-                lambda store: store.cards.save(card, self._now()), is_quiet=True
+                lambda store: store.cards.save_sent(card, html, message_ids, self._now()),
+                is_quiet=True,
             )
         except DatabaseUnavailableError as error:
             log.warning("live card not registered", reason=str(error))
@@ -179,7 +180,7 @@ class LiveCardUpdater(SleepingWorker):
             if card.has_lost_buttons:
                 content = replace(content, buttons=())
             try:
-                await self._sender.edit_text_or_caption(card.telegram_id, card.message_id, content)
+                await self._edit(card, content)
             except DeliveryError as error:
                 failure = error.failure
                 log.info("live card edit failed", outcome=failure.outcome, reason=failure.detail)
@@ -188,6 +189,12 @@ class LiveCardUpdater(SleepingWorker):
                 else:
                     card = replace(card, digest="", due_at=self._now() + REFRESH_INTERVAL)
         await self._save(card)
+
+    async def _edit(self, card: Card, content: RenderedScreen) -> None:
+        if card.has_secret_code:
+            await self._sender.replace_buttons(card.telegram_id, card.message_id, content)
+        else:
+            await self._sender.edit_text_or_caption(card.telegram_id, card.message_id, content)
 
     async def _save(self, card: Card) -> None:
         await self._database.transaction(

@@ -204,7 +204,7 @@ class ReplySender:
             return
         with _log_delivery_failure(pending.incoming):
             await self._edit_or_send(pending)
-        await self._send(pending.follow_up(Reply(receipt, language=pending.reply.language)))
+        await self._send(pending.follow_up(receipt))
 
     async def _edit_or_send(self, pending: PendingReply) -> None:
         event = pending.incoming.event
@@ -288,16 +288,16 @@ class ReplySender:
         given up, the outbox says so.
         """
         try:
-            message_id = await self._retry(pending, lambda: self._send_once(pending))
+            message_ids = await self._retry(pending, lambda: self._send_once(pending))
         except DeliveryError:
             if (pending.reply.file or pending.reply.rendered.files) and self.sender.uploads:
                 await self.sender.uploads.report_not_sent(pending.incoming.chat_id, None)
             raise
-        self._remember_message(pending, message_id)
-        if pending.reply.card:
-            await self.live_cards.register_card(replace(pending.reply.card, message_id=message_id))
+        self._remember_message(pending, message_ids[-1])
+        if card := pending.reply.card:
+            await self.live_cards.register_card(card, pending.reply.rendered.html, message_ids)
 
-    async def _send_once(self, pending: PendingReply) -> int:
+    async def _send_once(self, pending: PendingReply) -> tuple[int, ...]:
         chat_id = pending.incoming.chat_id
         await self.rate_limiter.acquire_reply_slot(chat_id, since=pending.waiting_since)
         pending.has_started = True
@@ -306,14 +306,16 @@ class ReplySender:
             lambda: self._send_content(chat_id, reply, is_repeat=pending.may_have_arrived)
         )
         try:
-            message_id, _ = await asyncio.gather(sending, self._remove_previous_buttons(pending))
+            message_ids, _ = await asyncio.gather(sending, self._remove_previous_buttons(pending))
         except DeliveryError as error:
             if error.failure.outcome is SendOutcome.MAYBE_SENT:
                 pending.may_have_arrived = True
             raise
-        return message_id
+        return message_ids
 
-    async def _send_content(self, chat_id: int, reply: Reply, *, is_repeat: bool) -> int:
+    async def _send_content(
+        self, chat_id: int, reply: Reply, *, is_repeat: bool
+    ) -> tuple[int, ...]:
         if reply.file is None:
             note = Text("delivery-repeat") if is_repeat else None
             return await self._send_text(chat_id, reply, note)
@@ -329,15 +331,15 @@ class ReplySender:
             note = Text.of("delivery-too-large", advice=advice)
             return await self._send_text(chat_id, reply, note)
         name = reply.file.name
-        return await self.sender.send_file(chat_id, reply.rendered, name=name, content=content)
+        return (await self.sender.send_file(chat_id, reply.rendered, name=name, content=content),)
 
-    async def _send_text(self, chat_id: int, reply: Reply, note: Text | None) -> int:
+    async def _send_text(self, chat_id: int, reply: Reply, note: Text | None) -> tuple[int, ...]:
         preface = self.translator.to_html(note, reply.language) if note else ""
         if reply.contact_keyboard is not None:
             return await self.sender.send_with_contact_keyboard(
                 chat_id, reply.rendered, reply.contact_keyboard, preface=preface
             )
-        return await self.sender.send(chat_id, reply.rendered, preface=preface)
+        return await self.sender.send_all(chat_id, reply.rendered, preface=preface)
 
     async def _render_file(self, chat_id: int, file: TextFile | LazyFile) -> bytes:
         """Return the content, showing an upload status if rendering is slow."""

@@ -105,11 +105,11 @@ class TelegramSender:
 
     async def send_with_contact_keyboard(
         self, chat_id: int, rendered: RenderedScreen, rows: Sequence[Sequence[str]], *, preface: str
-    ) -> int:
-        """Send a text like `send`, and set the buttons under the input field or remove them."""
+    ) -> tuple[int, ...]:
+        """Send a text like `send_all`, and set or remove the buttons under the input field."""
         *parts, last = split_into_messages(rendered, preface)
         last = replace(last, input_markup=contact_keyboard(rows))
-        return (await self._send_parts(chat_id, [*parts, last]))[-1]
+        return await self._send_parts(chat_id, [*parts, last])
 
     async def _send_silent_photo(self, chat_id: int, photo: str | bytes) -> Message:
         source = InputFile(photo, "chart.png") if isinstance(photo, bytes) else photo

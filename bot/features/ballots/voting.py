@@ -269,6 +269,7 @@ def _show_saved_vote(
         return card
     code = Text.of("ballot-secret-code", code=receipt.vote.tracking_code)
     message = _news(Text("ballot-keep-code"), ballot, code)
+    message = replace(message, source=callbacks.ShowBallot(ballot.id))
     return replace(card, has_secret=True, erases_pressed=True, secret_receipt=message)
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from functools import cache
 
+from bot.features.assembly.callbacks import ShowMinutes
 from bot.features.minutes import messages, signers
 from bot.features.minutes.content import with_current_dissents
 from bot.features.minutes.models import Content, Edition
@@ -13,9 +14,9 @@ from bot.features.people.models import Listing
 from bot.features.roadmap.news import describe_for_minutes
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
-from bot.framework.records import copies
+from bot.framework.policies import authorise_callback
 from bot.framework.records.models import Addressee, Audience, Subject
-from bot.framework.request import Context, Notification
+from bot.framework.request import Context, Notification, Request
 from bot.framework.screen import (
     Block,
     Button,
@@ -24,14 +25,37 @@ from bot.framework.screen import (
     Screen,
     Text,
 )
+from bot.lib.refusal import Refusal
 
 
-def _is_not_cancelled(context: Context, _person_id: int, subject: Subject) -> bool:
-    return not context.store.meetings.get(subject.id).cancel_reason
+def _check_notice(context: Context, person_id: int, subject: Subject) -> Screen | bool:
+    """Drop the notice of a cancelled meeting, and add a signature that came while it waited."""
+    if context.store.meetings.get(subject.id).cancel_reason:
+        return False
+    edition = context.store.minutes.find_latest(subject.id)
+    if edition and edition.is_signed:
+        return _build_signed_notice(context, edition, person_id)
+    return True
+
+
+def _restate_notice(request: Request, subject: Subject, key: str) -> Screen | None:
+    """Return the notice of the latest edition with its signature, once it has one."""
+    edition = request.store.minutes.find_latest(subject.id)
+    if edition is None or not edition.is_signed or key != str(edition.edition):
+        return None
+    try:
+        authorise_callback(request, ShowMinutes(subject.id))
+    except Refusal:
+        return None
+    return _build_signed_notice(request, edition, request.actor.id)
 
 
 ISSUED = MessageKind(
-    "minutes issued", before_send=_is_not_cancelled, is_bulk=True, keeps_words=True
+    "minutes issued",
+    before_send=_check_notice,
+    is_bulk=True,
+    keeps_words=True,
+    restate=_restate_notice,
 )
 SIGNED = MessageKind("minutes signed")
 SCANNED = MessageKind("minutes scanned", is_bulk=True)
@@ -115,7 +139,7 @@ def _prepare_notices(
     return build_notice
 
 
-def _remark(context: Context, edition: Edition, remark: Text) -> None:
+def remark_on_notices(context: Context, edition: Edition, remark: Text) -> None:
     """Put a remark on the messages about the minutes, and redraw the pages that show them."""
     context.remark_on_cards(Subject("minutes", edition.meeting_id), remark)
     context.redraw_cards(Subject("minutes", edition.meeting_id), only_pages=True)
@@ -137,7 +161,7 @@ def send_issue(
             message it replaces.
     """
     subject = Subject("minutes", edition.meeting_id)
-    _remark(context, edition, Text("card-minutes-replaced"))
+    remark_on_notices(context, edition, Text("card-minutes-replaced"))
     earlier = context.store.copies.list_current(subject)
     unsent = [copy for copy in earlier if copy.kind == ISSUED.name and copy.state == "ready"]
     context.store.outbox.cancel([copy.id for copy in unsent], context.now)
@@ -159,27 +183,13 @@ def send_issue(
     context.notify_each(notifications)
 
 
-def show_signature(context: Context, edition: Edition, content: Content) -> None:
-    """Edit each person's latest notice to say that the minutes are signed. Nobody is disturbed.
-
-    An email that has gone cannot be edited; its link leads to the signed minutes.
-    """
-    subject = Subject("minutes", edition.meeting_id)
+def _build_signed_notice(context: Context, edition: Edition, person_id: int) -> Screen:
+    content = context.store.minutes.load_content(edition)
     content = with_current_dissents(context, edition.meeting_id, content)
-    _remark(context, edition, Text("card-minutes-signed"))  # the edited notices lose it again
-    latest = {}
-    for copy in context.store.copies.list_current(subject):  # oldest first
-        if copy.kind == ISSUED.name and copy.has_access and (copy.message_id or copy.is_pending):
-            latest[copy.person_id] = copy
     roll_people = _list_roll_people(context, content)
     assigned = describe_for_minutes(context, edition.meeting_id)
     build_notice = _prepare_notices(context, edition, content, roll_people, assigned)
-    copies.edit_messages(
-        context,
-        subject,
-        list(latest.values()),
-        lambda copy: build_notice(copy.person_id, copy.language),
-    )
+    return build_notice(person_id, context.store.people.get(person_id).language)
 
 
 def tell_issuer(context: Context, edition: Edition, content: Content) -> None:

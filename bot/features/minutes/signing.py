@@ -12,6 +12,7 @@ from bot.features.minutes.content import fingerprint, list_dissents
 from bot.features.minutes.models import AwaitedScan, Content, Edition
 from bot.features.minutes.state import MinutesState, load_state
 from bot.framework.request import Context, JobContext, Request
+from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 
 SCAN_JOB = "take scan of minutes"
@@ -131,4 +132,4 @@ def _save_signature(
     register.register_typed(context, edition.meeting_id, content)
     register.register_corrections(context, content)
     register.cite_decisions(context, edition.meeting_id, content)
-    notices.show_signature(context, edition, content)
+    notices.remark_on_notices(context, edition, Text("card-minutes-signed"))

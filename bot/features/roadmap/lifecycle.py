@@ -31,9 +31,12 @@ def save(context: Context, item: ActionItem, *, is_new: bool = False) -> ActionI
     # The author of a change is not told of it. If a decision closed the item, there is no author,
     # so whoever made that decision final is told like everybody else.
     author_id = None if item.decision_id else context.actor_id
+    old = repository.get(item.id)
     repository.update(replace(item, changed_by=author_id or None))
     item = repository.get(item.id)
     context.redraw_cards(item)
+    if news.fingerprint([item]) != news.fingerprint([old]):
+        context.redraw_cards(news.ROADMAP)
     if item.is_open and not item.is_backdated:
         responses.ask(context, item, news.list_asked_ids(context, item), deadline(context, item))
     else:

@@ -12,25 +12,30 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 from functools import cache, partial
+from zlib import crc32
 
 from bot.features.people.models import Listing
-from bot.features.roadmap import forms, notices, rules
+from bot.features.roadmap import callbacks, forms, notices, rules, views
 from bot.features.roadmap.models import ActionItem, Stage, State
 from bot.features.roadmap.notices import News, Reader
 from bot.features.roadmap.rules import Event
 from bot.framework import dates, sending_time
 from bot.framework.forms.questions import list_participants
 from bot.framework.messages import MessageKind, Sound
+from bot.framework.policies import authorise_callback
 from bot.framework.records import copies, responses
 from bot.framework.records.models import CORRECTION_WINDOW, Action, Audience, Subject
-from bot.framework.request import Context, JobContext, Notification
+from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import (
+    Button,
     Capitalised,
     ChatOnly,
+    Group,
     Heading,
     Marker,
     Screen,
     Text,
+    joined,
     screen,
 )
 from bot.lib.work_calendar import QUIET_HOURS_END
@@ -44,8 +49,51 @@ OTHER_CHANGES = "other items"
 """The key of the JOB that tells of all other changes."""
 REMIND_JOB = "remind of milestones"
 
-NEWS = MessageKind("roadmap news", is_bulk=True, keeps_old_values=True, redraw=copies.redraw_notice)
-SOON = MessageKind("milestones soon", is_bulk=True, keeps_old_values=True, sound=Sound.NEVER)
+MAX_FOLLOWED_ITEMS = 200
+"""How many items a message's key names. PostgreSQL limits the size of an index entry."""
+
+
+def fingerprint(items: Sequence[ActionItem]) -> str:
+    """Return a checksum of what news says of these items."""
+    facts = [(item.text, item.day, item.is_open, item.organisation_id) for item in items]
+    return str(crc32(repr(facts).encode()))
+
+
+def _restate_several(request: Request, _subject: Subject, key: str) -> Screen | None:
+    """List the items of a message as they are now, if one has changed or gone since it was sent."""
+    _ref, _, about = key.partition(" ")
+    if not about:  # it was sent by version 1.2
+        return None
+    sent_fingerprint, *ids = about.split()
+    found = [request.store.action_items.find(int(item_id)) for item_id in ids]
+    items = [item for item in found if item]
+    if fingerprint(items) == sent_fingerprint:
+        return None
+    if not items:
+        return screen(Text("card-unavailable"))
+    authorise_callback(request, callbacks.ShowRoadmap())
+    return screen(
+        Heading(Text("card-news-changed")),
+        *(_describe_now(request, item) for item in items),
+        buttons=[Button(Text("menu-roadmap"), callbacks.ShowRoadmap())],
+    ).marked(Marker.MILESTONE)
+
+
+def _describe_now(context: Context, item: ActionItem) -> Group:
+    """Say whose an item is and by when, but not that it is late: any member may read this."""
+    stage = Stage.CANCELLED if item.state is State.CANCELLED else Stage.PLANNED
+    details = joined(views.assignee_on_paper(item), views.state_text(context, item, stage))
+    return Group(Text.of("news-line", text=item.text, details=details))
+
+
+NEWS = MessageKind(
+    "roadmap news",
+    is_bulk=True,
+    keeps_old_values=True,
+    redraw=copies.redraw_notice,
+    restate=_restate_several,
+)
+SOON = replace(NEWS, name="milestones soon", sound=Sound.NEVER)
 WITHDRAWN = MessageKind("action item withdrawn", is_bulk=True)
 ROADMAP = Subject("roadmap", 0)
 """The subject of a message about several items, which deleting one of them must not recall."""
@@ -179,7 +227,7 @@ def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
 
     list_reporter_ids = cache(partial(_list_reporter_ids, context))
     staff_ids = context.store.organisers.list_ids()
-    key = context.app.new_ref()
+    ref = context.app.new_ref()
     notifications = []
     for person in context.store.copies.list_addressees(Audience(person_ids=list(news_by_person))):
         news = news_by_person[person.person_id]
@@ -193,6 +241,8 @@ def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
         elif person.person_id in staff_ids:
             reader = Reader.STAFF
         message = build_message(news, reader)
+        items = [item for _event, item in news[:MAX_FOLLOWED_ITEMS]]
+        key = " ".join([ref, fingerprint(items), *(str(item.id) for item in items)])
         notifications.append(Notification(person, message, kind, key, about=about))
     context.notify_each(notifications)
 

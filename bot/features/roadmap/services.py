@@ -156,6 +156,7 @@ def is_relied_on(context: Context, item: ActionItem) -> bool:
 def delete(request: Request, item: ActionItem) -> None:
     news.tell_withdrawn(request, item, is_deleted=True)
     request.store.action_items.delete(item.id)
+    request.redraw_cards(news.ROADMAP)
 
 
 def cancel(request: Request, item: ActionItem, _reason: str) -> None:

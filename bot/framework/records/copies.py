@@ -337,16 +337,6 @@ def _update_copies_of_existing(
     return _update(context, record, candidates, build, ReadersAnswers(context, record))
 
 
-def edit_messages(
-    context: Context, subject: Subject, copies: Sequence[Copy], build: Callable[[Copy], Screen]
-) -> None:
-    """Make these messages about something that is no record show what `build` gives.
-
-    One that is too long to edit is sent again, and one that is being sent stays as it is.
-    """
-    _update(context, subject, copies, build)
-
-
 def _update(
     context: Context,
     record: Record,
@@ -356,7 +346,7 @@ def _update(
 ) -> list[Copy]:
     """Edit or resend copies to show what `build` gives, or recall them if that is None.
 
-    A copy that changes anyway shows its holder's `answers`; an answer alone changes none.
+    A copy that is sent again shows its holder's `answers`; an answer alone changes none.
     Returns those that cannot be changed yet, because they are being sent.
     """
     subject = Subject.of(record)
@@ -372,11 +362,13 @@ def _update(
             copy for copy in plan.to_resend if not _lacks_files(copy, _list_files(screens[copy.id]))
         ]
     if answers:
-        for copy in (*plan.to_edit, *plan.to_resend):
+        for copy in plan.to_resend:
             screens[copy.id] = answers.show(copy.person_id, screens[copy.id])
 
     changing = [*plan.to_edit, *plan.to_resend, *plan.to_recall]
     context.store.copies.cancel_replacements(subject, changing, context.now)
+    if holder_ids := [copy.person_id for copy in changing if not copy.is_group]:
+        context.store.cards.mark_stale_for_people(subject, holder_ids, context.now)
     recalls.keep_emailed_titles(context, copies, plan.to_edit)
     context.store.copies.save_bodies(plan.to_edit)
     _remove(context, subject, plan.to_resend, Text("record-placeholder-replaced"))
@@ -447,18 +439,10 @@ def _queue_edits(
     screens: Mapping[int, Screen],
     key: str,
 ) -> None:
-    """Queue an edit of each copy that is already a message in a chat.
-
-    A card is redrawn instead, together with its holder's reminders and corrections.
-    """
-    if not copies:
-        return
-    cards = context.store.cards
-    cards.mark_stale_for_people(subject, [copy.person_id for copy in copies], context.now)
-    redrawn_ids = cards.clear_remarks([copy.id for copy in copies])
+    """Queue an edit of each post that is already in its group."""
     edits = []
     for copy in copies:
-        if copy.message_id and copy.id not in redrawn_ids:
+        if copy.message_id and copy.is_group:
             edit = Notification(
                 copy,
                 screens[copy.id],

@@ -6,11 +6,13 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.framework.forms.text_keys import label_of
+from bot.framework.records.answered import ReadersAnswers
+from bot.framework.records.copies import fit_to_readers
 from bot.framework.records.declaration import type_of
 from bot.framework.records.history import describe_net_changes
-from bot.framework.records.models import Change, Record
+from bot.framework.records.models import Change, Record, Subject
 from bot.framework.records.reminder_text import repeat_notice
-from bot.framework.request import Context
+from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Callout,
     ChatOnly,
@@ -36,7 +38,7 @@ def build_correction(
     """Return a message that names a record and its changes, with its present facts and answers.
 
     Those are taken from its notice. The record's type then amends the message, and may also do
-    what it announces, so call this once for all recipients.
+    what it announces, unless the request only reads. So call this once for all recipients.
 
     Args:
         changes: Those that are told, oldest first.
@@ -73,6 +75,26 @@ def build_correction(
         return message
     email_heading = replace(message.heading or heading, meta=notice.email_heading.meta)
     return replace(message, email_heading=email_heading)
+
+
+def correction_key(changes: Sequence[Change]) -> str:
+    """Return the key of a correction's message, from which `redraw_correction` builds it again."""
+    return " ".join(["changes", *(str(change.id) for change in changes)])
+
+
+def redraw_correction(request: Request, record: Record, key: str) -> Screen | None:
+    """Return a correction with the present values; None if `key` names no change that stands."""
+    if not key.startswith("changes "):
+        return None
+    history = reversed(request.store.changes.list_for(Subject.of(record)))
+    changes = [change for change in history if str(change.id) in key.split()]
+    lines = describe_net_changes(request, record, changes)
+    if not lines:
+        return None
+    opening = Text("record-changed-opening")
+    message = build_correction(request, record, changes, opening=opening, lines=lines)
+    message = fit_to_readers(request, record, message)(request.actor.id)
+    return ReadersAnswers(request, record, is_redrawing=True).show(request.actor.id, message)
 
 
 def name_changes(context: Context, record: Record, changes: Sequence[Change]) -> Text | None:

@@ -25,7 +25,6 @@ from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context
 from bot.framework.screen import Screen, Text
 from bot.lib.address import EMAIL, TELEGRAM
-from bot.lib.parsing.rich_text import fits_in_message
 from bot.lib.refusal import Refusal
 from bot.lib.threads import await_for_future, finish_or_cancel, wait_for_event
 from bot.runtime.delivery import timing
@@ -247,7 +246,8 @@ class OutboxWorker(SleepingWorker):
         if is_group:
             _update_group_state(Context(now, store, self._app), delivery, result)
         elif result.message_id and delivery.replaces_message_id is None:
-            _save_card(Context(now, store, self._app), delivery, result.message_id)
+            message_ids = (*result.part_ids, result.message_id)
+            _save_card(Context(now, store, self._app), delivery, message_ids)
         if result.state is DeliveryState.FAILED and result.outcome == SendOutcome.RECIPIENT_GONE:
             store.outbox.fail_queued(delivery.person_id, now)
 
@@ -399,21 +399,21 @@ def _finish(store: Store, delivery: Delivery, result: AttemptResult, now: dateti
     return True
 
 
-def _save_card(context: Context, delivery: Delivery, message_id: int) -> None:
-    """Remember a sent message that is to follow its record. One in several parts cannot."""
+def _save_card(context: Context, delivery: Delivery, message_ids: tuple[int, ...]) -> None:
+    """Remember a sent message that is to follow its record."""
     sent = _load_body(delivery.body)
     kind = MessageKind.DECLARED.get(delivery.kind)
-    if kind is None or not fits_in_message(sent.html):
+    if kind is None:
         return
     if page := context.app.renderer.codec.find(sent.live):
         subject = subject_of(page)
-    elif (kind.redraw or kind.keeps_words) and delivery.subject_type and delivery.subject_id:
-        subject = Subject(delivery.subject_type, delivery.subject_id)
+    elif (kind.redraw or kind.keeps_words) and delivery.subject_id is not None:
+        subject = Subject(str(delivery.subject_type), delivery.subject_id)
     else:
         return
     card = NewCard(
         person_id=delivery.person_id,
-        message_id=message_id,
+        message_id=0,
         subject_type=subject.type,
         subject_id=subject.id,
         page=sent.live,
@@ -422,7 +422,7 @@ def _save_card(context: Context, delivery: Delivery, message_id: int) -> None:
         is_permanent=True,
         is_whole=kind.is_whole_card,
     )
-    context.store.cards.save(card, context.now)
+    context.store.cards.save_sent(card, sent.html, message_ids, context.now)
 
 
 def _update_group_state(context: Context, delivery: Delivery, result: AttemptResult) -> None:

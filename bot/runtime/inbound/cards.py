@@ -4,24 +4,26 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from bot.framework.email_links import find_subject_page
 from bot.framework.messages import MessageKind
 from bot.framework.policies import decode_and_authorise
+from bot.framework.records.corrections import redraw_correction
 from bot.framework.records.declaration import marker_of, type_of
 from bot.framework.rendered import RenderedButton, RenderedScreen
 from bot.framework.rendering import Viewport
 from bot.framework.request import Request
 from bot.framework.screen import Button, Screen, Text, screen
-from bot.lib.parsing.rich_text import fits_in_message
+from bot.lib.parsing.splitting import split_html
 from bot.lib.refusal import Refusal, require_target
-from storage.cards import Card
+from storage.cards import Card, NewCard
 
 
 def draw_card(request: Request, card: Card) -> RenderedScreen:
     """Return a card's content, or one line if its record is gone or closed to the reader."""
+    if card.has_secret_code:
+        return _draw_remark_as_button(request, card)
     try:
-        rendered = _render(request, card)
-        if not fits_in_message(rendered.html):
-            rendered = request.render(_point_to_page(request, card), request.language)
+        rendered = _take_part(request, card, _render(request, card))
     except Refusal:
         return request.render(screen(Text("card-unavailable")), request.language)
     if card.is_permanent:
@@ -29,31 +31,76 @@ def draw_card(request: Request, card: Card) -> RenderedScreen:
     return rendered
 
 
+def keep_receipt(request: Request, card: NewCard) -> NewCard:
+    """Give a form's reply the digest of its bare page, so that its receipt stays until a change."""
+    if card.has_marks:
+        return card
+    try:
+        rendered = _lay_out(request, card, _show_page(request, card.page))
+    except Refusal:
+        return card
+    return replace(card, digest=rendered.content_hash())
+
+
+def _draw_remark_as_button(request: Request, card: Card) -> RenderedScreen:
+    if not card.remark:
+        return RenderedScreen("")
+    button = Button(Text(card.remark), type_of(request, card.subject).show(card.subject_id))
+    return _lay_out(request, card, screen(buttons=[button])).as_permanent()
+
+
+def _take_part(request: Request, card: Card, whole: RenderedScreen) -> RenderedScreen:
+    """Return what falls to this message. A text that has become shorter fills the last ones."""
+    if not _fits(card, whole.html):
+        whole = request.render(_point_to_page(request, card), request.language)
+    parts = split_html(whole.html)
+    later_count = card.part_count - card.part_number
+    if later_count >= len(parts):
+        return request.render(screen(Text("card-see-below")), request.language)
+    if later_count:
+        return RenderedScreen(parts[-1 - later_count])
+    return replace(whole, html=parts[-1])
+
+
+def _fits(card: Card, html: str) -> bool:
+    return len(split_html(html)) <= card.part_count
+
+
 def _point_to_page(request: Request, card: Card) -> Screen:
-    """Stand in for a card that no longer fits in one message."""
-    page = request.app.renderer.codec.find(card.page)
-    if page is None:
+    """Stand in for a card that has outgrown its messages."""
+    app = request.app
+    page = app.renderer.codec.find(card.page)
+    if page is None and card.subject_type in app.features.record_types:
         page = type_of(request, card.subject).show(card.subject_id)
+    page = page or find_subject_page(app, card.subject) or app.menu
     return screen(Text("card-changed"), buttons=[Button(Text("record-open"), page)])
 
 
 def _render(request: Request, card: Card) -> RenderedScreen:
     if card.page and not card.is_superseded:
-        content = _show_page(request, card.page)
-    else:
-        kind = require_target(MessageKind.DECLARED.get(card.kind))
-        if kind.redraw is None:
-            return _with_remark(request, card)
-        record_type = type_of(request, card.subject)
-        page = request.app.renderer.codec.encode(record_type.show(card.subject_id))
-        decode_and_authorise(request, page)
-        record = record_type.get(request, card.subject_id)
-        if card.is_superseded:
-            line = Text.of("card-superseded", title=record_type.title(record))
-            content = screen(line).marked(marker_of(request, record_type))
-        else:
-            content = kind.redraw(request, record) or _show_page(request, page)
-    return request.render(content, request.language, Viewport(is_notice=card.is_permanent))
+        return _lay_out(request, card, _show_page(request, card.page))
+    kind = require_target(MessageKind.DECLARED.get(card.kind))
+    record_type = request.app.features.record_types.get(card.subject_type)
+    if kind.redraw is None or record_type is None:
+        if restated := kind.restate(request, card.subject, card.key):
+            return _lay_out(request, card, restated)
+        return _with_remark(request, card)
+
+    page = request.app.renderer.codec.encode(record_type.show(card.subject_id))
+    decode_and_authorise(request, page)
+    record = record_type.get(request, card.subject_id)
+    if card.is_superseded:
+        line = Text.of("card-superseded", title=record_type.title(record))
+        return _lay_out(request, card, screen(line).marked(marker_of(request, record_type)))
+    notice = kind.redraw(request, record)
+    if notice is None:
+        return _lay_out(request, card, _show_page(request, page))
+    return _lay_out(request, card, redraw_correction(request, record, card.key) or notice)
+
+
+def _lay_out(request: Request, card: NewCard, content: Screen) -> RenderedScreen:
+    viewport = Viewport(start=card.first_item, is_notice=card.is_permanent)
+    return request.render(content, request.language, viewport)
 
 
 def _show_page(request: Request, page: str) -> Screen:
@@ -74,6 +121,6 @@ def _with_remark(request: Request, card: Card) -> RenderedScreen:
     rows = [tuple(filter(only_shows, row)) for row in sent.buttons]
     remark = request.app.renderer.translator.to_html(Text(card.remark), request.language)
     html = f"{remark}\n\n{sent.html}"
-    if not fits_in_message(html):
+    if not _fits(card, html):
         html = sent.html
     return replace(sent, html=html, buttons=tuple(filter(None, rows)))

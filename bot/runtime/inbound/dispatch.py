@@ -26,6 +26,7 @@ from bot.framework.request import Context, Request, Sender
 from bot.framework.screen import Marker, Screen, Text, screen
 from bot.lib.address import EMAIL, Address, telegram_address
 from bot.runtime.inbound import contact_keyboard
+from bot.runtime.inbound.cards import keep_receipt
 from bot.runtime.inbound.events import (
     ButtonPress,
     EmailReceived,
@@ -42,6 +43,7 @@ from bot.runtime.inbound.quick_presses import Haste, QuickPressGuard
 from bot.runtime.inbound.recent_dict import RecentDict
 from bot.runtime.inbound.reply import (
     Reply,
+    build_secret_receipt,
     describe_card,
     is_permanent_reply,
     track_cards,
@@ -286,7 +288,10 @@ class Dispatcher:
         reply = self._quick_presses.protect_permanent(incoming, unguarded_reply)
         if not incoming.is_from_web:  # a page leaves the chat as it is
             reply = contact_keyboard.adjust_reply(request, draft, response, reply)
-            reply = replace(reply, card=describe_card(request, response, reply))
+            card = describe_card(request, response, reply)
+            if card and draft:
+                card = keep_receipt(request, card)
+            reply = replace(reply, card=card)
             track_cards(request, incoming.event, reply)
         track_text_target(request, incoming, response)
         return reply
@@ -412,7 +417,7 @@ class Dispatcher:
             rendered = rendered.as_permanent()
         secret_receipt = None
         if response.secret_receipt:
-            secret_receipt = request.render(response.secret_receipt, language)
+            secret_receipt = build_secret_receipt(request, response.secret_receipt, language)
         return Reply(
             rendered=rendered,
             send_as_new=response.send_as_new or (response.permanent and not response.edit_in_place),
@@ -423,6 +428,7 @@ class Dispatcher:
             permanent=permanent,
             has_secret=response.has_secret,
             secret_receipt=secret_receipt,
+            first_item=viewport.start,
             erases_pressed=response.erases_pressed,
             edit_in_place=response.edit_in_place,
             has_marks=response.has_marks,

@@ -16,7 +16,7 @@ from bot.framework.request import Request
 from bot.framework.screen import LazyFile, Screen, TextFile
 from bot.lib.address import Address
 from bot.lib.parsing.rich_text import fits_in_message
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, require_target
 from bot.lib.threads import call_for_future
 from bot.runtime.inbound.events import (
     ButtonPress,
@@ -48,7 +48,7 @@ class Reply:
     """Whether later screens must leave this message as it is."""
     has_secret: bool = False
     """Whether this is the receipt of a secret vote; see `Screen.has_secret`."""
-    secret_receipt: RenderedScreen | None = None
+    secret_receipt: Reply | None = None
     """A message to send after this one; see `Screen.secret_receipt`."""
     erases_pressed: bool = False
     """Whether to delete the pressed message if the reply cannot replace it."""
@@ -70,6 +70,8 @@ class Reply:
     """Rows of labels for under the input field; the first shares a contact. () removes them."""
     keyboard_removal: RenderedScreen | None = None
     """A line to send before this message, which removes those rows."""
+    first_item: int = 0
+    """See `NewCard.first_item`."""
     card: NewCard | None = None
     """What to remember of the message, apart from its id, if it is to follow a record."""
 
@@ -104,13 +106,13 @@ def is_permanent_reply(
 
 
 def describe_card(request: Request, response: Screen, reply: Reply) -> NewCard | None:
-    """Return `Reply.card`: None unless the reply is live, or one message that shows a record."""
+    """Return `Reply.card`: None unless the reply is live, or shows a record."""
     rendered = reply.rendered
     page = response.live or response.source
     if page is None or request.actor.person_id is None:
         return None
     subject = subject_of(page)
-    is_plain = not (reply.file or response.permanent or exceeds_message_limit(rendered))
+    is_plain = not (reply.file or response.permanent)
     shows_record = is_plain and subject != NO_SUBJECT
     if not (shows_record or rendered.live or response.has_marks):
         return None
@@ -125,6 +127,23 @@ def describe_card(request: Request, response: Screen, reply: Reply) -> NewCard |
         is_live=bool(rendered.live),
         is_watched=bool(rendered.live) and request.actor.is_organiser,
         has_marks=response.has_marks,
+        first_item=reply.first_item,
+    )
+
+
+def build_secret_receipt(request: Request, receipt: Screen, language: Language) -> Reply:
+    """Return the message with a secret vote's code. Only its id and its ballot are remembered."""
+    subject = subject_of(require_target(receipt.source))
+    card = NewCard(
+        person_id=request.actor.id,
+        message_id=0,
+        subject_type=subject.type,
+        subject_id=subject.id,
+        digest=RenderedScreen("").content_hash(),
+        is_permanent=True,
+    )
+    return Reply(
+        request.render(replace(receipt, source=None), language), language=language, card=card
     )
 
 

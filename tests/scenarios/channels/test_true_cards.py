@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -10,7 +11,9 @@ from bot.channels.telegram.sender import TelegramSender
 from bot.features.announcements.callbacks import ShowAnnouncement
 from bot.features.assembly.operations import ballots
 from bot.features.polls import services as polls
-from bot.framework.records import access, editing, responses
+from bot.features.polls.callbacks import ShowPollAnswers
+from bot.features.roadmap import lifecycle
+from bot.framework.records import access, copies, editing, responses
 from bot.framework.records.callbacks import RemindByHand
 from bot.framework.records.models import Subject
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
@@ -24,7 +27,8 @@ from tests.support.steps.live_cards import advance_time
 from tests.support.steps.meetings import call_meeting, edit_meeting
 from tests.support.steps.minutes import issue_minutes, open_minutes
 from tests.support.steps.people import as_organiser
-from tests.support.steps.polls import send_poll
+from tests.support.steps.polls import edit_poll, send_poll
+from tests.support.steps.roadmap import HEAD, create_roadmap
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.steps.voting import TRACKING_CODE
 from tests.support.users import ORGANISER
@@ -192,3 +196,89 @@ async def test_the_same_vote_as_a_colleagues_changes_nothing(cluster):
     before = cluster.messages(COLLEAGUE)
     assert "Заречный" in await cluster.presses(BEN, ticked(FOR))
     assert cluster.messages(COLLEAGUE) == before
+
+
+async def test_a_correction_keeps_the_old_value_when_a_colleague_answers(cluster):
+    await call_meeting(cluster)
+    coming = cluster.labels(BEN)[0]
+    await edit_meeting(cluster, ru("label-meeting_place"), "Другой зал")
+    await advance_time(cluster, minutes=11)
+    news = cluster.screen(BEN).rpartition("\n\n")[0]
+    await cluster.presses(COLLEAGUE, coming)
+    assert ticked(coming) in cluster.labels(BEN)
+    assert "Новое место" in news
+    assert news in cluster.screen(BEN)
+
+
+async def test_an_editors_receipt_stays_until_the_card_changes(cluster):
+    await send_poll(cluster)
+    await edit_poll(cluster, ru("label-poll_question"), "Где соберёмся?")
+    await as_organiser(cluster, lambda request: request.redraw_cards(Subject("poll", 1)))
+    await advance_time(cluster, seconds=5)
+    assert ru("record-saved") in cluster.screen(ORGANISER)
+
+
+async def test_a_redrawn_list_stays_on_its_page(cluster):
+    await add_voters(cluster, *range(5, 14))
+    await send_poll(cluster)
+    await press(cluster, ORGANISER, ShowPollAnswers(1))
+    second_page = await cluster.presses(ORGANISER, "→")
+    await as_organiser(cluster, lambda request: request.redraw_cards(Subject("poll", 1)))
+    await advance_time(cluster, seconds=5)
+    assert cluster.screen(ORGANISER) == second_page
+
+
+@pytest.mark.parametrize("new_line_count", [1, 300, 600])
+async def test_no_part_of_a_long_announcement_keeps_the_wrong_text(cluster, new_line_count):
+    async def rewrite(line: str, count: int) -> None:
+        await cluster.execute(f"UPDATE announcements SET html = 'Взнос{line * count}'")
+        await as_organiser(cluster, lambda request: copies.update_copies(request, ANNOUNCEMENT))
+        await advance_time(cluster, seconds=5)
+
+    await send_announcement(cluster, "Взнос")
+    await rewrite("\nПлатите на счёт 111-А", 300)
+    due_at = cluster.clock.now() + timedelta(days=9)
+    await as_organiser(cluster, lambda request: responses.ask(request, ANNOUNCEMENT, [1], due_at))
+    await press(cluster, ORGANISER, RemindByHand.of(ANNOUNCEMENT))
+    await cluster.says(BEN, "/menu")
+    await press(cluster, BEN, ShowAnnouncement(1))
+    assert str(cluster.messages(BEN)).count("111-А") == 900
+
+    await rewrite("\nПлатите на счёт 222-Б", new_line_count)
+    assert "111-А" not in str(cluster.messages(BEN))
+    assert str(cluster.messages(BEN)).count("222-Б") >= new_line_count
+
+    await as_organiser(cluster, lambda r: editing.delete_record(r, access.load(r, ANNOUNCEMENT)))
+    await advance_time(cluster, seconds=5)
+    assert "222-Б" not in str(cluster.messages(BEN))
+
+
+async def test_news_of_several_milestones_follows_a_correction_and_a_deletion(world):
+    await create_roadmap(world)
+    await advance_time(world, minutes=11)
+    items = await as_organiser(world, lambda r: r.store.action_items.list_milestones())
+    index = len(world.messages(HEAD)) - 1
+    first, second, *_rest = [item for item in items if item.text in world.screen(HEAD)]
+
+    await as_organiser(world, lambda r: lifecycle.save(r, replace(first, text="Снять офис")))
+    await advance_time(world, seconds=5)
+    assert "Снять офис" in world.messages(HEAD)[index]["text"]
+    assert second.text in world.messages(HEAD)[index]["text"]
+
+    await as_organiser(world, lambda request: editing.delete_record(request, second))
+    await advance_time(world, seconds=5)
+    assert second.text not in world.messages(HEAD)[index]["text"]
+
+
+async def test_a_secret_votes_code_stays_and_says_that_the_ballot_was_cancelled(cluster):
+    await send_vote(cluster, fields={ru("label-ballot_procedure"): ru("ballot-procedure-secret")})
+    await cluster.presses(BEN, FOR, ru("ballot-confirm"))
+    index = len(cluster.messages(BEN)) - 1
+    [code] = TRACKING_CODE.findall(cluster.screen(BEN))
+    await as_organiser(
+        cluster, lambda r: ballots.cancel_ballot(r, r.store.ballots.get(1), "Ошибка")
+    )
+    await advance_time(cluster, seconds=5)
+
+    assert "Ошибка" in await cluster.presses(BEN, ru("card-code-cancelled"))
+    assert code in cluster.messages(BEN)[index]["text"]

@@ -413,7 +413,7 @@ class Actions:
         traces = [repr(row) for row in cluster.read_tables() - rows if row[0] != "secret_votes"]
         traces += [s.to_json() for to, s in cluster.chats.shown[shown_count:] if to != user]
         traces += map(repr, cluster.log[log_count:])
-        [code] = TRACKING_CODE.findall((reply.secret_receipt or reply.rendered).html)
+        [code] = TRACKING_CODE.findall((reply.secret_receipt or reply).rendered.html)
         self.secret_votes.append(SecretVote(user, ballot, choice, code, traces))
 
     def take_back(self, user: int, ballot: Ballot, organisation: int) -> None:

@@ -260,6 +260,7 @@ def cancel_ballot(context: Context, ballot: Ballot, reason: str) -> Ballot:
     ballot = replace(ballot, cancel_reason=reason)
     context.store.ballots.update(ballot)
     context.audit("voting cancelled", ballot=ballot.id)
+    context.remark_on_cards(ballot, Text("card-code-cancelled"))
     if ballot.verdict:
         _remark_on_result(context, ballot, Text("card-result-cancelled"))
     _refresh_cards(context, ballot)

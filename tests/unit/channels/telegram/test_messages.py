@@ -6,8 +6,9 @@ import html
 
 import pytest
 
-from bot.channels.telegram.message_layout import split_html, split_into_messages
+from bot.channels.telegram.message_layout import split_into_messages
 from bot.framework.rendered import RenderedButton, RenderedScreen
+from bot.lib.parsing.splitting import split_html
 from bot.sandbox.telegram.parse_mode import parse_formatted_text
 from tests.support.stub_http_server import HELLO
 
