@@ -19,6 +19,7 @@ from bot.features.assembly.models import (
     Option,
     PaperCount,
     RollEntry,
+    Verdict,
     Vote,
     VotingTerms,
 )
@@ -44,6 +45,19 @@ class BallotRepository(Repository):
         """Overwrite a ballot; raise Refusal if the stored one is final."""
         if not self._sql.change("update_ballot", **_columns(ballot)):
             raise Refusal("ballot-is-final")
+
+    def save_count(self, ballot_id: int, verdict: Verdict, tallies: dict[str, int]) -> bool:
+        """Note a count for `find_earlier_count`; return whether it differs from the last."""
+        summary = json.dumps([verdict, tallies])
+        return self._sql.change("save_ballot_count", id=ballot_id, summary=summary) > 0
+
+    def find_earlier_count(self, ballot_id: int) -> tuple[Verdict, dict[str, int]] | None:
+        """Return the verdict and the votes by choice that the last recount has replaced."""
+        summary = self._sql.value("find_earlier_ballot_count", id=ballot_id)
+        if not summary:
+            return None
+        verdict, tallies = json.loads(summary)
+        return Verdict(verdict), tallies
 
     def save_correction(self, ballot_id: int, correction: str | None) -> None:
         self._sql.change("update_ballot_correction", id=ballot_id, correction=correction)

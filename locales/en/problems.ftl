@@ -105,6 +105,7 @@ status-jobs-resumed = Started again. Whatever fails will return to this page.
 status-job-not-failed = This has already been started again, or is no longer needed.
 failed-job-send-votes-to-newcomers = Send the open ballots to new members
 failed-job-close-meeting = Close the meeting and its ballots
+failed-job-redraw-poll = Update the cards of the poll
 failed-job-close-poll = Close the poll
 failed-job-close-vote = Close the ballot at its deadline
 failed-job-invite = Invite new members to the meeting

@@ -128,6 +128,7 @@ card-colleagues-answer = Answer of { $organisation }: { $answer }
 card-code-cancelled = ⚠️ The ballot was cancelled
 card-see-below = <i>See below</i>
 card-news-changed = This news has changed. As it stands now:
+card-recounted = The count was corrected. It was: { $earlier }
 card-minutes-replaced = ⚠️ <b>These minutes have a newer edition</b>
 card-minutes-signed = <b>This message is out of date: the latest edition of the minutes is signed</b>
 

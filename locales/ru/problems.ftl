@@ -105,6 +105,7 @@ status-jobs-resumed = Запустили ещё раз. Что не получи
 status-job-not-failed = Это уже запустили ещё раз или оно больше не нужно.
 failed-job-send-votes-to-newcomers = Отправить новым участникам открытые голосования
 failed-job-close-meeting = Закрыть собрание и его голосования
+failed-job-redraw-poll = Обновить карточки опроса
 failed-job-close-poll = Закрыть опрос
 failed-job-close-vote = Закрыть голосование в срок
 failed-job-invite = Пригласить на собрание новых участников

@@ -130,6 +130,7 @@ card-colleagues-answer = Ответ { $organisation }: { $answer }
 card-code-cancelled = ⚠️ Голосование отменено
 card-see-below = <i>См. ниже</i>
 card-news-changed = Здесь были изменения. Сейчас так:
+card-recounted = Подсчёт исправлен. Было: { $earlier }
 card-minutes-replaced = ⚠️ <b>У этого протокола есть новая редакция</b>
 card-minutes-signed = <b>Сообщение устарело: последняя редакция протокола подписана</b>
 

@@ -100,6 +100,10 @@ CREATE INDEX cards_by_age ON cards (shown_at);
 CREATE INDEX cards_stale ON cards (due_at, id) WHERE due_at IS NOT NULL;
 CREATE INDEX cards_watched ON cards (id) WHERE is_watched = 1;
 
+-- A ballot's card says what its result was before a recount. Each is [verdict, {choice: votes}], or empty.
+ALTER TABLE ballots ADD COLUMN last_count TEXT NOT NULL DEFAULT '';
+ALTER TABLE ballots ADD COLUMN earlier_count TEXT NOT NULL DEFAULT '';
+
 -- A live card named no subject, so it takes that of its notice. One with secret marks had its page in place of the
 -- digest, and the message's id after its callback. It is redrawn at once, without the marks.
 INSERT INTO cards (

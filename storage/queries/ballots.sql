@@ -10,6 +10,14 @@ VALUES (
 )
 RETURNING id;
 
+-- name: save_ballot_count!
+-- Note a count that differs from the last, which becomes the earlier one.
+UPDATE ballots SET earlier_count = last_count, last_count = :summary WHERE id = :id AND last_count <> :summary;
+
+-- name: find_earlier_ballot_count$
+-- Find the count that a recount has replaced.
+SELECT earlier_count FROM ballots WHERE id = :id;
+
 -- name: update_ballot!
 -- Overwrite every column of a ballot that can change, unless the ballot is final.
 UPDATE ballots SET agenda_item_id = :agenda_item_id, question = :question, correction = :correction, kind = :kind,

@@ -376,9 +376,13 @@ def _tell_results(vote: AbsenteeVote, outcomes: Mapping[int, Outcome]) -> list[B
 
 
 def withdrawn_row(ballot: Ballot) -> Row:
-    """Return a cancelled question without its words, which may have been the mistake."""
+    """Return a cancelled question. Unless it was counted, its words may have been the mistake."""
+    news = Text("absentee-question-withdrawn")
     reason = Text.of("ballot-reason", reason=ballot.cancel_reason)
-    return Row(Text("absentee-question-withdrawn"), [reason], link=callbacks.ShowBallot(ballot.id))
+    link = callbacks.ShowBallot(ballot.id)
+    if ballot.verdict:
+        return Row(show_wording(ballot), [news, reason], link=link)
+    return Row(news, [reason], link=link)
 
 
 def _describe_results_for_email(

@@ -86,7 +86,10 @@ def get_roll_notes(context: Context, meeting: Meeting, ballot: Ballot) -> RollNo
     describe = partial(describe_roll, context, meeting, ballot)
     if not ballot.is_open:
         return describe()
-    return context.app.cache.get((RollNotes, meeting.ref, ballot.id), context.now, describe)
+    # The roll is fixed, but the notes name the present organisers among its representatives.
+    organisers = [(each.person_id, each.name) for each in context.store.organisers.list_all()]
+    key = (RollNotes, meeting.ref, ballot.id, *organisers)
+    return context.app.cache.get(key, context.now, describe)
 
 
 def fits_title(ballot: Ballot) -> bool:

@@ -47,6 +47,7 @@ from bot.framework.screen import (
     Table,
     Text,
     Value,
+    joined,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -85,6 +86,7 @@ def result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
     blocks.append(Group(status_and_terms.left_out_line(request, meeting, ballot)))
     blocks.append(verdict_and_bars.chat_numbers(ballot, outcome))
     if not outcome.is_withheld:
+        blocks.append(ChatOnly(Group(_describe_recount(request, ballot))))
         blocks.append(
             NotInChat(Heading(Text("result-bars")), *verdict_and_bars.bar_blocks(ballot, outcome))
         )
@@ -102,6 +104,19 @@ def result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
     if decision:
         buttons.append(Button(Text("ballot-to-decision"), callbacks.ShowDecision(decision.id)))
     return screen(*blocks, buttons=buttons)
+
+
+def _describe_recount(request: Request, ballot: Ballot) -> Text | None:
+    earlier = request.store.ballots.find_earlier_count(ballot.id)
+    if earlier is None:
+        return None
+    verdict, tallies = earlier
+    parts = [status_and_terms.verdict_text(ballot, verdict)]
+    for key in ballot.keys:
+        if votes := tallies.get(key):
+            label = verdict_and_bars.tally_label(ballot, key)
+            parts.append(Text.of("result-tally", choice=label, votes=votes))
+    return Text.of("card-recounted", earlier=joined(*parts))
 
 
 def _verdict(request: Request, meeting: Meeting, ballot: Ballot, outcome: Outcome) -> Callout:

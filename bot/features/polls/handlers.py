@@ -279,6 +279,9 @@ routes.job(
     is_closing=True,
 )
 routes.job(
+    services.REDRAW_JOB, services.drop_past_date, Text("failed-job-redraw-poll"), about="poll"
+)
+routes.job(
     services.MEMBERS_JOB, services.update_members, Text("failed-job-send-poll"), about="poll"
 )
 

@@ -16,10 +16,11 @@ from bot.framework.records import copies, responses
 from bot.framework.records.filing import Reply
 from bot.framework.records.models import Audience, Response, Subject
 from bot.framework.request import Context, JobContext, Request
-from bot.framework.screen import Text
+from bot.framework.screen import Screen, Text
 from bot.lib.refusal import Refusal
 
 CLOSING_JOB = "close poll"
+REDRAW_JOB = "redraw closed poll"
 MEMBERS_JOB = "update poll members"
 
 
@@ -28,7 +29,15 @@ def _is_still_closed(context: Context, _person_id: int, subject: Subject) -> boo
     return bool(poll and not poll.cancel_reason and not poll.is_open(context.now))
 
 
-CLOSED = MessageKind("poll closed", before_send=_is_still_closed, is_bulk=True)
+def _redraw_closing(request: Request, poll: Poll) -> Screen | None:
+    if poll.cancel_reason or poll.is_open(request.now):
+        return None
+    return views.closing_notice(request, poll, is_for_staff=request.actor.is_organiser)
+
+
+CLOSED = MessageKind(
+    "poll closed", before_send=_is_still_closed, is_bulk=True, redraw=_redraw_closing
+)
 
 
 def audience(context: Context, poll: Poll) -> Audience:
@@ -260,8 +269,24 @@ def end(context: Context, poll: Poll) -> Poll:
     store.jobs.cancel(CLOSING_JOB, str(poll.id), context.now)
     context.audit("poll closed", poll=poll.id)
     context.redraw_cards(poll)
+    _await_next_date(context, poll)
     copies.schedule_posts(context, poll)
     return poll
+
+
+def _await_next_date(context: Context, poll: Poll) -> None:
+    marks = rules.count_marks(context.store.polls.list_answers(poll.id))
+    if starts := rules.best_meeting_starts(poll, marks, quorum=0, local_now=context.local_now):
+        context.store.jobs.schedule(REDRAW_JOB, str(poll.id), min(starts.values()))
+
+
+def drop_past_date(job: JobContext) -> None:
+    """Redraw the staff's cards, which offer to call a meeting on a date that has now come."""
+    if poll := job.store.polls.find(int(job.key)):
+        job.store.cards.mark_stale_for_people(
+            Subject.of(poll), job.store.organisers.list_ids(), job.now
+        )
+        _await_next_date(job, poll)
 
 
 def close(context: Context, poll: Poll) -> None:

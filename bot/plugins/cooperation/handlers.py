@@ -115,6 +115,7 @@ LINK = RecordType[Link](
     messages=Messages(
         audience=services.link_audience,
         notice=views.link_notice,
+        becomes_card=lambda _request, link: link.state is not LinkState.PROPOSED,
         cancellation_notice=lambda _context, link: views.link_ended_notice(link),
     ),
     responding=Responding(entry_button=_entry_button, has_turnout=False),

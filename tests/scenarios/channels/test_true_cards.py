@@ -9,7 +9,8 @@ import pytest
 
 from bot.channels.telegram.sender import TelegramSender
 from bot.features.announcements.callbacks import ShowAnnouncement
-from bot.features.assembly.operations import ballots
+from bot.features.assembly.callbacks import ShowAgendaItem
+from bot.features.assembly.operations import ballots, meetings
 from bot.features.polls import services as polls
 from bot.features.polls.callbacks import ShowPollAnswers
 from bot.features.roadmap import lifecycle
@@ -25,9 +26,9 @@ from tests.support.steps.announcements import correct_announcement, send_announc
 from tests.support.steps.callbacks import press
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.meetings import call_meeting, edit_meeting
-from tests.support.steps.minutes import issue_minutes, open_minutes
+from tests.support.steps.minutes import issue_minutes, open_minutes, person_id
 from tests.support.steps.people import as_organiser
-from tests.support.steps.polls import edit_poll, send_poll
+from tests.support.steps.polls import edit_poll, send_date_poll, send_poll
 from tests.support.steps.roadmap import HEAD, create_roadmap
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.steps.voting import TRACKING_CODE
@@ -125,6 +126,7 @@ async def test_a_cancelled_result_and_its_minutes_say_so_and_cannot_be_signed(cl
     await cluster.settle()
 
     assert str(cluster.messages(BEN)).count("из этого сообщения отменён") == 2
+    assert vote.title in cluster.screen(BEN)
     assert ru("minutes-sign") not in list_all_labels(cluster, signer)
 
 
@@ -282,3 +284,51 @@ async def test_a_secret_votes_code_stays_and_says_that_the_ballot_was_cancelled(
 
     assert "Ошибка" in await cluster.presses(BEN, ru("card-code-cancelled"))
     assert code in cluster.messages(BEN)[index]["text"]
+
+
+async def test_a_recount_says_what_the_result_was(cluster):
+    vote = await send_vote(cluster)
+    index = len(cluster.messages(BEN)) - 1
+    await assembly.enter_hands(cluster, vote.ballots[0], {2: "for", 3: "for"})
+    await reach_deadline(cluster, vote)
+    assert "Было" not in cluster.messages(BEN)[index]["text"]
+    await assembly.enter_hands(cluster, vote.ballots[0], {2: "against", 3: "against"})
+    await advance_time(cluster, seconds=5)
+    assert "Было: Решение принято · За: 2" in cluster.messages(BEN)[index]["text"]
+
+
+async def test_a_meeting_is_not_offered_on_a_date_that_has_passed(cluster):
+    await send_date_poll(cluster)
+    await cluster.presses(BEN, cluster.labels(BEN)[0])
+    poll = await as_organiser(cluster, lambda request: request.store.polls.find(1))
+    await advance_time(cluster, seconds=(poll.closes_at - cluster.clock.now()).total_seconds())
+    await advance_time(cluster, seconds=5)
+    [call] = {
+        label for label in list_all_labels(cluster, ORGANISER) if "Созвать собрание на" in label
+    }
+    await advance_time(cluster, days=25)
+    assert call not in list_all_labels(cluster, ORGANISER)
+
+
+async def test_the_items_of_a_finished_meeting_do_not_offer_to_finish_it(cluster):
+    meeting = await assembly.add_meeting(cluster)
+    await assembly.check_in(cluster, meeting)
+    ballot = await assembly.add_ballot(cluster, meeting)
+    await as_organiser(cluster, lambda request: ballots.close_ballot(request, ballot))
+    await press(cluster, ORGANISER, ShowAgendaItem(ballot.agenda_item_id))
+    await cluster.presses(ORGANISER, cluster.labels(ORGANISER)[-1])
+    assert ru("item-finish") in list_all_labels(cluster, ORGANISER)
+    await as_organiser(
+        cluster, lambda r: meetings.close_meeting(r, r.store.meetings.get(meeting.id))
+    )
+    await advance_time(cluster, seconds=5)
+    assert ru("item-finish") not in list_all_labels(cluster, ORGANISER)
+
+
+async def test_the_note_on_the_roll_names_a_new_organiser_at_once(cluster):
+    await name_colleague(cluster)
+    await send_vote(cluster)
+    assert "Заречный" not in await cluster.presses(OTHER, FOR)
+    colleague_id = await person_id(cluster, COLLEAGUE)
+    await cluster.execute(f"UPDATE organisers SET person_id = {colleague_id} WHERE id = 1")
+    assert "Заречный" in await cluster.presses(OTHER, AGAINST)

@@ -13,7 +13,14 @@ from bot.features.assembly.counting.majorities import (
     fit_to_body,
     is_forbidden_ranking,
 )
-from bot.features.assembly.models import Ballot, BallotBox, Meeting, Outcome, VotingTerms
+from bot.features.assembly.models import (
+    Ballot,
+    BallotBox,
+    BallotKind,
+    Meeting,
+    Outcome,
+    VotingTerms,
+)
 from bot.features.assembly.operations import integrity, times
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.roadmap.lifecycle import close as close_milestone
@@ -161,15 +168,19 @@ def recount(context: Context, ballot: Ballot) -> Ballot:
         return ballot
     meeting = context.store.meetings.get(ballot.meeting_id)
     _schedule_result(context, meeting)
-    recounted = _save_count(context, meeting, ballot)
-    if meeting.is_remote or recounted.verdict is not ballot.verdict:
-        _remark_on_result(context, ballot, Text("card-result-corrected"))
-    return recounted
+    return _save_count(context, meeting, ballot)
 
 
 def _save_count(context: Context, meeting: Meeting, ballot: Ballot) -> Ballot:
     box = context.store.votes.load_box(ballot)
-    ballot = replace(ballot, verdict=rules.count_box(ballot, box).verdict)
+    outcome = rules.count_box(ballot, box)
+    tallies = dict(outcome.tallies)
+    if outcome.is_withheld or ballot.kind is BallotKind.RANKING:
+        tallies = {}
+    has_changed = context.store.ballots.save_count(ballot.id, outcome.verdict, tallies)
+    if ballot.verdict and (has_changed or meeting.is_remote):
+        _remark_on_result(context, ballot, Text("card-result-corrected"))
+    ballot = replace(ballot, verdict=outcome.verdict)
     context.store.ballots.update(ballot)
     integrity.commit(context, "ballot counted", ballot, "result")
     _refresh_cards(context, ballot)

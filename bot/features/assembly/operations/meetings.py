@@ -30,6 +30,8 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     store.meetings.update(meeting)
     context.audit("meeting closed", meeting=meeting.id)
     context.redraw_cards(meeting)
+    for item in store.agenda.list_for(meeting.id):
+        context.redraw_cards(item)
     for ballot in store.ballots.list_for_meeting(meeting.id):
         if ballot.is_open_electronically:
             ballots.close_ballot(context, ballot)

@@ -28,7 +28,7 @@ from tests.support.steps.files import last_file, read_xlsx
 from tests.support.steps.people import add_colleague, change_status, open_organisation
 from tests.support.steps.records import edit_fields
 from tests.support.steps.roadmap import list_messages_of_days, open_item, send_report
-from tests.support.steps.voters import VOTER_BASE, add_voters
+from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.users import COLLEAGUE, ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
@@ -368,3 +368,11 @@ async def test_card_gives_the_answer_once(cluster: World) -> None:
     card = await cluster.presses(ORGANISER, ru("link-dispute"), CUSTOMER_NAME)
 
     assert card.count("считает сведения неверными") == 1
+
+
+async def test_a_colleagues_confirmation_turns_the_notice_into_the_same_card(
+    cluster: World,
+) -> None:
+    await add_representative(cluster, 2, 602)
+    await add_link(cluster)
+    assert cluster.labels(602) == cluster.labels(CUSTOMER)

@@ -52,6 +52,8 @@ UNCHECKED = {
         "correction",
         "cancel_reason",
         "decided_line_count",  # it only orders the minutes
+        "last_count",  # these two only word a card's "It was"
+        "earlier_count",
         "is_pressed",
         "left_out_ids",
         "milestone_id",
