@@ -64,7 +64,7 @@ class Card(NewCard):
     body: str
     """The body of its queued message; "" for a reply, or once that is erased."""
     remark: str
-    """The locale key of the line above a message that keeps its words; "" for none."""
+    """The locale keys of the lines above a message that keeps its words, each before a space."""
     has_lost_buttons: bool
     is_superseded: bool
     """Whether a newer notice with the whole card stands below it."""
@@ -152,7 +152,7 @@ class CardRepository(Repository):
             "set_card_remarks",
             **_about(subject),
             now=now,
-            remark=remark,
+            remark=f"{remark} ",
             kinds=json.dumps(list(kinds)),
         )
 

@@ -192,7 +192,7 @@ class Context:
     def remark_on_cards(self, record: Record, remark: Text) -> None:
         """Put a line above the sent results or minutes, and take off their buttons that act.
 
-        It replaces an earlier remark, and can have no variables. The message with a secret vote's
+        It joins the earlier remarks, and can have no variables. The message with a secret vote's
         code gets it as a button, since its text is not stored.
         """
         kinds = [name for name, kind in MessageKind.DECLARED.items() if kind.keeps_words]

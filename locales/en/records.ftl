@@ -129,6 +129,8 @@ card-code-cancelled = ⚠️ The ballot was cancelled
 card-see-below = <i>See below</i>
 card-news-changed = This news has changed. As it stands now:
 card-recounted = The count was corrected. It was: { $earlier }
+card-wording-corrected = ⚠️ <b>An editorial correction was made after this message</b>
+card-minutes-void = ⚠️ <b>This meeting or ballot has been cancelled</b>
 card-minutes-replaced = ⚠️ <b>These minutes have a newer edition</b>
 card-minutes-signed = <b>This message is out of date: the latest edition of the minutes is signed</b>
 

@@ -131,6 +131,8 @@ card-code-cancelled = ⚠️ Голосование отменено
 card-see-below = <i>См. ниже</i>
 card-news-changed = Здесь были изменения. Сейчас так:
 card-recounted = Подсчёт исправлен. Было: { $earlier }
+card-wording-corrected = ⚠️ <b>После этого сообщения внесена редакционная правка</b>
+card-minutes-void = ⚠️ <b>Это собрание или голосование отменено</b>
 card-minutes-replaced = ⚠️ <b>У этого протокола есть новая редакция</b>
 card-minutes-signed = <b>Сообщение устарело: последняя редакция протокола подписана</b>
 

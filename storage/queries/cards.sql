@@ -51,8 +51,8 @@ WHERE person_id = :person_id AND message_id < :message_id AND subject_type = :su
     AND is_whole = 1 AND has_marks = 0;
 
 -- name: set_card_remarks!
--- Put a remark on the messages of these kinds about a record, and on those with a secret vote's code.
-UPDATE cards SET remark = :remark, due_at = :now, version = version + 1
+-- Add a remark to the messages of these kinds about a record, and to those with a secret vote's code.
+UPDATE cards SET remark = replace(remark, :remark, '') || :remark, due_at = :now, version = version + 1
 WHERE subject_type = :subject_type AND subject_id = :subject_id AND (
     (page = '' AND outbox_id IS NULL)
     OR (SELECT o.kind FROM outbox o WHERE o.id = cards.outbox_id) IN (SELECT value FROM json_each(:kinds))

@@ -45,7 +45,7 @@ def keep_receipt(request: Request, card: NewCard) -> NewCard:
 def _draw_remark_as_button(request: Request, card: Card) -> RenderedScreen:
     if not card.remark:
         return RenderedScreen("")
-    button = Button(Text(card.remark), type_of(request, card.subject).show(card.subject_id))
+    button = Button(Text(card.remark.strip()), type_of(request, card.subject).show(card.subject_id))
     return _lay_out(request, card, screen(buttons=[button])).as_permanent()
 
 
@@ -119,7 +119,8 @@ def _with_remark(request: Request, card: Card) -> RenderedScreen:
         return callback is None or request.app.routes[type(callback)].is_read_only
 
     rows = [tuple(filter(only_shows, row)) for row in sent.buttons]
-    remark = request.app.renderer.translator.to_html(Text(card.remark), request.language)
+    to_html = request.app.renderer.translator.to_html
+    remark = "\n".join(to_html(Text(key), request.language) for key in card.remark.split())
     html = f"{remark}\n\n{sent.html}"
     if not _fits(card, html):
         html = sent.html

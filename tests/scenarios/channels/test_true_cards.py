@@ -332,3 +332,21 @@ async def test_the_note_on_the_roll_names_a_new_organiser_at_once(cluster):
     colleague_id = await person_id(cluster, COLLEAGUE)
     await cluster.execute(f"UPDATE organisers SET person_id = {colleague_id} WHERE id = 1")
     assert "Заречный" in await cluster.presses(OTHER, AGAINST)
+
+
+async def test_a_result_and_its_minutes_keep_every_remark(cluster):
+    vote = await send_vote(cluster)
+    await cluster.presses(BEN, FOR)
+    await assembly.enter_hands(cluster, vote.ballots[0], {2: "for", 3: "for"})
+    await reach_deadline(cluster, vote)
+    await advance_time(cluster, days=3)
+    await issue_minutes(cluster, vote)
+
+    def correct_and_cancel(request):
+        ballots.save_wording(request, replace(request.store.ballots.get(1), correction="На 2027"))
+        meetings.cancel_meeting(request, request.store.meetings.get(vote.id), "Ошибка")
+
+    await as_organiser(cluster, correct_and_cancel)
+    await advance_time(cluster, seconds=5)
+    for key in ("card-wording-corrected", "card-result-cancelled", "card-minutes-void"):
+        assert ru(key).removeprefix("⚠️ ") in str(cluster.messages(BEN))

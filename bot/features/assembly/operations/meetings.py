@@ -12,7 +12,9 @@ from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.past_members import list_members_at
 from bot.features.assembly.operations.roll import list_invited_ids, list_seats, to_seats
 from bot.features.roadmap.template import allow_time_to_sign, follow_held_meeting
+from bot.framework.records.models import Subject
 from bot.framework.request import Context
+from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 
 MeetingT = TypeVar("MeetingT", bound=Meeting)
@@ -129,6 +131,7 @@ def cancel_meeting(context: Context, meeting: MeetingT, reason: str) -> MeetingT
     for ballot in context.store.ballots.list_for_meeting(meeting.id):
         if not ballot.cancel_reason:
             ballots.cancel_ballot(context, ballot, reason)
+    context.remark_on_cards(Subject("minutes", meeting.id), Text("card-minutes-void"))
     meeting = replace(meeting, cancel_reason=reason)
     context.store.meetings.update(meeting)
     return meeting

@@ -67,7 +67,7 @@ async def test_colleagues_each_see_the_present_answer(world: World, meeting: Mee
     await world.presses(IMPLANT, ru("rsvp-coming"))
     assert "От организации очно будет" in await open_card(world, meeting, COLLEAGUE)
     await world.presses(COLLEAGUE, ru("rsvp-not_coming"))
-    assert ru("rsvp-receipt-not_coming") in await open_card(world, meeting, IMPLANT)
+    assert "Не смогу\nИгорь Напарник" in await open_card(world, meeting, IMPLANT)
     assert await list_answers(world, meeting) == [None, Rsvp.NOT_COMING, None]
 
 
