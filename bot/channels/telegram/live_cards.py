@@ -105,6 +105,8 @@ class LiveCardUpdater(SleepingWorker):
                 now, limit=MAX_CARDS_PER_PASS
             ), store.cards.is_any_stale()
 
+        # A redrawing that ends during the read leaves its card in the result, as it was before.
+        busy_ids = set(self._refresh_tasks)
         cards, is_any_stale = await self._database.read(read)
         open_ids = {card.id for card in cards if card.is_watched}
         for closed_id in self._checked_at.keys() - open_ids:
@@ -114,7 +116,7 @@ class LiveCardUpdater(SleepingWorker):
 
         cards_to_check = [card for card in cards if self._up_to_date_in.get(card.id) != state]
         for card in cards_to_check:
-            if self._is_due(card, now):
+            if card.id not in busy_ids and self._is_due(card, now):
                 self._checked_at[card.id] = now
                 task = asyncio.create_task(self._refresh_or_close(card, now, state))
                 self._refresh_tasks[card.id] = task
@@ -131,8 +133,6 @@ class LiveCardUpdater(SleepingWorker):
 
     def _is_due(self, card: Card, now: datetime) -> bool:
         """Return whether it is time to refresh the card again."""
-        if card.id in self._refresh_tasks:
-            return False
         if not card.is_watched:
             return True
         return abs(now - self._last_seen_at(card)) >= REFRESH_INTERVAL  # the clock can go back

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from datetime import timedelta
 
 import pytest
@@ -81,6 +82,33 @@ async def test_the_close_shows_the_counted_vote_with_one_edit_for_each_card(clus
     assert len(edited) == len(set(edited))
     for person in (BEN, COLLEAGUE, OTHER):
         assert FOR not in list_all_labels(cluster, person)
+
+
+async def test_an_edit_that_ends_while_the_next_pass_reads_is_not_repeated(cluster, monkeypatch):
+    updater = cluster.app.live_card_updater
+    read = cluster.app.database.read
+    has_read = asyncio.Event()
+    test_task = asyncio.current_task()
+    edited = []
+
+    async def edit_slowly(_sender, _chat_id, message_id, _rendered):
+        await has_read.wait()
+        edited.append(message_id)
+
+    async def read_slowly(unit):
+        result = await read(unit)
+        if asyncio.current_task() is test_task:
+            has_read.set()
+            await asyncio.gather(*updater._refresh_tasks.values())
+        return result
+
+    await send_vote(cluster)
+    await cluster.execute("UPDATE cards SET digest = '', due_at = shown_at")
+    monkeypatch.setattr(TelegramSender, "edit_text", edit_slowly)
+    await updater._run_once()
+    monkeypatch.setattr(cluster.app.database, "read", read_slowly)
+    await updater.refresh_due_cards()
+    assert len(edited) == len(set(edited)) > 0
 
 
 async def test_a_failed_edit_is_tried_again(cluster, monkeypatch):
