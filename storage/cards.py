@@ -31,7 +31,7 @@ class NewCard:
     is_whole: bool = False
     """See `MessageKind.is_whole_card`."""
     is_live: bool = False
-    """Whether it shows progress, and so follows every organisation's answer."""
+    """Whether it shows progress or is a page of staff, and so follows everybody's answers."""
     is_watched: bool = False
     """Whether it is checked after any change to the database, without being marked as stale."""
     has_marks: bool = False
@@ -114,6 +114,17 @@ class CardRepository(Repository):
         """Ask for these people's cards to be redrawn, except those with unconfirmed marks."""
         self._sql.change(
             "mark_cards_of_people_stale", **_about(subject), now=now, ids=json.dumps(list(ids))
+        )
+
+    def mark_stale_for_rights(
+        self, person_id: int | None, organisation_id: int | None, now: datetime
+    ) -> None:
+        """Ask for the cards to be redrawn whose buttons rest on these people's rights."""
+        self._sql.change(
+            "mark_cards_stale_for_rights",
+            person_id=person_id,
+            organisation_id=organisation_id,
+            now=now,
         )
 
     def set_remark(

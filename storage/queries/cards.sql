@@ -43,6 +43,15 @@ UPDATE cards SET due_at = :now, version = version + 1
 WHERE subject_type = :subject_type AND subject_id = :subject_id AND has_marks = 0
     AND person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
+-- name: mark_cards_stale_for_rights!
+-- Ask for the cards of a person and of an organisation's people to be redrawn, and those that show its listings.
+UPDATE cards SET due_at = :now, version = version + 1
+WHERE has_marks = 0 AND (
+    person_id = :person_id
+    OR person_id IN (SELECT person_id FROM listings WHERE organisation_id = :organisation_id)
+    OR (subject_type = 'listing' AND subject_id IN (SELECT id FROM listings WHERE organisation_id = :organisation_id))
+);
+
 -- name: mark_superseded_cards_stale!
 -- Ask for the notices above a newer one to be redrawn.
 UPDATE cards SET due_at = :now, version = version + 1

@@ -162,6 +162,8 @@ def add_questions(request: Request, vote: AbsenteeVote, questions: Sequence[Ball
             raise Refusal("ballot-has-no-voters")
         item = store.agenda.add(AgendaItem(meeting_id=vote.id, number=number, title=vote.title))
         store.ballots.add(replace(ballot, meeting_id=vote.id, agenda_item_id=item.id))
+        if ballot.previous_id:
+            request.redraw_cards(Subject("ballot", ballot.previous_id), only_pages=True)
     absentee.sync_with_ballots(request, vote)
 
 

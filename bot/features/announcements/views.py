@@ -82,13 +82,15 @@ def ask_button(announcement: Announcement) -> Button:
 
 def send_now_button(announcement: Announcement) -> Button | None:
     """Return the button of a scheduled announcement, which only staff can open."""
-    if announcement.is_sent:
+    if announcement.is_sent or announcement.cancel_reason:
         return None
     return Button(Text("send-now"), callbacks.SendAnnouncementNow(announcement.id)).as_primary()
 
 
-def entry_button(announcement: Announcement, response: Response) -> Button:
+def entry_button(announcement: Announcement, response: Response) -> Button | None:
     """Return the call list's button that enters an acknowledgement, or takes the entry back."""
+    if announcement.cancel_reason:
+        return None
     if response.answered_at:
         undo = callbacks.UndoAcknowledgement(announcement.id, response.organisation_id)
         return Button(Text("announcement-undo"), undo)

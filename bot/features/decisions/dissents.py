@@ -10,6 +10,7 @@ from bot.features.assembly.ballot_words import (
     show_wording,
 )
 from bot.features.assembly.models import AgendaItem, Ballot, Dissent, Meeting, VoteSource
+from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.votes import find_source, is_staff_in
 from bot.features.assembly.views import show_meeting
 from bot.features.decisions.callbacks import WithdrawDissent
@@ -233,6 +234,7 @@ def save_dissent(
     _find_changeable(request, ballot, organisation_id)
     dissent = replace(_new_dissent(request, acting_for, answers), ballot_id=ballot.id)
     request.store.dissents.save(dissent)
+    redraw_business(request, ballot.meeting_id)
     key = request.audit("dissent saved", ballot=ballot.id, organisation=organisation_id)
     _announce(request, dissent, ballot, key=key)
     return show_ballot(request, ballot).prepend(Text("dissent-saved"))
@@ -242,6 +244,7 @@ def save_dissent(
 def withdraw_dissent(request: Request, ballot: Ballot, acting_for: ActingFor) -> Screen:
     if dissent := _find_changeable(request, ballot, acting_for.organisation_id):
         request.store.dissents.delete(dissent)
+        redraw_business(request, ballot.meeting_id)
         request.audit(
             "dissent withdrawn", ballot=ballot.id, organisation=acting_for.organisation_id
         )
@@ -304,6 +307,7 @@ def save_item_dissent(
     _find_changeable_on_item(request, agenda_item, organisation_id)
     dissent = replace(_new_dissent(request, acting_for, answers), agenda_item_id=agenda_item.id)
     request.store.dissents.save(dissent)
+    redraw_business(request, agenda_item.meeting_id)
     key = request.audit("dissent saved", agenda_item=agenda_item.id, organisation=organisation_id)
     _announce(request, dissent, agenda_item, key=key)
     return show_minutes(request, agenda_item).prepend(Text("dissent-saved"))
@@ -316,6 +320,7 @@ def withdraw_item_dissent(
     organisation_id = acting_for.organisation_id
     if dissent := _find_changeable_on_item(request, agenda_item, organisation_id):
         request.store.dissents.delete(dissent)
+        redraw_business(request, agenda_item.meeting_id)
         request.audit("dissent withdrawn", agenda_item=agenda_item.id, organisation=organisation_id)
     return show_minutes(request, agenda_item).prepend(Text("dissent-withdrawn"))
 

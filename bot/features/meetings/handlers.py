@@ -20,6 +20,7 @@ from bot.features.meetings.agenda_question import AGENDA
 from bot.features.meetings.attendance import cards as attendance
 from bot.features.meetings.attendance import handlers as attendance_handlers
 from bot.features.meetings.attendance import replies
+from bot.features.meetings.attendance.rules import takes_rsvps
 from bot.features.meetings.callbacks import ShowNextMeeting, ShowPastMeetings
 from bot.features.meetings.card import meeting_card, next_meeting_screen
 from bot.features.meetings.hall import handlers as hall_handlers
@@ -111,7 +112,7 @@ MEETING = RecordType[Meeting](
     messages=Messages(
         audience=services.audience,
         notice=views.notice,
-        becomes_card=lambda _request, meeting: meeting.is_finished,
+        becomes_card=lambda request, meeting: not takes_rsvps(meeting, request.now),
         useful_until=lambda meeting: meeting.ends_at,
         correction_news=services.word_correction,
         amend_correction=services.amend_correction,

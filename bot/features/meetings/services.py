@@ -449,6 +449,8 @@ def update_invitations(job: JobContext) -> None:
     if meeting is None:
         return
     _ask_for_rsvps(job, meeting)
+    if job.now >= meeting.starts_at:  # its invitations take no more answers
+        job.redraw_cards(meeting)
     if not _takes_invitations(job, meeting):
         return
     _tell_former_participants(job, meeting)

@@ -23,6 +23,7 @@ from bot.features.meetings import rules
 from bot.features.meetings.agenda.overview import agenda_section
 from bot.features.meetings.agenda.parser import format_agenda
 from bot.features.meetings.attendance.guests import guest_options
+from bot.features.meetings.attendance.rules import takes_rsvps
 from bot.features.meetings.attendance.views import rsvp_options
 from bot.framework.dates import (
     by_time,
@@ -235,7 +236,7 @@ def notice(context: Context, meeting: Meeting) -> Screen:
         heading,
         chat_fold(context, meeting),
         NotInChat(opening, Heading(Text("label-meeting_agenda")), lines(*_list_entries(agenda))),
-        rsvp_options(meeting),
+        rsvp_options(meeting) if takes_rsvps(meeting, context.now) else None,
         buttons=_notice_buttons(meeting),
     )
     meta = list(heading.meta)

@@ -8,6 +8,7 @@ from hashlib import sha256
 
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import ballots
+from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.minutes import messages, notices, register, signers
 from bot.features.minutes.content import collect, name_person, with_current_dissents
@@ -151,6 +152,7 @@ def _add_edition(
     stored_json = repository.add(edition, content)
     digest = sha256(stored_json.encode()).hexdigest()
     context.audit("minutes issued", meeting=meeting.id, edition=edition.edition, sha256=digest)
+    redraw_business(context, meeting.id)
     register.cite_decisions(context, meeting.id, content)
     return edition
 

@@ -7,6 +7,7 @@ from datetime import timedelta
 
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import ballots
+from bot.features.assembly.operations.cards import redraw_business
 from bot.features.minutes import notices, register, signers
 from bot.features.minutes.content import fingerprint, list_dissents
 from bot.features.minutes.models import AwaitedScan, Content, Edition
@@ -125,6 +126,7 @@ def _save_signature(
 ) -> None:
     """Store a signature, make final what awaited it, and show it in the notices that were sent."""
     context.store.minutes.save_signature(edition)
+    redraw_business(context, edition.meeting_id)
     for ballot in state.ballots:
         if ballot.awaits_signature:
             ballots.finalise(context, ballot)

@@ -100,6 +100,7 @@ def record(
     if value and act is not Act.ORGANISATION_RENAMED:  # the journal holds no names
         details["value"] = value
     context.audit(act.replace("_", " "), **details)
+    context.store.cards.mark_stale_for_rights(person_id, organisation_id, context.now)
 
 
 def record_for_body(

@@ -379,6 +379,7 @@ def remind_by_hand(request: Request, callback: callbacks.RemindByHand) -> Screen
     if not _may_remind_by_hand(request, responses):
         raise Refusal("reminder-not-now")
     request.store.responses.mark_reminded(callback.subject, request.now)
+    request.redraw_answers(callback.subject, ())
     # A reminder of the bot's own may be waiting for the morning, and would go out with this one.
     request.store.outbox.expire_waiting(callback.subject, REMINDER.name, request.now)
     _send_reminders(request, _missing(responses), key=request.today.isoformat())

@@ -63,6 +63,7 @@ def delete(request: Request, comment: BallotComment) -> None:
     request.store.use(BallotCommentRepository).delete(comment.id)
     request.store.changes.erase_values(Subject.of(comment))
     request.audit("ballot comment deleted", ballot_comment=comment.id)
+    _redraw(request, comment)
 
 
 def remove(request: Request, comment: BallotComment) -> None:
@@ -72,6 +73,12 @@ def remove(request: Request, comment: BallotComment) -> None:
     request.store.changes.erase_values(subject)
     request.store.changes.add(subject, Action.DELETED, request.actor.id, request.now)
     request.audit("ballot comment removed", ballot_comment=comment.id)
+    _redraw(request, comment)
+
+
+def _redraw(request: Request, comment: BallotComment) -> None:
+    request.redraw_cards(comment)
+    request.redraw_cards(Subject("ballot", comment.ballot_id), only_pages=True, keeps_marks=True)
 
 
 def _count_against_limit(request: Request, ballot: Ballot) -> None:

@@ -456,6 +456,7 @@ def publish_version(request: Request, document_version: DocumentVersion) -> Scre
     if not document_version.is_sent:
         services.update_version(request, document_version, sent)
         request.audit("document_version published", document_version=sent.id)
+        request.redraw_cards(sent)
         copies.send_notice(request, sent)
     return show_version(request, VERSION.get(request, sent.id))
 

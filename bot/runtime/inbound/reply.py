@@ -114,6 +114,7 @@ def describe_card(request: Request, response: Screen, reply: Reply) -> NewCard |
     shows_record = is_plain and subject != NO_SUBJECT
     if not (shows_record or rendered.live or response.has_marks):
         return None
+    is_left_alone = reply.permanent or response.has_marks or rendered.page > 0
     return NewCard(
         person_id=request.actor.id,
         message_id=0,
@@ -122,7 +123,7 @@ def describe_card(request: Request, response: Screen, reply: Reply) -> NewCard |
         page=request.app.renderer.codec.encode(page),
         digest="" if response.has_marks else rendered.content_hash(),
         is_permanent=reply.permanent,
-        is_live=bool(rendered.live),
+        is_live=bool(rendered.live) or (request.actor.is_organiser and not is_left_alone),
         is_watched=bool(rendered.live) and request.actor.is_organiser,
         has_marks=response.has_marks,
     )

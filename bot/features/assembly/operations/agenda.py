@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly.models import AgendaItem, Meeting
+from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.times import record_business
 from bot.framework.request import Context
 
@@ -23,3 +24,4 @@ def make_current(context: Context, meeting: Meeting, item: AgendaItem) -> None:
     context.store.meetings.update(replace(meeting, current_item_id=item.id))
     context.store.agenda.update(replace(item, is_reached=True))
     record_business(context, meeting.id)
+    redraw_business(context, meeting.id)

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly.models import Meeting, Seat, Stage
 from bot.features.assembly.operations import ballots, integrity
+from bot.features.assembly.operations.cards import redraw_attendance
 from bot.features.assembly.operations.roll import list_seats
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
@@ -86,3 +87,4 @@ def remove_attendance(context: Context, meeting: Meeting, seats: Sequence[Seat])
 def _audit(context: Context, action: str, meeting: Meeting, ids: Collection[int]) -> None:
     organisations = " ".join(map(str, sorted(ids)))
     context.audit(action, meeting=meeting.id, organisations=organisations)
+    redraw_attendance(context, meeting, ids)

@@ -15,6 +15,7 @@ from bot.features.assembly.counting.majorities import (
 )
 from bot.features.assembly.models import Ballot, BallotBox, Meeting, Outcome, VotingTerms
 from bot.features.assembly.operations import integrity, times
+from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.roadmap.lifecycle import close as close_milestone
 from bot.framework.feature import BallotSubject
@@ -127,6 +128,7 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
     store.agenda.update(replace(item, is_reached=True))
     times.record_business(context, meeting.id)
     integrity.commit(context, "ballot opened", ballot, "definition")
+    redraw_business(context, meeting.id)
     if subject:
         subject.on_opened(context, ballot)
     return ballot
@@ -186,7 +188,7 @@ def _refresh_cards(context: Context, ballot: Ballot) -> None:
     if ballot.is_open:
         return
     context.redraw_cards(ballot)
-    context.redraw_cards(Subject("minutes", meeting.id), only_pages=True)
+    redraw_business(context, meeting.id)
     if meeting.is_remote:
         context.redraw_cards(meeting)
 
@@ -388,4 +390,5 @@ def add_next_round(context: Context, ballot: Ballot) -> Ballot:
         meeting_id=ballot.meeting_id,
         agenda_item_id=ballot.agenda_item_id,
     )
+    redraw_business(context, ballot.meeting_id)
     return context.store.ballots.add(following)

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.features.assembly.models import Body, Meeting, Member, Seat, Stage
 from bot.features.assembly.operations import ballots
+from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.past_members import list_members_at
 from bot.features.assembly.operations.roll import list_invited_ids, list_seats, to_seats
 from bot.features.roadmap.template import allow_time_to_sign, follow_held_meeting
@@ -30,6 +31,7 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     store.meetings.update(meeting)
     context.audit("meeting closed", meeting=meeting.id)
     context.redraw_cards(meeting)
+    redraw_business(context, meeting.id)
     for ballot in store.ballots.list_for_meeting(meeting.id):
         if ballot.is_open_electronically:
             ballots.close_ballot(context, ballot)

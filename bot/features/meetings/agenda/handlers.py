@@ -34,6 +34,7 @@ from bot.framework.records.declaration import (
     Removal,
 )
 from bot.framework.records.editing import created
+from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Block, Button, Heading, Marker, Screen, Text
@@ -205,6 +206,8 @@ def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessag
         text = f"{message.forwarded_from}: {text}"
     noted = replace(rules.add_note(item, _parse_note(text)), is_reached=True)
     request.store.agenda.update(noted)
+    request.redraw_cards(item)
+    request.redraw_cards(Subject("minutes", item.meeting_id), only_pages=True)
     request.link_message(noted)
     record_business(request, item.meeting_id)
     undo = UndoNote(item.id, rules.notes_digest(noted), rules.notes_lengths(item))
@@ -222,6 +225,8 @@ def undo_note(
     _get_minuted_meeting(request, agenda_item)
     item = rules.undo_note(agenda_item, digest, lengths)
     request.store.agenda.update(item)
+    request.redraw_cards(item)
+    request.redraw_cards(Subject("minutes", item.meeting_id), only_pages=True)
     return show_item(request, item).prepend(Text("item-note-undone"))
 
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
+from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.times import record_business
 from bot.features.decisions.typed import check_keeps_final
 from bot.features.meetings.agenda import forms
@@ -108,6 +109,7 @@ def save_edit(request: Request, item: AgendaItem, answers: Answers) -> None:
         raise Refusal("item-was-voted-on")
     check_keeps_final(request, edited)
     request.store.agenda.update(edited)
+    redraw_business(request, meeting.id)
     if is_first_note and request.now >= meeting.starts_at:  # earlier notes are preparation
         record_business(request, meeting.id)
     copies.update_copies(request, meeting)

@@ -58,6 +58,7 @@ def save_rsvp(
         meeting.id, guest.person_id, answer, request.now, is_entered=is_entered
     )
     request.store.cards.mark_stale_for_people(Subject.of(meeting), [guest.person_id], request.now)
+    request.redraw_answers(meeting, ())
     if guest.rsvp is not answer:
         request.audit("guest rsvp saved", meeting=meeting.id, answer=answer)
 

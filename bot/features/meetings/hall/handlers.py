@@ -19,6 +19,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.agenda import make_current
+from bot.features.assembly.operations.cards import redraw_business
 from bot.features.ballots import forms, hall_form
 from bot.features.ballots.hall_form import BALLOT_FORM
 from bot.features.ballots.new_body import add_new_body
@@ -134,7 +135,7 @@ def submit_motion(request: Request, agenda_item: AgendaItem, answers: Answers) -
 @routes.page(callbacks.ChooseTypedResolution)
 def choose_typed_resolution(request: Request, meeting: Meeting) -> Screen:
     rows = typed_resolution_rows(request.store.agenda.list_for(meeting.id))
-    if not rows:
+    if not rows or request.store.decisions.list_typed(meeting.id):
         return access.show_card(request, meeting)
     return screen(
         Heading(Text("typed-which-was-voted")),
@@ -151,6 +152,7 @@ def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Scr
     item, text = take_out_resolution(agenda_item, digest)
     check_keeps_final(request, item)
     store.agenda.update(item)
+    redraw_business(request, item.meeting_id)
     # A form of minutes that was begun before this vote would be refused at its last press.
     if draft := store.drafts.find(request.actor.id, ISSUE_FORM.name, item.meeting_id):
         store.drafts.delete(request.actor.id, draft)

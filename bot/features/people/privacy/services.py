@@ -38,6 +38,8 @@ def erase_person(context: Context, person: Person) -> None:
             activity.record(context, Act.ORGANISER_REMOVED, person_id=account.id)
         privacy.erase(account.id, context.now, scans=scans)
         context.audit("person erased", person=account.ref)
+    for organiser_id in store.organisers.list_ids():  # they hold their messages and applications
+        store.cards.mark_stale_for_rights(organiser_id, None, context.now)
     store.outbox.erase_finished_bodies(WEEKLY_NOTE.name)  # any of them may quote the person
 
 

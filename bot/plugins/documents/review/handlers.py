@@ -105,7 +105,11 @@ REVIEW = RecordType[Review](
         is_relied_on=services.is_answered,
         cancel=services.remove,
     ),
-    messages=Messages(audience=services.audience, notice=views.notice),
+    messages=Messages(
+        audience=services.audience,
+        notice=views.notice,
+        becomes_card=lambda request, review: any(map(request.may_act_for, review.commenter_ids)),
+    ),
     responding=Responding(
         entry_button=views.entry_button, filing=services.filing(lambda _context, review: review)
     ),

@@ -345,6 +345,7 @@ def answer(request: Request, comment: Comment, conclusion: Conclusion, explanati
     answered = replace(comment, conclusion=conclusion, explanation=explanation, revision=revision)
     request.store.use(ReviewRepository).update_comment(answered)
     request.audit("comment answered", comment=comment.id, conclusion=conclusion)
+    request.redraw_cards(comment)
     review = get(request, comment.review_id)
     period = request.now.timestamp() // CORRECTION_WINDOW.total_seconds()
     text = Text.of("comment-was-answered", title=version_title(review))

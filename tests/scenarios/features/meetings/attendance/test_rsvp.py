@@ -20,6 +20,7 @@ from tests.support.steps.attendance import (
     open_list,
 )
 from tests.support.steps.callbacks import press
+from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.people import add_colleague, as_organiser
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.users import COLLEAGUE, ORGANISER
@@ -149,6 +150,7 @@ async def test_staff_enter_and_correct_a_phoned_answer(world: World, meeting: Me
 
 
 async def test_entry_never_replaces_a_later_own_answer(world: World, meeting: Meeting) -> None:
+    stop_redrawing(world)
     await open_list(world, meeting)
     await world.says(ORGANISER, "имплант")
     await world.presses(IMPLANT, ru("rsvp-coming"))
