@@ -14,6 +14,7 @@ from tests.support.simulation.timing import simulate_timing
 
 STEPS = 20_000
 PARTS = 4
+CARD_STEPS = 600
 EXTRA_STEPS = 1500
 MAX_EXTRA_RUNS = 4
 NIGHTLY_PARTS = [pytest.param(part, marks=pytest.mark.nightly) for part in range(2, PARTS + 1)]
@@ -52,6 +53,11 @@ def test_rules_hold_in_a_long_simulation(part: int):
             break
         counters += simulate(EXTRA_STEPS, first_seed=part + extra * PARTS)
     assert [name for name in MUST_BE_REACHED if not counters[name]] == []
+
+
+@pytest.mark.nightly
+def test_cards_stay_true_while_edits_fail_at_random():
+    assert simulate(CARD_STEPS, follows_cards=True)["sign accepted"]
 
 
 @pytest.mark.parametrize("part", [1, *NIGHTLY_PARTS])

@@ -19,6 +19,7 @@ from bot.features.people.listings import losses
 from bot.framework.records import responses
 from bot.framework.request import Notification
 from bot.runtime.delivery import timing
+from storage.cards import CardRepository
 from storage.minutes import MinutesRepository
 from storage.outbox import OutboxRepository
 from tests.support import button_checks
@@ -167,7 +168,12 @@ def copy_new_names_to_the_roll(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(ballots, "close_ballot", rename_and_close)
 
 
+def redraw_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(CardRepository, "list_to_draw", lambda *_arguments, **_options: [])
+
+
 FAULTS = {
+    redraw_nothing: Invariant.CARDS,
     copy_new_names_to_the_roll: Invariant.MINUTES,
     let_staff_take_back_a_vote_that_is_not_own: Invariant.PRESSED_VOTES,
     let_an_organiser_vote_over_her_colleague: Invariant.PRESSED_VOTES,
@@ -191,7 +197,7 @@ def test_planted_fault_breaks_its_invariant(
 ):
     plant(monkeypatch)
     with pytest.raises(InvariantError) as failure:
-        simulate(MAX_STEPS, shrinks=False)
+        simulate(MAX_STEPS, shrinks=False, follows_cards=plant is redraw_nothing)
     assert failure.value.invariant is FAULTS[plant]
     button_checks.problems.clear()  # a text may name the button that the fault has hidden
 

@@ -93,3 +93,8 @@ ROUTE_GRANTS = {
         for table in ("responses", "jobs")
     },
 }
+
+TICKS = {
+    cooperation.ConfirmLink: "links WHERE id = :link_id AND state = 'confirmed'",
+    cooperation.DisputeLink: "links WHERE id = :link_id AND state = 'disputed'",
+}

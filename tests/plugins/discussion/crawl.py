@@ -41,3 +41,6 @@ SECRETS = {
 TABLES = {
     "ballot_comments": [BY_STAFF, Grant(MEMBERS, "person", "author_id")],
 }
+
+KNOWN_GAPS = {"RemoveBallotComment": {"discussion-is-closed"}}
+"""A comment's page does not follow its ballot."""

@@ -106,3 +106,16 @@ TABLES = {
     "document_versions": [BY_STAFF, Grant(MEMBERS, "document")],
     "review_comments": [BY_STAFF, BY_MEMBERS, Grant(MEMBERS, "review")],
 }
+
+TICKS = {
+    documents.ConfirmNoComments: """responses WHERE subject_type = 'review'
+        AND subject_id = :review_id AND organisation_id IN acting AND answered_at IS NOT NULL""",
+    documents.AnswerComment: "review_comments WHERE id = :comment_id AND conclusion = :conclusion",
+}
+
+KNOWN_GAPS = {
+    # A comment's page does not follow the cancelling of its document.
+    "AnswerComment": {"document-not-yours", "document-missing"},
+    # A notice does not know of a comment that was written while it waited to be sent.
+    "ConfirmNoComments": {"review-has-comments"},
+}

@@ -58,3 +58,9 @@ TABLES = {
 ROUTE_GRANTS = {
     ("ConfirmImport", "identities"): [Grant(STAFF, "newcomer", "person_id")],
 }
+
+KNOWN_GAPS = {
+    route: {"import-changed", "import-gone", "button-expired"}
+    for route in ("AnswerAboutAddress", "ConfirmImport", "DiscardImport")
+}
+"""A preview is not redrawn. Like a form's review, it is checked when it is answered."""

@@ -8,10 +8,10 @@ from __future__ import annotations
 
 import asyncio
 import sqlite3
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import ExitStack
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from itertools import count
 from pathlib import Path
 from random import Random
@@ -30,7 +30,7 @@ from bot.framework.forms.callbacks import (
     SubmitForm,
 )
 from bot.framework.rendered import RenderedScreen
-from bot.framework.request import Sender
+from bot.framework.request import Request, Sender
 from bot.lib.address import TELEGRAM, Address, telegram_address
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.runtime.inbound.events import (
@@ -42,7 +42,9 @@ from bot.runtime.inbound.events import (
     TextMessage,
 )
 from bot.runtime.inbound.reply import Reply
+from storage.store import Store
 from tests.support.labels import has_text
+from tests.support.true_buttons import ButtonJudge, HeldButton
 from tests.support.world import Clock, World, make_settings
 
 C = TypeVar("C", bound=Callback)
@@ -63,10 +65,10 @@ class Chats:
     def __init__(self) -> None:
         self.shown: list[tuple[int, RenderedScreen]] = []
         """(account, screen) of every reply, message and edit since this was last cleared."""
-        self.notices: dict[tuple[int, int], RenderedScreen] = {}
-        """What each queued message shows now, by account and message id."""
+        self.contents: dict[tuple[int, int], RenderedScreen] = {}
+        """What each message shows now, by account and message id."""
         self.failed_edits: set[tuple[int, int]] = set()
-        """Those of `notices` whose last redrawing failed."""
+        """Those of `contents` whose last redrawing failed."""
         self._random = Random(0)
 
     async def deliver(self, to: Address, rendered: RenderedScreen, **_options: object):
@@ -74,7 +76,7 @@ class Chats:
 
     async def edit(self, to: Address, message_id: int, rendered: RenderedScreen) -> int:
         self.shown.append((int(to.value), rendered))
-        self.notices[int(to.value), message_id] = rendered
+        self.contents[int(to.value), message_id] = rendered
         return message_id
 
     async def edit_text_or_caption(self, chat_id: int, message_id: int, rendered: RenderedScreen):
@@ -83,10 +85,10 @@ class Chats:
             self.failed_edits.add((chat_id, message_id))
             raise DeliveryError(SendFailure(SendOutcome.NOT_SENT))
         self.failed_edits.discard((chat_id, message_id))
-        self.notices[chat_id, message_id] = rendered
+        self.contents[chat_id, message_id] = rendered
 
     async def withdraw(self, to: Address, message_id: int, rendered: RenderedScreen) -> int:
-        self.notices.pop((int(to.value), message_id), None)
+        self.contents.pop((int(to.value), message_id), None)
         return 0
 
 
@@ -98,9 +100,21 @@ class Cluster:
     """A running application with synchronous methods, as Hypothesis needs. Close it after use."""
 
     def __init__(
-        self, now: datetime, database: bytes | None = None, *, chats: Chats | None = None
+        self,
+        now: datetime,
+        database: bytes | None = None,
+        *,
+        chats: Chats | None = None,
+        follows_cards: bool = False,
     ) -> None:
-        """Start on the contents of a `database` file, or on an empty one."""
+        """Start on the contents of a `database` file, or on an empty one.
+
+        If it `follows_cards`, replies stay in the chats too, and all are redrawn and checked.
+        """
+        self.follows_cards = follows_cards
+        self._judge = ButtonJudge()
+        self._judged_at = now
+        self._reply_ids: dict[tuple[int, str], int] = {}
         self.clock = Clock(now)
         self.chats = chats or Chats()
         self._resources = ExitStack()
@@ -118,7 +132,8 @@ class Cluster:
         self._app.telegram_outbox._channel = self.chats
         self._app.live_card_updater._sender = self.chats
         self._app.file_fetcher._file_store._download = _download
-        self.codec = self._app.context.renderer.codec
+        self.context = self._app.context
+        self.codec = self.context.renderer.codec
         self._reader = sqlite3.connect(self._settings.database_path, isolation_level=None)
 
     def _stop(self) -> None:
@@ -171,6 +186,22 @@ class Cluster:
         self._run(self._app.live_card_updater.refresh_due_cards())
         self._raise_logged_error()
 
+    def find_untrue(self, buttons: Iterable[HeldButton]) -> dict[HeldButton, str]:
+        """See `ButtonJudge`. A new one takes over whenever the clock has jumped."""
+        now = self.clock.now()
+        if now - self._judged_at > timedelta(minutes=1):
+            self._judge = ButtonJudge()
+        self._judged_at = now
+
+        def unit(store: Store) -> dict[HeldButton, str]:
+            def request_of(user: int) -> Request:
+                sender = Sender(telegram_address(user), name="")
+                return self._app.update_receiver._dispatcher._build_request(store, sender, now)
+
+            return self._judge.find_untrue(store, request_of, buttons)
+
+        return self._run(self._app.database.transaction(unit, is_quiet=True))
+
     def _raise_logged_error(self) -> None:
         for entry in self.log:
             if entry["log_level"] in {"error", "exception"}:
@@ -188,7 +219,19 @@ class Cluster:
         self._raise_logged_error()
         assert reply, f"{user} got no reply to {event}"
         self.chats.shown.append((user, reply.rendered))
+        if self.follows_cards and not is_from_web:
+            self._leave_in_chat(user, reply)
         return reply
+
+    def _leave_in_chat(self, user: int, reply: Reply) -> None:
+        """Keep a person's last copy of each page. None is watched, as two hours later."""
+        message_id = next(_update_ids)
+        if reply.card:
+            message_id = self._reply_ids.setdefault((user, reply.card.page), message_id)
+            card = replace(reply.card, message_id=message_id, is_watched=False)
+            now = self.clock.now()
+            self._run(self._app.database.transaction(lambda store: store.cards.save(card, now)))
+        self.chats.contents[user, message_id] = reply.rendered
 
     def say(self, user: int, text: str) -> Reply:
         return self.send(user, TextMessage(text, self.clock.now(), text))

@@ -70,7 +70,7 @@ class Invariant(StrEnum):
     RESULTS = "everybody gets the result, and finds their own vote in it"
     REMINDERS = "the bot reminds nobody of a request more than twice"
     PROGRESS = "every unfinished thing has an action that finishes it"
-    CARDS = "no notice has a tick or an acting button that contradicts the database"
+    CARDS = "no message has a tick or an acting button that contradicts the database"
 
 
 class InvariantError(AssertionError):

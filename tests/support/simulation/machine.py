@@ -107,12 +107,12 @@ class Simulation(RuleBasedStateMachine):
     would get as far as a signature.
     """
 
-    def __init__(self, counters: Counter[str], total_steps: int) -> None:
+    def __init__(self, counters: Counter[str], total_steps: int, *, follows_cards: bool) -> None:
         """`counters` gets the number of steps, of each action, and of what the runs reached."""
         super().__init__()
         model, database = _found_cluster()
         self.model, self.counters = deepcopy(model), counters
-        self.cluster = Cluster(model.now, database)
+        self.cluster = Cluster(model.now, database, follows_cards=follows_cards)
         self.actions = Actions(self.cluster, self.model)
         self.checker = Checker(self.actions)
         self._history: list[partial[None]] = []
@@ -726,10 +726,13 @@ class Simulation(RuleBasedStateMachine):
             self.issue(meeting)
 
 
-def simulate(steps: int, *, first_seed: int = 0, shrinks: bool = True) -> Counter[str]:
+def simulate(
+    steps: int, *, first_seed: int = 0, shrinks: bool = True, follows_cards: bool = False
+) -> Counter[str]:
     """Run at least this many steps from a fixed seed, and return the counters.
 
     The notes of a failure list the actions of its run. Shrinking it takes up to five minutes.
+    `Invariant.CARDS` takes longer than all the others, and is checked only with `follows_cards`.
 
     Raises:
         InvariantError: If an invariant does not hold.
@@ -746,7 +749,9 @@ def simulate(steps: int, *, first_seed: int = 0, shrinks: bool = True) -> Counte
             report_multiple_bugs=False,
             suppress_health_check=list(HealthCheck),
         )
-        factory = seed(f"{first_seed} {remaining}")(lambda: Simulation(counters, steps))
+        factory = seed(f"{first_seed} {remaining}")(
+            lambda: Simulation(counters, steps, follows_cards=follows_cards)
+        )
         with suppress(_EnoughSteps):
             run_state_machine_as_test(factory, settings=options)
     return counters
