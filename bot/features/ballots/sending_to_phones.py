@@ -32,17 +32,12 @@ def voting_notice(context: Context, ballot: Ballot) -> Screen:
     return notice.introduced_for_email(Text.of("email-hall-ballot", meeting=meeting.title))
 
 
-def _current_notice(context: Context, person_id: int, subject: Subject) -> bool | Screen:
-    """Return the queued notice with the ballot's present words; False if it is too late to vote."""
+def _current_notice(context: Context, _person_id: int, subject: Subject) -> bool | Screen:
+    """Return the queued notice with the ballot's present words; False if the voting is over."""
     ballot = context.store.ballots.get(subject.id)
     meeting = context.store.meetings.get(ballot.meeting_id)
     if not is_taking_votes(context, meeting, ballot):
         return False
-    if ballot.is_secret:  # a vote that was cast while the notice waited cannot be changed
-        acting_ids = context.store.organisations.list_acting_ids(person_id)
-        votes = context.store.votes.load_part(ballot.id, acting_ids, person_id).votes
-        if acting_ids and votes.keys() >= set(acting_ids):
-            return False
     return voting_notice(context, ballot)
 
 

@@ -160,6 +160,7 @@ def add(request: Request, version: DocumentVersion, answers: Answers) -> int:
     due = date.fromisoformat(answers[forms.DUE])
     review_id = request.store.use(ReviewRepository).add(version.id, answers[forms.REVIEW_NOTE], due)
     _open(request, get(request, review_id))
+    request.redraw_cards(version, only_pages=True)
     request.store.use(DocumentRepository).mark_unread(version.document_id, version.edition + 1)
     return review_id
 
