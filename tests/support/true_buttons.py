@@ -101,6 +101,8 @@ def list_acting(app: AppContext, user: int, message: RenderedScreen) -> Iterator
     if any(isinstance(callback, _QUESTIONS) for callback in callbacks.values()):
         return
     for button, callback in callbacks.items():
+        if isinstance(callback, Choose) and not callback.choice:  # it only opens a card
+            continue
         if callback and app.routes[type(callback)].acts:
             yield HeldButton(user, button.data, button.is_chosen)
 

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from bot.framework.feature import Route
+from bot.framework.forms.callbacks import StepCallback
 from storage.cards import CardRepository
 from tests.support.crawl.cards import CardCrawler
 from tests.support.crawl.chat import route_name
@@ -16,6 +17,8 @@ from tests.support.plugins import ALL_FEATURES
 
 PAGES = {"ShowPoll", "ShowAttendance", "ShowActionItem"}
 ACTIONS = {"AnswerPoll", "ClosePoll", "SetPresence", "SetDone", "Acknowledge", "RecordRsvp"}
+UNCHECKED = set()
+"""They change no record in the crawl. A new route may need an entry in crawl/states.py."""
 DOWNLOADS = {"GetStoredFile", "GetGeneratedFile"}
 
 
@@ -27,6 +30,19 @@ async def crawler(tmp_path: Path) -> AsyncIterator[CardCrawler]:
 
 def list_routes(names: set[str]) -> list[Route]:
     return [route for route in ALL_FEATURES.routes if route_name(route) in names]
+
+
+def list_actions() -> set[str]:
+    """Return the names of all forms, and of the buttons that act outside them."""
+    names = {f"form {route.form.name}" for route in ALL_FEATURES.forms}
+    for route in ALL_FEATURES.routes:
+        if (
+            route.acts
+            and isinstance(route.trigger, type)
+            and not issubclass(route.trigger, StepCallback)
+        ):
+            names.add(route_name(route))
+    return names
 
 
 def crawl_common_actions(crawler: CardCrawler) -> None:
@@ -46,8 +62,9 @@ def test_cards_stay_true_after_every_button_and_form(crawler: CardCrawler):
     crawler.fill_chats([route for route in routes if route.is_read_only])
     crawler.press_held_buttons(routes)
     list(crawler.crawl([route for route in routes if not route.is_read_only]))
+    list(crawler.crawl_states())
     assert sorted(crawler.findings) == []
-    assert len(crawler.checked_changes) > len(ALL_FEATURES.forms)
+    assert list_actions() - {action for action, *_ in crawler.checked_changes} <= UNCHECKED
 
 
 @pytest.mark.nightly

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import replace
 from itertools import count, product
 from typing import NamedTuple
+from unittest.mock import patch
 
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
@@ -22,6 +23,7 @@ from storage.cards import Card
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Action, Cluster, make_update
 from tests.support.crawl.roles import Role
+from tests.support.crawl.steps import State
 from tests.support.crawl.visits import Visit
 from tests.support.true_buttons import ButtonJudge, HeldButton, list_acting
 
@@ -121,8 +123,17 @@ class CardCrawler(ChatCrawler):
         held = {button for _, buttons in self._messages.values() for button in buttons}
         for button in sorted(held):
             callback = self._app.renderer.codec.decode(button.data)
-            if type(callback) in triggers and Role(button.user) in _READERS:
+            if type(callback) in triggers and Role(button.user) in {*_READERS, Role.DEPUTY}:
                 self._attempt(Role(button.user), callback)
+
+    @contextmanager
+    def enter(self, state: State) -> Iterator[list[Callback]]:
+        """Overlook what the state itself outdates: it is partly made with SQL."""
+        with super().enter(state) as buttons:
+            with patch.object(self, "findings", set()):
+                untrue = self._untrue_at_start | self._check_chats("")
+            with patch.object(self, "_untrue_at_start", untrue):
+                yield buttons
 
     def _attempt(self, role: Role, action: Callback | Command) -> list[Visit]:
         """Send an action, agree or complete its form, and roll it all back."""
@@ -138,7 +149,7 @@ class CardCrawler(ChatCrawler):
         visit = super()._send(role, action, route)
         name = visit.confirmed_route or route
         tables = frozenset(change.table for change in visit.changes) - _NOT_RECORDS
-        if tables and (name, role, tables) not in self.checked_changes:
+        if tables and route != "setup" and (name, role, tables) not in self.checked_changes:
             self.checked_changes.add((name, role, tables))
             self._check_chats(name)
         return visit
