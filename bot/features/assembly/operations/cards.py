@@ -5,20 +5,16 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from bot.features.assembly.models import Meeting
-from bot.framework.records.models import Subject
+from bot.framework.records.models import Record, Subject
 from bot.framework.request import Context
 
 
 def redraw_business(context: Context, meeting_id: int) -> None:
     """Redraw the pages of a meeting, its minutes, items and ballots: each tells of the others."""
-    items = context.store.agenda.list_for(meeting_id)
-    ballots = context.store.ballots.list_for_meeting(meeting_id)
-    for record in (
-        Subject("meeting", meeting_id),
-        Subject("minutes", meeting_id),
-        *items,
-        *ballots,
-    ):
+    records: list[Record] = [Subject("meeting", meeting_id), Subject("minutes", meeting_id)]
+    records += context.store.agenda.list_for(meeting_id)
+    records += context.store.ballots.list_for_meeting(meeting_id)
+    for record in records:
         context.redraw_cards(record, only_pages=True, keeps_marks=True)
 
 
