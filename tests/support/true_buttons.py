@@ -61,6 +61,7 @@ KNOWN_GAPS: dict[str, set[str]] = {
     # A sent request to sign keeps its words, and gets no remark for an edited note or a dissent.
     "SignMinutes": {"minutes-are-outdated", "minutes-have-new-dissent"},
     # The refusal says what must be corrected first.
+    "EnterHand": {"ballot-too-many-marks"},
     "SetPresence": {"attendance-has-vote", "attendance-is-final"},
     # These rest on another record than the one that their message follows.
     "FileItem": {"inbox-cannot-file"},

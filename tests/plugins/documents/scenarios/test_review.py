@@ -336,6 +336,7 @@ async def test_no_comments_shows_on_the_notice_that_was_pressed(cluster: World):
 
 
 async def test_no_comments_cannot_hide_a_comment(cluster: World):
+    stop_redrawing(cluster)
     await write_comment(cluster, FIRST, "Сократить")
     await cluster.presses(FIRST, ru("review-no-comments"))
     assert "уже есть замечания" in cluster.alert(FIRST)
