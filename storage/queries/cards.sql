@@ -44,11 +44,12 @@ WHERE subject_type = :subject_type AND subject_id = :subject_id AND has_marks = 
     AND person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: mark_cards_stale_for_rights!
--- Ask for the cards of a person and of an organisation's people to be redrawn, and those that show its listings.
+-- Ask for the cards of a person and of an organisation's people to be redrawn, and those that show its listings or count it.
 UPDATE cards SET due_at = :now, version = version + 1
 WHERE has_marks = 0 AND (
     person_id = :person_id
     OR person_id IN (SELECT person_id FROM listings WHERE organisation_id = :organisation_id)
+    OR (subject_type IN ('ballot', 'meeting') AND is_live = 1)
     OR (subject_type = 'listing' AND subject_id IN (SELECT id FROM listings WHERE organisation_id = :organisation_id))
 );
 
