@@ -67,6 +67,8 @@ KNOWN_GAPS: dict[str, set[str]] = {
     "FileItem": {"inbox-cannot-file"},
     "MergePeople": {"button-expired"},
     "RemoveOrganiser": {"staff-last", "staff-removed-before", "button-expired"},
+    # A notice of a message can keep it after somebody has erased their data.
+    "SetItemClosed": {"button-expired"},
     **collect_entries("crawl", "KNOWN_GAPS"),
 }
 """By route, the refusals that a button in a chat can still meet."""
