@@ -160,6 +160,7 @@ def add(request: Request, version: DocumentVersion, answers: Answers) -> int:
     due = date.fromisoformat(answers[forms.DUE])
     review_id = request.store.use(ReviewRepository).add(version.id, answers[forms.REVIEW_NOTE], due)
     _open(request, get(request, review_id))
+    request.redraw_cards(version, only_pages=True)
     request.store.use(DocumentRepository).mark_unread(version.document_id, version.edition + 1)
     return review_id
 
@@ -345,6 +346,7 @@ def answer(request: Request, comment: Comment, conclusion: Conclusion, explanati
     answered = replace(comment, conclusion=conclusion, explanation=explanation, revision=revision)
     request.store.use(ReviewRepository).update_comment(answered)
     request.audit("comment answered", comment=comment.id, conclusion=conclusion)
+    request.redraw_cards(comment)
     review = get(request, comment.review_id)
     period = request.now.timestamp() // CORRECTION_WINDOW.total_seconds()
     text = Text.of("comment-was-answered", title=version_title(review))
