@@ -347,8 +347,7 @@ def save_wording(context: Context, edited: Ballot) -> Ballot:
     """
     old = context.store.ballots.get(edited.id)
     if old.verdict and edited.correction != old.correction:
-        result = Subject("absentee_vote", old.meeting_id)
-        context.remark_on_cards(result, Text("card-wording-corrected"))
+        _remark_on_result(context, old, Text("card-wording-corrected"))
     old = replace(old, correction=_extend_correction(old, edited.correction))
     context.store.ballots.save_correction(old.id, old.correction)
     if edited.milestone_id != old.milestone_id:
