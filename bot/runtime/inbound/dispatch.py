@@ -58,6 +58,12 @@ from storage.store import Store
 
 T = TypeVar("T")
 
+_HASTE_TEXTS = {
+    Haste.SECOND_TAP: Text("press-again"),
+    Haste.EARLIER_MARKS: Text("press-marks-changed"),
+    Haste.UNCOUNTED_MARK: Text("press-mark-uncounted"),
+}
+
 log = structlog.get_logger(__name__)
 
 
@@ -248,7 +254,7 @@ class Dispatcher:
         if haste is Haste.REPEAT:
             alert = self._quick_presses.get_last_alert(incoming.chat_id)
         else:
-            text = Text("press-again" if haste is Haste.SECOND_TAP else "press-marks-changed")
+            text = _HASTE_TEXTS[haste]
             alert = self._app.renderer.translator.to_plain_text(text, request.language)
         return Reply(
             RenderedScreen("", alert=alert),

@@ -38,7 +38,9 @@ class Haste(Enum):
     SECOND_TAP = auto()
     """Its button has only just taken the place of the one that was pressed."""
     EARLIER_MARKS = auto()
-    """It carries a ballot's marks, which have changed since. The newer ones are on their way."""
+    """It would confirm marks that have changed since. The newer ones are on their way."""
+    UNCOUNTED_MARK = auto()
+    """It is a mark that was pressed on such earlier marks, or "Confirm" right after one."""
     LOST_MARKS = auto()
     """It would confirm marks that have changed, and the newer ones never arrived."""
 
@@ -64,7 +66,7 @@ class _Drawing:
     at: float
     buttons: Collection[int]
     refused_at: float = -math.inf
-    """When a press on earlier marks was last refused."""
+    """When a mark was last refused."""
 
 
 class QuickPressGuard:
@@ -102,13 +104,15 @@ class QuickPressGuard:
         self, press: ButtonPress, drawing: _Drawing, *, is_confirmation: bool
     ) -> Haste | None:
         now = self._clock()
+        if is_confirmation and now - drawing.refused_at < UNAWARE_SECONDS:
+            return Haste.UNCOUNTED_MARK  # she cannot know yet, and would confirm without it
         if self._identify_action(press.data) in drawing.buttons:
-            # She cannot know yet that her last mark was refused, and would confirm without it.
-            is_unaware = now - drawing.refused_at < UNAWARE_SECONDS
-            return Haste.EARLIER_MARKS if is_confirmation and is_unaware else None
+            return None
         if now - drawing.at < DRAWING_LOST_SECONDS:
+            if is_confirmation:
+                return Haste.EARLIER_MARKS
             drawing.refused_at = now
-            return Haste.EARLIER_MARKS
+            return Haste.UNCOUNTED_MARK
         return Haste.LOST_MARKS if is_confirmation else None
 
     def _repeats(self, press: ButtonPress, last: _Press) -> bool:

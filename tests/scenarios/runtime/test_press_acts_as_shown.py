@@ -86,10 +86,11 @@ async def test_quick_second_mark_does_not_undo_the_first(cluster: World) -> None
     )
 
     assert cluster.labels(ANNA)[:2] == ["✓ Томск", "Омск"]
-    assert cluster.alert(ANNA) == ru("press-marks-changed")
+    assert cluster.alert(ANNA) == ru("press-mark-uncounted")
 
     cluster.clock.tick(seconds=0.3)  # the card has arrived, but the refusal has not
     await tap(cluster, await hold(cluster, ANNA, CONFIRM), quick=True)
+    assert cluster.alert(ANNA) == ru("press-mark-uncounted")
     assert await cluster.rows("SELECT 1 FROM votes") == []
 
 
