@@ -87,10 +87,12 @@ def show_parent(request: Request, meeting: Meeting, ballot: Ballot) -> Callback:
 
 def _secret_vote_part(request: Request, ballot: Ballot, box: BallotBox, voter: Voter) -> Screen:
     vote = box.votes[voter.organisation_id]
-    remark = None
     if vote.person_id == request.actor.id:
         remark = voting_section.NOT_OWN_EXPLANATIONS.get(vote.source)
-    receipt = lines(Text.of("ballot-secret-cast", name=voter.name), remark)
+        receipt = lines(Text.of("ballot-secret-cast", name=voter.name), remark)
+    else:
+        person = voting_section.name_presser(request, vote)
+        receipt = Text.of("ballot-secret-cast-by", name=voter.name, person=person)
     return screen(Closing(receipt), buttons=[details_button(ballot).in_row(3)])
 
 

@@ -168,6 +168,8 @@ ballot-vote-line = Vote of { $name }{ $source ->
 ballot-code-line = Vote code <code>{ $code }</code>
 ballot-secret-cast = <b>✓ The vote of { $name } is recorded</b>
     Others see only that you took part.
+ballot-secret-cast-by = <b>A colleague has already voted: { $person }</b>
+    { $name } has one vote, and a secret one cannot be changed. No mark of yours was counted.
 ballot-keep-code = Keep the code of your secret vote
 ballot-secret-code = <code>{ $code }</code>
 

@@ -175,6 +175,8 @@ ballot-vote-line = Голос { $name }{ $source ->
 ballot-code-line = Код голоса <code>{ $code }</code>
 ballot-secret-cast = <b>✓ Голос { $name } принят</b>
     Видно только, что вы участвовали.
+ballot-secret-cast-by = <b>Голос уже подан коллегой: { $person }</b>
+    У { $name } один голос, и тайный голос изменить нельзя. Ваши отметки не учитываются.
 ballot-keep-code = Сохраните код тайного голоса
 ballot-secret-code = <code>{ $code }</code>
 

@@ -250,3 +250,16 @@ async def test_quick_hands_do_not_meet_the_flood_limit(world: World) -> None:
             await tap(world, (ORGANISER, message_id, encode(hand)))
 
     assert await world.rows("SELECT choice FROM votes") == [("against",)] * 21
+
+
+async def test_card_says_that_the_secret_vote_is_a_colleagues(cluster: World) -> None:
+    await open_secret_motion(cluster)
+    confirm = await hold(cluster, ANNA, CONFIRM)
+    await voting.open_card(cluster, COLLEAGUE, await assembly.load_ballot(cluster, 1))
+    await cluster.presses(COLLEAGUE, AGAINST)
+    await cluster.presses(COLLEAGUE, CONFIRM)
+
+    await tap(cluster, confirm)
+
+    assert "Голос уже подан коллегой" in cluster.screen(ANNA)
+    assert "✓" not in cluster.screen(ANNA)
