@@ -196,6 +196,7 @@ def save_details(context: Context, listing_id: int, details: ListingDetails) -> 
     context.store.listings.update_details(listing_id, details)
     _keep_power(context, listing_id, details)
     new = context.store.listings.get(listing_id)
+    context.redraw_cards(Subject("organisation", new.organisation_id), only_pages=True)
     if new.power == old.power:
         return
     activity.record(context, Act.POWER_CHANGED, listing=new)
