@@ -100,7 +100,7 @@ async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster
     await send_date_poll(cluster)
     await cluster.presses(FIRST, "10 марта", "11 марта")
     card = await cluster.presses(OBSERVER, "10 марта")
-    assert "Ответили 2 из 4.\nДо кворума не хватает 1 организации" in card
+    assert "Ответили 2 из 4.\nДля кворума встречи не хватает 1 организации" in card
     card = await cluster.presses(SECOND, "11 марта")
     page = await (await telegram_user_browser(cluster, SECOND)).opens("/polls/1")
     assert "Пока удобнее всего 11 марта В среду смогут 2 организации" in page
