@@ -117,6 +117,7 @@ record-reason = Reason: { $reason }
 record-cancelled = Withdrawn.
 record-is-cancelled = This has been cancelled or withdrawn and can no longer be changed.
 
+record-if-told = If you press “{ $button }”:
 card-superseded = { $title } — <i>see below</i>
 card-unavailable = This has been deleted, or is no longer open to you.
 card-changed = This has changed. Open it to read the present text.

@@ -119,6 +119,7 @@ record-reason = Причина: { $reason }
 record-cancelled = Отозвано.
 record-is-cancelled = Это уже отменено или отозвано, изменить ничего нельзя.
 
+record-if-told = Если нажать «{ $button }»:
 card-superseded = { $title } — <i>см. ниже</i>
 card-unavailable = Это удалено или больше вам не доступно.
 card-changed = Здесь есть изменения. Откройте, чтобы прочитать новый текст.

@@ -37,6 +37,9 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
     messages = _quote_messages(request, draft, Subject.of(record))
     changes = [_describe_change(each, old, new, is_quoted=bool(messages)) for each in questions]
     prompt, buttons = _ask_whether_to_tell(request, record, draft, questions, changed)
+    if prompt and messages:
+        [telling] = (each for each in buttons if type(each.callback) is SubmitForm)
+        messages.insert(0, Text.of("record-if-told", button=telling.label))
     warnings = record_type.editing.warn_of_edit(request, record, {**current, **changed})
 
     buttons += [preview.not_in_chat() for preview in list_previews(request, draft)]
