@@ -71,6 +71,7 @@ routes.page(callbacks.ShowHistory, authorise=_on_subject(access.check_may_see_hi
 )
 routes.button(
     callbacks.EraseOldValues,
+    rests_on=_on_subject(_list_wording),
     refresh=history.show_history,
     confirm=history.warn_of_erasure,
     authorise=_on_subject(_check_may_erase),

@@ -22,7 +22,7 @@ from tests.support.crawl.cluster import Action, Cluster, make_update
 from tests.support.crawl.roles import Role
 from tests.support.crawl.visits import Visit
 
-_NO_RECORDS = {"drafts", "cards", "jobs"}
+_NO_RECORDS = {"drafts", "jobs"}
 _WRITTEN_BY_OPENING = {"outbox", "sessions"}
 """A file is sent, or a link to the website is made."""
 _WRITTEN_BY_SAME_ANSWER = {"outbox", "responses"}
@@ -144,6 +144,8 @@ class PressCheck(ChatCrawler, Observer):
             with self._rolled_back():
                 if self._reword(subject) and _list_changed_tables(press()):
                     self.findings.add(f"unseen words: {name} acts on a reworded {subject.type}")
+        if isinstance(callback, Confirm):  # it acts only while its warning reads the same
+            return
         allowed = set()
         if not self._is_offered(visit, callback):  # it stood under a receipt, as "Undo" does
             allowed = as_shown

@@ -23,13 +23,14 @@ from bot.sandbox.telegram.text import plain_spaces
 from tests.support.crawl.roles import Role
 
 _BOOKKEEPING = {
+    "cards",
     "handled_updates",
     "pending_replies",
     "restore_times",
     "text_targets",
     "typed_messages",
 }
-"""Tables that any request may change: what has been handled, and where text goes."""
+"""Tables that any request may change: what has been handled or shown, and where text goes."""
 _rendered_files: dict[str, bytes] = {}
 
 

@@ -25,7 +25,7 @@ from bot.features.ballots.hall_form import BALLOT_FORM
 from bot.features.ballots.new_body import add_new_body
 from bot.features.ballots.record import BALLOT
 from bot.features.ballots.review import review_for_item
-from bot.features.ballots.sending_to_phones import send_ballot
+from bot.features.ballots.sending_to_phones import send_ballot, was_sent
 from bot.features.decisions.typed import check_keeps_final, take_out_resolution
 from bot.features.decisions.views import typed_resolution_rows
 from bot.features.meetings.agenda import cards, services
@@ -291,7 +291,11 @@ def _show_after_hand(request: Request, ballot: Ballot, mark: str) -> Screen:
     return ask_for_hands(request, ballot, mark)
 
 
-@routes.button(EnterOtherHands, refresh=show_hands)
+def _list_whether_sent(request: Request, ballot: Ballot) -> list[bool]:
+    return [was_sent(request, ballot)]
+
+
+@routes.button(EnterOtherHands, refresh=show_hands, rests_on=_list_whether_sent)
 def enter_other_hands(
     request: Request, ballot: Ballot, attendance_checksum: int, mark: HandMark
 ) -> Screen:
