@@ -28,6 +28,7 @@ from bot.channels.web.security_headers import redirect
 from bot.channels.web.sessions import SessionGuard, Visitor, read_form, read_form_field
 from bot.channels.web.urls import form_path
 from bot.features.people.callbacks import GiveConsent
+from bot.framework.callbacks import read_stamp
 from bot.framework.feature import Command
 from bot.framework.forms.callbacks import ResumeForm
 from bot.framework.forms.engine import Draft
@@ -98,7 +99,9 @@ class WebActions:
             name, _, code = command.partition(" ")
             return await self._dispatch(request, visitor, Command(name, code))
         csrf_token = await read_form_field(request, "page")
-        data = await read_form_field(request, "data") + await read_form_field(request, "date")
+        data = await read_form_field(request, "data")
+        stamp = read_stamp(data)
+        data = data.removesuffix(stamp) + await read_form_field(request, "date") + stamp
         target = await read_form_field(request, "target")
         text = await read_form_field(request, "typed")
         if target and (text or await read_form_field(request, "may_be_empty")):

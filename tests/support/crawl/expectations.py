@@ -254,7 +254,6 @@ _SIDE_EFFECTS = {
     "outbox_parts",
     "jobs",
     "journal",
-    "cards",
     "activity",
     "account_messages",
     "files",

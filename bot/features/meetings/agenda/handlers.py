@@ -182,7 +182,7 @@ def finish_meeting(request: Request, meeting: Meeting) -> Screen:
 # Notes
 
 
-@routes.button(callbacks.AddNote, refresh=show_item)
+@routes.button(callbacks.AddNote, refresh=show_item, only_opens=True)
 def save_empty_note(request: Request, agenda_item: AgendaItem) -> Screen:
     """Answer a press of "Save" on a page whose field is empty; a text goes to `take_note`."""
     return show_item(request, agenda_item).prepend(Text("item-note-empty"))
