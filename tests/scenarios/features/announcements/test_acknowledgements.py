@@ -124,6 +124,7 @@ async def test_an_entry_that_is_undone_before_its_message_goes_is_not_told(asked
 
 
 async def test_an_own_answer_replaces_an_entry_and_cannot_be_undone(asked: World) -> None:
+    stop_redrawing(asked)
     await enter_for_anna(asked)
     await asked.presses(ANNA, ru("announcement-acknowledge"))
     assert ANNAS_ORGANISATION not in await asked.presses(ORGANISER, ru("announcement-undo"))
@@ -131,6 +132,7 @@ async def test_an_own_answer_replaces_an_entry_and_cannot_be_undone(asked: World
 
 
 async def test_an_entry_never_replaces_an_own_answer(asked: World) -> None:
+    stop_redrawing(asked)
     await open_card(asked, ru("call-list-button"))
     await asked.presses(ANNA, ru("announcement-acknowledge"))
     assert "Внесено" not in await asked.presses(ORGANISER, ANNAS_ORGANISATION)

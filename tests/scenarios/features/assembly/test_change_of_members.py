@@ -34,7 +34,8 @@ from tests.support.steps.emails import (
     link_email,
     open_email_world,
 )
-from tests.support.steps.meetings import call_meeting, edit_meeting
+from tests.support.steps.live_cards import stop_redrawing
+from tests.support.steps.meetings import PLACE, call_meeting, edit_meeting
 from tests.support.steps.minutes import read_minutes
 from tests.support.steps.people import as_organiser, change_status, list_by_email
 from tests.support.steps.polls import PLACES, send_poll
@@ -135,12 +136,13 @@ def list_calendar_files(world: EmailWorld) -> list[tuple[str, int]]:
     ],
 )
 async def test_newcomer_is_invited_at_once(cluster: World, start: str, accepted_at: str):
+    stop_redrawing(cluster)
     await call_meeting(cluster, when=start)
     await move_to(cluster, accepted_at)
     await accept_newcomer(cluster)
-    assert len(texts(cluster, NEWCOMER, INVITATION)) == 1
+    assert len(texts(cluster, NEWCOMER, PLACE)) == 1
     await wait(cluster, hours=3)
-    assert [len(texts(cluster, each, INVITATION)) for each in (FIRST, NEWCOMER)] == [1, 1]
+    assert len(texts(cluster, NEWCOMER, PLACE)) == len(texts(cluster, FIRST, INVITATION)) == 1
     assert not texts(cluster, ORGANISER, INVITATION)
 
 

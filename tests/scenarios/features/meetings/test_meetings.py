@@ -439,7 +439,7 @@ async def test_those_coming_get_one_reminder_and_the_meeting_closes_itself(clust
     for _ in range(16 * 4 - 1):
         cluster.clock.tick(hours=6)
         await cluster.settle()
-    await wait(cluster, hours=6)
+    await wait(cluster, hours=5)
     [reminder] = texts(cluster, FIRST, "Ждём вас в среду, 18 марта, в 10:00")
     assert ru("rsvp-receipt-online") in reminder
     assert SHORT_LINK in reminder
