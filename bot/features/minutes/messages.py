@@ -88,6 +88,12 @@ def reminder(context: Context, edition: Edition, content: Content) -> Screen:
     return replace(message, email_subject=subject, email_heading=heading)
 
 
+def outdated_request(edition: Edition, content: Content) -> Screen:
+    """Return what stands in place of a request or a reminder while it cannot be signed."""
+    message = notice(edition, content).append(Closing(Text("minutes-are-outdated")))
+    return message.append_buttons(_minutes_button(edition))
+
+
 def _email_subject(minutes: Text, content: Content) -> Text:
     """Name the meeting too: each body numbers its own minutes."""
     return Text.of("email-subject-minutes", minutes=minutes, title=show_question(content.title))

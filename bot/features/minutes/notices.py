@@ -9,6 +9,7 @@ from bot.features.assembly.callbacks import ShowMinutes
 from bot.features.minutes import messages, signers
 from bot.features.minutes.content import with_current_dissents
 from bot.features.minutes.models import Content, Edition
+from bot.features.minutes.state import load_state
 from bot.features.minutes.summary import describe_attendance, fold_assignments
 from bot.features.people.models import Listing
 from bot.features.roadmap.news import describe_for_minutes
@@ -28,26 +29,33 @@ from bot.framework.screen import (
 from bot.lib.refusal import Refusal
 
 
+def _is_kept_current(edition: Edition, person_id: int) -> bool:
+    return edition.is_signed or person_id == edition.asked_id
+
+
 def _check_notice(context: Context, person_id: int, subject: Subject) -> Screen | bool:
-    """Drop the notice of a cancelled meeting, and add a signature that came while it waited."""
+    """Drop the notice of a cancelled meeting, and add what has happened while it waited."""
     if context.store.meetings.get(subject.id).cancel_reason:
         return False
     edition = context.store.minutes.find_latest(subject.id)
-    if edition and edition.is_signed:
-        return _build_signed_notice(context, edition, person_id)
+    if edition and _is_kept_current(edition, person_id):
+        return _build_current_notice(context, edition, person_id)
     return True
 
 
 def _restate_notice(request: Request, subject: Subject, key: str) -> Screen | None:
-    """Return the notice of the latest edition with its signature, once it has one."""
+    """Return the notice of the latest edition as it now stands, if signed or to be signed."""
     edition = request.store.minutes.find_latest(subject.id)
-    if edition is None or not edition.is_signed or key != str(edition.edition):
+    if edition is None or key != str(edition.edition):
+        return None
+    is_void = request.store.meetings.get(subject.id).cancel_reason
+    if is_void or not _is_kept_current(edition, request.actor.id):
         return None
     try:
         authorise_callback(request, ShowMinutes(subject.id))
     except Refusal:
         return None
-    return _build_signed_notice(request, edition, request.actor.id)
+    return _build_current_notice(request, edition, request.actor.id)
 
 
 ISSUED = MessageKind(
@@ -183,9 +191,12 @@ def send_issue(
     context.notify_each(notifications)
 
 
-def _build_signed_notice(context: Context, edition: Edition, person_id: int) -> Screen:
+def _build_current_notice(context: Context, edition: Edition, person_id: int) -> Screen:
     content = context.store.minutes.load_content(edition)
     content = with_current_dissents(context, edition.meeting_id, content)
+    meeting = context.store.meetings.get(edition.meeting_id)
+    if not edition.is_signed and load_state(context, meeting).is_outdated:
+        return messages.outdated_request(edition, content)
     roll_people = _list_roll_people(context, content)
     assigned = describe_for_minutes(context, edition.meeting_id)
     build_notice = _prepare_notices(context, edition, content, roll_people, assigned)

@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 from hashlib import sha256
 
+from bot.features.assembly.callbacks import ShowMinutes
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.cards import redraw_business
@@ -20,19 +21,41 @@ from bot.features.roadmap.news import take_for_minutes
 from bot.features.roadmap.template import follow_held_meeting
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
+from bot.framework.policies import authorise_callback
 from bot.framework.records.models import Audience, Subject
 from bot.framework.records.responses import find_next_reminder_time
 from bot.framework.request import Context, JobContext, Request
+from bot.framework.screen import Screen
 from bot.lib.refusal import Refusal
 
 
-def _is_still_asked(context: Context, person_id: int, subject: Subject) -> bool:
+def _check_reminder(context: Context, person_id: int, subject: Subject) -> Screen | bool:
     state = load_state(context, context.store.meetings.get(subject.id))
-    return is_asked_to_sign(context, state, person_id)
+    if state.edition and is_asked_to_sign(context, state, person_id):
+        return _build_reminder(context, state.edition, person_id)
+    return False
+
+
+def _restate_reminder(request: Request, subject: Subject, key: str) -> Screen | None:
+    """Return a reminder of the latest edition as it now stands, until that is signed."""
+    authorise_callback(request, ShowMinutes(subject.id))
+    state = load_state(request, request.store.meetings.get(subject.id))
+    edition = state.edition
+    if not (edition and state.content and key.startswith(f"{edition.edition}:")):
+        return None
+    if edition.is_signed or state.meeting.cancel_reason:
+        return None
+    if state.is_outdated:
+        return messages.outdated_request(edition, state.content)
+    return _build_reminder(request, edition, request.actor.id)
 
 
 REMINDER = MessageKind(
-    "minutes reminder", before_send=_is_still_asked, is_reminder=True, keeps_words=True
+    "minutes reminder",
+    before_send=_check_reminder,
+    is_reminder=True,
+    keeps_words=True,
+    restate=_restate_reminder,
 )
 
 REMIND_JOB = "remind of minutes"
@@ -181,6 +204,18 @@ def _schedule_reminder(context: Context, edition: Edition) -> None:
         )
 
 
+def _build_reminder(context: Context, edition: Edition, person_id: int) -> Screen:
+    content = context.store.minutes.load_content(edition)
+    content = with_current_dissents(context, edition.meeting_id, content)
+    reminder = messages.reminder(context, edition, content)
+    reminder = reminder.append(fold_assignments(content), *describe_attendance(content))
+    language = Language(context.store.people.get(person_id).language)
+    buttons = messages.notice_buttons(
+        edition, content, language=language, is_asked=True, may_dissent=False
+    )
+    return reminder.append_buttons(*buttons)
+
+
 def remind_signer(job: JobContext) -> None:
     """Send the minutes again to the person who was asked to sign them and has not."""
     meeting = job.store.meetings.find(int(job.key))
@@ -188,24 +223,16 @@ def remind_signer(job: JobContext) -> None:
         return
     state = load_state(job, meeting)
     edition = state.edition
-    content = state.content
-    if not (edition and content and edition.asked_id):
+    if not (edition and edition.asked_id):
         return
     if not is_asked_to_sign(job, state, edition.asked_id):
         return
-    content = with_current_dissents(job, meeting.id, content)
-    reminder = messages.reminder(job, edition, content)
-    reminder = reminder.append(fold_assignments(content), *describe_attendance(content))
-    for person in job.store.copies.list_addressees(Audience(person_ids=[edition.asked_id])):
-        buttons = messages.notice_buttons(
-            edition, content, language=Language(person.language), is_asked=True, may_dissent=False
-        )
-        job.notify_all(
-            [person],
-            reminder.append_buttons(*buttons),
-            kind=REMINDER,
-            key=job.due_at.isoformat(),
-            about=Subject("minutes", edition.meeting_id),
-            expires_at=signature_due_at(job, edition),
-        )
+    job.notify_all(
+        job.store.copies.list_addressees(Audience(person_ids=[edition.asked_id])),
+        _build_reminder(job, edition, edition.asked_id),
+        kind=REMINDER,
+        key=f"{edition.edition}:{job.due_at.isoformat()}",
+        about=Subject("minutes", edition.meeting_id),
+        expires_at=signature_due_at(job, edition),
+    )
     _schedule_reminder(job, edition)

@@ -11,11 +11,21 @@ from bot.framework.request import Context
 
 def redraw_business(context: Context, meeting_id: int) -> None:
     """Redraw the pages of a meeting, its minutes, items and ballots: each tells of the others."""
-    records: list[Record] = [Subject("meeting", meeting_id), Subject("minutes", meeting_id)]
+    records: list[Record] = [Subject("meeting", meeting_id)]
     records += context.store.agenda.list_for(meeting_id)
     records += context.store.ballots.list_for_meeting(meeting_id)
     for record in records:
         context.redraw_cards(record, only_pages=True, keeps_marks=True)
+    redraw_minutes(context, meeting_id)
+
+
+def redraw_minutes(context: Context, meeting_id: int) -> None:
+    """Redraw the pages of a meeting's minutes, and the messages that ask for their signature."""
+    subject = Subject("minutes", meeting_id)
+    context.redraw_cards(subject, only_pages=True)
+    edition = context.store.minutes.find_latest(meeting_id)
+    if edition and edition.asked_id:
+        context.store.cards.mark_stale_for_people(subject, [edition.asked_id], context.now)
 
 
 def redraw_attendance(
@@ -25,6 +35,6 @@ def redraw_attendance(
     context.redraw_answers(meeting, organisation_ids)
     other_officer_ids = set(meeting.officer_ids).difference(context.store.organisers.list_ids())
     context.store.cards.mark_stale_for_people(Subject.of(meeting), other_officer_ids, context.now)
-    context.redraw_cards(Subject("minutes", meeting.id), only_pages=True)
+    redraw_minutes(context, meeting.id)
     for ballot in context.store.ballots.list_for_meeting(meeting.id):
         context.redraw_answers(ballot, ())

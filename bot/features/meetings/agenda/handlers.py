@@ -7,6 +7,7 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AgendaItem, Meeting, Stage
 from bot.features.assembly.operations.agenda import find_current, make_current
+from bot.features.assembly.operations.cards import redraw_minutes
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.assembly.operations.times import record_business, record_finish
 from bot.features.assembly.policies import PART_POLICY, runs_meeting
@@ -34,7 +35,6 @@ from bot.framework.records.declaration import (
     Removal,
 )
 from bot.framework.records.editing import created
-from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Block, Button, Heading, Marker, Screen, Text
@@ -208,7 +208,7 @@ def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessag
     noted = replace(rules.add_note(item, _parse_note(text)), is_reached=True)
     request.store.agenda.update(noted)
     request.redraw_cards(item)
-    request.redraw_cards(Subject("minutes", item.meeting_id), only_pages=True)
+    redraw_minutes(request, item.meeting_id)
     request.link_message(noted)
     record_business(request, item.meeting_id)
     undo = UndoNote(item.id, rules.notes_digest(noted), rules.notes_lengths(item))
@@ -227,7 +227,7 @@ def undo_note(
     item = rules.undo_note(agenda_item, digest, lengths)
     request.store.agenda.update(item)
     request.redraw_cards(item)
-    request.redraw_cards(Subject("minutes", item.meeting_id), only_pages=True)
+    redraw_minutes(request, item.meeting_id)
     return show_item(request, item).prepend(Text("item-note-undone"))
 
 

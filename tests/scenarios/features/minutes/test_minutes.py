@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
@@ -186,13 +187,35 @@ async def test_contact_neither_signs_nor_is_offered_a_dissent(world: World, meet
     assert await count_decisions(world) == 0
 
 
+@pytest.mark.parametrize("days", [0, 2], ids=["request", "reminder"])
+async def test_message_to_the_signer_shows_a_new_dissent(world: World, meeting: Meeting, days: int):
+    await issue_minutes(world, meeting)
+    await wait(world, days=days)
+    await dissent(world, MEMBER, "Сроки нереальны")
+    await wait(world, seconds=10)
+    assert texts(world, CHAIR, "Сроки нереальны")[0] in texts(world, CHAIR, "Годовое сабрание")
+    await world.presses(CHAIR, ru("minutes-sign"))
+    assert await count_decisions(world) == 1
+
+
+async def test_outdated_request_and_reminder_say_so(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    await wait(world, days=2)
+    await vote_by_hands(world, meeting, "Утвердить смету", "+++++++")
+    await wait(world, seconds=10)
+    assert len(texts(world, CHAIR, ru("minutes-are-outdated"))) == 2
+    assert ru("minutes-sign") not in str(
+        [each.get("reply_markup") for each in world.messages(CHAIR)]
+    )
+
+
 async def test_signer_sees_a_dissent_that_came_after_the_message(world: World, meeting: Meeting):
     await dissent(world, MEMBER + 1, "Сроки нереальны")
     await issue_minutes(world, meeting)
     assert "Сроки нереальны" in world.unfolded(CHAIR)
-    await dissent(world, MEMBER, "Наш голос записан неверно")
-
-    assert "Наш голос записан неверно" in await world.presses(CHAIR, ru("minutes-sign"))
+    with patch.object(world.app.live_card_updater, "refresh_due_cards"):
+        await dissent(world, MEMBER, "Наш голос записан неверно")
+        assert "Наш голос записан неверно" in await world.presses(CHAIR, ru("minutes-sign"))
     assert await count_decisions(world) == 0
     await world.presses(CHAIR, ru("minutes-sign"))
     assert await count_decisions(world) == 1
