@@ -155,6 +155,10 @@ class CardRepository(Repository):
             now=now,
         )
 
+    def mark_stale_in_inbox(self, now: datetime, *, organisation_id: int = 0) -> None:
+        """Ask for members' messages to be redrawn, since they offer to be filed as answers."""
+        self._sql.change("mark_inbox_cards_stale", organisation_id=organisation_id, now=now)
+
     def set_remark(
         self, subject: Subject, kinds: Collection[str], remark: str, now: datetime
     ) -> None:

@@ -136,6 +136,7 @@ class PrivacyRepository(Repository):
         self._sql.change("erase_history_of_inbox_items", id=person_id)
         self._sql.change("erase_history_of_person", id=person_id)
         self._sql.change("erase_invitation_takers", id=person_id)
+        self._sql.change("detach_cards_that_mention_person", id=person_id)
         self._sql.change("delete_messages_about_person", id=person_id)
         for (table, column), assignments in ERASURE.items():
             if assignments is DELETE:

@@ -1,11 +1,16 @@
 -- name: save_card!
 -- Note what a message shows now. A notice that a press has redrawn stays the notice of its subject.
+-- A notice is stale from the start if its reader's organisation has answered while it waited.
 INSERT INTO cards (
     person_id, message_id, subject_type, subject_id, page, outbox_id, digest, first_item, part_number, part_count,
-    is_permanent, is_whole, is_live, is_watched, has_marks, shown_at
+    is_permanent, is_whole, is_live, is_watched, has_marks, shown_at, due_at
 ) SELECT
     :person_id, :message_id, :subject_type, :subject_id, :page, :outbox_id, :digest, :first_item, :part_number, :part_count,
-    :is_permanent, :is_whole, :is_live, :is_watched, :has_marks, :now
+    :is_permanent, :is_whole, :is_live, :is_watched, :has_marks, :now, (
+        SELECT MIN(r.answered_at) FROM outbox o CROSS JOIN listings l CROSS JOIN responses r
+        WHERE o.id = :outbox_id AND o.kind = 'notice' AND l.person_id = o.person_id AND r.organisation_id = l.organisation_id
+            AND r.subject_type = o.subject_type AND r.subject_id = o.subject_id
+    )
 WHERE EXISTS (SELECT 1 FROM identities WHERE person_id = :person_id AND channel = 'telegram')
 ON CONFLICT (person_id, message_id) DO UPDATE SET
     subject_type = CASE WHEN cards.outbox_id IS NULL OR excluded.is_permanent = 0 THEN excluded.subject_type ELSE cards.subject_type END,
@@ -45,13 +50,24 @@ WHERE subject_type = :subject_type AND subject_id = :subject_id AND has_marks = 
     AND person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: mark_cards_stale_for_rights!
--- Ask for the cards of a person and of an organisation's people to be redrawn, and those that show its listings or count it.
+-- Ask for the cards of a person and of an organisation's people to be redrawn, and those that list people, count it or file its messages.
 UPDATE cards SET due_at = :now, version = version + 1
 WHERE has_marks = 0 AND (
     person_id = :person_id
     OR person_id IN (SELECT person_id FROM listings WHERE organisation_id = :organisation_id)
-    OR (subject_type IN ('ballot', 'meeting') AND is_live = 1)
-    OR (subject_type = 'listing' AND subject_id IN (SELECT id FROM listings WHERE organisation_id = :organisation_id))
+    OR (subject_type IN ('', 'ballot', 'meeting') AND is_live = 1)
+    OR subject_type = 'listing'
+    OR (subject_type = 'inbox_item' AND subject_id IN (
+        SELECT i.id FROM listings l JOIN inbox_items i ON i.person_id = l.person_id WHERE l.organisation_id = :organisation_id
+    ))
+);
+
+-- name: mark_inbox_cards_stale!
+-- Ask for the messages from the people of an organisation, or with 0 of any, to be redrawn.
+UPDATE cards SET due_at = :now, version = version + 1
+WHERE subject_type = 'inbox_item' AND EXISTS (
+    SELECT 1 FROM inbox_items i JOIN listings l ON l.person_id = i.person_id
+    WHERE i.id = cards.subject_id AND :organisation_id IN (0, l.organisation_id)
 );
 
 -- name: mark_superseded_cards_stale!
@@ -126,6 +142,10 @@ DELETE FROM cards WHERE person_id = :person_id AND message_id = :message_id;
 -- name: delete_cards_of_deliveries!
 -- Forget the messages that are being recalled.
 DELETE FROM cards WHERE outbox_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
+-- name: detach_cards_that_mention_person!
+-- Let the cards outlast the deliveries that an erasure deletes, so that they can still be redrawn.
+UPDATE cards SET outbox_id = NULL WHERE page <> '' AND outbox_id IN (SELECT id FROM outbox WHERE mentions_id = :id);
 
 -- name: delete_old_cards!
 -- Forget the cards that were sent or last pressed long ago. A notice can be corrected for as long as its delivery is kept.

@@ -58,17 +58,12 @@ TICKS: dict[type[Callback], str] = {
 """The rows of which a tick says that one exists. The parameters are the button's fields."""
 
 KNOWN_GAPS: dict[str, set[str]] = {
-    # A sent request to sign keeps its words, and gets no remark for an edited note or a dissent.
-    "SignMinutes": {"minutes-are-outdated", "minutes-have-new-dissent"},
     # The refusal says what must be corrected first.
     "EnterHand": {"ballot-too-many-marks"},
     "SetPresence": {"attendance-has-vote", "attendance-is-final"},
-    # These rest on another record than the one that their message follows.
+    # The notice of a message that is long or has files is not redrawn.
     "FileItem": {"inbox-cannot-file"},
-    "MergePeople": {"button-expired"},
-    "RemoveOrganiser": {"staff-last", "staff-removed-before", "button-expired"},
-    # A notice of a message can keep it after somebody has erased their data.
-    "SetItemClosed": {"button-expired"},
+    "SetItemClosed": {"button-expired", "press-outdated"},
     **collect_entries("crawl", "KNOWN_GAPS"),
 }
 """By route, the refusals that a button in a chat can still meet."""

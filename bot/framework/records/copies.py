@@ -300,6 +300,8 @@ def update_copies(context: Context, record: Record) -> None:
         being_sent = _update_copies_of_existing(context, current, copies)
     context.store.copies.mark_outdated(subject, [copy.id for copy in being_sent])
     context.redraw_cards(subject, only_pages=True, keeps_marks=current is not None)
+    if type_of(context, subject).responding.filing:
+        context.store.cards.mark_stale_in_inbox(context.now)
     schedule_posts(context, subject)
 
 

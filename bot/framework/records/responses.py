@@ -160,6 +160,7 @@ def update_asked(
 def stop_asking(context: Context, record: Record) -> None:
     """Await no further responses to a record. Those already given are kept."""
     context.store.responses.keep_only(Subject.of(record), ())
+    context.store.cards.mark_stale_in_inbox(context.now)
 
 
 def list_for(context: Context, record: Record) -> list[Response]:
@@ -176,6 +177,7 @@ def mark_answered(
     """
     copies.schedule_posts(request, record)
     request.redraw_answers(record, [acting_for.organisation_id])
+    request.store.cards.mark_stale_in_inbox(request.now, organisation_id=acting_for.organisation_id)
     has_changed = request.store.responses.mark_answered(
         Subject.of(record),
         acting_for.organisation_id,

@@ -117,6 +117,7 @@ def update_version(context: Context, old: DocumentVersion, new: DocumentVersion)
 def _update_review_copies(context: Context, version: DocumentVersion) -> None:
     if version.review_id:
         copies.update_copies(context, Subject("review", version.review_id))
+        reviews.redraw_comments(context, version.review_id)
 
 
 def is_version_relied_on(context: Context, version: DocumentVersion) -> bool:

@@ -112,10 +112,3 @@ TICKS = {
         AND subject_id = :review_id AND organisation_id IN acting AND answered_at IS NOT NULL""",
     documents.AnswerComment: "review_comments WHERE id = :comment_id AND conclusion = :conclusion",
 }
-
-KNOWN_GAPS = {
-    # A comment's page does not follow the cancelling of its document.
-    "AnswerComment": {"document-not-yours", "document-missing"},
-    # A notice does not know of a comment that was written while it waited to be sent.
-    "ConfirmNoComments": {"review-has-comments"},
-}

@@ -114,7 +114,7 @@ def show_organisers(request: Request) -> Screen:
 
     user_first = sorted(organisers, key=lambda organiser: organiser.person_id != request.actor.id)
     former = request.store.organisers.list_former()
-    return page.append(
+    return replace(page, live=page.source).append(
         Table(user_first, to_row),
         Table(former, _former_row, caption=Text("staff-former")),
         Aside(Callout("neutral", Text("staff-add"), text=Text("staff-rights"), buttons=buttons)),

@@ -211,6 +211,7 @@ def remove(request: Request, review: Review, reason: str | None = None) -> None:
     repository = request.store.use(ReviewRepository)
     if reason:
         repository.update(replace(review, cancel_reason=reason))
+        redraw_comments(request, review.id)
     else:
         repository.delete(review.id)
     request.store.use(DocumentRepository).mark_unread(review.document_id, review.edition + 1)
@@ -262,6 +263,11 @@ def confirm_no_comments(request: Request, review: Review, acting_for: ActingFor)
 
 
 # Comments
+
+
+def redraw_comments(context: Context, review_id: int) -> None:
+    for comment in context.store.use(ReviewRepository).list_comments(review_id):
+        context.redraw_cards(comment)
 
 
 def select_unanswered(comments: list[Comment]) -> list[Comment]:

@@ -34,7 +34,7 @@ from tests.support.steps.callbacks import press, press_old
 from tests.support.steps.files import docx_text, last_file
 from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.people import as_organiser
-from tests.support.steps.records import texts, wait
+from tests.support.steps.records import delayed_delivery, texts, wait
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.web_client import telegram_user_browser
@@ -431,3 +431,17 @@ async def test_changes_are_not_offered_once_the_earlier_version_is_recalled(clus
     await cluster.presses(ORGANISER, ru("record-cancel-yes"))
     await wait(cluster)
     assert ru("version-changes") not in str([each["buttons"] for each in cluster.messages(SECOND)])
+
+
+async def test_late_notice_does_not_offer_no_comments_after_a_comment(world: World):
+    await add_voters(world, 1, 2)
+    await add_document(world, sent_file())
+    with delayed_delivery(world):
+        await open_review(world)
+        await file_reply(
+            world, "review", Reply("Нереально", (), world.clock.now()), services.AS_COMMENT
+        )
+    for _ in range(3):
+        await wait(world, seconds=10)
+    assert ru("review-no-comments") in str(world.messages(SECOND))
+    assert ru("review-no-comments") not in str(world.messages(FIRST))
