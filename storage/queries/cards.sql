@@ -57,6 +57,7 @@ WHERE has_marks = 0 AND (
     OR person_id IN (SELECT person_id FROM listings WHERE organisation_id = :organisation_id)
     OR (subject_type IN ('', 'ballot', 'meeting') AND is_live = 1)
     OR subject_type = 'listing'
+    OR (subject_type = 'organisation' AND subject_id = :organisation_id)
     OR (subject_type = 'inbox_item' AND subject_id IN (
         SELECT i.id FROM listings l JOIN inbox_items i ON i.person_id = l.person_id WHERE l.organisation_id = :organisation_id
     ))

@@ -11,6 +11,7 @@ from weakref import WeakValueDictionary
 from bot.framework.email_links import NO_SUBJECT, subject_of
 from bot.framework.i18n import Language
 from bot.framework.permissions import Role
+from bot.framework.records.models import Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Request
 from bot.framework.screen import LazyFile, Screen, TextFile
@@ -112,6 +113,8 @@ def describe_card(request: Request, response: Screen, reply: Reply) -> NewCard |
     if page is None or request.actor.person_id is None:
         return None
     subject = subject_of(page)
+    if subject == NO_SUBJECT and hasattr(page, "organisation_id"):
+        subject = Subject("organisation", page.organisation_id)
     is_plain = not (reply.file or response.permanent)
     shows_record = is_plain and subject != NO_SUBJECT
     if not (shows_record or rendered.live or response.has_marks):

@@ -12,6 +12,8 @@ from bot.channels.telegram.sender import TelegramSender
 from bot.features.announcements.callbacks import ShowAnnouncement
 from bot.features.assembly.callbacks import ShowAgendaItem
 from bot.features.assembly.operations import ballots, meetings
+from bot.features.people.callbacks import ShowOrganisation
+from bot.features.people.listings.forms import PHONE
 from bot.features.polls import services as polls
 from bot.features.polls.callbacks import ShowPollAnswers
 from bot.features.roadmap import lifecycle
@@ -378,3 +380,13 @@ async def test_a_result_and_its_minutes_keep_every_remark(cluster):
     await advance_time(cluster, seconds=5)
     for key in ("card-wording-corrected", "card-result-cancelled", "card-minutes-void"):
         assert ru(key).removeprefix("⚠️ ") in str(cluster.messages(BEN))
+
+
+async def test_an_organisations_card_follows_a_new_telephone(cluster):
+    await press(cluster, BEN, ShowOrganisation(1))
+    await as_organiser(
+        cluster,
+        lambda r: editing.edit_record(r, r.store.listings.get(1), {PHONE: "+79130007788"}),
+    )
+    await advance_time(cluster, seconds=5)
+    assert "7788" in str(cluster.messages(BEN)).replace("-", "")
