@@ -13,18 +13,16 @@ from storage.cards import CardRepository
 from tests.support.crawl.cards import CardCrawler
 from tests.support.crawl.chat import route_name
 from tests.support.crawl.cluster import Cluster
-from tests.support.plugins import ALL_FEATURES
+from tests.support.plugins import ALL_FEATURES, collect_items
 
 PAGES = {"ShowPoll", "ShowAttendance", "ShowActionItem"}
 ACTIONS = {"AnswerPoll", "ClosePoll", "SetPresence", "SetDone", "Acknowledge", "RecordRsvp"}
 UNCHECKED = {
-    *("AddLeftOutRow", "AddNote", "AnswerAboutColumn", "AnswerAboutOrganisation"),
-    *("CheckIn", "CheckInAll", "Choose", "CompareAllLegalForms"),
-    *("Confirm", "DeclineConsent", "DiscardHeldMessages", "DismissImportTask"),
-    *("GiveConsent", "InviteOrganiser", "LeaveProject", "NewDatePoll"),
+    *("AddNote", "CheckIn", "CheckInAll", "Choose", "CompareAllLegalForms", "Confirm"),
+    *("DeclineConsent", "DiscardHeldMessages", "GiveConsent", "InviteOrganiser", "NewDatePoll"),
     *("NewOpinionPoll", "RunJobAgain", "SendHeldMessages", "SetChatConnected"),
-    *("SignOutEverywhere", "StartLinkSurvey", "SwitchLanguage", "UndoNoComments"),
-    *("UndoRepeal", "form report_period"),
+    *("SignOutEverywhere", "SwitchLanguage", "UndoRepeal", "form report_period"),
+    *collect_items("crawl", "UNCHECKED"),
 }
 """They change no record in the crawl. A new route may need an entry in crawl/states.py."""
 DOWNLOADS = {"GetStoredFile", "GetGeneratedFile"}
@@ -60,7 +58,7 @@ def crawl_common_actions(crawler: CardCrawler) -> None:
 
 def test_cards_stay_true_after_the_common_actions(crawler: CardCrawler):
     crawl_common_actions(crawler)
-    assert sorted(crawler.findings) == []
+    assert not crawler.findings, "\n".join(map(str, crawler.findings))
     assert {action for action, *_ in crawler.checked_changes} == ACTIONS
 
 
@@ -71,7 +69,7 @@ def test_cards_stay_true_after_every_button_and_form(crawler: CardCrawler):
     crawler.press_held_buttons(routes)
     list(crawler.crawl([route for route in routes if not route.is_read_only]))
     list(crawler.crawl_states())
-    assert sorted(crawler.findings) == []
+    assert not crawler.findings, "\n".join(map(str, crawler.findings))
     assert list_actions() - {action for action, *_ in crawler.checked_changes} <= UNCHECKED
 
 

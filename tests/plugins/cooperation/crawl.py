@@ -98,3 +98,7 @@ TICKS = {
     cooperation.ConfirmLink: "links WHERE id = :link_id AND state = 'confirmed'",
     cooperation.DisputeLink: "links WHERE id = :link_id AND state = 'disputed'",
 }
+
+
+UNCHECKED = ("LeaveProject", "StartLinkSurvey")
+"""These change no record in the crawl of cards."""

@@ -112,3 +112,7 @@ TICKS = {
         AND subject_id = :review_id AND organisation_id IN acting AND answered_at IS NOT NULL""",
     documents.AnswerComment: "review_comments WHERE id = :comment_id AND conclusion = :conclusion",
 }
+
+
+UNCHECKED = ("UndoNoComments",)
+"""These change no record in the crawl of cards."""

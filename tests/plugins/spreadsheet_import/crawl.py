@@ -64,3 +64,7 @@ KNOWN_GAPS = {
     for route in ("AnswerAboutAddress", "ConfirmImport", "DiscardImport")
 }
 """A preview is not redrawn. Like a form's review, it is checked when it is answered."""
+
+
+UNCHECKED = ("AddLeftOutRow", "AnswerAboutColumn", "AnswerAboutOrganisation", "DismissImportTask")
+"""These change no record in the crawl of cards."""
