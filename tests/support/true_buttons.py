@@ -61,9 +61,6 @@ KNOWN_GAPS: dict[str, set[str]] = {
     # The refusal says what must be corrected first.
     "EnterHand": {"ballot-too-many-marks"},
     "SetPresence": {"attendance-has-vote", "attendance-is-final"},
-    # The notice of a message that is long or has files is not redrawn.
-    "FileItem": {"inbox-cannot-file"},
-    "SetItemClosed": {"button-expired", "press-outdated"},
     **collect_entries("crawl", "KNOWN_GAPS"),
 }
 """By route, the refusals that a button in a chat can still meet."""

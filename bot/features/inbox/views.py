@@ -305,8 +305,6 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
         text = Text.of("inbox-continued", text=shorten(words, MAX_NOTICE_CHARS))
         to_card = Button(Text("inbox-read-all"), show)
     filing = filing_part(context, item, choices)
-    # A refresh cannot edit a notice that is cut short or has files.
-    live = None if is_long or item.files else show
     notice = screen(
         item_heading(item, find_subject_link(context, item.subject)),
         *with_context(item, [text]),
@@ -314,7 +312,7 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
         *filing.blocks,
         Attachments(item.files),
         buttons=[*action_buttons(context, item), to_card],
-        live=live,
+        live=show,
     )
     return notice.marked(Marker.MESSAGE).introduced_for_email(Text("email-inbox-item"))
 

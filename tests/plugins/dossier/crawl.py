@@ -7,3 +7,7 @@ from tests.support.crawl.rights import (
 )
 
 TABLES = {"annual_report_texts": [BY_STAFF]}
+
+
+UNCHECKED = ("form report_period",)
+"""It changes no record in the crawl of cards."""
