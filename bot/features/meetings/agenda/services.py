@@ -110,6 +110,8 @@ def save_edit(request: Request, item: AgendaItem, answers: Answers) -> None:
     check_keeps_final(request, edited)
     request.store.agenda.update(edited)
     redraw_business(request, meeting.id)
+    for decision in request.store.decisions.list_typed(meeting.id):
+        request.redraw_cards(decision)
     if is_first_note and request.now >= meeting.starts_at:  # earlier notes are preparation
         record_business(request, meeting.id)
     copies.update_copies(request, meeting)
