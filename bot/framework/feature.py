@@ -33,7 +33,7 @@ from bot.framework.screen import (
 from bot.lib.parsing.rich_text import RichText
 
 if TYPE_CHECKING:
-    from bot.features.assembly.models import Ballot, Bilingual, Outcome
+    from bot.features.assembly.models import Ballot, Bilingual, Meeting, Outcome
     from bot.features.people.register_columns import RegisterColumns
     from bot.framework.acting import ActingFor
     from bot.framework.email_preview import EmailPreview
@@ -546,6 +546,9 @@ class Feature:
 
     register_columns: tuple[RegisterColumns, ...] = ()
     """Further columns of the register's table and of the export of participants."""
+
+    true_minutes: tuple[Callable[[Context, Meeting], bool], ...] = ()
+    """Say whether a meeting has issued minutes that agree with its records as they stand."""
 
     ballot_subjects: Mapping[str, BallotSubject] = field(default_factory=dict)
     """The objects of other features that ballots can decide on, by `Ballot.subject_kind`."""

@@ -321,6 +321,8 @@ class Request(Context):
     """The id of the chat message that the user has just sent or edited; otherwise 0."""
     has_masked_code: bool = False
     """Whether a secret code or link was removed from what the user has just sent."""
+    agreed_digest: int | None = None
+    """Identifies the warning to which the user has just said yes; see `require_agreement`."""
     query: str = ""
     """What was typed into the website's search box."""
     receipt_ids: list[int] = field(default_factory=list)

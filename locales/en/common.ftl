@@ -3,6 +3,7 @@
 press-outdated = Nothing was recorded: this has changed since it was shown to you. Check it, and press again.
 press-again = A double tap counts once. If you meant two taps, press again.
 press-mark-uncounted = Your last mark did not count: the screen had not caught up. Make that mark again, and only then confirm.
+confirm-needed = This has further consequences, so it must be confirmed first. Nothing has been changed.
 press-marks-changed = Your vote is not cast yet: the screen had not caught up. Check your marks, and press again.
 button-expired = This button has expired. Here is what you can do now.
 edit-ignored = <b>Your edit changed nothing</b>

@@ -21,6 +21,9 @@ HIDDEN_KEY = "hidden"
 PRESET_KEY = "preset"
 """The entry of `Draft.answers` that only code fills in, and that is submitted with the answers."""
 
+WARNED_KEY = "warned"
+"""The key of the digest of the warning that the last attempt to submit has shown."""
+
 SILENT_KEY = "silent"
 """The entry of `Draft.answers` of an edit that is submitted by "Correct it without telling"."""
 

@@ -6,10 +6,11 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 
 from bot.framework import email_preview
+from bot.framework.confirmation import UnconfirmedError
 from bot.framework.email_links import NO_SUBJECT, subject_of
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine, hour_step, pickers, reviews, text_keys, views
-from bot.framework.forms.callbacks import ResumeForm, SubmitForm
+from bot.framework.forms.callbacks import ResumeForm, SubmitForm, SubmitSilently
 from bot.framework.forms.engine import Draft, Form, Question, Widget
 from bot.framework.forms.questions import YES
 from bot.framework.forms.rehearsal import Outgoing, rehearse
@@ -478,9 +479,18 @@ def submit_draft(
     if is_silent:
         answers[engine.SILENT_KEY] = YES
     submission = replace(draft, answers=answers)
+    if digest := draft.answers.get(engine.WARNED_KEY):
+        request = replace(request, agreed_digest=int(digest))
     try:
-        with request.store.savepoint():
+        with request.savepoint():
             result = route.submit(request, submission)
+    except UnconfirmedError as error:
+        warned = replace(draft, answers={**draft.answers, engine.WARNED_KEY: str(error.digest)})
+        warned = engine.advance(route.form, warned)
+        save_draft(request, warned)
+        submit = SubmitSilently if is_silent else SubmitForm
+        question = error.to_screen(submit(warned.version, warned.subject, warned.form))
+        return question.append_buttons(views.leave_button(route.form, warned))
     except engine.QuestionNeededError as needed:
         return ask_needed_question(request, draft, needed)
     record = subject_of(result.source) if result.source else NO_SUBJECT
