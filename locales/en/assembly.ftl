@@ -31,3 +31,41 @@ ballot-no-such-choice = There is no such option. Open the ballot again.
 ballot-too-many-marks = You can mark at most { $most }.
 attendance-is-final = { $name } took part in deciding a question whose result is final, so its check-in stays.
 attendance-has-vote = A representative of { $name } voted at this meeting, so its check-in stays.
+
+## A correction and what rests on it
+
+correction-question = This changes more. Go on?
+correction-yes = Yes, change it
+correction-refused = Nothing has been changed
+correction-erases = “{ $question }”: { $count ->
+        [one] a vote is erased.
+       *[other] { $count } votes are erased.
+    }
+correction-recounts = “{ $question }” is counted again, with { $present } present.
+correction-overturns = <b>Its result changes: { $old } → { $new }.</b>
+correction-verdict = { $verdict ->
+        [adopted] adopted
+        [not_adopted] not adopted
+        [no_quorum] no quorum
+        [run_off] a run-off
+        [tie] a tie
+       *[ordered] an order of the options
+    }
+correction-verdict-with = { $verdict } ({ $options })
+correction-loses-quorum = <b>The meeting loses its quorum,</b> so its resolutions without a vote are no longer decisions.
+correction-outdates-minutes = The issued minutes become out of date: they must be corrected and signed again.
+correction-surplus-papers = “{ $question }” would have more papers than the { $present } present. Correct the number of papers first.
+correction-mend-papers = Correct the papers
+correction-breaks-round = The next round of “{ $question }” has opened, and would no longer follow from this one. Cancel it first, and then make this change again.
+correction-cancel-round = Cancel the next round
+ballot-round-is-too-late = The minutes are signed, so this meeting can hold no further round. Open the earlier round and press “Call the next round” to hold it remotely.
+ballot-awaits-earlier-round = It becomes final only once the minutes of the earlier round are signed.
+attendance-leaving-question = { $name }: left early, or was never here?
+attendance-leaving-answers = <b>Left early:</b> its votes and the results stand.
+
+    <b>Never here:</b>
+attendance-left-early = Left early
+attendance-never-here = Never here: erase its votes
+attendance-all-along = Was here from the start
+attendance-all-along-question = Count { $name } as present at the earlier votes?
+attendance-all-along-done = { $name } now counts as present at the earlier votes. If it raised a hand, correct those counts.

@@ -122,6 +122,7 @@ failed-job-remind-of-minutes = Remind the signer of the minutes
 failed-job-remind-of-request = Remind those who have not answered
 failed-job-tell-result = Send the result of the vote
 failed-job-send-announcement = Send the announcement
+failed-job-next-round = Let the next round take effect
 failed-job-take-scan = Accept the scan of the minutes
 failed-job-update-owners = Update who owes reports on action items
 failed-job-send-poll = Send the poll to new members

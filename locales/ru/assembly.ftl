@@ -31,3 +31,42 @@ ballot-no-such-choice = Такого варианта нет. Откройте �
 ballot-too-many-marks = Слишком много отметок: можно не больше { $most }.
 attendance-is-final = { $name }: организация участвовала в решении вопроса, и его итог уже вступил в силу. Снять отметку нельзя.
 attendance-has-vote = { $name }: представитель сам проголосовал на этом собрании. Снять отметку нельзя.
+
+## A correction and what rests on it
+
+correction-question = Изменится не только это. Продолжить?
+correction-yes = Да, изменить
+correction-refused = Ничего не изменено
+correction-erases = «{ $question }»: { $count ->
+        [one] будет удалён { $count } голос.
+        [few] будут удалены { $count } голоса.
+       *[many] будут удалены { $count } голосов.
+    }
+correction-recounts = «{ $question }»: итог будет пересчитан, присутствующих — { $present }.
+correction-overturns = <b>Итог изменится: { $old } → { $new }.</b>
+correction-verdict = { $verdict ->
+        [adopted] принято
+        [not_adopted] не принято
+        [no_quorum] нет кворума
+        [run_off] второй тур
+        [tie] поровну
+       *[ordered] порядок вариантов
+    }
+correction-verdict-with = { $verdict } ({ $options })
+correction-loses-quorum = <b>У собрания не будет кворума,</b> и решения без голосования потеряют силу.
+correction-outdates-minutes = Оформленный протокол устареет: его нужно будет исправить и подписать заново.
+correction-surplus-papers = «{ $question }»: бюллетеней окажется больше, чем присутствующих ({ $present }). Сначала исправьте число бюллетеней.
+correction-mend-papers = Исправить бюллетени
+correction-breaks-round = «{ $question }»: следующий тур уже начат, а после исправления он не будет следовать из этого. Сначала отмените его, затем повторите исправление.
+correction-cancel-round = Отменить следующий тур
+ballot-round-is-too-late = Протокол подписан, и на этом собрании новый тур провести нельзя. Откройте прошлый тур и нажмите «Назначить следующий тур», чтобы провести его заочно.
+ballot-awaits-earlier-round = Итог вступит в силу только после подписания протокола прошлого тура.
+attendance-leaving-question = { $name }: ушли раньше или не приходили?
+attendance-leaving-answers = <b>Ушли раньше:</b> голоса и итоги сохранятся.
+
+    <b>Не приходили:</b>
+attendance-left-early = Ушли раньше
+attendance-never-here = Не приходили: удалить голоса
+attendance-all-along = Были с самого начала
+attendance-all-along-question = { $name }: учесть присутствие в прошедших голосованиях?
+attendance-all-along-done = { $name }: присутствие учтено в прошедших голосованиях. Если они поднимали руку, исправьте подсчёт.

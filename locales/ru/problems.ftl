@@ -122,6 +122,7 @@ failed-job-remind-of-minutes = Напомнить о подписании про
 failed-job-remind-of-request = Напомнить тем, кто не ответил
 failed-job-tell-result = Разослать итоги голосования
 failed-job-send-announcement = Разослать объявление
+failed-job-next-round = Ввести в силу итог следующего тура
 failed-job-take-scan = Принять скан протокола
 failed-job-update-owners = Обновить список исполнителей общих поручений
 failed-job-send-poll = Отправить новым участникам опрос

@@ -10,6 +10,7 @@ from bot.features.assembly.ballot_words import (
 )
 from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.operations import absentee, ballots
+from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.assembly.policies import PART_POLICY, limiting_guest_id
 from bot.features.ballots import downloads, forms, withdrawal
 from bot.features.ballots.hall_form import BALLOT_FORM
@@ -50,7 +51,8 @@ def save_answers(request: Request, ballot: Ballot, answers: Answers) -> None:
 
 
 def _save(request: Request, ballot: Ballot, answers: Answers) -> None:
-    save_answers(request, ballot, answers)
+    with changing_facts(request, ballot):
+        save_answers(request, ballot, answers)
     _update_absentee_vote(request, request.store.meetings.get(ballot.meeting_id))
 
 
@@ -74,7 +76,8 @@ def _delete(request: Request, ballot: Ballot) -> None:
 
 
 def _cancel(request: Request, ballot: Ballot, reason: str) -> Button | None:
-    ballots.cancel_ballot(request, ballot, reason)
+    with changing_facts(request, ballot):
+        ballots.cancel_ballot(request, ballot, reason)
     meeting = request.store.meetings.get(ballot.meeting_id)
     if not meeting.is_remote:
         return None

@@ -214,7 +214,10 @@ def round_note(context: Context, ballot: Ballot) -> Text | None:
         reason = Text("ballot-round-after-empty-seats")
     else:
         reason = Text("ballot-round-after-recount")
-    return Text.of("ballot-round", number=len(earlier_rounds) + 1, reason=reason)
+    note = Text.of("ballot-round", number=len(earlier_rounds) + 1, reason=reason)
+    if previous.awaits_signature and previous.meeting_id != ballot.meeting_id:
+        return Text.of("lines", lines=(note, Text("ballot-awaits-earlier-round")))
+    return note
 
 
 def find_draft_resolution(ballot: Ballot) -> Text | None:

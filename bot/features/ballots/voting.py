@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
@@ -11,6 +12,7 @@ from bot.features.assembly.ballot_words import (
 from bot.features.assembly.counting.choices import check_choice
 from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, Meeting, Vote
 from bot.features.assembly.operations import ballots, votes
+from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.assembly.views import lines
 from bot.features.ballots import (
     ballot_page,
@@ -38,6 +40,7 @@ from bot.features.ballots.voters import (
 from bot.features.people.listings.rules import find_listing
 from bot.framework.acting import FIELD, WITHHELD, Acting, ActingFor
 from bot.framework.callbacks import Callback
+from bot.framework.confirmation import if_required
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.records.models import Audience
@@ -164,6 +167,7 @@ def _quote_question(request: Request, ballot: Ballot) -> Screen:
 
 @routes.button(
     callbacks.CastVote,
+    confirm=if_required,
     refresh=redraw,
     acting=replace(_VOTERS, quote=_quote_question),
     is_answer=True,
@@ -237,7 +241,8 @@ def _save_vote(
         standing = voter.colleagues_vote
         if standing and standing.choice != choice and vote_digest(standing) != digest:
             return _ask_to_replace(request, ballot, voter.name, standing, choice)
-    receipt = votes.cast_vote(request, ballot, acting_for.organisation_id, choice)
+    with changing_facts(request, ballot) if acting_for.is_entered else nullcontext():
+        receipt = votes.cast_vote(request, ballot, acting_for.organisation_id, choice)
     meeting = request.store.meetings.get(ballot.meeting_id)
     if receipt.vote != receipt.previous:
         _tell_others(request, meeting, ballot, acting_for, receipt)
@@ -458,6 +463,7 @@ def enter_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> Scree
 
 @routes.button(
     TakeBackVote,
+    confirm=if_required,
     permission=Permission.MANAGE,
     refresh=ballot_page.show_card,
     acting=_VOTERS,
@@ -465,7 +471,8 @@ def enter_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> Scree
 def take_back_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> Screen:
     """Remove a vote that staff entered, and tell the organisation."""
     had_voted = acting_for.organisation_id in request.store.votes.load_box(ballot).votes
-    ballot = votes.enter_hands(request, ballot, {acting_for.organisation_id: None})
+    with changing_facts(request, ballot):
+        ballot = votes.enter_hands(request, ballot, {acting_for.organisation_id: None})
     if had_voted and request.store.meetings.get(ballot.meeting_id).is_remote:
         _tell_taken_back(request, ballot, acting_for)
     status = Text.of("ballot-taken-back", name=acting_for.name)

@@ -8,6 +8,7 @@ from enum import Enum, auto
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.models import Meeting
+from bot.features.assembly.operations.ballots import NEXT_ROUND_JOB
 from bot.features.assembly.policies import MINUTES_POLICY, runs_meeting
 from bot.features.minutes import (
     chairs,
@@ -45,7 +46,7 @@ from bot.features.minutes.callbacks import (
 )
 from bot.features.minutes.content import collect, minutes_date, name_person
 from bot.features.minutes.models import Content, Edition
-from bot.features.minutes.state import MinutesState, load_state
+from bot.features.minutes.state import MinutesState, has_true_minutes, load_state
 from bot.framework.callbacks import Callback
 from bot.framework.dates import short_day
 from bot.framework.email_preview import EmailPreview
@@ -390,11 +391,15 @@ routes.job(
 routes.job(
     signing.SCAN_JOB, signing.take_awaited_scan, Text("failed-job-take-scan"), about="meeting"
 )
+routes.job(
+    NEXT_ROUND_JOB, signing.finalise_next_round, Text("failed-job-next-round"), about="meeting"
+)
 
 FEATURE = routes.feature(
     hooks=Feature(
         policies={"minutes": MINUTES_POLICY},
         tasks=(list_tasks,),
+        true_minutes=(has_true_minutes,),
         overviews=(coming.build_overview,),
     )
 )

@@ -128,10 +128,31 @@ def _save_signature(
     """Store a signature, make final what awaited it, and show it in the notices that were sent."""
     context.store.minutes.save_signature(edition)
     redraw_business(context, edition.meeting_id)
+    _finalise_signed(context, state)
     for ballot in state.ballots:
-        if ballot.awaits_signature:
-            ballots.finalise(context, ballot)
+        if ballot.previous_id and ballot.is_prepared:  # it would stand in the way of a remote round
+            context.store.ballots.delete(ballot.id)
     register.register_typed(context, edition.meeting_id, content)
     register.register_corrections(context, content)
     register.cite_decisions(context, edition.meeting_id, content)
     notices.remark_on_notices(context, edition, Text("card-minutes-signed"))
+
+
+def _finalise_signed(context: Context, state: MinutesState) -> None:
+    for ballot in state.ballots:
+        if ballot.awaits_signature and not ballots.awaits_earlier_round(context, ballot):
+            ballots.finalise(context, ballot)
+
+
+def finalise_next_round(job: JobContext) -> None:
+    """Let the results take effect that were signed or decided, but awaited an earlier round."""
+    meeting = job.store.meetings.get(int(job.key))
+    state = load_state(job, meeting)
+    if state.edition and state.edition.is_signed and state.is_current:
+        _finalise_signed(job, state)
+    for ballot in job.store.ballots.list_for_meeting(meeting.id):
+        if ballot.awaits_signature:
+            ballots.finalise_if_decided(job, meeting, ballot, job.store.votes.load_box(ballot))
+    if state.content:
+        register.cite_decisions(job, meeting.id, state.content)
+    ballots.schedule_result(job, meeting)

@@ -31,7 +31,9 @@ class MinutesState:
     """Whether the edition has a scan. One whose download failed does not count."""
     awaited_scan: AwaitedScan | None = None
     has_other_words: bool = False
-    """Whether the edition awaits a signature, and a new one would have other words."""
+    """Whether the edition awaits a signature, and a new one would have other words or people."""
+    has_next_round: bool = False
+    """Whether a later round rests on a result that awaits these minutes."""
 
     @property
     def open_ballot(self) -> Ballot | None:
@@ -56,6 +58,8 @@ class MinutesState:
         is_over = meeting.is_remote and meeting.closed_at and not meeting.cancel_reason
         is_signed = self.edition and self.edition.is_signed
         if not is_over or is_signed or any(ballot.final_at for ballot in self.ballots):
+            return False
+        if self.has_next_round:
             return False
         outcomes = [result.outcome for result in self.results if not result.ballot.cancel_reason]
         return all(outcome.verdict in _UNDECIDED and not outcome.winners for outcome in outcomes)
@@ -113,18 +117,40 @@ def load_state(context: Context, meeting: Meeting) -> MinutesState:
             has_other_words = not has_same_corrections or _has_other_typed(
                 context, meeting, content
             )
+            has_other_words |= _has_other_attendance(context, meeting, content)
         if edition.scan:
             has_scan = not context.store.files.has_any_failed(edition.scan.split())
+    ballots = context.store.ballots.list_for_meeting(meeting.id)
+    waiting_ids = [ballot.id for ballot in ballots if meeting.is_remote and ballot.awaits_signature]
     return MinutesState(
         meeting=meeting,
         edition=edition,
         content=content,
-        ballots=context.store.ballots.list_for_meeting(meeting.id),
+        ballots=ballots,
+        has_next_round=any(map(context.store.ballots.find_next_round, waiting_ids)),
         results=results,
         has_scan=has_scan,
         awaited_scan=awaited_scan,
         has_other_words=has_other_words,
     )
+
+
+def has_true_minutes(context: Context, meeting: Meeting) -> bool:
+    """Return whether its latest minutes, signed or not, have its present results and attendance."""
+    if context.store.minutes.find_latest(meeting.id) is None:
+        return False
+    state = load_state(context, meeting)
+    if state.content is None or state.is_outdated or state.open_ballot:
+        return False
+    return not _has_other_attendance(context, meeting, state.content)
+
+
+def _has_other_attendance(context: Context, meeting: Meeting, content: Content) -> bool:
+    if meeting.is_remote:
+        return False
+    seats = context.store.seats.list_for(meeting.id)
+    minuted = {each.organisation_id: each.has_left for each in content.attendance if each.took_part}
+    return minuted != {seat.organisation_id: seat.has_left for seat in seats if seat.is_present}
 
 
 def _has_other_typed(context: Context, meeting: Meeting, content: Content) -> bool:

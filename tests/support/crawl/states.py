@@ -9,8 +9,13 @@ from bot.features.ballots.callbacks import ReplaceVote, ShowBallotSubject
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.meetings.agenda.callbacks import UndoNote
-from bot.features.meetings.attendance.callbacks import TickAttendance
-from bot.features.meetings.hall.callbacks import AskForHands, EnterOtherHands
+from bot.features.meetings.attendance.callbacks import AddToCounts, TickAttendance
+from bot.features.meetings.hall.callbacks import (
+    AskForHands,
+    CloseInHall,
+    EnterHand,
+    EnterOtherHands,
+)
 from bot.features.minutes.callbacks import CloseWithoutMinutes, SignMinutes
 from bot.features.people import callbacks as people
 from bot.framework.confirmation import Confirm
@@ -45,6 +50,11 @@ _REMOTE_VOTES = [
     assembly.CastVote(id_, 0, 0, "for") for id_ in (REMOTE_BALLOT, REMOTE_SECRET_BALLOT)
 ]
 _ALL_VOTE = (Role.EMAIL_MEMBER, *_REMOTE_VOTES, Role.SECRETARY, *_REMOTE_VOTES, Role.ORGANISER)
+_MISS_VOTE = (
+    EnterHand(PREPARED_BALLOTS[0], NEIGHBOUR, 1, "absent"),
+    CloseInHall(PREPARED_BALLOTS[0]),
+)
+_ALL_ALONG = AddToCounts(RUNNING, NEIGHBOUR)
 _FIND_DRAFT = people.NewOrganisation(), "ООО «Преемник»", people.NewOrganisation()
 
 STATES = (
@@ -91,6 +101,10 @@ STATES = (
         [TickAttendance(RUNNING)],
         sql=f"""UPDATE seats SET is_present = 0
             WHERE meeting_id = {RUNNING} AND organisation_id = {NEIGHBOUR}""",
+    ),
+    *(
+        State([button], steps)
+        for button, steps in ((_ALL_ALONG, _MISS_VOTE), (Confirm, (*_MISS_VOTE, _ALL_ALONG)))
     ),
     State([SignMinutes], [Role.CHAIR, assembly.ShowMinutes(ISSUED)]),
     State(

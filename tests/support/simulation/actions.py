@@ -21,7 +21,13 @@ from bot.features.assembly.models import Presence
 from bot.features.ballots.callbacks import Choose, ReplaceVote, TakeBackVote
 from bot.features.bodies.callbacks import NewBody
 from bot.features.meetings.agenda.callbacks import FinishMeeting
-from bot.features.meetings.attendance.callbacks import Arrivals, CheckIn, CheckInAll, SetPresence
+from bot.features.meetings.attendance.callbacks import (
+    AddToCounts,
+    Arrivals,
+    CheckIn,
+    CheckInAll,
+    SetPresence,
+)
 from bot.features.meetings.hall.callbacks import (
     CloseInHall,
     EnterHand,
@@ -365,6 +371,10 @@ class Actions:
         button = SetPresence(meeting.id, organisation, Presence(presence))
         reply = self.cluster.press(user, button)
         self._agree(reply, self.model.set_presence(user, meeting, organisation, presence))
+
+    def add_to_counts(self, user: int, meeting: Meeting, organisation: int) -> None:
+        reply = self.cluster.press(user, AddToCounts(meeting.id, organisation))
+        self._agree(reply, self.model.add_to_counts(user, meeting, organisation))
 
     # Ballots
 

@@ -20,6 +20,7 @@ from typing import Any, TypeVar
 
 from structlog.testing import capture_logs
 
+from bot.features.assembly.counting.rules import count_box
 from bot.framework.callbacks import Callback, ShowPage
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import (
@@ -112,6 +113,8 @@ class Cluster:
         If it `follows_cards`, replies stay in the chats too, and all are redrawn and checked.
         """
         self.follows_cards = follows_cards
+        self.agreed_to: list[str] = []
+        """The warnings that were answered with yes."""
         self._judge = ButtonJudge()
         self._judged_at = now
         self._reply_ids: dict[tuple[int, str], int] = {}
@@ -159,6 +162,13 @@ class Cluster:
 
     def value(self, sql: str, *params: object) -> Any:
         return self._reader.execute(sql, params).fetchone()[0]
+
+    def count_winners(self, ballot_id: int) -> int:
+        def read(store: Store) -> int:
+            ballot = store.ballots.get(ballot_id)
+            return len(count_box(ballot, store.votes.load_box(ballot)).winners)
+
+        return self._run(self._app.database.read(read))
 
     def last_id(self, table: str) -> int:
         return self.value(f"SELECT coalesce(max(id), 0) FROM {table}")
@@ -240,7 +250,10 @@ class Cluster:
         """Press a button, whether or not the user was shown it, and agree if that is asked."""
         reply = self.send(user, ButtonPress(self.codec.encode(callback), query_id=""))
         confirm = None if reply.refused else self.find_button(reply, Confirm)
-        return self.press(user, confirm) if confirm else reply
+        if confirm is None:
+            return reply
+        self.agreed_to.append(reply.rendered.html)
+        return self.press(user, confirm)
 
     def read_pages(self, user: int, callback: Callback) -> list[RenderedScreen]:
         """Open a screen, and turn its pages to the last."""
@@ -284,7 +297,10 @@ class Cluster:
             submit = self.find_button(reply, SubmitForm)
             assert submit, f"{form.form_name} asks for more: {reply.rendered.html}"
             reply = self.press(user, submit)
-        if self._find_form(reply):
+        if not self._find_form(reply) and (agree := self.find_button(reply, SubmitForm)):
+            self.agreed_to.append(reply.rendered.html)
+            reply = self.press(user, agree)
+        if self._find_form(reply) or self.find_button(reply, LeaveForm):
             self.press(user, LeaveForm(self.find_button(reply, StepCallback).version))
         return reply
 

@@ -727,7 +727,12 @@ class Simulation(RuleBasedStateMachine):
 
 
 def simulate(
-    steps: int, *, first_seed: int = 0, shrinks: bool = True, follows_cards: bool = False
+    steps: int,
+    *,
+    first_seed: int = 0,
+    shrinks: bool = True,
+    follows_cards: bool = False,
+    machine: type[Simulation] = Simulation,
 ) -> Counter[str]:
     """Run at least this many steps from a fixed seed, and return the counters.
 
@@ -750,7 +755,7 @@ def simulate(
             suppress_health_check=list(HealthCheck),
         )
         factory = seed(f"{first_seed} {remaining}")(
-            lambda: Simulation(counters, steps, follows_cards=follows_cards)
+            lambda: machine(counters, steps, follows_cards=follows_cards)
         )
         with suppress(_EnoughSteps):
             run_state_machine_as_test(factory, settings=options)

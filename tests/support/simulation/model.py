@@ -6,9 +6,11 @@ People are Telegram account ids. All other ids are the product's, so that button
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable
+from copy import copy
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
+from functools import wraps
 from zoneinfo import ZoneInfo
 
 from tests.support.simulation.counting import QUORUMS, Question, Result, Rules, count
@@ -117,6 +119,8 @@ class Edition:
     """The words of all its resolutions, voted or typed, which a signer must be shown."""
     signers: set[int] = field(default_factory=set)
     """Those who could sign at the issue."""
+    attendance: tuple[set[int], ...] = ()
+    """Who had come and who had left, at the issue."""
     needs_signature: bool = True
     is_signed: bool = False
     has_scan: bool = False
@@ -167,6 +171,7 @@ class Meeting:
         has_other_words = (
             edition.typed != self.list_typed() or edition.corrections != self.list_corrections()
         )
+        has_other_words |= edition.attendance != (self.came, self.left)
         if has_other_words and edition.needs_signature and not edition.is_signed:
             return True
         return edition.results != self.list_results()
@@ -292,6 +297,30 @@ class Ballot:
             return own == self.votes
         pressed = {id_: vote for id_, vote in self.votes.items() if vote.is_pressed}
         return all(replace(self, votes=votes).count() == self.count() for votes in (own, pressed))
+
+
+def _if_possible(action: Callable[..., bool]) -> Callable[..., bool]:
+    """Undo and refuse a change that leaves too many papers, or a round that does not follow."""
+
+    @wraps(action)
+    def checked(
+        model: Model, user: int, subject: Meeting | Ballot, *args: object, **kwargs: object
+    ) -> bool:
+        meeting = subject.meeting if isinstance(subject, Ballot) else subject
+        saved = []
+        for record in (meeting, *meeting.ballots):
+            for name, value in vars(record).items():
+                saved.append(
+                    (record, name, copy(value) if isinstance(value, set | dict) else value)
+                )
+        is_accepted = action(model, user, subject, *args, **kwargs)
+        if all(map(model.is_possible, meeting.ballots)):
+            return is_accepted
+        for record, name, value in saved:
+            setattr(record, name, value)
+        return False
+
+    return checked
 
 
 @dataclass
@@ -637,12 +666,12 @@ class Model:
     # Attendance
 
     def _arrive(self, meeting: Meeting, organisations: Iterable[int]) -> None:
-        """After the meeting it is a correction, and counts for all that is not final."""
+        """A latecomer joins no counted vote."""
         in_hall = meeting.came - meeting.left
         arrived = set(organisations).intersection(self.list_invited(meeting)) - in_hall
         meeting.came |= arrived
         meeting.left -= arrived
-        for ballot in meeting.list_ballots("open", *(["counted"] if meeting.is_over else [])):
+        for ballot in meeting.list_ballots("open"):
             ballot.present |= arrived & ballot.roll.keys()
 
     def check_in(self, user: int, meeting: Meeting, organisation: int) -> bool:
@@ -659,6 +688,7 @@ class Model:
         self._arrive(meeting, self.list_invited(meeting).keys() - meeting.came)
         return True
 
+    @_if_possible
     def set_presence(self, user: int, meeting: Meeting, organisation: int, presence: str) -> bool:
         """`presence` is "in_person", "left" or "absent"."""
         is_invited = organisation in self.list_invited(meeting)
@@ -673,8 +703,28 @@ class Model:
         elif organisation not in meeting.left:
             meeting.left.add(organisation)
             for ballot in meeting.list_ballots("open"):
-                ballot.present -= {organisation} - ballot.votes.keys()
+                if ballot.procedure != "paper":
+                    ballot.present -= {organisation} - ballot.votes.keys()
         return True
+
+    @_if_possible
+    def add_to_counts(self, user: int, meeting: Meeting, organisation: int) -> bool:
+        counted = meeting.list_ballots("counted")
+        missed = [each for each in counted if organisation in each.roll.keys() - each.present]
+        is_in_hall = organisation in meeting.came - meeting.left
+        if not (missed and is_in_hall and self.runs(user, meeting)):
+            return False
+        for ballot in missed:
+            ballot.present.add(organisation)
+        return True
+
+    def is_possible(self, ballot: Ballot) -> bool:
+        if ballot.papers and ballot.papers.issued > len(ballot.present):
+            return False
+        later = ballot.next_round
+        if later is None or later.state in {"prepared", "cancelled"}:
+            return True
+        return self._find_next_question(ballot) == later.question
 
     def _remove_attendance(self, meeting: Meeting, organisation: int) -> bool:
         """A final typed resolution was taken by all the voters who came."""
@@ -755,6 +805,7 @@ class Model:
             return is_own and user not in ballot.staff
         return True
 
+    @_if_possible
     def vote(self, user: int, ballot: Ballot, organisation: int, choice: str) -> bool:
         """A representative presses it. Staff enter it for an organisation that is not theirs."""
         if organisation not in ballot.roll or not ballot.question.allows(choice):
@@ -794,9 +845,11 @@ class Model:
                     self._arrive(ballot.meeting, {organisation} - ballot.meeting.came)
         return True
 
+    @_if_possible
     def take_back(self, user: int, ballot: Ballot, organisation: int) -> bool:
         return user in self.staff and self._enter(user, ballot, {organisation: None})
 
+    @_if_possible
     def enter_hand(
         self, user: int, ballot: Ballot, organisation: int, mark: str, *, is_ticked: bool
     ) -> bool:
@@ -830,6 +883,7 @@ class Model:
         voters = self.list_voters(self.list_invited(meeting), ballot.left_out)
         return (meeting.came - meeting.left).intersection(voters)
 
+    @_if_possible
     def enter_other_hands(self, user: int, ballot: Ballot, mark: str, seen: set[int]) -> bool:
         """Enter a mark for all present who can still give it, if they are those `seen`, and count.
 
@@ -864,6 +918,7 @@ class Model:
         self._count(ballot)
         return True
 
+    @_if_possible
     def enter_papers(self, user: int, ballot: Ballot, papers: Papers) -> bool:
         is_due = ballot.procedure == "paper" and ballot.state in {"open", "counted"}
         if not (is_due and self.runs(user, ballot.meeting)) or papers.issued > len(ballot.present):
@@ -891,7 +946,7 @@ class Model:
         if ballot.state not in {"counted", "final"} or not self.runs(user, ballot.meeting):
             return False
         question = self._find_next_question(ballot)
-        if has_next or question is None:
+        if has_next or question is None or any(e.is_signed for e in ballot.meeting.editions):
             return False
         words, meeting = ballot.correction or ballot.words, ballot.meeting
         ballot.next_round = Ballot(
@@ -923,6 +978,7 @@ class Model:
         ids = set(map(self.follow_merges, election.candidates.values()))
         return {self.organisations[id_].name: id_ for id_ in sorted(ids)}
 
+    @_if_possible
     def cancel_ballot(self, user: int, ballot: Ballot) -> bool:
         """An absentee vote goes with its last open question."""
         meeting = ballot.meeting
@@ -990,6 +1046,7 @@ class Model:
             if ballot.is_counted:
                 edition.voted[ballot.id] = (ballot.words, ballot.list_named_votes())
         edition.signers = self._list_witnesses(edition) - {issuer}
+        edition.attendance = (set(meeting.came), set(meeting.left))
         edition.corrections = meeting.list_corrections()
         edition.needs_signature = meeting.needs_signature
         meeting.editions.append(edition)
@@ -1018,6 +1075,9 @@ class Model:
         edition.is_signed, edition.has_scan = True, on_paper
         for ballot in meeting.list_ballots("counted"):
             self._make_final(ballot, "a scan" if on_paper else "a signature")
+        for ballot in meeting.ballots:
+            if ballot.next_round and ballot.next_round.state == "prepared":
+                ballot.next_round.state = "cancelled"
         for ballot in meeting.list_ballots("final"):
             ballot.final_correction = edition.corrections[ballot.id]
         for resolution, words in edition.typed.items():

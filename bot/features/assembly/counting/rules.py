@@ -373,13 +373,13 @@ def is_decided_by_own_votes(ballot: Ballot, box: BallotBox) -> bool:
         return False
     if ballot.is_secret:
         return len(own_votes) == len(box.votes)
-    with_all_votes = _effect(count_box(ballot, box))
-    with_pressed_votes = _effect(count_box(ballot, replace(box, votes=box.pressed_votes)))
-    with_own_votes = _effect(count_box(ballot, replace(box, votes=own_votes)))
+    with_all_votes = effect_of(count_box(ballot, box))
+    with_pressed_votes = effect_of(count_box(ballot, replace(box, votes=box.pressed_votes)))
+    with_own_votes = effect_of(count_box(ballot, replace(box, votes=own_votes)))
     return with_all_votes == with_pressed_votes == with_own_votes
 
 
-def _effect(outcome: Outcome) -> object:
+def effect_of(outcome: Outcome) -> object:
     """Return what an outcome decides, without its numbers, so that two can be compared."""
     order = outcome.order if outcome.verdict is Verdict.ORDERED else ()
     return outcome.verdict, set(outcome.winners), set(outcome.leaders), set(outcome.tied), order

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from bot.features.assembly.models import Meeting, Seat, Stage
+from bot.features.assembly.models import Ballot, Meeting, Seat
 from bot.features.assembly.operations import ballots, integrity
 from bot.features.assembly.operations.cards import redraw_attendance
 from bot.features.assembly.operations.roll import list_seats
@@ -16,8 +16,7 @@ from bot.lib.refusal import Refusal
 def check_in(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
     """Save these seats as present, with the attendees that they name.
 
-    A latecomer takes part in the ballots that are open. After the meeting a check-in is a
-    correction, and counts for every result that is not final.
+    A latecomer takes part in the ballots that are open, and changes none that is counted.
     """
     ids = {seat.organisation_id for seat in seats}
     seats_before = list_seats(context, meeting, ids)
@@ -28,23 +27,42 @@ def check_in(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
     if not arrived_ids:
         return
     _audit(context, "checked in", meeting, arrived_ids)
-    is_correction = meeting.stage(context.now) is Stage.AFTER
     for ballot in context.store.ballots.list_for_meeting(meeting.id):
-        if ballot.is_open or (is_correction and ballot.awaits_signature):
-            if ballot.verdict:
-                ballots.check_is_intact(context, ballot)
+        if ballot.is_open:
             context.store.votes.set_presence(ballot.id, arrived_ids, is_present=True)
             ballots.recount(context, ballot)
 
 
+def list_missed(context: Context, meeting: Meeting, seat: Seat) -> list[Ballot]:
+    """Return the results that can still be corrected, and that lack an organisation which came."""
+    missed = []
+    for ballot in context.store.ballots.list_for_meeting(meeting.id):
+        if seat.is_in_hall and ballot.awaits_signature:
+            box = context.store.votes.load_part(ballot.id, [seat.organisation_id], 0)
+            if box.voters and not box.present:
+                missed.append(ballot)
+    return missed
+
+
+def add_to_counts(context: Context, meeting: Meeting, seat: Seat) -> None:
+    """Count an organisation that was there all along, though marked late, as present throughout."""
+    for ballot in list_missed(context, meeting, seat):
+        ballots.check_is_intact(context, ballot)
+        context.store.votes.set_presence(ballot.id, [seat.organisation_id], is_present=True)
+        ballots.recount(context, ballot)
+
+
 def set_left(context: Context, meeting: Meeting, seat: Seat) -> None:
-    """Note that an organisation has gone. It stays in the ballots that it saw counted."""
+    """Note that an organisation has gone. It stays in counted ballots, and in those on paper."""
     ids = [seat.organisation_id]
     votes = context.store.votes
     context.store.seats.save(meeting.id, [replace(seat, has_left=True)])
     _audit(context, "left the meeting", meeting, ids)
     for ballot in context.store.ballots.list_for_meeting(meeting.id):
-        if ballot.is_open and seat.organisation_id not in votes.load_box(ballot).votes:
+        if (
+            ballot.is_open_electronically
+            and seat.organisation_id not in votes.load_box(ballot).votes
+        ):
             votes.set_presence(ballot.id, ids, is_present=False)
 
 

@@ -32,6 +32,8 @@ from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 
+NEXT_ROUND_JOB = "finalise next round"
+"""The job that lets a round of another meeting take effect, once the earlier round has."""
 RESULT_JOB = "send absentee result"
 """The job that announces an absentee vote's result again after a recount or a cancellation."""
 
@@ -169,7 +171,7 @@ def recount(context: Context, ballot: Ballot) -> Ballot:
         _refresh_cards(context, ballot)
         return ballot
     meeting = context.store.meetings.get(ballot.meeting_id)
-    _schedule_result(context, meeting)
+    schedule_result(context, meeting)
     return _save_count(context, meeting, ballot)
 
 
@@ -186,10 +188,30 @@ def _save_count(context: Context, meeting: Meeting, ballot: Ballot) -> Ballot:
     context.store.ballots.update(ballot)
     integrity.commit(context, "ballot counted", ballot, "result")
     _refresh_cards(context, ballot)
+    return finalise_if_decided(context, meeting, ballot, box)
+
+
+def finalise_if_decided(
+    context: Context, meeting: Meeting, ballot: Ballot, box: BallotBox
+) -> Ballot:
+    """Make a counted remote ballot final if its own votes decide it, and return it as saved."""
     is_decided = meeting.is_remote and rules.is_final_at_once(ballot, box)
-    if is_decided and not integrity.find_mismatches(context.store, ballot.id):
-        return finalise(context, ballot)
-    return ballot
+    if not is_decided or awaits_earlier_round(context, ballot):
+        return ballot
+    if integrity.find_mismatches(context.store, ballot.id):
+        return ballot
+    return finalise(context, ballot)
+
+
+def awaits_earlier_round(context: Context, ballot: Ballot) -> bool:
+    """Return whether a round cannot be final yet (product rule 2).
+
+    1.2.0 let an earlier round be cancelled. That stands in the way only if it had elected somebody.
+    """
+    for earlier in list_earlier_rounds(context, ballot):
+        if earlier.awaits_signature or (earlier.cancel_reason and count(context, earlier).winners):
+            return True
+    return False
 
 
 def _refresh_cards(context: Context, ballot: Ballot) -> None:
@@ -209,7 +231,7 @@ def _remark_on_result(context: Context, ballot: Ballot, remark: Text) -> None:
     context.remark_on_cards(Subject("minutes", ballot.meeting_id), remark)
 
 
-def _schedule_result(context: Context, meeting: Meeting) -> None:
+def schedule_result(context: Context, meeting: Meeting) -> None:
     if meeting.is_remote and meeting.closed_at:
         context.store.jobs.schedule(
             RESULT_JOB, str(meeting.id), context.now, is_automatic=context.is_automatic
@@ -240,6 +262,9 @@ def finalise(context: Context, ballot: Ballot) -> Ballot:
     subject = find_subject(context, ballot)
     if subject and not ballot.is_procedural:
         subject.on_final(context, ballot, rules.count_box(ballot, box))
+    later = store.ballots.find_next_round(ballot.id)
+    if later and later.awaits_signature and later.meeting_id != ballot.meeting_id:
+        store.jobs.schedule(NEXT_ROUND_JOB, str(later.meeting_id), context.now)
     return ballot
 
 
@@ -277,7 +302,7 @@ def cancel_ballot(context: Context, ballot: Ballot, reason: str) -> Ballot:
     if ballot.verdict:
         _remark_on_result(context, ballot, Text("card-result-cancelled"))
     _refresh_cards(context, ballot)
-    _schedule_result(context, context.store.meetings.get(ballot.meeting_id))
+    schedule_result(context, context.store.meetings.get(ballot.meeting_id))
     return ballot
 
 
@@ -388,6 +413,7 @@ def check_follows_count(context: Context, ballot: Ballot) -> None:
     """Refuse a round that was drafted before a recount gave other finalists or seats, or none."""
     if ballot.previous_id is None:
         return
+    _check_may_hold_round(context, ballot.meeting_id)
     previous = context.store.ballots.get(ballot.previous_id)
     outcome = count(context, previous)
     if rules.may_have_next_round(previous, outcome):
@@ -397,8 +423,14 @@ def check_follows_count(context: Context, ballot: Ballot) -> None:
     raise Refusal("ballot-round-is-outdated")
 
 
+def _check_may_hold_round(context: Context, meeting_id: int) -> None:
+    if context.store.minutes.find_last_signed(meeting_id):
+        raise Refusal("ballot-round-is-too-late")
+
+
 def add_next_round(context: Context, ballot: Ballot) -> Ballot:
     """Prepare the next round under the same agenda item."""
+    _check_may_hold_round(context, ballot.meeting_id)
     following = replace(
         prepare_next_round(context, ballot),
         meeting_id=ballot.meeting_id,

@@ -65,6 +65,11 @@ class SetPresence(Callback, tag="seatset"):
     presence: Presence
 
 
+class AddToCounts(Callback, tag="seatall"):
+    meeting_id: int
+    invitee: int
+
+
 class NameAttendee(Callback, tag="seatwho"):
     meeting_id: int
     invitee: int

@@ -9,11 +9,13 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.assembly.operations import attendance
+from bot.features.assembly.operations.corrections import Question, changing_facts, refuse
 from bot.features.assembly.operations.meetings import correct_roll, list_later_seats
 from bot.features.assembly.operations.roll import list_invited_ids, list_seats
 from bot.features.assembly.policies import may_see
 from bot.features.meetings.attendance import forms, guests, projector, rules, services, views
 from bot.features.meetings.attendance.callbacks import (
+    AddToCounts,
     Arrivals,
     CheckIn,
     CheckInAll,
@@ -41,9 +43,11 @@ from bot.features.people.callbacks import NewListing
 from bot.features.people.policies import may_manage_people
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.callbacks import Callback
+from bot.framework.confirmation import if_required
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import picked_ids
+from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
 from bot.framework.records import responses
@@ -241,7 +245,7 @@ def _list_expected(request: Request, meeting: Meeting, who: Arrivals) -> list[in
     return sorted(map(forms.option_id, rows))
 
 
-@routes.button(CheckInAll, refresh=show_attendance, rests_on=_list_expected)
+@routes.button(CheckInAll, refresh=show_attendance, rests_on=_list_expected, confirm=if_required)
 def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seats = list_seats(request, meeting)
@@ -251,7 +255,8 @@ def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
         promised = rules.filter_promised(request.store.meetings.list_guests(meeting.id))
         guest_ids = [guest.person_id for guest in promised]
         services.set_guests_present(request, meeting, guest_ids, is_present=True)
-    marked = services.enter_all(request, meeting, arrived)
+    with changing_facts(request, meeting):
+        marked = services.enter_all(request, meeting, arrived)
     if not request.is_in_chat:
         return _show_after_entry(request, meeting, seats)
     toast = Text.of("attendance-marked", count=len(marked), unnamed=len(_list_unnamed(marked)))
@@ -291,8 +296,9 @@ def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen
     absent = [seat for seat in seats if seat.is_present and forms.option_id(seat) in removed]
     offered = [*seats, *list_later_seats(request, meeting)]
     arrived = [seat for seat in offered if forms.option_id(seat) in added]
-    attendance.remove_attendance(request, meeting, absent)
-    services.enter_arrivals(request, meeting, arrived)
+    with changing_facts(request, meeting):
+        attendance.remove_attendance(request, meeting, absent)
+        services.enter_arrivals(request, meeting, arrived)
     correct_roll(request, meeting)
 
     arrived_guest_ids = [guest.person_id for guest in invited if forms.option_id(guest) in added]
@@ -355,11 +361,44 @@ def find_seat(request: Request, target: ShowSeat, message: FreeMessage) -> Scree
     )
 
 
-@routes.button(SetPresence, refresh=show_attendance)
+def _take_mark_off(request: Request, meeting: Meeting, seat: Seat) -> None:
+    """Remove a check-in. If anything rests on it, the organisation has more likely just left."""
+    leave = SetPresence(meeting.id, seat.organisation_id, Presence.LEFT)
+    question = Question(
+        heading=Text.of("attendance-leaving-question", name=seat.name),
+        yes=Text("attendance-never-here"),
+        preface=Text("attendance-leaving-answers"),
+        instead=[Button(Text("attendance-left-early"), leave)],
+    )
+    with changing_facts(request, meeting, question):
+        try:
+            attendance.remove_attendance(request, meeting, [seat])
+        except Refusal as refusal:
+            refuse(request, refusal_text(refusal), question.instead)
+
+
+@routes.button(AddToCounts, refresh=show_seat, confirm=if_required)
+def add_to_counts(request: Request, meeting: Meeting, invitee: int) -> Screen:
+    rules.check_takes_attendance(meeting, request.now)
+    seat = get_seat(request, meeting, invitee)
+    if not attendance.list_missed(request, meeting, seat):
+        raise Refusal("button-expired")
+    heading = Text.of("attendance-all-along-question", name=seat.name)
+    with changing_facts(request, meeting, Question(heading, Text("attendance-all-along"))):
+        attendance.add_to_counts(request, meeting, seat)
+    receipt = Text.of("attendance-all-along-done", name=seat.name)
+    return show_seat(request, meeting, invitee).prepend(receipt)
+
+
+@routes.button(SetPresence, refresh=show_attendance, confirm=if_required)
 def set_presence(request: Request, meeting: Meeting, invitee: int, presence: Presence) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seat = get_seat(request, meeting, invitee)
-    services.enter_presence(request, meeting, seat, presence)
+    if presence is Presence.ABSENT and seat.is_in_hall:
+        _take_mark_off(request, meeting, seat)
+    else:
+        with changing_facts(request, meeting):
+            services.enter_presence(request, meeting, seat, presence)
     receipt = Text.of("attendance-row", name=seat.name, status=PRESENCE_LABELS[presence])
     toast = Text.of(
         "attendance-row",
@@ -383,7 +422,8 @@ def submit_attendee(request: Request, meeting: Meeting, invitee: int, answers: A
     seat = get_seat(request, meeting, invitee)
     answer = answers[forms.ATTENDEE]
     attendee = forms.to_attendee(answer, request.store.listings.list_for(invitee))
-    services.enter_attendee(request, meeting, seat, attendee)
+    with changing_facts(request, meeting):
+        services.enter_attendee(request, meeting, seat, attendee)
     receipt = Text.of("attendance-row", name=seat.name, status=answer or Text("attendance-no-name"))
     return show_attendance(request, meeting).prepend(receipt)
 

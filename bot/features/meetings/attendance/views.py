@@ -9,11 +9,13 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.assembly.operations.agenda import find_current
+from bot.features.assembly.operations.attendance import list_missed
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import name_meeting
 from bot.features.meetings.attendance import guests, rules
 from bot.features.meetings.attendance.callbacks import (
+    AddToCounts,
     Arrivals,
     CheckIn,
     CheckInAll,
@@ -160,7 +162,11 @@ def _attendee_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Bu
     if not rules.takes_attendance(meeting, request.now):
         return []
     name_attendee = NameAttendee(meeting.id, seat.organisation_id)
-    return [Button(Text("attendance-set-person"), name_attendee)]
+    buttons = [Button(Text("attendance-set-person"), name_attendee)]
+    if list_missed(request, meeting, seat):
+        all_along = AddToCounts(meeting.id, seat.organisation_id)
+        buttons.append(Button(Text("attendance-all-along"), all_along))
+    return buttons
 
 
 def may_check_others_in(request: Request, meeting: Meeting) -> bool:

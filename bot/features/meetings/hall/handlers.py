@@ -20,6 +20,7 @@ from bot.features.assembly.models import (
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.agenda import make_current
 from bot.features.assembly.operations.cards import redraw_business
+from bot.features.assembly.operations.corrections import changes_ballot
 from bot.features.ballots import forms, hall_form
 from bot.features.ballots.hall_form import BALLOT_FORM
 from bot.features.ballots.new_body import add_new_body
@@ -45,7 +46,7 @@ from bot.features.meetings.hall.hands_in_chat import chat_screen
 from bot.features.meetings.hall.hands_page import hall_page
 from bot.features.meetings.hall.state import Hall, load_hall
 from bot.features.minutes.forms import ISSUE_FORM
-from bot.framework.confirmation import Confirmation
+from bot.framework.confirmation import Confirmation, if_required
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, Draft, Form, Widget, answers_to_submit
 from bot.framework.forms.questions import text_question
@@ -234,7 +235,8 @@ def submit_amendment(request: Request, ballot: Ballot, answers: Answers) -> Scre
     return _show_new(request, request.store.ballots.add(amendment))
 
 
-@routes.button(PutToVote, refresh=show_hands)
+@routes.button(PutToVote, refresh=show_hands, confirm=if_required)
+@changes_ballot
 def put_to_vote(request: Request, ballot: Ballot) -> Screen:
     hall = _open(request, _load(request, ballot))
     send_ballot(request, hall.meeting, hall.ballot)
@@ -259,7 +261,8 @@ def _open(request: Request, hall: Hall) -> Hall:
 # Hands. The first that is entered opens a prepared ballot, without sending it to anybody.
 
 
-@routes.button(EnterHand, refresh=ask_for_hands)
+@routes.button(EnterHand, refresh=ask_for_hands, confirm=if_required)
+@changes_ballot
 def enter_hand(
     request: Request, ballot: Ballot, voter: int, is_ticked: int, mark: HandMark
 ) -> Screen:
@@ -295,7 +298,10 @@ def _list_whether_sent(request: Request, ballot: Ballot) -> list[bool]:
     return [was_sent(request, ballot)]
 
 
-@routes.button(EnterOtherHands, refresh=show_hands, rests_on=_list_whether_sent)
+@routes.button(
+    EnterOtherHands, refresh=show_hands, rests_on=_list_whether_sent, confirm=if_required
+)
+@changes_ballot
 def enter_other_hands(
     request: Request, ballot: Ballot, attendance_checksum: int, mark: HandMark
 ) -> Screen:

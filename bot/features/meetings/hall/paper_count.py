@@ -7,6 +7,7 @@ from bot.features.assembly.ballot_words import (
 )
 from bot.features.assembly.models import Ballot, PaperCount
 from bot.features.assembly.operations import ballots, votes
+from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.ballots.status_and_terms import choice_text, key_text
 from bot.features.meetings.agenda import services
 from bot.features.meetings.hall import rules
@@ -137,7 +138,8 @@ def describe_count(_request: Request, ballot: Ballot, answers: Answers) -> Text:
     checks={ISSUED: check_issued, TOTALS: check_totals},
 )
 def submit_count(request: Request, ballot: Ballot, answers: Answers) -> Screen:
-    counted = votes.enter_paper_count(request, ballot, _read_count(ballot, answers))
+    with changing_facts(request, ballot):
+        counted = votes.enter_paper_count(request, ballot, _read_count(ballot, answers))
     return show_result(request, counted)
 
 

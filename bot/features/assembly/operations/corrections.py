@@ -1,0 +1,196 @@
+"""The one gate for changes to a meeting's facts: attendance, hands, papers, rounds and cancelling.
+
+It compares the results before and after (product rule 3). Usually nothing else has changed, and
+nothing is asked. Otherwise the change is undone until the user has agreed to its consequences or,
+if the record would be impossible, has undone what rests on it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from functools import wraps
+
+from bot.features.assembly.ballot_words import show_title, show_wording
+from bot.features.assembly.callbacks import ShowHands
+from bot.features.assembly.counting import rules
+from bot.features.assembly.counting.choices import winning_options
+from bot.features.assembly.counting.majorities import quorum_needed
+from bot.features.assembly.models import Ballot, BallotBox, Meeting, Outcome
+from bot.features.assembly.operations.absentee import shorten
+from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.views import join_texts
+from bot.framework.confirmation import Confirmation, require_agreement
+from bot.framework.records.callbacks import RemoveRecord
+from bot.framework.request import Request
+from bot.framework.screen import Block, Button, Heading, Marker, Screen, Text, lines
+
+
+@dataclass(frozen=True)
+class Question:
+    """How the gate asks, around the consequences that it lists."""
+
+    heading: Text
+    yes: Text
+    preface: Block | None = None
+    instead: Sequence[Button] = ()
+    """Harmless things that the user may have meant. They are offered with a refusal too."""
+
+
+_USUAL_QUESTION = Question(Text("correction-question"), Text("correction-yes"))
+
+
+@dataclass(frozen=True)
+class _Count:
+    ballot: Ballot
+    box: BallotBox
+    outcome: Outcome
+
+    @property
+    def surplus_papers(self) -> int:
+        papers = self.ballot.paper_count
+        return max(papers.issued - len(self.box.present), 0) if papers else 0
+
+    @property
+    def due_round(self) -> tuple[list[str], int] | None:
+        """The options and seats of the round that follows from it; None if none does."""
+        if not rules.may_have_next_round(self.ballot, self.outcome):
+            return None
+        due = rules.next_round(self.ballot, self.outcome)
+        return due.option_keys, due.seats
+
+
+@dataclass(frozen=True)
+class _Facts:
+    counts: Mapping[int, _Count]
+    """The opened ballots that are not final, by id."""
+    has_typed_decisions: bool
+    has_true_minutes: bool
+
+
+@contextmanager
+def changing_facts(
+    request: Request, subject: Meeting | Ballot, question: Question = _USUAL_QUESTION
+) -> Iterator[None]:
+    """Let the block change a meeting's attendance, or one ballot, whose own verdict may change.
+
+    Use it in a form's handler, or in that of a button with `confirm=if_required`.
+
+    Raises:
+        UnconfirmedError: If the change has further consequences, to which the user has not agreed.
+    """
+    meeting_id = subject.id
+    own_id = None
+    if isinstance(subject, Ballot):
+        meeting_id = subject.meeting_id
+        own_id = subject.id
+    before = _read_facts(request, meeting_id)
+    yield
+    after = _read_facts(request, meeting_id)
+
+    pairs = [(old, _count(request, id_, after)) for id_, old in before.counts.items()]
+    for old, new in pairs:
+        _check_is_possible(request, old, new, question)
+    consequences = _describe_ballots([pair for pair in pairs if pair[0].ballot.id != own_id])
+    if before.has_typed_decisions and not after.has_typed_decisions:
+        consequences.append(Text("correction-loses-quorum"))
+    if before.has_true_minutes and not after.has_true_minutes:
+        consequences.append(Text("correction-outdates-minutes"))
+    if consequences:
+        blocks = [Heading(question.heading), question.preface, lines(*consequences)]
+        warning = Confirmation(blocks, question.yes, marker=Marker.ERROR, instead=question.instead)
+        require_agreement(request, warning)
+
+
+def changes_ballot(handler: Callable[..., Screen]) -> Callable[..., Screen]:
+    """Run the whole of a handler, whose first record is a ballot, in `changing_facts`."""
+
+    @wraps(handler)
+    def guarded(request: Request, ballot: Ballot, *args: object, **kwargs: object) -> Screen:
+        with changing_facts(request, ballot):
+            return handler(request, ballot, *args, **kwargs)
+
+    return guarded
+
+
+def _read_facts(request: Request, meeting_id: int) -> _Facts:
+    meeting = request.store.meetings.get(meeting_id)
+    counts = {}
+    for ballot in request.store.ballots.list_for_meeting(meeting_id):
+        if ballot.opened_at and not ballot.is_final_or_cancelled:
+            counts[ballot.id] = _load_count(request, ballot)
+    has_true_minutes = any(check(request, meeting) for check in request.app.features.true_minutes)
+    return _Facts(counts, _has_typed_decisions(request, meeting), has_true_minutes)
+
+
+def _load_count(request: Request, ballot: Ballot) -> _Count:
+    box = request.store.votes.load_box(ballot)
+    return _Count(ballot, box, rules.count_box(ballot, box))
+
+
+def _count(request: Request, ballot_id: int, facts: _Facts) -> _Count:
+    """Return a ballot's count, even if it has just been cancelled or become final."""
+    return facts.counts.get(ballot_id) or _load_count(request, request.store.ballots.get(ballot_id))
+
+
+def _has_typed_decisions(request: Request, meeting: Meeting) -> bool:
+    """Return whether it has resolutions without a vote, and the quorum that they need."""
+    if not any(item.decided for item in request.store.agenda.list_for(meeting.id)):
+        return False
+    voters = [seat.is_present for seat in list_seats(request, meeting) if seat.votes]
+    rule = meeting.quorum or request.store.bodies.get(meeting.body_id).terms.quorum
+    return sum(voters) >= max(quorum_needed(rule, len(voters)), 1)
+
+
+def _check_is_possible(request: Request, old: _Count, new: _Count, question: Question) -> None:
+    """Refuse only what this change spoils, so that a record that 1.2.0 spoilt can be mended."""
+    ballot = new.ballot
+    words = show_wording(ballot, shorten)
+    if new.surplus_papers > old.surplus_papers:
+        reason = Text.of("correction-surplus-papers", question=words, present=len(new.box.present))
+        step = Button(Text("correction-mend-papers"), ShowHands(ballot.id))
+        refuse(request, reason, [*question.instead, step])
+    if new.due_round == old.due_round:
+        return
+    later = request.store.ballots.find_next_round(ballot.id)
+    if later and later.opened_at and new.due_round != (later.option_keys, later.seats):
+        step = Button(Text("correction-cancel-round"), RemoveRecord.of(later))
+        reason = Text.of("correction-breaks-round", question=words)
+        refuse(request, reason, [*question.instead, step])
+
+
+def refuse(request: Request, reason: Text, steps: Sequence[Button]) -> None:
+    """Raise UnconfirmedError with no way to agree, but with the steps that can be taken."""
+    blocks = [Heading(Text("correction-refused")), reason]
+    require_agreement(request, Confirmation(blocks, None, marker=Marker.ERROR, instead=steps))
+
+
+def _describe_ballots(pairs: Sequence[tuple[_Count, _Count]]) -> list[Text]:
+    """Name each ballot that loses a vote, is counted with other people, or ends otherwise."""
+    consequences = []
+    for old, new in pairs:
+        words = show_wording(new.ballot, shorten)
+        erased_count = len(old.box.votes.keys() - new.box.votes.keys())
+        if erased_count:
+            consequences.append(Text.of("correction-erases", question=words, count=erased_count))
+        elif old.ballot.verdict and old.box.present != new.box.present:
+            present = len(new.box.present)
+            consequences.append(Text.of("correction-recounts", question=words, present=present))
+        if old.ballot.verdict and rules.effect_of(old.outcome) != rules.effect_of(new.outcome):
+            consequences.append(
+                Text.of("correction-overturns", old=_name_result(old), new=_name_result(new))
+            )
+    return consequences
+
+
+def _name_result(count: _Count) -> Text:
+    ballot = count.ballot
+    outcome = count.outcome
+    options = winning_options(ballot, outcome)
+    options += tuple(map(ballot.get_option, (*outcome.leaders, *outcome.tied)))
+    verdict = Text.of("correction-verdict", verdict=outcome.verdict.value)
+    if not options:
+        return verdict
+    titles = join_texts([show_title(option) for option in options])
+    return Text.of("correction-verdict-with", verdict=verdict, options=titles)

@@ -1,0 +1,194 @@
+"""A correction respects what rests on it (product rule 3), in the chat and on the website."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from bot.features.assembly.callbacks import NextRoundInHall, ShowBallot
+from bot.features.assembly.models import (
+    Ballot,
+    BallotKind,
+    Meeting,
+    Option,
+    PaperCount,
+    Presence,
+    Procedure,
+)
+from bot.features.assembly.operations import ballots, votes
+from bot.features.meetings.attendance.callbacks import SetPresence, ShowSeat
+from bot.features.meetings.hall.callbacks import EnterHand
+from bot.framework.records.callbacks import RemoveRecord
+from tests.support.labels import has_text, ru
+from tests.support.steps import assembly, minutes
+from tests.support.steps.callbacks import press
+from tests.support.steps.people import as_organiser
+from tests.support.steps.voters import add_voters
+from tests.support.users import ORGANISER
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+CHAIR = 502
+THREE_TO_TWO = {1: "for", 2: "for", 3: "for", 4: "against", 5: "against"}
+
+
+@pytest.fixture
+async def meeting(world: World) -> Meeting:
+    """Five of six organisations have come."""
+    await add_voters(world, 2, 3, 4, 5, 6, 7)
+    meeting = await assembly.add_meeting(world, chair_id=await minutes.person_id(world, CHAIR))
+    await assembly.check_in(world, meeting, [1, 2, 3, 4, 5])
+    return meeting
+
+
+async def hold(world: World, meeting: Meeting, hands: dict, **fields: object) -> Ballot:
+    ballot = await assembly.add_ballot(world, meeting, **fields)
+    await assembly.enter_hands(world, ballot, hands)
+    return await assembly.close_ballot(world, ballot)
+
+
+async def list_verdicts(world: World) -> list[str]:
+    return [verdict for (verdict,) in await world.rows("SELECT verdict FROM ballots ORDER BY id")]
+
+
+async def elect_one_of_two(world: World, meeting: Meeting) -> Ballot:
+    return await hold(
+        world,
+        meeting,
+        {1: "AB", 2: "AB", 3: "AC", 4: "AC", 5: "A"},
+        kind=BallotKind.CHOICE,
+        options=(Option("1", "Альфа"), Option("2", "Бета"), Option("3", "Гамма")),
+        seats=2,
+        max_marks=2,
+        subject_kind="body",
+        subject_id=await assembly.add_body(world, "Совет", [5, 6]),
+    )
+
+
+async def open_next_round(world: World, first: Ballot, meeting: Meeting) -> Ballot:
+    def work(request):
+        [item] = request.store.agenda.list_for(meeting.id)
+        draft = ballots.prepare_next_round(request, first)
+        draft = replace(draft, meeting_id=meeting.id, agenda_item_id=item.id)
+        return ballots.open_ballot(request, request.store.ballots.add(draft))
+
+    return await as_organiser(world, work)
+
+
+async def list_council(world: World) -> list[int]:
+    return sorted(await world.app.database.read(lambda store: store.bodies.list_member_ids(2)))
+
+
+async def issue_and_sign(world: World, meeting: Meeting) -> None:
+    await minutes.issue_minutes(world, meeting)
+    await minutes.sign_minutes(world, meeting, CHAIR)
+
+
+@pytest.mark.essential
+@pytest.mark.parametrize(
+    ("answer", "verdict"),
+    [("attendance-left-early", "adopted"), ("attendance-never-here", "not_adopted")],
+)
+async def test_unmarking_a_supporter_asks_whether_she_left(world, meeting, answer, verdict):
+    await hold(world, meeting, THREE_TO_TWO, question="Утвердить смету")
+    await hold(world, meeting, THREE_TO_TWO, question="Утвердить план")
+
+    question = await press(world, ORGANISER, SetPresence(meeting.id, 1, Presence.ABSENT))
+    assert "Утвердить смету" in question
+    assert question.count("принято → не принято") == 2
+    assert await list_verdicts(world) == ["adopted"] * 2
+
+    await world.presses_keys(ORGANISER, answer)
+    await press(world, ORGANISER, SetPresence(meeting.id, 1, Presence.IN_PERSON))
+    assert await list_verdicts(world) == [verdict] * 2
+
+
+async def test_a_late_mark_joins_a_count_only_on_purpose(world, meeting):
+    await hold(world, meeting, THREE_TO_TWO)
+    await minutes.issue_minutes(world, meeting)
+
+    question = await press(world, ORGANISER, SetPresence(meeting.id, 6, Presence.IN_PERSON))
+    assert has_text(question, "correction-outdates-minutes")
+    await world.presses_keys(ORGANISER, "correction-yes")
+    assert await list_verdicts(world) == ["adopted"]
+    await minutes.open_minutes(world, meeting, CHAIR)
+    assert ru("minutes-sign") not in world.labels(CHAIR)
+
+    await press(world, ORGANISER, ShowSeat(meeting.id, 6))
+    assert "принято → не принято" in await world.presses_keys(ORGANISER, "attendance-all-along")
+    await world.presses_keys(ORGANISER, "attendance-all-along")
+    assert await list_verdicts(world) == ["not_adopted"]
+
+
+async def test_a_page_asks_too(world, meeting):
+    await hold(world, meeting, THREE_TO_TWO)
+    browser = await telegram_user_browser(world, ORGANISER)
+    await press(world, ORGANISER, SetPresence(meeting.id, 6, Presence.IN_PERSON))
+    await browser.opens(f"/meetings/{meeting.id}/attendance/6")
+
+    assert "принято → не принято" in await browser.presses(ru("attendance-all-along"))
+    assert await list_verdicts(world) == ["adopted"]
+    await browser.presses(ru("attendance-all-along"))
+    assert await list_verdicts(world) == ["not_adopted"]
+
+
+async def test_papers_never_outnumber_people(world, meeting):
+    ballot = await assembly.add_ballot(world, meeting, procedure=Procedure.PAPER)
+    papers = PaperCount(5, 0, {"for": 5})
+    await as_organiser(world, lambda r: votes.enter_paper_count(r, ballot, papers))
+
+    await press(world, ORGANISER, SetPresence(meeting.id, 1, Presence.ABSENT))
+
+    assert await world.rows("SELECT sum(is_present) FROM seats") == [(5,)]
+    assert ru("attendance-never-here") not in world.labels(ORGANISER)
+    await world.presses_keys(ORGANISER, "correction-mend-papers", "paper-correct")
+
+
+async def test_round_one_changes_only_once_round_two_is_cancelled(world, meeting):
+    first = await elect_one_of_two(world, meeting)
+    second = await open_next_round(world, first, meeting)
+    await assembly.enter_hands(world, second, dict.fromkeys(range(1, 6), "B"))
+    await assembly.close_ballot(world, second)
+
+    await press(world, ORGANISER, RemoveRecord.of(first))
+    await world.says(ORGANISER, "Ошибка в подсчёте")
+    assert has_text(await world.presses_keys(ORGANISER, "ballot-cancel-yes"), "correction-refused")
+    third_hand = EnterHand(first.id, 5, 1, "B")
+    assert has_text(await press(world, ORGANISER, third_hand), "correction-refused")
+
+    await world.presses_keys(ORGANISER, "correction-cancel-round")
+    await world.says(ORGANISER, "Ошибка в первом туре")
+    await world.presses_keys(ORGANISER, "ballot-cancel-yes")
+    await press(world, ORGANISER, third_hand)
+    await issue_and_sign(world, meeting)
+    assert await list_council(world) == [1, 2]
+
+
+@pytest.mark.essential
+@pytest.mark.parametrize("is_remote", [True, False])
+async def test_round_two_takes_effect_only_with_round_one(world, meeting, is_remote):
+    first = await elect_one_of_two(world, meeting)
+    later = await assembly.add_meeting(world, is_remote=is_remote)
+    second = await open_next_round(world, first, later)
+    for account in range(502, 508):
+        await assembly.cast_vote(world, second, account, "B")
+    await assembly.close_ballot(world, second)
+    if not is_remote:
+        await issue_and_sign(world, later)
+    assert await list_council(world) == [5, 6]
+    assert has_text(await press(world, CHAIR, ShowBallot(second.id)), "ballot-awaits-earlier-round")
+
+    await issue_and_sign(world, meeting)
+    assert await list_council(world) == [1, 3]
+
+
+async def test_after_the_signature_an_unheld_round_is_remote(world, meeting):
+    first = await elect_one_of_two(world, meeting)
+    await press(world, ORGANISER, NextRoundInHall(first.id))
+    await issue_and_sign(world, meeting)
+
+    await press(world, ORGANISER, NextRoundInHall(first.id))
+    assert await list_verdicts(world) == ["adopted"]
+    await press(world, ORGANISER, ShowBallot(first.id))
+    assert ru("ballot-call-next-round") in world.labels(ORGANISER)

@@ -1,0 +1,33 @@
+"""No sequence of honest steps and corrections in a hall spoils the record."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.features.assembly.operations import corrections
+from tests.support.simulation.hall import HallSimulation, SpoiltRecordError
+from tests.support.simulation.machine import simulate
+
+pytestmark = pytest.mark.sqlite_only
+
+
+@pytest.mark.parametrize("steps", [100, pytest.param(2000, marks=pytest.mark.nightly)])
+def test_record_stays_possible_and_nothing_changes_unseen(steps: int):
+    counters = simulate(steps, machine=HallSimulation, shrinks=False)
+    assert counters["later rounds"], counters
+    assert any(name.startswith("final: ") for name in counters), counters
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize(
+    ("owner", "guard", "nothing", "finding"),
+    [
+        (corrections, "_describe_ballots", lambda _pairs: [], "changed unseen"),
+        (corrections._Count, "surplus_papers", 0, "more votes than people"),
+        (corrections._Count, "due_round", None, "the round"),
+    ],
+)
+def test_a_missing_guard_is_found(monkeypatch, owner, guard, nothing, finding):
+    monkeypatch.setattr(owner, guard, nothing)
+    with pytest.raises(SpoiltRecordError, match=finding):
+        simulate(2000, machine=HallSimulation, shrinks=False)
