@@ -41,15 +41,17 @@ def runs_meeting(request: Request, meeting: Meeting) -> bool:
     """Return whether the user may run a meeting.
 
     Staff may. So may its chair and secretary while they can see it, but not by an emailed link.
-    An absentee vote is run by the present staff alone.
+    Their rights end for good with the first signature of its minutes. An absentee vote is run by
+    the present staff alone. It may run a statement, so do not call it for each row of a list.
     """
     actor = request.actor
     if actor.is_organiser:
         return True
-    if actor.person_id is None or actor.link_subject is not None:
+    if actor.link_subject is not None or actor.person_id not in meeting.officer_ids:
         return False
-    is_officer = actor.person_id in meeting.officer_ids
-    return is_officer and may_see(request, meeting)
+    if meeting.closed_at and request.store.minutes.find_last_signed(meeting.id):
+        return False
+    return may_see(request, meeting)
 
 
 def _by_meeting(get_meeting: Callable[[Request, T], Meeting]) -> dict[Permission, Condition]:

@@ -25,9 +25,7 @@ def may_issue(request: Request, meeting: Meeting) -> bool:
     """
     if request.actor.is_organiser:
         return True
-    if request.actor.person_id != meeting.secretary_id or not runs_meeting(request, meeting):
-        return False
-    return request.store.minutes.find_last_signed(meeting.id) is None
+    return request.actor.person_id == meeting.secretary_id and runs_meeting(request, meeting)
 
 
 def list_listings(context: Context, organisation_ids: Collection[int]) -> dict[int, list[Listing]]:

@@ -552,8 +552,11 @@ class Model:
         """A chair or a secretary who is no longer listed anywhere is an outsider.
 
         An absentee vote has neither: whoever sent it has no rights from that.
+        Once any edition of the minutes is signed, only staff are left.
         """
         is_officer = user in {meeting.chair, meeting.secretary} and bool(self.list_places(user))
+        if any(edition.is_signed for edition in meeting.editions):
+            is_officer = False
         return (user in self.staff or is_officer) and not meeting.is_cancelled
 
     def add_meeting(self, meeting: Meeting) -> None:
@@ -1019,9 +1022,7 @@ class Model:
     # Minutes
 
     def issue(self, user: int, meeting: Meeting) -> bool:
-        issuers = set(self.staff)
-        if not any(edition.is_signed for edition in meeting.editions):
-            issuers.add(meeting.secretary)
+        issuers = {*self.staff, meeting.secretary}
         is_issuer = self.runs(user, meeting) and user in issuers
         is_due = self.has_begun(meeting) and (meeting.is_over or not meeting.is_remote)
         if not (is_issuer and is_due) or meeting.list_ballots("open"):

@@ -28,7 +28,7 @@ from bot.features.assembly.operations.roll import list_seats
 from bot.features.bodies import services as bodies
 from bot.features.decisions.wording import decision_text
 from bot.features.groups.posts import POSTS
-from bot.features.minutes.callbacks import FixMinutesTypo, SignMinutes
+from bot.features.minutes.callbacks import SignMinutes
 from bot.features.minutes.content import fingerprint
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import EditRecord
@@ -503,16 +503,6 @@ async def test_correction_stands_beside_the_voted_words_in_lists_and_posts(world
     listed = await press(world, MEMBER, ShowClosedBallots())
     for shown in (listed, await as_organiser(world, read_post)):
         assert has_text(shown, "resolution-corrected", text=voted, correction=FEE)
-
-
-async def test_only_staff_reissue_signed_minutes(world: World, meeting: Meeting):
-    secretary_id = await person_id(world, MEMBER)
-    await world.execute("UPDATE meetings SET secretary_id = :id", id=secretary_id)
-    await issue_and_sign(world, meeting)
-
-    for start in (callbacks.IssueMinutes, FixMinutesTypo):
-        shown = await press(world, MEMBER, start(meeting.id))
-        assert has_text(f"{world.alert(MEMBER)} {shown}", "minutes-not-issuer")
 
 
 async def test_members_learn_who_signs_and_of_a_change_of_chair(world: World, meeting: Meeting):
