@@ -16,7 +16,7 @@ a charter nothing is final at once, so staff always issue its minutes.
 * `chairs`: whom the issue form offers as the chair and the secretary.
 * `wording`: the sentences that state a decision and its numbers, for screens and files alike.
 * `document`, `voting_part`, `appendices`, `phrases`: the layout of the Word files.
-* `files`: an edition's stored file, drafts and extracts.
+* `files`: an edition's stored file, its signed copy, drafts and extracts.
 * `officers`: asks for the full names of those who sign.
 * `typos`: finds a typo in the records that the minutes print, and mends it there.
 * `clauses`: numbers the resolutions. `register`: enters the typed ones, and cites all by clause.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.framework.callbacks import Callback
+from bot.framework.i18n import Language
 
 
 class ShowAllMinutes(Callback, tag="mins"):
@@ -49,3 +50,12 @@ class GetMinutesScan(Callback, tag="mingetscan"):
     minutes_id: int
     number: int
     """The number of the edition."""
+
+
+class GetStoredMinutes(Callback, tag="minstored"):
+    """Send an edition's Word file as it was issued, without the note of its signature."""
+
+    minutes_id: int
+    number: int
+    """The number of the edition."""
+    language: Language

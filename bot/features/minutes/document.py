@@ -1,7 +1,7 @@
 """The layout of minutes and of an extract from them in Word.
 
 An edition's file is made of its frozen content, its number and the date of its issue. Nothing that
-comes later is in it: not the signature, not a scan, not a dissent.
+comes later is in it: not the signature, not a scan, not a dissent. A signature is added to a copy.
 """
 
 from __future__ import annotations
@@ -9,7 +9,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
+from hashlib import sha256
 
+from bot.features.assembly.counting.ballot_file import check_code
 from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.models import (
     LEGAL_FORM_KEYS,
@@ -45,6 +47,7 @@ from bot.lib.reports.docx_model import (
     Block,
     Document,
     Paragraph,
+    SignedCopy,
     Strong,
     Style,
     heading,
@@ -96,6 +99,21 @@ class MinutesDocument:
             blocks += [paragraph(reference, style=Style.ANNEX), paragraph(title, style=Style.TITLE)]
             blocks += appendix
         return self._render(self._translate("minutes-doc-title", number=self._number()), blocks)
+
+    def render_copy(self, stored: bytes) -> bytes:
+        """Return the edition's stored file, saying who signed it if somebody did so by a press."""
+        edition = self.edition
+        if not (edition and edition.signed_by and edition.signed_at):
+            return stored
+        text = self._translate(
+            "minutes-doc-copy-signature",
+            name=edition.signer_name,
+            at=self.phrases.day_and_time(edition.signed_at),
+            edition=edition.edition,
+            code=check_code(sha256(stored).hexdigest()),
+        )
+        title = self._translate("minutes-doc-copy-signed")
+        return render_process.render(SignedCopy(stored, title, text))
 
     def render_extract(self, section: Section, present_dissents: Sequence[Dissent]) -> bytes:
         """Return the DOCX file of one item, for the secretary to certify.

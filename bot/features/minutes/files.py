@@ -1,14 +1,14 @@
-"""The Word files of minutes: an edition's stored file, a draft and an extract.
+"""The Word files of minutes: an edition's stored file, its signed copy, a draft and an extract.
 
 `MinutesFileWorker` stores an edition's files a moment after the issue. Until then a download builds
 the file in the same way. That gives the same bytes, because the file depends only on what the issue
-froze.
+froze. A signed copy is made of the stored file at each download, and is never stored.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from hashlib import sha256
 
@@ -27,17 +27,26 @@ class IssuedMinutes:
 
     edition: Edition
     content: Content
-    read_file: Callable[[], bytes | None]
-    """Returns the file, or None if it is lost. It blocks, and does not use the store."""
+    language: Language
+    read_stored: Callable[[], bytes | None]
+    """Returns the file as issued, or None if it is lost. It blocks, and does not use the store."""
+
+    def read_file(self) -> bytes | None:
+        """Return the file that people get: as `read_stored`, but with a pressed signature."""
+        stored = self.read_stored()
+        if stored is None:
+            return None
+        return MinutesDocument(self.content, self.edition, self.language).render_copy(stored)
 
 
 def minutes_file(context: Context, edition: Edition, language: Language) -> LazyFile:
-    """Return an edition's Word file, named by its number and date.
+    """Return an edition's Word file with any pressed signature, named by its number and date.
 
     Each body numbers its own minutes, so two files can have the same name.
     """
     content = context.store.minutes.load_content(edition)
-    name = _translate_name(context, "minutes-file-name", content, edition, language)
+    key = "minutes-file-signed" if edition.signed_by else "minutes-file-name"
+    name = _translate_name(context, key, content, edition, language)
     digest = context.store.minutes.find_file_digest(edition, language.value)
     issued = _load_issued(context, edition, content, language, digest)
 
@@ -48,6 +57,11 @@ def minutes_file(context: Context, edition: Edition, language: Language) -> Lazy
         return file
 
     return LazyFile(name, read)
+
+
+def stored_file(context: Context, edition: Edition, language: Language) -> LazyFile:
+    """Return an edition's Word file as it was issued, before anybody signed it."""
+    return minutes_file(context, replace(edition, signed_by=None), language)
 
 
 def list_valid_minutes(context: Context, language: Language) -> list[IssuedMinutes]:
@@ -68,8 +82,8 @@ def _load_issued(
     render = MinutesDocument(content, edition, language).render_minutes
     if digest:
         read = partial(_read_stored, read_content, digest, render)
-        return IssuedMinutes(edition, content, read)
-    return IssuedMinutes(edition, content, render)
+        return IssuedMinutes(edition, content, language, read)
+    return IssuedMinutes(edition, content, language, render)
 
 
 def _read_stored(

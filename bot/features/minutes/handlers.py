@@ -40,6 +40,7 @@ from bot.features.minutes.callbacks import (
     CorrectMinutes,
     FixMinutesTypo,
     GetMinutesScan,
+    GetStoredMinutes,
     ShowAllMinutes,
     ShowMinutesFiles,
     SignMinutes,
@@ -128,6 +129,12 @@ def get_file(request: Request, minutes: Meeting, number: int, language: Language
         return _file_screen(files.draft_file(request, _collect_draft(request, minutes), language))
     edition = _get_edition(request, minutes.id, number)
     return _file_screen(files.minutes_file(request, edition, language))
+
+
+@routes.page(GetStoredMinutes, allows_email_link=True)
+def get_stored_file(request: Request, minutes: Meeting, number: int, language: Language) -> Screen:
+    edition = _get_edition(request, minutes.id, number)
+    return _file_screen(files.stored_file(request, edition, language))
 
 
 @routes.page(callbacks.GetExtract)

@@ -17,6 +17,7 @@ from bot.features.minutes.callbacks import (
     CorrectMinutes,
     FixMinutesTypo,
     GetMinutesScan,
+    GetStoredMinutes,
     ShowAllMinutes,
     ShowMinutesFiles,
     SignMinutes,
@@ -357,7 +358,7 @@ def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
 
 
 def _edition_rows(request: Request, edition: Edition, *, is_latest: bool) -> list[Row]:
-    """Return the row of an edition's Word file, and that of its scan if it has one."""
+    """Return the row of an edition's Word file and, once it is signed, of its originals or scan."""
     if is_latest or edition.is_signed:
         badge = status(edition)
     else:
@@ -370,12 +371,20 @@ def _edition_rows(request: Request, edition: Edition, *, is_latest: bool) -> lis
         lead=Icon.FILE,
         group=Text("minutes-editions"),
     )
+    rows = [file_row]
+    if edition.signed_by:
+        for language in Language:
+            label = Text.of(
+                "minutes-edition-stored", edition=edition.edition, language=language.value
+            )
+            link = GetStoredMinutes(edition.meeting_id, edition.edition, language)
+            rows.append(replace(file_row, title=label, details=(), link=link))
     if not edition.scan:
-        return [file_row]
+        return rows
     scan_row = replace(
         file_row,
         title=Text.of("minutes-edition-scan", edition=edition.edition),
         details=(),
         link=GetMinutesScan(edition.meeting_id, edition.edition),
     )
-    return [file_row, scan_row]
+    return [*rows, scan_row]

@@ -259,6 +259,15 @@ class Document:
     created_on: date
 
 
+@dataclass(frozen=True)
+class SignedCopy:
+    """A Word file that we have written, with a framed note of its signature to be added."""
+
+    file: bytes
+    title: str
+    text: str
+
+
 def paragraph(
     *spans: Span, style: Style = Style.TEXT, is_numbered: bool = True, keep_with_next: bool = False
 ) -> Paragraph:

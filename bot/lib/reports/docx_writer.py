@@ -35,6 +35,8 @@ from bot.lib.reports.docx_model import (
     Picture,
     RuledTable,
     Signature,
+    SignedCopy,
+    Strong,
     Style,
     Table,
     paragraph,
@@ -82,9 +84,33 @@ def build_docx(document: Document) -> bytes:
             _add_table(file, block, keep_with_next=keep_with_next)
             gap = paragraph(style=Style.GAP, keep_with_next=keep_with_next)
             _add_paragraph(file, gap)  # Word merges adjacent tables
-    content = BytesIO()
-    file.save(content)
-    return _reset_zip_timestamps(content)
+    return _save(file)
+
+
+def build_signed_copy(copy: SignedCopy) -> bytes:
+    """Return the file with the note under its signatories or, if it has none, at its end.
+
+    The lines to sign on are no longer drawn. Every word stays, whichever version wrote the file.
+    """
+    file = docx.Document(BytesIO(copy.file))
+    for tab in file.styles.element.xpath(f"w:style[@w:styleId='{Style.SIGNATURE}']//w:tab"):
+        tab.set(qn("w:leader"), "none")
+
+    note = _start_paragraph(file, Style.CELL).paragraph_format
+    borders = SubElement(note.element.pPr, qn("w:pBdr"))
+    for side in ("w:top", "w:left", "w:bottom", "w:right"):
+        SubElement(borders, qn(side), {qn("w:val"): "single", qn("w:sz"): "8", qn("w:space"): "6"})
+    note.keep_together = True
+    note.space_before = Pt(18)
+    note.left_indent = note.right_indent = Pt(7)  # the frame stays within the margins
+    add_run(note.element, Strong(copy.title))
+    add_run(note.element, f"\n{copy.text}")
+
+    signatories = file.element.xpath(f"w:body/w:p[w:pPr/w:pStyle/@w:val='{Style.SIGNATURE}']")
+    if signatories:
+        DocxParagraph(signatories[-1], file).paragraph_format.keep_with_next = True
+        signatories[-1].addnext(note.element)
+    return _save(file)
 
 
 def _is_empty_table(block: Block) -> bool:
@@ -280,10 +306,12 @@ def _unnumber(docx_paragraph: DocxParagraph) -> None:
     SubElement(numbering, qn("w:numId"), {qn("w:val"): "0"})
 
 
-def _reset_zip_timestamps(file: BytesIO) -> bytes:
-    """Date every entry 1 January 1980, to make the file reproducible."""
+def _save(file: DocxFile) -> bytes:
+    """Return the bytes, with every entry dated 1 January 1980 to make them reproducible."""
+    saved = BytesIO()
+    file.save(saved)
     content = BytesIO()
-    with ZipFile(file) as original, ZipFile(content, "w") as package:
+    with ZipFile(saved) as original, ZipFile(content, "w") as package:
         for part in original.infolist():
             package.writestr(ZipInfo(part.filename), original.read(part), ZIP_DEFLATED)
     return content.getvalue()

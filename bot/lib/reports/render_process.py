@@ -13,7 +13,7 @@ import structlog
 
 from bot.lib.charts.chart import Chart
 from bot.lib.limited_process import MAX_CPU_SECONDS, ChildProcess, ProcessFailedError
-from bot.lib.reports.docx_model import Document
+from bot.lib.reports.docx_model import Document, SignedCopy
 from bot.lib.reports.render_worker import make_file
 
 MAX_ATTEMPTS = 2
@@ -35,7 +35,7 @@ class RenderProcess:
         self._queue = ThreadPoolExecutor(1, "render-queue")  # unlike a lock, it is fair
         self._child: ChildProcess | None = None
 
-    def render(self, content: Document | Chart[str]) -> bytes:
+    def render(self, content: Document | SignedCopy | Chart[str]) -> bytes:
         """Return a document as DOCX, or a chart as PNG. Blocks: call it from a thread.
 
         Raises:
@@ -43,7 +43,7 @@ class RenderProcess:
         """
         return self._queue.submit(self._render, content).result()
 
-    def _render(self, content: Document | Chart[str]) -> bytes:
+    def _render(self, content: Document | SignedCopy | Chart[str]) -> bytes:
         for _ in range(MAX_ATTEMPTS):
             if self._child is None or self._child.process.poll() is not None:
                 self._child = ChildProcess(prints_errors=True)

@@ -95,7 +95,7 @@ class MinutesFileWorker(SleepingWorker):
         def find_unstored(store: Store) -> LazyFile | None:
             if store.minutes.find_file_digest(edition, language.value):
                 return None
-            return files.minutes_file(Context(self._now(), store, self._app), edition, language)
+            return files.stored_file(Context(self._now(), store, self._app), edition, language)
 
         def attach(store: Store, reference: str) -> None:
             store.minutes.add_file(edition, language.value, reference)

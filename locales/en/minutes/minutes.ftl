@@ -91,12 +91,17 @@ minutes-in-en = Minutes in English
 minutes-extracts = Extracts by item
 minutes-editions = The whole minutes
 minutes-edition = Edition { $edition }
+minutes-edition-stored = Original file of edition { $edition } ({ $language ->
+        [ru] Russian
+       *[en] English
+    })
 minutes-edition-scan = Scan of edition { $edition }
 minutes-edition-typo = Words replaced: { $typo }
 minutes-file-name = Minutes No. { $number } of { $day }{ $edition ->
         [1] {""}
        *[other] {" "}(edition { $edition })
     }
+minutes-file-signed = { minutes-file-name }, signed
 minutes-file-draft = Draft minutes of { $day }
 minutes-file-extract = Extract from Minutes No. { $number } of { $day }, item { $item }
 

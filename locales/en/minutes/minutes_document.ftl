@@ -171,6 +171,11 @@ minutes-doc-appendices = { $count ->
         [one] Appendix
        *[other] Appendices
     }: { $names }.
+minutes-doc-copy-signed = Signed in Veche
+minutes-doc-copy-signature = { $name }
+    { $at }
+    Check code of the original file of edition { $edition }: { $code }.
+    This note is not a qualified electronic signature.
 minutes-doc-signed = The minutes were signed in Veche on { $day } by { $name }.
 minutes-doc-signed-on-paper = The minutes were signed on paper; the scan was received on { $day }.
 minutes-doc-unsigned = The minutes have not been signed yet.

@@ -99,12 +99,17 @@ minutes-in-en = Протокол на английском
 minutes-extracts = Выписки по вопросам
 minutes-editions = Протокол целиком
 minutes-edition = Редакция { $edition }
+minutes-edition-stored = Исходный файл редакции { $edition } ({ $language ->
+        [ru] рус.
+       *[en] англ.
+    })
 minutes-edition-scan = Скан редакции { $edition }
 minutes-edition-typo = Заменены слова: { $typo }
 minutes-file-name = Протокол № { $number } от { $day }{ $edition ->
         [1] {""}
        *[other] {" "}(редакция { $edition })
     }
+minutes-file-signed = { minutes-file-name }, подписан
 minutes-file-draft = Проект протокола от { $day }
 minutes-file-extract = Выписка из протокола № { $number } от { $day }, вопрос { $item }
 

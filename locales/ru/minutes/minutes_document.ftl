@@ -171,6 +171,11 @@ minutes-doc-appendices = { $count ->
         [one] Приложение
        *[other] Приложения
     }: { $names }.
+minutes-doc-copy-signed = Подписано в системе Veche
+minutes-doc-copy-signature = { $name }
+    { $at }
+    Контрольный код исходного файла редакции { $edition }: { $code }.
+    Отметка не является квалифицированной электронной подписью.
 minutes-doc-signed = Протокол подписан в системе Veche { $day }: { $name }.
 minutes-doc-signed-on-paper = Протокол подписан на бумаге; скан получен { $day }.
 minutes-doc-unsigned = Протокол ещё не подписан.

@@ -36,7 +36,7 @@ from tests.support.world import World, make_settings
 OPEN_TO_LINKS = {
     *("ShowAnnouncement", "Acknowledge", "GetStoredFile", "GetGeneratedFile"),
     *("ShowMeeting", "ShowAgenda", "RecordRsvp", "RecordGuestRsvp", "ShowActionItem"),
-    *("ShowMinutes", "ShowMinutesFiles", "GetMinutesFile", "GetMinutesScan"),
+    *("ShowMinutes", "ShowMinutesFiles", "GetMinutesFile", "GetMinutesScan", "GetStoredMinutes"),
     *("ShowBallot", "ShowBallotDetails", "ShowBallotVotes", "ShowAbsenteeVote"),
     *("ShowResolutions", "CompareLegalForms", "ShowComparedForm"),
     *("ShowPoll", "ShowPollFor", "ShowPollAnswers", "AnswerPoll"),

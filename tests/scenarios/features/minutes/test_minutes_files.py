@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from hashlib import sha256
 
 import pytest
 
+from bot.features.assembly.callbacks import GetMinutesFile
+from bot.features.assembly.counting.ballot_file import check_code
 from bot.features.assembly.models import Dissent, Meeting
 from bot.features.minutes import files
+from bot.features.minutes.callbacks import ShowMinutesFiles
 from bot.features.minutes.document import MinutesDocument
 from bot.features.minutes.services import issue
 from bot.framework.i18n import Language
@@ -15,8 +19,11 @@ from bot.framework.request import Request
 from bot.lib.reports.render_process import RenderError
 from bot.runtime.workers.cleanup import delete_expired_data
 from bot.runtime.workers.minutes_files import RETRY_DELAY
+from tests.support.labels import ru
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
+from tests.support.steps.callbacks import press
+from tests.support.steps.files import last_file
 from tests.support.steps.minutes import issue_minutes, person_id, sign_minutes
 from tests.support.steps.people import as_organiser
 from tests.support.word_text import text_lines
@@ -32,7 +39,11 @@ async def meeting(world: World) -> Meeting:
 
 
 async def download_both(world: World, meeting: Meeting) -> list[bytes]:
-    return [await samples.render(world, meeting, language) for language in Language]
+    edition = await as_organiser(world, lambda r: r.store.minutes.find_latest(meeting.id))
+    stored = await as_organiser(
+        world, lambda r: [files.stored_file(r, edition, language) for language in Language]
+    )
+    return [file.render() for file in stored]
 
 
 async def list_stored(world: World) -> list[str]:
@@ -68,9 +79,34 @@ async def test_nothing_that_happens_later_changes_a_file(
 
     assert await download_both(world, meeting) == issued
     [annex] = await as_organiser(world, lambda r: files.list_valid_minutes(r, Language.RU))
-    assert annex.read_file() == issued[0]
+    assert annex.read_stored() == issued[0]
     assert len(references) == len(Language)
     assert await list_stored(world) == references
+
+
+@pytest.mark.parametrize("language", Language)
+async def test_signed_copy_adds_who_signed_and_the_original_is_a_press_away(
+    world: World, meeting: Meeting, language: Language
+) -> None:
+    await issue_minutes(world, meeting)
+    issued = await samples.render(world, meeting, language)
+    world.clock.tick(hours=3)
+    await sign_minutes(world, meeting, CHAIR + 1)  # not the one who was asked
+
+    await press(world, CHAIR, GetMinutesFile(meeting.id, 0, language))
+    copy = last_file(world, CHAIR)
+    issued_lines = text_lines(issued)
+    assert [line for line in text_lines(copy) if line in issued_lines] == issued_lines
+    note = " ".join(line for line in text_lines(copy) if line not in issued_lines)
+    assert samples.NAMES[1] in note
+    assert "2026, 13:00" in note
+    assert check_code(sha256(issued).hexdigest()) in note
+    [annex] = await as_organiser(world, lambda r: files.list_valid_minutes(r, language))
+    assert annex.read_file() == copy
+
+    await press(world, CHAIR, ShowMinutesFiles(meeting.id))
+    await world.presses(CHAIR, ru("minutes-edition-stored", edition=1, language=language.value))
+    assert last_file(world, CHAIR) == issued
 
 
 async def test_download_before_the_storing_gives_the_same_bytes(

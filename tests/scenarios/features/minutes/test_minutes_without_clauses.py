@@ -29,6 +29,7 @@ from tests.support.releases.saved import (
 )
 from tests.support.steps.callbacks import press
 from tests.support.steps.records import texts
+from tests.support.word_text import text_lines
 from tests.support.world import World
 
 pytestmark = pytest.mark.sqlite_only
@@ -62,6 +63,20 @@ async def test_whole_file_is_given_in_place_of_an_extract(upgraded: World) -> No
         f" WHERE meeting_id = {UNSIGNED_MEETING_ID} AND language = 'ru'"
     )
     assert file.render() == (await upgraded.app.file_store.read(reference)).content
+
+
+async def test_signed_copy_has_the_stored_words_and_the_signer(upgraded: World) -> None:
+    def list_valid(store: Store) -> list[files.IssuedMinutes]:
+        context = Context(upgraded.clock.now(), store, upgraded.app.context)
+        return files.list_valid_minutes(context, Language.RU)
+
+    valid = await upgraded.app.database.read(list_valid)
+    issued = next(each for each in valid if each.edition.signed_by and each.content.format == 1)
+    stored = text_lines(issued.read_stored())
+    copy = text_lines(issued.read_file())
+
+    assert [line for line in copy if line in stored] == stored
+    assert f"{ru('minutes-doc-copy-signed')}\n{issued.edition.signer_name}" in "\n".join(copy)
 
 
 async def test_lost_file_is_not_printed_in_other_words(upgraded: World) -> None:
