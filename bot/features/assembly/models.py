@@ -16,6 +16,8 @@ CHECK_IN_LEAD = timedelta(hours=1)
 """How long before its start a meeting counts as running, so that people can check in."""
 MEETING_START_KEY = "meeting_start"
 """The question about a meeting's start, under which its history has each move."""
+MEETING_PLACE_KEY = "meeting_place"
+"""The same for its place."""
 OVERRUN = timedelta(hours=6)
 """How long after its announced end a meeting that nobody has finished counts as running."""
 CLOSING_GRACE = timedelta(seconds=1)

@@ -10,7 +10,12 @@ from datetime import MAXYEAR, MINYEAR, UTC, datetime
 from typing import cast
 from zoneinfo import ZoneInfo
 
-from bot.features.assembly.models import MEETING_START_KEY, Meeting, MeetingFormat
+from bot.features.assembly.models import (
+    MEETING_PLACE_KEY,
+    MEETING_START_KEY,
+    Meeting,
+    MeetingFormat,
+)
 from bot.features.bodies.forms import ask_body, list_body_names, picked_body_id
 from bot.features.meetings import rules
 from bot.features.meetings.agenda.parser import decode_agenda, format_agenda
@@ -57,7 +62,7 @@ BODY = "meeting_body"
 START = MEETING_START_KEY
 END = "meeting_until"
 FORMAT = "meeting_format"
-PLACE = "meeting_place"
+PLACE = MEETING_PLACE_KEY
 LINK = "meeting_link"
 FILES = "meeting_files"
 CHAIR = "meeting_chair"

@@ -13,6 +13,7 @@ from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.models import (
+    MEETING_PLACE_KEY,
     MEETING_START_KEY,
     Ballot,
     BallotBox,
@@ -72,12 +73,14 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
     if previous and previous.starts_at == meeting.starts_at:
         zone = ZoneInfo(previous.time_zone)
     notified_at = _find_notice_time(context, meeting)
-    move_notified_at = _find_move_notice_time(context, meeting)
+    move_notified_at = _find_move_notice_time(context, meeting, MEETING_START_KEY)
+    place_notified_at = _find_move_notice_time(context, meeting, MEETING_PLACE_KEY)
     country: str | None = context.app.cluster.get().country
     legal_force = body.terms.legal_force
     if previous and previous.format > 1:  # later changes of the settings do not reach back
         notified_at = previous.notified_at
         move_notified_at = previous.move_notified_at
+        place_notified_at = previous.place_notified_at
         country = previous.country
         legal_force = previous.legal_force
     voter_count = sum(seat.votes for seat in seats)
@@ -94,6 +97,7 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
         day=minutes_date(meeting, zone),
         notified_at=notified_at,
         move_notified_at=move_notified_at,
+        place_notified_at=place_notified_at,
         began_at=meeting.began_at,
         ended_at=meeting.ended_at,
         country=country,
@@ -150,11 +154,11 @@ def _find_notice_time(context: Context, meeting: Meeting) -> datetime | None:
     return context.store.copies.find_notice_time(Subject.of(meeting), meeting.called_at)
 
 
-def _find_move_notice_time(context: Context, meeting: Meeting) -> datetime | None:
-    """Return when people were last told of a new start.
+def _find_move_notice_time(context: Context, meeting: Meeting, field: str) -> datetime | None:
+    """Return when people were last told of a new start or place, whichever `field` names.
 
     An edit that was undone before anybody was told is no move, nor is one made before the first
-    notice went out or after the event.
+    notice went out or after the event. Nor is the naming of a hall that the notice left open.
     """
     first_notice_at = _find_notice_time(context, meeting)
     if first_notice_at is None:
@@ -163,13 +167,13 @@ def _find_move_notice_time(context: Context, meeting: Meeting) -> datetime | Non
     untold = [
         change
         for change in reversed(context.store.changes.list_for(subject))
-        if change.field == MEETING_START_KEY and first_notice_at <= change.at < meeting.held_at
+        if change.field == field and first_notice_at <= change.at < meeting.held_at
     ]
     notified_at = None
     for queued_at, sent_at in context.store.copies.list_correction_times(subject):
         told = [change for change in untold if change.at <= queued_at]
         untold = untold[len(told) :]
-        if told and (told[0].is_erased or told[0].old_value != told[-1].new_value):
+        if told and (told[0].is_erased or told[0].old_value not in {None, "", told[-1].new_value}):
             notified_at = sent_at
     return notified_at
 

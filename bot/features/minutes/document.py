@@ -228,10 +228,14 @@ class MinutesDocument:
         content = self.content
         if content.notified_at:
             at = self.phrases.day_and_time(content.notified_at)
-            if content.move_notified_at:
-                moved_at = self.phrases.day_and_time(content.move_notified_at)
-                return self._translate("minutes-doc-notice-moved", at=at, moved_at=moved_at)
-            return self._translate("minutes-doc-notice-sent", at=at)
+            notices = [self._translate("minutes-doc-notice-sent", at=at)]
+            for key, sent_at in (
+                ("minutes-doc-notice-moved", content.move_notified_at),
+                ("minutes-doc-notice-place", content.place_notified_at),
+            ):
+                if sent_at:
+                    notices.append(self._translate(key, at=self.phrases.day_and_time(sent_at)))
+            return "; ".join(notices)
         if content.is_remote:  # not sent yet
             return ""
         return self._translate("minutes-doc-recorded-afterwards")

@@ -192,6 +192,8 @@ class Content:
     """When the notice went out; None if the meeting was recorded afterwards, and in format 1."""
     move_notified_at: datetime | None = None
     """When the last notice of a new start went out; None if the edition records none."""
+    place_notified_at: datetime | None = None
+    """The same for a new place."""
     began_at: datetime | None = None
     """When a meeting really began; None if that is not known."""
     ended_at: datetime | None = None

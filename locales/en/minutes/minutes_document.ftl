@@ -30,7 +30,8 @@ minutes-doc-way-value = { $way ->
     }, in electronic form (Veche)
 minutes-doc-notice = Notice
 minutes-doc-notice-sent = sent on { $at }
-minutes-doc-notice-moved = sent on { $at }; notice of rescheduling sent on { $moved_at }
+minutes-doc-notice-moved = notice of rescheduling sent on { $at }
+minutes-doc-notice-place = notice of a change of venue sent on { $at }
 minutes-doc-recorded-afterwards = not sent through Veche: the meeting was recorded afterwards
 minutes-doc-counted-from-bot = { $names }, from the records of Veche
 minutes-doc-secretary-and-counter = Secretary, counter of votes

@@ -30,7 +30,8 @@ minutes-doc-way-value = { $way ->
     }, в электронной форме (система Veche)
 minutes-doc-notice = Извещение
 minutes-doc-notice-sent = направлено { $at }
-minutes-doc-notice-moved = направлено { $at }; о переносе — { $moved_at }
+minutes-doc-notice-moved = о переносе — { $at }
+minutes-doc-notice-place = об изменении места — { $at }
 minutes-doc-recorded-afterwards = через систему Veche не направлялось: собрание внесено после его проведения
 minutes-doc-counted-from-bot = { $names }, по данным системы Veche
 minutes-doc-secretary-and-counter = Секретарь, подсчёт голосов

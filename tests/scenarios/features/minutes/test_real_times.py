@@ -229,7 +229,8 @@ async def test_minutes_say_when_a_move_was_announced(
     await world.settle()
     world.clock.current_time = at(2, "15:00")
     await edit_meeting(world, ru("label-meeting_place"), "Малый зал")
-    await wait(world)
+    world.clock.current_time = at(2, "15:10")
+    await world.settle()
 
     world.clock.current_time = at(4, "10:05")
     meeting = await as_organiser(world, lambda request: request.store.meetings.get(1))
@@ -240,7 +241,8 @@ async def test_minutes_say_when_a_move_was_announced(
     await issue_minutes(world, meeting)
 
     facts = await read_facts(world, meeting)
-    assert facts["Извещение"] == f"направлено 02.03.2026, 10:00 (НСК){move_notice}"
+    place_notice = "; об изменении места — 02.03.2026, 15:10 (НСК)"
+    assert facts["Извещение"] == f"направлено 02.03.2026, 10:00 (НСК){move_notice}{place_notice}"
 
 
 async def test_start_corrected_before_the_notice_went_out_is_no_move(world: World) -> None:
