@@ -126,31 +126,35 @@ def as_sentence(text: str) -> str:
     return f"{text.rstrip(';,:')}."
 
 
-def decision_text(decision: Decision) -> Text:
-    """Return the words that were voted on or signed, with any editorial correction beside them."""
+def signed_words(decision: Decision) -> Text:
+    """Return the words that were voted on or signed, with a correction only if that is signed."""
     ballot = decision.ballot
     if ballot is None:
-        return typed_resolution(decision.text or "", decision.correction)
-    titles = decision.winners.splitlines()
-    if ballot.verdict is Verdict.ORDERED:
-        words = ordering_resolution(ballot.question, titles)
+        words = Text.of("as-is", text=as_sentence(decision.text or ""))
+    elif ballot.verdict is Verdict.ORDERED:
+        words = ordering_resolution(ballot.question, decision.winners.splitlines())
     else:
         options = {option.title: option for option in ballot.options}
-        winners = [options.get(title, Option("", title)) for title in titles]
+        winners = [options.get(title, Option("", title)) for title in decision.winners.splitlines()]
         words = voted_resolution(ballot, winners)
-    words = with_correction(words, decision.correction)
-    if ballot.correction in {None, decision.correction}:
+    return with_correction(words, decision.correction)
+
+
+def decision_title(decision: Decision) -> Text:
+    """Return `signed_words` for a screen, which also shows a correction that is not signed."""
+    words = signed_words(decision)
+    ballot = decision.ballot
+    if ballot is None or ballot.correction in {None, decision.correction}:
         return words
     # One organiser can add a correction, so it must not pass for a part of the signed minutes.
     return Text.of("resolution-corrected-unsigned", text=words, correction=ballot.correction)
 
 
-def decision_title(decision: Decision) -> Text:
-    """Return `decision_text` without its mark "without a vote", for a place that says so itself."""
+def decision_text(decision: Decision) -> Text:
+    """Return `decision_title`, marked "without a vote" if it was typed."""
     if decision.ballot:
-        return decision_text(decision)
-    words = Text.of("as-is", text=as_sentence(decision.text or ""))
-    return with_correction(words, decision.correction)
+        return decision_title(decision)
+    return typed_resolution(decision.text or "", decision.correction)
 
 
 def outcome_text(ballot: Ballot, outcome: Outcome) -> Text:

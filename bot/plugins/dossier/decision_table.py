@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, BallotKind, Dissent, Verdict
-from bot.features.decisions.wording import decision_source, decision_title
+from bot.features.decisions.wording import decision_source, signed_words
 from bot.framework.screen import TableDate
 from bot.lib.reports.docx_model import (
     Alignment,
@@ -116,7 +116,7 @@ def _words_cell(meeting: ReportedMeeting, reported: ReportedDecision, translate:
     if reported.repeal:
         source = decision_source(reported.repeal)
         lines.append(Strong(translate("proceedings-repealed", source=source)))
-    words = translate("as-is", text=decision_title(decision))
+    words = translate("as-is", text=signed_words(decision))
     lines += [line for line in words.splitlines() if line.strip()]
 
     notes = []

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from bot.features.assembly.models import ASSEMBLY_ID
-from bot.features.decisions.wording import decision_title
+from bot.features.decisions.wording import signed_words
 from bot.framework.screen import Capitalised, ShortDate, Text
 from bot.lib.parsing.text import shorten_line
 from bot.lib.reports.docx_model import Cell, Row, RuledColumn, RuledTable, Span, Strong
@@ -102,7 +102,7 @@ def _list_assemblies(report: Report) -> Iterator[_Line]:
             continue
         body = translate("proceedings-in-absentia", body=body)
         for reported in meeting.decisions:
-            words = translate("as-is", text=decision_title(reported.decision))
+            words = translate("as-is", text=signed_words(reported.decision))
             words = shorten_line(words, MAX_DECISION_CHARS).removesuffix(".")
             spans: list[Span] = [translate("annual-assembly", body=body, day=day, words=words)]
             if reported.repeal:

@@ -22,7 +22,7 @@ from bot.plugins.dossier.chapters import bodies
 from bot.plugins.dossier.decision_table import describe_counts
 from bot.plugins.dossier.proceedings import Proceedings, ReportedMeeting
 from bot.sandbox.demo.cluster import ORGANISERS
-from tests.plugins.dossier.steps import download_dossier
+from tests.plugins.dossier.steps import download_dossier, download_report
 from tests.support.demo import open_demo
 from tests.support.labels import ru
 from tests.support.samples.minutes import take_notes, vote_by_hands
@@ -227,3 +227,18 @@ async def test_decision_keeps_the_legal_force_under_which_it_was_taken(cluster: 
     await cluster.execute("UPDATE bodies SET legal_force = 'statutory'")
 
     assert note in (await download_dossier(cluster)).text
+
+
+async def test_a_correction_is_printed_only_once_it_is_signed(cluster: World):
+    meeting = await begin_meeting(cluster)
+    await count_hands(cluster, meeting, "Утвердить плон", FOR, FOR, FOR)
+    await finish(cluster, meeting)
+    await cluster.execute("UPDATE ballots SET correction = 'Утвердить смету'")
+    await minutes.issue_minutes(cluster, meeting)
+    for paper in (await read(cluster), await download_report(cluster, 2026)):
+        assert "Утвердить плон" in paper
+        assert "Утвердить смету" not in paper
+
+    await minutes.sign_minutes(cluster, meeting, FIRST)
+    for paper in (await read(cluster), await download_report(cluster, 2026)):
+        assert "Утвердить смету" in paper
