@@ -91,9 +91,12 @@ class DecisionRepository(Repository):
         ids = [entry.id for entry in self.list_entries()]
         return list(self.get_many(ids).values())
 
-    def list_ids_with_dissents(self, decision_ids: Sequence[int]) -> set[int]:
-        rows = self._sql.all("list_decisions_with_dissents", ids=json.dumps(list(decision_ids)))
-        return {row[0] for row in rows}
+    def list_dissents(self, decision_ids: Sequence[int]) -> dict[int, list[Dissent]]:
+        """Return {decision id: its dissents, oldest first} for those that have any."""
+        dissents: dict[int, list[Dissent]] = {}
+        for row in self._sql.all("list_dissents_of_decisions", ids=json.dumps(list(decision_ids))):
+            dissents.setdefault(row["decision_id"], []).append(from_row(Dissent, row))
+        return dissents
 
     def list_latest(self, limit: int) -> list[Decision]:
         """Return the decisions in force that were registered last, the newest first."""

@@ -56,13 +56,20 @@ WHERE d.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 -- List the decisions in the JSON array :ids.
 SELECT * FROM cited_decisions WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
--- name: list_decisions_with_dissents
--- List those of the decisions in the JSON array :ids from which somebody dissents.
-SELECT d.id FROM decisions d
-WHERE d.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND (
-    EXISTS (SELECT 1 FROM dissents s WHERE s.ballot_id = d.ballot_id)
-    OR EXISTS (SELECT 1 FROM dissents s WHERE s.agenda_item_id = d.agenda_item_id)
-);
+-- name: list_dissents_of_decisions
+-- List the dissents from each of the decisions in the JSON array :ids, oldest first.
+SELECT n.id AS decision_id, d.*, r.name AS organisation FROM decisions n
+JOIN dissents d ON d.ballot_id = n.ballot_id
+JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
+WHERE n.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+UNION ALL
+SELECT n.id, d.*, COALESCE(s.name, o.short_name) FROM decisions n
+JOIN dissents d ON d.agenda_item_id = n.agenda_item_id
+JOIN agenda_items i ON i.id = d.agenda_item_id
+JOIN organisations o ON o.id = d.organisation_id
+LEFT JOIN seats s ON s.meeting_id = i.meeting_id AND s.organisation_id = d.organisation_id
+WHERE n.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+ORDER BY at, organisation_id;
 
 -- name: list_latest_decisions
 -- List the decisions that were registered last and have not been repealed, the newest first.

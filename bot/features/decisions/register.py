@@ -188,7 +188,7 @@ def _load_rows(context: Context, decision_ids: Sequence[int]) -> dict[int, Row]:
     store = context.store
     decisions = store.decisions.get_many(decision_ids).values()
     totals = store.votes.load_totals([each.ballot.id for each in decisions if each.ballot])
-    ids_with_dissents = store.decisions.list_ids_with_dissents(decision_ids)
+    ids_with_dissents = store.decisions.list_dissents(decision_ids).keys()
 
     rows = {}
     for decision in decisions:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, BallotKind, Dissent, Verdict
-from bot.features.decisions.wording import decision_source, signed_words
+from bot.features.decisions.wording import as_sentence, decision_source, signed_words
+from bot.features.minutes.phrases import one_line
 from bot.framework.screen import TableDate
 from bot.lib.reports.docx_model import (
     Alignment,
@@ -128,8 +129,11 @@ def _words_cell(meeting: ReportedMeeting, reported: ReportedDecision, translate:
         notes.append(translate("proceedings-earlier-force", force=str(force)))
     if minuted := _list_minuted_dissents(meeting, reported):
         notes.append(translate("proceedings-dissents-minuted", count=len(minuted)))
-    elif reported.has_dissent:
-        notes.append(translate("proceedings-dissent"))
+    minuted_texts = {dissent.organisation_id: dissent.text for dissent in minuted}
+    for dissent in reported.dissents:
+        if dissent.text != minuted_texts.get(dissent.organisation_id):
+            text = as_sentence(one_line(dissent.text))
+            notes.append(translate("proceedings-dissent", name=dissent.organisation, text=text))
     return cell(*lines, notes=notes)
 
 

@@ -14,7 +14,7 @@ from functools import cached_property
 
 from bot.features.assembly.counting.models import VoteTotals
 from bot.features.assembly.counting.rules import count_totals
-from bot.features.assembly.models import Decision, LegalForce, Outcome
+from bot.features.assembly.models import Decision, Dissent, LegalForce, Outcome
 from bot.features.minutes.files import IssuedMinutes
 from bot.features.minutes.models import FORMAT
 from bot.framework.request import Context
@@ -26,7 +26,8 @@ class ReportedDecision:
     decision: Decision
     totals: VoteTotals | None
     """The sums of its ballot's box; None if it was typed."""
-    has_dissent: bool
+    dissents: Sequence[Dissent]
+    """As they stand now, whether or not its minutes have them."""
     repeal: Decision | None
     """The later decision that repealed it, if that was by the end of the period."""
 
@@ -159,7 +160,7 @@ def _load_decisions(
     store = context.store
     register = {decision.id: decision for decision in all_decisions}
     totals = store.votes.load_totals([each.ballot.id for each in register.values() if each.ballot])
-    ids_with_dissents = store.decisions.list_ids_with_dissents(list(register))
+    dissents = store.decisions.list_dissents(list(register))
 
     by_meeting = defaultdict(list)
     for decision in register.values():
@@ -170,7 +171,6 @@ def _load_decisions(
         repeal_id = decision.repealed_by_id
         if repeal_id in register and register[repeal_id].decided_on <= last_day:
             repeal = register[repeal_id]
-        has_dissent = decision.id in ids_with_dissents
-        reported = ReportedDecision(decision, ballot_totals, has_dissent, repeal)
+        reported = ReportedDecision(decision, ballot_totals, dissents.get(decision.id, ()), repeal)
         by_meeting[decision.meeting_id].append(reported)
     return dict(by_meeting)

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from bot.features.assembly.callbacks import AddDissent, AddItemDissent
 from bot.features.assembly.models import (
     ABSTAIN,
     AGAINST,
@@ -27,6 +28,7 @@ from tests.support.demo import open_demo
 from tests.support.labels import ru
 from tests.support.samples.minutes import take_notes, vote_by_hands
 from tests.support.steps import absentee, assembly, minutes, voting
+from tests.support.steps.callbacks import press
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import participant
 from tests.support.world import World
@@ -242,3 +244,25 @@ async def test_a_correction_is_printed_only_once_it_is_signed(cluster: World):
     await minutes.sign_minutes(cluster, meeting, FIRST)
     for paper in (await read(cluster), await download_report(cluster, 2026)):
         assert "Утвердить смету" in paper
+
+
+@pytest.mark.parametrize("button", [AddDissent(1, 0), AddItemDissent(1, 0)])
+async def test_a_dissent_that_the_minutes_lack_is_printed_in_full(cluster: World, button):
+    async def dissent(account: int, text: str) -> None:
+        await press(cluster, account, button)
+        await cluster.says(account, text)
+        await cluster.presses(account, cluster.labels(account)[0])
+
+    meeting = await begin_meeting(cluster)
+    await count_hands(cluster, meeting, "Утвердить план", FOR, FOR, AGAINST)
+    await take_notes(cluster, meeting, 1, decided="Собираться по средам")
+    await minutes.issue_minutes(cluster, meeting)
+    await dissent(SECOND, "Нет сметы.")
+    await finish(cluster, meeting)
+    await dissent(THIRD, "Нас не спросили.")
+
+    text = await read(cluster)
+    late = ru("proceedings-dissent", name=participant(4).short_name, text="Нас не спросили.")
+    assert text.count(late) == 1
+    assert ru("proceedings-dissents-minuted", count=1) in text
+    assert "Нет сметы" not in text

@@ -102,7 +102,7 @@ proceedings-dissents-minuted = { $count ->
         [1] A dissent is recorded in the minutes.
        *[other] Dissents are recorded in the minutes.
     }
-proceedings-dissent = A dissent has been entered.
+proceedings-dissent = A dissent has been entered ({ $name }): { $text }
 proceedings-election = election
 proceedings-ranking = ranking
 proceedings-choice = choice

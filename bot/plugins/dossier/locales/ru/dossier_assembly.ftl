@@ -91,7 +91,7 @@ proceedings-dissents-minuted = { $count ->
         [1] В протокол внесено особое мнение.
        *[other] В протокол внесены особые мнения.
     }
-proceedings-dissent = Заявлено особое мнение.
+proceedings-dissent = Заявлено особое мнение ({ $name }): { $text }
 proceedings-election = выборы
 proceedings-ranking = рейтинг
 proceedings-choice = выбор варианта
