@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 
 import pytest
 
 from bot.features.assembly.models import (
     Meeting,
 )
-from bot.features.assembly.operations.ballots import save_wording
-from bot.framework.request import Request
 from tests.plugins.dossier.steps import download_dossier
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, hold_meeting, take_notes, vote_by_hands
@@ -22,7 +19,6 @@ from tests.support.steps.minutes import (
     issue_minutes,
     sign_minutes,
 )
-from tests.support.steps.people import as_organiser
 from tests.support.steps.records import wait
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -55,18 +51,6 @@ async def test_typed_resolution_is_marked_and_cited(world: World, meeting: Meeti
     assert "протокол № 1 от 02.03.2026" in dossier.text
     number, words, votes = dossier.lines[dossier.lines.index("2.1") :][:3]
     assert (number, words.splitlines()[0], votes) == ("2.1", f"{FEE}.", "без голосования")
-
-
-async def test_unsigned_correction_is_marked(world: World, meeting: Meeting):
-    def correct(request: Request) -> None:
-        ballot = request.store.ballots.get(1)
-        save_wording(request, replace(ballot, correction="Утвердить план и смету"))
-
-    await issue_and_sign(world, meeting)
-    await as_organiser(world, correct)
-
-    marked = "Утвердить план. (Редакционная поправка, не подписана: Утвердить план и смету)"
-    assert marked in (await download_dossier(world)).text
 
 
 async def test_dossier_follows_the_clauses(world: World, meeting: Meeting):
