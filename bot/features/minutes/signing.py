@@ -136,6 +136,8 @@ def _save_signature(
     register.register_corrections(context, content)
     register.cite_decisions(context, edition.meeting_id, content)
     notices.remark_on_notices(context, edition, Text("card-minutes-signed"))
+    for item in context.store.action_items.list_for_meeting(edition.meeting_id):
+        context.redraw_cards(item)  # the chair and the secretary can no longer edit it
 
 
 def _finalise_signed(context: Context, state: MinutesState) -> None:

@@ -10,6 +10,7 @@ from bot.features.minutes.callbacks import AddMinutesScan, FixMinutesTypo
 from bot.framework.records.callbacks import EditRecord
 from tests.support.labels import has_text, ru
 from tests.support.samples import minutes as samples
+from tests.support.samples.files import file_content
 from tests.support.samples.minutes import CHAIR
 from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import issue_minutes, person_id, sign_minutes
@@ -44,7 +45,7 @@ async def test_officer_changes_nothing_after_the_signature(
         AddMinutesScan(meeting.id, 2),
     ):
         shown = await press(world, officer, button)
-        assert has_text(f"{world.alert(officer)} {shown}", "FORBIDDEN"), button
+        assert has_text(f"{world.alert(officer)} {shown}", "button-expired"), button
     assert await world.rows("SELECT 1 FROM drafts") == []
 
 
@@ -57,3 +58,15 @@ async def test_officers_still_dissent_and_sign(world: World, meeting: Meeting) -
 
     assert "Нет сметы" in await sign_minutes(world, meeting, CHAIR)
     assert await world.rows("SELECT edition FROM minutes WHERE signed_at IS NULL") == []
+
+
+async def test_secretary_whose_scan_ends_her_rights_sees_it_taken(
+    world: World, meeting: Meeting
+) -> None:
+    await press(world, SECRETARY, AddMinutesScan(meeting.id, 1))
+    await world.sends_file(SECRETARY, "скан.pdf", file_content("скан.pdf"), mime="application/pdf")
+    await world.presses(SECRETARY, ru("form-send-minutes_scan"))
+
+    labels = await world.all_labels(SECRETARY)
+    assert ru("minutes-get-scan") in labels
+    assert ru("minutes-correct") not in labels
