@@ -15,7 +15,7 @@ import docx
 from PIL import Image
 
 from bot.lib.reports import docx_model as model
-from bot.lib.reports.docx_writer import build_docx
+from bot.lib.reports.docx_writer import build_docx, build_signed_copy
 from bot.sandbox.demo.cluster import ORGANISERS
 from tests.support.demo import open_demo
 from tests.support.web_client import telegram_user_browser
@@ -72,6 +72,11 @@ def test_every_kind_of_block_with_every_option_is_valid():
     blocks = [entry, *list_paragraphs(), *list_tables(), picture, picture]
     assert {type(block) for block in blocks} == set(get_args(model.Block))
     assert find_schema_errors(build(*blocks)) == []
+
+
+def test_a_signed_copy_is_valid():
+    for file in (build(*list_tables()), build(model.paragraph(TEXT))):
+        assert find_schema_errors(build_signed_copy(model.SignedCopy(file, TEXT, TEXT))) == []
 
 
 def test_the_check_finds_properties_in_the_wrong_order():

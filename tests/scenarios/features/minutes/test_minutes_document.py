@@ -106,7 +106,7 @@ async def test_minutes_and_extract_read_in_english(world: World) -> None:
     await world.presses(CHAIR, ru("minutes-files"), ru("minutes-in-en"))
     lines = text_lines(last_file(world, CHAIR))
 
-    assert file_names(world, CHAIR) == ["Minutes No. 1 of 2026-03-02.docx"]
+    assert file_names(world, CHAIR) == ["Minutes No. 1 of 2026-03-02, signed.docx"]
     turnout = "7 of the 8 voting organisations were represented"
     assert f"{turnout} (Appendix 1). The quorum is 4. There was a quorum." in lines
     assert "VOTED: for – 7, against – 0, abstained – 0. Carried unanimously." in lines
