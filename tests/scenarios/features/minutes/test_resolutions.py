@@ -41,6 +41,7 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
 from tests.support.steps.agenda import list_items, open_item
 from tests.support.steps.callbacks import press
+from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.minutes import (
     issue_minutes,
     load_content,
@@ -438,6 +439,7 @@ async def test_adopted_order_is_a_decision_too(world: World):
 
 
 async def test_member_dissents_from_a_typed_resolution(world: World, meeting: Meeting):
+    stop_redrawing(world)
     reason = "Об этом взносе не говорили"
     await issue_minutes(world, meeting)
     await world.presses(MEMBER, ru("dissent-button"), ru("dissent-to-typed", title="О взносах"))
