@@ -165,6 +165,12 @@ UPDATE changes SET field = 'meeting_body' WHERE subject_type = 'meeting' AND fie
 -- A JSON array of the invitees in the order of their numbers in the hall; see hall_numbers.py.
 ALTER TABLE meetings ADD COLUMN hall_order TEXT NOT NULL DEFAULT '[]';
 
+-- seats.is_online becomes NULL where nobody has said how the organisation attends.
+ALTER TABLE seats RENAME COLUMN is_online TO was_online;
+ALTER TABLE seats ADD COLUMN is_online BIGINT CHECK (is_online IN (0, 1));
+UPDATE seats SET is_online = was_online WHERE is_present = 1;
+ALTER TABLE seats DROP COLUMN was_online;
+
 -- =============================================================================
 -- The inbox
 -- =============================================================================

@@ -18,7 +18,12 @@ from bot.features.assembly.callbacks import CastVote
 from bot.features.ballots.callbacks import Choose, ReplaceVote
 from bot.features.home.callbacks import SwitchLanguage
 from bot.features.inbox.callbacks import FileItem
-from bot.features.meetings.attendance.callbacks import RecordGuestRsvp, RecordRsvp, SetPresence
+from bot.features.meetings.attendance.callbacks import (
+    RecordGuestRsvp,
+    RecordRsvp,
+    SetGuestPresence,
+    SetPresence,
+)
 from bot.features.meetings.hall.callbacks import EnterHand
 from bot.features.polls.callbacks import AnswerPoll
 from bot.framework.app_context import AppContext
@@ -47,6 +52,8 @@ TICKS: dict[type[Callback], str] = {
     SetPresence: """seats WHERE meeting_id = :meeting_id AND organisation_id = :invitee
         AND is_present AND has_left = (:presence = 'left')
         AND (:presence IN ('left', 'absent') OR is_online = (:presence = 'online'))""",
+    SetGuestPresence: """meeting_guests
+        WHERE meeting_id = :meeting_id AND person_id = :guest AND is_present""",
     AnswerPoll: """poll_answers WHERE poll_id = :poll_id AND organisation_id IN acting
         AND ' ' || marks || ' ' GLOB '*[^0-9]' || :option || '[^0-9]*'""",
     Acknowledge: """responses WHERE subject_type = 'announcement' AND subject_id = :announcement_id

@@ -21,7 +21,7 @@ UNCHECKED = {
     *("AddNote", "CheckIn", "CheckInAll", "Choose", "CompareAllLegalForms", "Confirm"),
     *("DeclineConsent", "DiscardHeldMessages", "GiveConsent", "InviteOrganiser", "NewDatePoll"),
     *("NewOpinionPoll", "RunJobAgain", "SendHeldMessages", "SetChatConnected"),
-    *("SignOutEverywhere", "SwitchLanguage", "UndoRepeal"),
+    *("SignOutEverywhere", "SwitchLanguage", "UndoRepeal", "CheckInAsGuest"),
     *collect_items("crawl", "UNCHECKED"),
 }
 """They change no record in the crawl. A new route may need an entry in crawl/states.py."""

@@ -126,7 +126,6 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
 )
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowBallots, marker=Marker.BALLOT)
-routes.shortcut(callbacks.NewAbsenteeVote(), "absentee-new", 4)
 
 
 # The card

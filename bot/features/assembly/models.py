@@ -355,6 +355,8 @@ class Rsvp(StrEnum):
 class Presence(StrEnum):
     IN_PERSON = "in_person"
     ONLINE = "online"
+    PRESENT = "present"
+    """Nobody has said in which of the two ways."""
     LEFT = "left"
     ABSENT = "absent"
 
@@ -371,7 +373,8 @@ class Seat:
     """The id of the person who answered, or entered the answer."""
     is_present: bool = False
     """Whether it came, even if it has left since."""
-    is_online: bool = False
+    is_online: bool | None = None
+    """None while it is absent, or if the meeting has both ways and nobody has said which."""
     has_left: bool = False
     is_entered: bool = False
     """Whether somebody else checked it in."""

@@ -10,12 +10,14 @@ from bot.features.home import callbacks, dashboard_sections, my_tasks, standing,
 from bot.framework.feature import RARE_POSITION, MenuEntry, MenuSection, Task
 from bot.framework.forms.services import find_unfinished_draft
 from bot.framework.menu import SECTION_LABELS, group_tabs, list_entries
+from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.screen import (
     Block,
     Button,
     Heading,
+    Marker,
     Quoted,
     Row,
     Screen,
@@ -69,12 +71,18 @@ def _heading(request: Request) -> Heading:
     return Heading(request.app.cluster_name, summary=standing.describe(request))
 
 
+def _find_running_meeting(request: Request) -> Screen | None:
+    part = page_parts(request, callbacks.ShowMenu())
+    return part.marked(Marker.MEETING) if part.blocks else None
+
+
 def _outsider_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
     """Return the menu of somebody who has no "My tasks", and so finds a draft here."""
     if standing.is_newcomer(request):
         menu = _newcomer_menu(request, entries)
     else:
-        menu = screen(_heading(request), buttons=_list_outsider_buttons(entries))
+        opening = _find_running_meeting(request) or screen(_heading(request))
+        menu = opening.append_buttons(*_list_outsider_buttons(entries))
     if draft := find_unfinished_draft(request):
         return menu.append(views.draft_callout(request, draft))
     return menu
@@ -113,6 +121,9 @@ def _member_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
     """Return the menu of a member or an organiser. Setting up the cluster precedes all tasks."""
     tasks = my_tasks.sort_tasks(my_tasks.list_tasks(request))
     show_tasks = Button(Text("menu-tasks"), callbacks.ShowTasks(), count=len(tasks), row=_TASKS_ROW)
+    others = _list_shortcuts(request) + _list_member_buttons(request, entries)
+    if meeting := _find_running_meeting(request):
+        return meeting.append_buttons(show_tasks, *others)
     urgent = dashboard_sections.find_urgent(request)
     blocks: Sequence[Block]
     if urgent and urgent.primary_button:
@@ -124,8 +135,7 @@ def _member_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
     else:
         blocks = [Text("menu-no-tasks"), *_preview_events(request)]
         buttons = []
-    buttons += _list_shortcuts(request) + _list_member_buttons(request, entries)
-    return screen(_heading(request), *blocks, buttons=buttons)
+    return screen(_heading(request), *blocks, buttons=buttons + others)
 
 
 def _preview_tasks(request: Request, tasks: Sequence[Task]) -> list[Text]:

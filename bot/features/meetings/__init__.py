@@ -15,6 +15,7 @@ The modules beside this one call, edit and cancel a meeting, and show its list, 
 * `papers`: the downloads of the `invitation` in Word, alone or in a ZIP file with the `materials`.
 * `lists`: the tabs of the coming and the past meetings.
 * `card`: the card, which is put together from parts of `attendance`, `agenda` and `minutes`.
+* `menu_part`: the running meeting at the top of the chat's menu.
 * `services`: saving, and the jobs that invite newcomers, remind and close.
 * `handlers`: the routes and the record type.
 

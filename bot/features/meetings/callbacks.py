@@ -19,3 +19,7 @@ class CallAfterMessage(Callback, tag="mtgtypednew"):
 
 class ChangeAfterMessage(Callback, tag="mtgtypededit"):
     pass
+
+
+class AskWhereToVote(Callback, tag="votewhere"):
+    pass

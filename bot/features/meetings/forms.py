@@ -15,6 +15,7 @@ from bot.features.bodies.forms import ask_body, list_body_names, picked_body_id
 from bot.features.meetings import rules
 from bot.features.meetings.agenda.parser import decode_agenda, format_agenda
 from bot.features.meetings.agenda_question import AGENDA, AGENDA_QUESTION
+from bot.features.meetings.attendance.forms import MAX_GUEST_CHARS
 from bot.features.meetings.rules import GuestLine
 from bot.framework.dates import clock_time, local_day, weekday_and_time
 from bot.framework.forms import questions
@@ -49,7 +50,6 @@ MAX_TITLE_CHARS = 200
 MAX_PLACE_CHARS = 300
 MAX_LINK_CHARS = 1000
 """Enough for an invitation that is pasted from a video service."""
-MAX_GUEST_CHARS = 150
 MAX_GUEST_LIST_CHARS = 1500
 
 TITLE = "meeting_title"

@@ -12,7 +12,7 @@ from bot.features.assembly.operations.meetings import has_final_result
 from bot.features.assembly.policies import MEETING_POLICY, limiting_guest_id
 from bot.features.assembly.views import body_name
 from bot.features.home.views import menu_button
-from bot.features.meetings import forms, lists, papers, services, typed_text, views
+from bot.features.meetings import forms, lists, menu_part, papers, services, typed_text, views
 from bot.features.meetings.action_items import handlers as action_item_handlers
 from bot.features.meetings.agenda import handlers as agenda_handlers
 from bot.features.meetings.agenda.overview import agenda_screen
@@ -350,6 +350,7 @@ FEATURE = merge_features(
         paper_count.FEATURE,
         typed_text.FEATURE,
         tasks.FEATURE,
+        menu_part.FEATURE,
         action_item_handlers.FEATURE,
     ]
 )

@@ -12,6 +12,7 @@ from textwrap import shorten
 
 from bot.features.assembly.models import OVERRUN, Guest, Meeting, Rsvp, Stage
 from bot.features.assembly.operations import meetings
+from bot.features.assembly.operations.hall_numbers import fix_numbers
 from bot.features.assembly.operations.roll import list_invited_ids, list_seats
 from bot.features.assembly.operations.times import follow_edit
 from bot.features.assembly.policies import may_see
@@ -334,6 +335,8 @@ def _save_guests(
         if person.id in new_officer_ids and not person.is_insider:
             person_ids.append(person.id)
     repository.replace_guests(meeting.id, person_ids, request.now)
+    if meeting.stage(request.now) is Stage.RUNNING:
+        fix_numbers(request, meeting, repository.list_guests(meeting.id))
 
 
 def _find_or_add_guest(request: Request, line: GuestLine, guests: Sequence[Guest]) -> int:

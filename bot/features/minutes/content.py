@@ -336,7 +336,7 @@ def _to_attendance(seat: Seat, people: _People) -> Attendance:
         seat.votes,
         seat.is_present,
         attendee,
-        is_online=seat.is_online,
+        is_online=seat.is_present and seat.is_online,
         has_left=seat.has_left,
         is_entered=seat.is_entered,
     )

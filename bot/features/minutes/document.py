@@ -237,12 +237,15 @@ class MinutesDocument:
             return [gap, paragraph(self._translate("minutes-doc-turnout-withheld"))]
 
         came = [attendance for attendance in content.attendance if attendance.took_part]
+        ways = [attendance.is_online for attendance in came if attendance.votes]
+        # A number would imply that all the others were in the hall.
+        online_count = 0 if None in ways else ways.count(True)
         key = "minutes-doc-turnout-remote" if content.is_remote else "minutes-doc-turnout"
         turnout = self._translate(
             key,
             count=content.voter_count,
             eligible=len(content.voters),
-            online=sum(attendance.is_online for attendance in came if attendance.votes),
+            online=online_count,
             appendices=appendix_count if came else 0,
         )
         sentences = [turnout]

@@ -48,7 +48,8 @@ class Attendance:
     took_part: bool
     """Whether it came or, in an absentee vote, voted on any question."""
     attendee: Participant | None = None
-    is_online: bool = False
+    is_online: bool | None = False
+    """None if it came, and nobody has said how."""
     has_left: bool = False
     is_entered: bool = False
     """Whether somebody else checked it in."""

@@ -16,8 +16,8 @@ from bot.framework.screen import Look, Table
 
 MAX_ITEMS_PER_PAGE = 10
 MAX_HALL_ITEMS_PER_PAGE = 30
-_MAX_HALL_TITLES_CHARS = 2600
-"""What one message has left for the names, beside their marks and the rest of the screen."""
+_MAX_HALL_TITLES_CHARS = 3400
+"""What one message has left for the names, beside the rest of the screen."""
 
 Item = tuple[int, int]
 """The index of a table among the screen's blocks, and of an item in that table."""

@@ -76,10 +76,10 @@ attendance-count = { $count ->
            *[after] attended
         }.
     } { $verdict }
-attendance-so-far = { $count ->
+attendance-so-far = <b>{ $count ->
         [0] Nobody yet
        *[other] { $count } so far
-    }. A quorum is { $needed } of { $eligible }.
+    }.</b> A quorum is { $needed } of { $eligible }.
 attendance-enough = { $count } of { $eligible } { $count ->
         [one] is
        *[other] are
@@ -119,7 +119,7 @@ attendance-observer = { $name } (observer)
 attendance-guest = { $name } (guest)
 attendance-has-no-vote = Without a vote
 attendance-entered-later = { $name } (listed after that day)
-attendance-guest-came = Present
+attendance-is-present = Present
 attendance-no-name = No name given
 attendance-is-in_person = In person
 attendance-is-online = Online
@@ -128,10 +128,11 @@ attendance-is-absent = Absent
 attendance-cell-in_person = ✓ in person
 attendance-cell-online = ✓ online
 attendance-cell-left = left early
-attendance-mark-in_person = here
+attendance-cell-present = ✓
 attendance-mark-online = online
 attendance-own = Your organisation, { $name }, is recorded as { $presence ->
         [online] attending online
+        [present] present
         [left] having left early
        *[in_person] attending in person
     }.
@@ -142,6 +143,8 @@ attendance-here-in_person = I am here
 attendance-here-online = I am online
 attendance-here-question = Are you at the meeting?
 attendance-here-note = Check in, so that you are on the list of those present.
+attendance-here-for = Check in for { $name }.
+attendance-sign-in-first = To check in at the meeting, sign in first. If you cannot, ask its secretary to check you in.
 attendance-checked-in = <b>You are checked in: { $names }.</b>
 attendance-guest-checked-in = <b>You are checked in as a guest.</b>
 attendance-not-open = Check-in opens an hour before the start. The meeting starts on { $at }.
@@ -158,7 +161,33 @@ attendance-all-title = Check them in with one press
 attendance-all-hint = If somebody is missing, use “Tick off”. You can correct any of them afterwards.
 attendance-tick = Tick off
 attendance-correct = Correct
-attendance-press-number = Press a number, or type part of a name.
+attendance-press-number = Press a number, or type part of a name or surname.
+attendance-line = { $marks ->
+        [0] { $name }
+       *[other] ✓ { $name }
+    }
+attendance-line-person = <i>{ $name }</i>
+attendance-toast = { $number ->
+        [0] { $name }
+       *[other] { $number }. { $name }
+    } — { $status }
+attendance-line-guest = { $name }, guest
+attendance-others = Observers and guests
+attendance-add-guest = Add a guest
+attendance-without-vote = Without a vote: { $observers ->
+        [0] {""}
+       *[other] { $observers } { $observers ->
+            [one] observer
+           *[other] observers
+        }{ $guests ->
+            [0] {""}
+           *[other] {" "}and{" "}
+        }
+    }{ $guests ->
+        [0] {""}
+        [one] { $guests } guest
+       *[other] { $guests } guests
+    }.
 attendance-entered = <b>{ $count ->
         [0] Nobody is
         [one] One organisation is
@@ -194,6 +223,12 @@ attendance-set-absent = Did not come
 attendance-set-person = Name the attendee
 attendance-set-question = How does the organisation attend?
 attendance-row = Recorded: { $name } — { $status }
+form-name-hall_guest = a guest of the meeting
+form-send-hall_guest = Add the guest
+question-attendance_guest = <b>What is the guest’s name?</b>
+
+    They will be added to the list, and marked as present.
+attendance-one-guest = Type one guest’s name on one line, without an email address.
 form-name-attendee = who came for the organisation
 form-send-attendee = Save
 question-attendance_person = <b>Who came for the organisation?</b>

@@ -222,3 +222,11 @@ meeting-cancel-sure = Cancel the meeting “{ $title }” with all its ballots?
 meeting-cancel-yes = Yes, cancel it
 meeting-cancelled = The meeting has been cancelled.
 meeting-cancelled-by = Cancelled { $at }, { $name }
+
+# The menu during a meeting.
+
+menu-meeting-running = A meeting is running
+vote-where = In the hall, or remotely?
+vote-where-item = Now in the hall: { $title }
+vote-where-hall = In the hall
+vote-where-remote = Remotely, or a poll

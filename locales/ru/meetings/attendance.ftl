@@ -87,10 +87,10 @@ attendance-count = { $count ->
            *[after] Присутствовали
         } { $count } из { $eligible } с правом голоса.
     } { $verdict }
-attendance-so-far = Пока { $count ->
+attendance-so-far = <b>Пока { $count ->
         [0] никого
        *[other] { $count }
-    }. Для кворума нужно { $needed } из { $eligible }.
+    }.</b> Для кворума нужно { $needed } из { $eligible }.
 attendance-enough = { $count ->
         [one] Присутствует
        *[other] Присутствуют
@@ -135,7 +135,7 @@ attendance-observer = { $name } (наблюдатель)
 attendance-guest = { $name } (гость)
 attendance-has-no-vote = Без права голоса
 attendance-entered-later = { $name } (в списке с более поздней даты)
-attendance-guest-came = На собрании
+attendance-is-present = На собрании
 attendance-no-name = Имя не указано
 attendance-is-in_person = Очно
 attendance-is-online = Онлайн
@@ -144,10 +144,11 @@ attendance-is-absent = Не было
 attendance-cell-in_person = ✓ очно
 attendance-cell-online = ✓ онлайн
 attendance-cell-left = ушли раньше
-attendance-mark-in_person = очно
+attendance-cell-present = ✓
 attendance-mark-online = онлайн
 attendance-own = Ваша организация, { $name }, отмечена { $presence ->
         [online] как участник онлайн
+        [present] на собрании
         [left] как ушедшая раньше
        *[in_person] в зале
     }.
@@ -158,6 +159,8 @@ attendance-here-in_person = Я на месте
 attendance-here-online = Я на связи
 attendance-here-question = Вы на собрании?
 attendance-here-note = Отметьтесь, чтобы попасть в список присутствующих.
+attendance-here-for = Отметьте свою организацию: { $name }.
+attendance-sign-in-first = Чтобы отметиться на собрании, сначала войдите. Не получается? Попросите секретаря отметить вас.
 attendance-checked-in = <b>Вы отмечены на собрании: { $names }.</b>
 attendance-guest-checked-in = <b>Вы отмечены на собрании как гость.</b>
 attendance-not-open = Регистрация откроется за час до начала, а начало назначено на { $at }.
@@ -174,7 +177,35 @@ attendance-all-title = Отметьте пришедших одним нажат
 attendance-all-hint = Если кого-то нет, нажмите «Отметить». Любую отметку потом можно исправить.
 attendance-tick = Отметить
 attendance-correct = Исправить
-attendance-press-number = Нажмите номер или напишите часть названия.
+attendance-press-number = Нажмите номер или напишите часть названия или фамилии.
+attendance-line = { $marks ->
+        [0] { $name }
+       *[other] ✓ { $name }
+    }
+attendance-line-person = <i>{ $name }</i>
+attendance-toast = { $number ->
+        [0] { $name }
+       *[other] { $number }. { $name }
+    } — { $status }
+attendance-line-guest = { $name }, гость
+attendance-others = Наблюдатели и гости
+attendance-add-guest = Добавить гостя
+attendance-without-vote = Без голоса: { $observers ->
+        [0] {""}
+       *[other] { $observers } { $observers ->
+            [one] наблюдатель
+            [few] наблюдателя
+           *[other] наблюдателей
+        }{ $guests ->
+            [0] {""}
+           *[other] {" "}и{" "}
+        }
+    }{ $guests ->
+        [0] {""}
+        [one] { $guests } гость
+        [few] { $guests } гостя
+       *[other] { $guests } гостей
+    }.
 attendance-entered = <b>{ $count ->
         [0] Никто не отмечен
         [one] Отмечена { $count } организация
@@ -212,6 +243,12 @@ attendance-set-absent = Снять отметку
 attendance-set-person = Указать, кто пришёл
 attendance-set-question = Как участвует организация?
 attendance-row = Записано: { $name } — { $status }
+form-name-hall_guest = гость собрания
+form-send-hall_guest = Добавить гостя
+question-attendance_guest = <b>Как зовут гостя?</b>
+
+    Добавим в список и отметим среди пришедших.
+attendance-one-guest = Напишите имя одного гостя, в одну строку и без почты.
 form-name-attendee = кто пришёл от организации
 form-send-attendee = Сохранить
 question-attendance_person = <b>Кто пришёл от организации?</b>

@@ -231,3 +231,11 @@ meeting-cancel-sure = Отменить собрание «{ $title }» со вс
 meeting-cancel-yes = Да, отменить
 meeting-cancelled = Собрание отменено.
 meeting-cancelled-by = Отменено { $at }, { $name }
+
+# The menu during a meeting.
+
+menu-meeting-running = Идёт собрание
+vote-where = Голосуем в зале или заочно?
+vote-where-item = Сейчас в зале: { $title }
+vote-where-hall = В зале
+vote-where-remote = Заочно или опрос

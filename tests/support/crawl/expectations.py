@@ -210,6 +210,7 @@ _ROUTE_GRANTS = {
     # Without one organisation's report, an item for everybody is open again.
     ("RemoveRecord", "action_items"): [Grant(MEMBERS, "common_item", "id")],
     ("RecordGuestRsvp", "meeting_guests"): [Grant(GUESTS, "person")],
+    ("CheckInAsGuest", "meeting_guests"): [Grant(GUESTS, "person")],
     ("AnswerPoll", "jobs"): [Grant(INFORMED)],  # even the same answer refreshes the notices
     # The first pressed vote fixes a ballot's words. Whose a secret vote is shows in `votes`.
     ("ReplaceVote", "ballots"): [Grant(VOTERS)],

@@ -9,7 +9,7 @@ from bot.features.ballots.callbacks import ReplaceVote, ShowBallotSubject
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.meetings.agenda.callbacks import UndoNote
-from bot.features.meetings.attendance.callbacks import TickAttendance
+from bot.features.meetings.attendance.callbacks import SetGuestPresence, TickAttendance
 from bot.features.meetings.hall.callbacks import AskForHands, EnterOtherHands
 from bot.features.minutes.callbacks import CloseWithoutMinutes, SignMinutes
 from bot.features.people import callbacks as people
@@ -92,6 +92,7 @@ STATES = (
         sql=f"""UPDATE seats SET is_present = 0
             WHERE meeting_id = {RUNNING} AND organisation_id = {NEIGHBOUR}""",
     ),
+    State([SetGuestPresence], [assembly.ShowAttendance(RUNNING)]),
     State([SignMinutes], [Role.CHAIR, assembly.ShowMinutes(ISSUED)]),
     State(
         [SignMinutes],

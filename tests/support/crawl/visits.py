@@ -100,7 +100,9 @@ class ChangeLog:
 
     def _log_row(self, table: str, row: str, sign: int) -> str:
         columns = self._connection.execute(f"PRAGMA table_info({table})")
-        pairs = (f"'{name}', {row}.{name}" for _, name, type_, *_ in columns if type_ != "BLOB")
+        names = [name for _, name, type_, *_ in columns if type_ != "BLOB"]
+        # Whoever checks in first fixes the hall's numbers, which is no edit of the meeting.
+        pairs = (f"'{name}', {row}.{name}" for name in names if name != "hall_order")
         return f"INSERT INTO change_log VALUES ('{table}', {sign}, json_object({','.join(pairs)}));"
 
     def is_empty(self) -> bool:

@@ -12,6 +12,7 @@ from bot.features.assembly.operations.roll import list_seats
 from bot.features.meetings.attendance.callbacks import ShowProjectorLink
 from bot.framework.records import copies, responses
 from bot.framework.request import Request
+from tests.support.labels import ru
 from tests.support.steps.assembly import add_meeting
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
@@ -46,6 +47,11 @@ async def open_list(world: World, meeting: Meeting, account: int = ORGANISER) ->
 
 async def scan_qr_code(world: World, meeting: Meeting, account: int) -> str:
     return await world.starts(account, f"checkin-{meeting.id}")
+
+
+async def check_in_by_qr_code(world: World, meeting: Meeting, account: int) -> str:
+    await scan_qr_code(world, meeting, account)
+    return await world.presses(account, ru("attendance-here-in_person"))
 
 
 async def get_projector_path(world: World, meeting: Meeting) -> str:

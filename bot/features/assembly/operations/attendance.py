@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from bot.features.assembly.models import Meeting, Seat, Stage
+from bot.features.assembly.models import Meeting, MeetingFormat, Seat, Stage
 from bot.features.assembly.operations import ballots, integrity
 from bot.features.assembly.operations.cards import redraw_attendance
 from bot.features.assembly.operations.hall_numbers import fix_numbers
@@ -15,7 +15,10 @@ from bot.lib.refusal import Refusal
 
 
 def check_in(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
-    """Save these seats as present, with the attendees that they name.
+    """Save these seats as present, with the attendees and the ways of attending that they name.
+
+    Every check-in ends here: a button, staff's mark, a pressed vote or a raised hand. If the
+    meeting can be attended in only one way, that way is recorded.
 
     A latecomer takes part in the ballots that are open. After the meeting a check-in is a
     correction, and counts for every result that is not final.
@@ -24,6 +27,8 @@ def check_in(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
     seats_before = list_seats(context, meeting, ids)
     in_hall_ids = {seat.organisation_id for seat in seats_before if seat.is_in_hall}
     seats = [replace(seat, is_present=True, has_left=False) for seat in seats]
+    if meeting.format is not MeetingFormat.BOTH:
+        seats = [replace(seat, is_online=meeting.format is MeetingFormat.ONLINE) for seat in seats]
     context.store.seats.save(meeting.id, seats)
     fix_numbers(context, meeting, seats)
     arrived_ids = ids - in_hall_ids

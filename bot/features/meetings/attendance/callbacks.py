@@ -37,6 +37,10 @@ class CheckIn(Callback, tag="here"):
     acting_for: int = 0
 
 
+class CheckInAsGuest(Callback, tag="ghere"):
+    meeting_id: int
+
+
 class Arrivals(StrEnum):
     """Which organisations `CheckInAll` checks in."""
 
@@ -63,6 +67,18 @@ class SetPresence(Callback, tag="seatset"):
     meeting_id: int
     invitee: int
     presence: Presence
+
+
+class AddGuest(Callback, tag="gadd"):
+    meeting_id: int
+
+
+class SetGuestPresence(Callback, tag="gset"):
+    meeting_id: int
+    guest: int
+    """The id of a person."""
+    presence: Presence
+    """Only whether a guest came is recorded."""
 
 
 class NameAttendee(Callback, tag="seatwho"):

@@ -51,21 +51,28 @@ EXCERPT_ROWS = 5
 """How many of those who come a member sees on the meeting's page."""
 
 
+def ask_to_check_in(request: Request, meeting: Meeting) -> Options | None:
+    """Return "I am here" for a representative or a guest who has yet to check in."""
+    if meeting.stage(request.now) is not Stage.RUNNING or request.actor.link_subject:
+        return None
+    seats = list_seats(request, meeting, request.list_acting_ids())
+    if awaited := [seat for seat in seats if not seat.is_in_hall]:
+        return views.check_in_options(meeting, awaited)
+    guest = guests.find_guest(request, meeting, request.actor.id)
+    if seats or guest is None or guest.is_present:
+        return None
+    return views.guest_check_in_options(meeting)
+
+
 def own_answer(request: Request, meeting: Meeting) -> Options | Text | None:
     """Ask the user to check in or else to RSVP. If neither is needed, say what is on record."""
     own_seats = list_own_seats(request, meeting, request.actor.id)
+    receipt = _describe_own_seats(own_seats, meeting.stage(request.now))
+    if check_in := ask_to_check_in(request, meeting):
+        # In a chat, the receipt would hide the prompt.
+        return replace(check_in, receipt=receipt and by_channel(elsewhere=receipt))
     if not own_seats:
         return guests.own_answer(request, meeting)
-    stage = meeting.stage(request.now)
-    receipt = _describe_own_seats(own_seats, stage)
-
-    if stage is Stage.RUNNING and request.actor.link_subject is None:
-        acting_ids = request.list_acting_ids()
-        if any(seat.organisation_id in acting_ids and not seat.is_in_hall for seat in own_seats):
-            on_page = receipt and by_channel(
-                elsewhere=receipt
-            )  # in a chat it would hide the prompt
-            return replace(views.check_in_options(meeting), receipt=on_page)
     if rules.takes_rsvps(meeting, request.now) and any(not seat.is_present for seat in own_seats):
         chosen = own_seats[0].rsvp if len(own_seats) == 1 else None
         options = views.rsvp_options(meeting, chosen)

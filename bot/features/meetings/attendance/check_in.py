@@ -1,17 +1,23 @@
-"""The chat's list of who has come, in which a number checks an organisation in or out."""
+"""The chat's list of who has come, in which a number checks somebody in or out."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Meeting, Presence, Seat
+from bot.features.assembly.models import Guest, Meeting, Presence, Seat, Stage
+from bot.features.assembly.operations.hall_numbers import invitee_key, number_invitees
 from bot.features.assembly.operations.roll import list_seats
-from bot.features.meetings.attendance import guests, rules, views
-from bot.features.meetings.attendance.callbacks import SetPresence, ShowSeat
+from bot.features.meetings.attendance import rules, views
+from bot.features.meetings.attendance.callbacks import (
+    AddGuest,
+    SetGuestPresence,
+    SetPresence,
+    ShowSeat,
+)
 from bot.features.meetings.attendance.quorum import short_quorum_sentence
 from bot.features.meetings.attendance.seats import count_quorum, name_attendees, name_expected
-from bot.features.people.organisations.rules import name_sort_key
+from bot.framework.chat_layout.pages import MAX_HALL_ITEMS_PER_PAGE
 from bot.framework.request import Request
 from bot.framework.screen import (
     Button,
@@ -22,12 +28,16 @@ from bot.framework.screen import (
     Table,
     Text,
     TextInput,
+    joined,
+    lines,
     screen,
 )
 from bot.lib.parsing.person_names import surname_with_initials
+from bot.lib.parsing.text import shorten_line
 
-_MARKS = {
-    Presence.IN_PERSON: Text("attendance-mark-in_person"),
+MAX_TOAST_NAME_CHARS = 50
+
+_REMARKS = {
     Presence.ONLINE: Text("attendance-mark-online"),
     Presence.LEFT: Text("attendance-cell-left"),
 }
@@ -35,44 +45,112 @@ _MARKS = {
 
 def check_in_screen(request: Request, meeting: Meeting) -> Screen:
     """Return the list, with the person whom each mark records. A mark moves no row."""
-
-    def to_row(seat: Seat) -> Row:
-        presence = Presence.ABSENT if seat.is_in_hall else rules.expected_mode(meeting, seat)
-        return Row(
-            seat.name,
-            [names.get(seat.organisation_id)],
-            link=SetPresence(meeting.id, seat.organisation_id, presence),
-            status=_MARKS.get(rules.presence_of(seat)),
-            is_chosen=seat.is_in_hall,
-        )
-
-    seats = sorted(list_seats(request, meeting), key=lambda seat: name_sort_key(seat.name))
-    attendees = name_attendees(request, meeting, seats)
-    names = {id_: surname_with_initials(name) for id_, name in attendees.items()}
-    names.update(name_expected(request, seats))
+    seats = list_seats(request, meeting)
+    guests = request.store.meetings.list_guests(meeting.id)
     quorum = short_quorum_sentence(count_quorum(request, meeting))
     prompt = Text("attendance-press-number") if seats else Text("attendance-nobody-invited")
-    first, *others = _list_actions(request, meeting, seats)
     back = Button(Text("form-back"), callbacks.ShowMeeting(meeting.id)).as_back()
+    show_list = callbacks.ShowAttendance(meeting.id)
     return screen(
-        Heading(Text("attendance-who-came-question"), summary=quorum),
-        Table(seats, to_row),
-        guests.guest_table(request, meeting),
-        Closing(prompt),
-        buttons=[first.as_primary(), *map(Button.as_rare, others), back],
-        source=callbacks.ShowAttendance(meeting.id),
-        text_input=TextInput(ShowSeat(meeting.id)),
+        Heading(Text("attendance-who-came-question"), summary=meeting.title),
+        *_list_tables(request, meeting, seats, guests),
+        Closing(lines(quorum, _count_without_vote(seats, guests), prompt)),
+        buttons=[*_list_actions(request, meeting, seats), back],
+        source=show_list,
+        text_input=TextInput(show_list),
     )
 
 
+def matches_screen(
+    request: Request, meeting: Meeting, seats: Sequence[Seat], guests: Sequence[Guest]
+) -> Screen:
+    """Return the lines of the list that a typed name has found, as many as have buttons."""
+    seats = seats[:MAX_HALL_ITEMS_PER_PAGE]
+    guests = guests[: MAX_HALL_ITEMS_PER_PAGE - len(seats)]
+    show_list = callbacks.ShowAttendance(meeting.id)
+    return screen(
+        Heading(Text("attendance-who-came-question"), summary=meeting.title),
+        *_list_tables(request, meeting, seats, guests),
+        Closing(Text("attendance-press-number")),
+        buttons=[Button(Text("form-back"), show_list).as_back()],
+        text_input=TextInput(show_list),
+    )
+
+
+def mark_toast(request: Request, meeting: Meeting, invitee: Seat | Guest, status: Text) -> Text:
+    """Name whom a number has marked, since their line may be off the screen."""
+    # A former member whom an earlier release checked in loses its number together with its mark.
+    number = number_invitees(request, meeting).get(invitee_key(invitee), 0)
+    name = shorten_line(invitee.name, MAX_TOAST_NAME_CHARS)
+    return Text.of("attendance-toast", number=number, name=name, status=status)
+
+
+def _list_tables(
+    request: Request, meeting: Meeting, seats: Sequence[Seat], guests: Sequence[Guest]
+) -> list[Table[int]]:
+    """Return those who vote and then the others, each by number."""
+    numbers = number_invitees(request, meeting)
+    everybody: list[Seat | Guest] = [*seats, *guests]
+    invitees = {numbers[invitee_key(invitee)]: invitee for invitee in everybody}
+    attendees = name_attendees(request, meeting, seats)
+    names = {id_: surname_with_initials(name) for id_, name in attendees.items()}
+    names.update(name_expected(request, seats))
+
+    def to_row(number: int) -> Row:
+        invitee = invitees[number]
+        if isinstance(invitee, Guest):
+            return _guest_row(meeting, invitee, number)
+        return _seat_row(meeting, invitee, number, names.get(invitee.organisation_id))
+
+    voters = {numbers[invitee_key(seat)] for seat in seats if seat.votes}
+    return [
+        Table(sorted(voters), to_row),
+        Table(sorted(invitees.keys() - voters), to_row, caption=Text("attendance-others")),
+    ]
+
+
+def _seat_row(meeting: Meeting, seat: Seat, number: int, attendee: str | None) -> Row:
+    name = Text.of("attendance-line", name=seat.name, marks=int(seat.is_in_hall))
+    person = attendee and Text.of("attendance-line-person", name=attendee)
+    presence = Presence.ABSENT if seat.is_in_hall else Presence.PRESENT
+    return Row(
+        joined(name, person, _REMARKS.get(rules.presence_of(seat))),
+        link=SetPresence(meeting.id, seat.organisation_id, presence),
+        is_chosen=seat.is_in_hall,
+        number=number,
+    )
+
+
+def _guest_row(meeting: Meeting, guest: Guest, number: int) -> Row:
+    name = Text.of("attendance-line-guest", name=guest.name)
+    presence = Presence.ABSENT if guest.is_present else Presence.PRESENT
+    return Row(
+        Text.of("attendance-line", name=name, marks=int(guest.is_present)),
+        link=SetGuestPresence(meeting.id, guest.person_id, presence),
+        is_chosen=guest.is_present,
+        number=number,
+    )
+
+
+def _count_without_vote(seats: Sequence[Seat], guests: Sequence[Guest]) -> Text | None:
+    observer_count = sum(seat.is_in_hall for seat in seats if not seat.votes)
+    guest_count = sum(guest.is_present for guest in guests)
+    if observer_count + guest_count == 0:
+        return None
+    return Text.of("attendance-without-vote", observers=observer_count, guests=guest_count)
+
+
 def _list_actions(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:
-    """Return the actions, the next step first."""
-    run = Button(Text("item-run"), views.show_current_item(request, meeting))
+    """Return the next step, and the others for "More". What states a fact is never blue."""
+    buttons = []
+    if rules.is_entry_complete(meeting, seats):
+        buttons.append(views.run_button(request, meeting).as_primary())
+    if not rules.is_correction(meeting, seats):
+        buttons += views.check_in_all_buttons(meeting, seats)
+    if meeting.stage(request.now) is Stage.AFTER:  # the form also has those who were listed later
+        buttons.append(views.tick_off_button(meeting))
+    elif request.actor.is_organiser:
+        buttons.append(Button(Text("attendance-add-guest"), AddGuest(meeting.id)))
     correct = Button(Text("attendance-correct"), ShowSeat(meeting.id))
-    others = [correct, views.tick_off_button(meeting), views.sheet_button(meeting)]
-    if rules.is_correction(meeting, seats):
-        return [run, *others]
-    check_in_all = views.check_in_all_buttons(meeting, seats)
-    if not rules.is_entry_complete(meeting, seats):
-        return [*check_in_all, *others]
-    return [run, *check_in_all, *others]
+    first, *others = *buttons, correct, views.sheet_button(meeting)
+    return [first, *map(Button.as_rare, others)]

@@ -23,6 +23,7 @@ _COLUMN_TEXT_KEYS = (
 _PRESENCE_CELLS = {
     Presence.IN_PERSON: Text("attendance-cell-in_person"),
     Presence.ONLINE: Text("attendance-cell-online"),
+    Presence.PRESENT: Text("attendance-cell-present"),
     Presence.LEFT: Text("attendance-cell-left"),
 }
 

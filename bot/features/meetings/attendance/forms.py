@@ -1,4 +1,4 @@
-"""The forms "Who came?" and "Who came for this organisation?"."""
+"""The forms "Who came?", "Who came for this organisation?" and "Add a guest"."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from bot.features.assembly.models import Guest, Seat
+from bot.features.assembly.operations.hall_numbers import invitee_key
 from bot.features.assembly.operations.meetings import list_later_seats
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.meetings.attendance.seats import name_expected
@@ -20,28 +21,19 @@ from bot.lib.refusal import Refusal
 
 TICKS = "attendance_ticks"
 ATTENDEE = "attendance_person"
+GUEST = "attendance_guest"
 WERE_PRESENT = "were_present"
 """An initial answer that is not asked: the ticks that were saved when the form was opened."""
 LISTED = "listed"
 """An initial answer that is not asked: the organisation's people, one on each line."""
 
 MAX_ATTENDEE_CHARS = 200
+MAX_GUEST_CHARS = 150
 MAX_SUGGESTED_PEOPLE = 4
 
 
-def option_id(row: Seat | Guest) -> int:
-    """Return the id under which an organisation or a guest appears in the picker.
-
-    They share one picker although their own ids may be equal, so organisations get the even numbers
-    and guests the odd ones.
-    """
-    if isinstance(row, Seat):
-        return 2 * row.organisation_id
-    return 2 * row.person_id + 1
-
-
 def to_ticks(rows: Iterable[Seat | Guest]) -> str:
-    return questions.to_picked(map(option_id, rows))
+    return questions.to_picked(map(invitee_key, rows))
 
 
 def _list_invited(context: Context, meeting_id: int) -> dict[int, str]:
@@ -55,13 +47,13 @@ def _list_invited(context: Context, meeting_id: int) -> dict[int, str]:
             return f"{seat.name}, {names[seat.organisation_id]}"
         return seat.name
 
-    options = {option_id(seat): describe(seat) for seat in seats}
+    options = {invitee_key(seat): describe(seat) for seat in seats}
     for guest in context.store.meetings.list_guests(meeting_id):
         label = Text.of("attendance-guest", name=guest.name)
-        options[option_id(guest)] = context.app.in_default_language(label)
+        options[invitee_key(guest)] = context.app.in_default_language(label)
     for seat in later_seats:
         label = Text.of("attendance-entered-later", name=describe(seat))
-        options[option_id(seat)] = questions.in_user_language(context, label)
+        options[invitee_key(seat)] = questions.in_user_language(context, label)
     return options
 
 
@@ -112,3 +104,12 @@ ATTENDEE_FORM = Form(
         ),
     ),
 )
+
+
+def _parse_guest(text: str) -> str:
+    if "@" in text or "\n" in text.strip():
+        raise Refusal("attendance-one-guest")
+    return name_parser(MAX_GUEST_CHARS)(text)
+
+
+GUEST_FORM = Form("hall_guest", (questions.text_question(GUEST, _parse_guest),))

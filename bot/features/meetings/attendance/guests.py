@@ -36,6 +36,13 @@ def find_guest(context: Context, meeting: Meeting, person_id: int) -> Guest | No
     return None
 
 
+def get_guest(context: Context, meeting: Meeting, person_id: int) -> Guest:
+    guest = find_guest(context, meeting, person_id)
+    if guest is None:
+        raise Refusal("rsvp-not-a-guest")
+    return guest
+
+
 def save_rsvp(
     request: Request, meeting: Meeting, guest: Guest, answer: Rsvp, seen_version: int
 ) -> None:
@@ -116,7 +123,7 @@ def entry_options(
 
 def _status(guest: Guest, stage: Stage) -> Status | None:
     if guest.is_present:
-        return Status(Text("attendance-guest-came"), "good")
+        return Status(Text("attendance-is-present"), "good")
     if stage is Stage.AFTER:
         return None
     if guest.rsvp in rules.PROMISES:

@@ -9,17 +9,21 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.assembly.operations import attendance
+from bot.features.assembly.operations.hall_numbers import invitee_key
 from bot.features.assembly.operations.meetings import correct_roll, list_later_seats
 from bot.features.assembly.operations.roll import list_invited_ids, list_seats
 from bot.features.assembly.policies import may_see
 from bot.features.meetings.attendance import forms, guests, projector, rules, services, views
 from bot.features.meetings.attendance.callbacks import (
+    AddGuest,
     Arrivals,
     CheckIn,
     CheckInAll,
+    CheckInAsGuest,
     NameAttendee,
     RecordGuestRsvp,
     RecordRsvp,
+    SetGuestPresence,
     SetPresence,
     ShowProjectorLink,
     ShowRsvpFor,
@@ -27,7 +31,7 @@ from bot.features.meetings.attendance.callbacks import (
     TickAttendance,
 )
 from bot.features.meetings.attendance.cards import for_one_of_several
-from bot.features.meetings.attendance.check_in import check_in_screen
+from bot.features.meetings.attendance.check_in import check_in_screen, mark_toast, matches_screen
 from bot.features.meetings.attendance.export import export_rsvps
 from bot.features.meetings.attendance.labels import (
     GUEST_STATUS_LABELS,
@@ -36,6 +40,7 @@ from bot.features.meetings.attendance.labels import (
 )
 from bot.features.meetings.attendance.seats import (
     get_seat,
+    search_seats,
 )
 from bot.features.people.callbacks import NewListing
 from bot.features.people.policies import may_manage_people
@@ -63,13 +68,11 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.parsing.rich_text import strip_html
-from bot.lib.parsing.text import shorten_line
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
 MAX_MATCHES = 5
 """How many organisations are offered for a typed name."""
-MAX_TOAST_NAME_CHARS = 50
 MAX_UNNAMED_LISTED = 3
 """How many of the organisations whose attendee is unknown a receipt names."""
 
@@ -152,9 +155,7 @@ def record_guest_rsvp(
     """Save the user's answer as a guest or, for staff, the answer of the guest with this id."""
     if guest and not request.actor.is_organiser:
         raise Refusal("button-expired")
-    invited = guests.find_guest(request, meeting, guest or request.actor.id)
-    if invited is None:
-        raise Refusal("rsvp-not-a-guest")
+    invited = guests.get_guest(request, meeting, guest or request.actor.id)
     guests.save_rsvp(request, meeting, invited, answer, version)
     if not guest:
         return redraw_for_guest(request, meeting, guest).with_toast(Text("rsvp-saved"))
@@ -185,41 +186,43 @@ def check_in(request: Request, meeting: Meeting, mode: Presence, acting_for: Act
         raise Refusal("attendance-mode-impossible")
     seat = get_seat(request, meeting, acting_for.organisation_id)
     services.check_in_self(request, meeting, seat, mode)
-    return _show_after_check_in(request, meeting, [seat])
+    return _show_after_check_in(request, meeting, seat)
 
 
-def check_in_by_link(request: Request, payload: str) -> Screen | None:
-    """Check in a guest, or all the organisations that the user represents, from the QR code."""
+@routes.button(
+    CheckInAsGuest, permission=Permission.SEE_MEETINGS, refresh=show_card, is_answer=True
+)
+def check_in_as_guest(request: Request, meeting: Meeting) -> Screen:
+    services.check_is_open(request, meeting)
+    guest = guests.get_guest(request, meeting, request.actor.id)
+    services.set_guests_present(request, meeting, [guest.person_id], is_present=True)
+    return show_card(request, meeting).prepend(Text("attendance-guest-checked-in"))
+
+
+def open_check_in(request: Request, payload: str) -> Screen | None:
+    """Answer the QR code with the meeting's card, which has "I am here". A scan records nothing.
+
+    Whoever must sign in first ends at the menu, which opens with this meeting and that button.
+    """
     match = re.fullmatch(rf"{projector.CHECK_IN_PREFIX}([0-9]{{1,15}})", payload)
     if not match:
         return None
+    if not request.has_permission(Permission.SEE_MEETINGS):
+        raise Refusal("attendance-sign-in-first")
     meeting = request.store.meetings.find(int(match[1]))
     if meeting is None or meeting.is_remote or not may_see(request, meeting):
         raise Refusal("attendance-not-representative")
     services.check_is_open(request, meeting)
     seats = list_seats(request, meeting, request.list_acting_ids())
-    must_ask = False
-    for seat in seats:
-        mode = rules.scanned_mode(meeting, seat)
-        if mode is None:
-            must_ask = True
-        else:
-            services.check_in_self(request, meeting, seat, mode)
-    if must_ask:
-        return screen(Heading(meeting.title), views.check_in_options(meeting))
-    if seats:
-        return _show_after_check_in(request, meeting, seats)
-
-    if guests.find_guest(request, meeting, request.actor.id) is None:
+    if not (seats or guests.find_guest(request, meeting, request.actor.id)):
         raise Refusal("attendance-not-representative")
-    services.set_guests_present(request, meeting, [request.actor.id], is_present=True)
-    return show_card(request, meeting).prepend(Text("attendance-guest-checked-in"))
+    return show_card(request, meeting)
 
 
-def _show_after_check_in(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Screen:
+def _show_after_check_in(request: Request, meeting: Meeting, seat: Seat) -> Screen:
     """Show the meeting's card or, to a latecomer, the open ballot that awaits their vote."""
-    own_ids = {seat.organisation_id for seat in seats}
-    receipt = Text.of("attendance-checked-in", names=", ".join(seat.name for seat in seats))
+    own_ids = {seat.organisation_id}
+    receipt = Text.of("attendance-checked-in", names=seat.name)
     for ballot in request.store.ballots.list_for_meeting(meeting.id):
         if ballot.is_open_electronically:
             box = request.store.votes.load_part(ballot.id, own_ids, request.actor.id)
@@ -238,7 +241,7 @@ def _list_expected(request: Request, meeting: Meeting, who: Arrivals) -> list[in
     if who is Arrivals.PROMISED:
         rows += request.store.meetings.list_guests(meeting.id)
         rows = [row for row in rows if row.rsvp in rules.PROMISES]
-    return sorted(map(forms.option_id, rows))
+    return sorted(map(invitee_key, rows))
 
 
 @routes.button(CheckInAll, refresh=show_attendance, rests_on=_list_expected)
@@ -251,7 +254,7 @@ def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
         promised = rules.filter_promised(request.store.meetings.list_guests(meeting.id))
         guest_ids = [guest.person_id for guest in promised]
         services.set_guests_present(request, meeting, guest_ids, is_present=True)
-    marked = services.enter_all(request, meeting, arrived)
+    marked = services.enter_arrivals(request, meeting, arrived)
     if not request.is_in_chat:
         return _show_after_entry(request, meeting, seats)
     toast = Text.of("attendance-marked", count=len(marked), unnamed=len(_list_unnamed(marked)))
@@ -288,15 +291,15 @@ def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen
 
     seats = list_seats(request, meeting)
     invited = request.store.meetings.list_guests(meeting.id)
-    absent = [seat for seat in seats if seat.is_present and forms.option_id(seat) in removed]
+    absent = [seat for seat in seats if seat.is_present and invitee_key(seat) in removed]
     offered = [*seats, *list_later_seats(request, meeting)]
-    arrived = [seat for seat in offered if forms.option_id(seat) in added]
+    arrived = [seat for seat in offered if invitee_key(seat) in added]
     attendance.remove_attendance(request, meeting, absent)
     services.enter_arrivals(request, meeting, arrived)
     correct_roll(request, meeting)
 
-    arrived_guest_ids = [guest.person_id for guest in invited if forms.option_id(guest) in added]
-    absent_guest_ids = [guest.person_id for guest in invited if forms.option_id(guest) in removed]
+    arrived_guest_ids = [guest.person_id for guest in invited if invitee_key(guest) in added]
+    absent_guest_ids = [guest.person_id for guest in invited if invitee_key(guest) in removed]
     services.set_guests_present(request, meeting, arrived_guest_ids, is_present=True)
     services.set_guests_present(request, meeting, absent_guest_ids, is_present=False)
     return _show_after_entry(request, meeting, seats)
@@ -339,11 +342,27 @@ def _list_enterable_guests(request: Request, meeting: Meeting) -> list[Guest]:
     return request.store.meetings.list_guests(meeting.id)
 
 
+def find_in_hall(
+    request: Request, target: callbacks.ShowAttendance, message: FreeMessage
+) -> Screen | None:
+    """Narrow "Who has come?" to a typed name. A single organisation opens, with all its choices."""
+    meeting = request.store.meetings.get(target.meeting_id)
+    words = strip_html(message.content.html)
+    seats = search_seats(request, meeting, words)
+    invited = request.store.meetings.list_guests(meeting.id)
+    invited = [guest for guest in invited if contains_words(guest.name, words)]
+    if not (seats or invited) or not views.may_check_others_in(request, meeting):
+        return None
+    if len(seats) == 1 and not invited:
+        return views.seat_screen(request, meeting, seats[0])
+    return matches_screen(request, meeting, seats, invited).marked(Marker.MEETING)
+
+
 def find_seat(request: Request, target: ShowSeat, message: FreeMessage) -> Screen | None:
     """Find the organisations and guests that a typed text names; None if there are none."""
     meeting = request.store.meetings.get(target.meeting_id)
     words = strip_html(message.content.html)
-    matches = [seat for seat in list_seats(request, meeting) if contains_words(seat.name, words)]
+    matches = search_seats(request, meeting, words)
     invited = _list_enterable_guests(request, meeting)
     invited = [guest for guest in invited if contains_words(guest.name, words)]
     if not words.strip() or not (matches or invited):
@@ -360,13 +379,36 @@ def set_presence(request: Request, meeting: Meeting, invitee: int, presence: Pre
     rules.check_takes_attendance(meeting, request.now)
     seat = get_seat(request, meeting, invitee)
     services.enter_presence(request, meeting, seat, presence)
-    receipt = Text.of("attendance-row", name=seat.name, status=PRESENCE_LABELS[presence])
-    toast = Text.of(
-        "attendance-row",
-        name=shorten_line(seat.name, MAX_TOAST_NAME_CHARS),
-        status=PRESENCE_LABELS[presence],
-    )
+    return _show_after_mark(request, meeting, seat)
+
+
+def _show_after_mark(request: Request, meeting: Meeting, seat: Seat) -> Screen:
+    """Show the list, and say what is now on record for this seat."""
+    [saved] = request.store.seats.list_for(meeting.id, [seat.organisation_id]) or [seat]
+    status = PRESENCE_LABELS[rules.presence_of(saved)]
+    receipt = Text.of("attendance-row", name=seat.name, status=status)
+    toast = mark_toast(request, meeting, seat, status)
     return show_attendance(request, meeting).prepend(NotInChat(receipt)).with_toast(toast)
+
+
+@routes.button(SetGuestPresence, refresh=show_attendance)
+def set_guest_presence(
+    request: Request, meeting: Meeting, guest: int, presence: Presence
+) -> Screen:
+    rules.check_takes_attendance(meeting, request.now)
+    invited = guests.get_guest(request, meeting, guest)
+    services.set_guests_present(
+        request, meeting, [guest], is_present=presence is not Presence.ABSENT
+    )
+    toast = mark_toast(request, meeting, invited, PRESENCE_LABELS[presence])
+    return show_attendance(request, meeting).with_toast(toast)
+
+
+@routes.form(AddGuest, forms.GUEST_FORM, permission=Permission.MANAGE, refresh=show_attendance)
+def submit_guest(request: Request, meeting: Meeting, answers: Answers) -> Screen:
+    rules.check_takes_attendance(meeting, request.now)
+    services.add_present_guest(request, meeting, answers[forms.GUEST])
+    return show_attendance(request, meeting)
 
 
 def list_people(request: Request, meeting: Meeting, invitee: int) -> Answers:
@@ -410,8 +452,8 @@ def show_projector_link(request: Request, meeting: Meeting) -> Screen:
 
 FEATURE = routes.feature(
     hooks=Feature(
-        deep_links=(check_in_by_link,),
-        text_handlers={ShowSeat: find_seat},
+        deep_links=(open_check_in,),
+        text_handlers={ShowSeat: find_seat, callbacks.ShowAttendance: find_in_hall},
         exports={"replies": export_rsvps},
     )
 )

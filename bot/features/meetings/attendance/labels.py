@@ -43,6 +43,7 @@ GUEST_STATUS_LABELS = {
 PRESENCE_LABELS = {
     Presence.IN_PERSON: Text("attendance-is-in_person"),
     Presence.ONLINE: Text("attendance-is-online"),
+    Presence.PRESENT: Text("attendance-is-present"),
     Presence.LEFT: Text("attendance-is-left"),
     Presence.ABSENT: Text("attendance-is-absent"),
 }

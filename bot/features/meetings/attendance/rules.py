@@ -20,6 +20,8 @@ _MODES = {
     MeetingFormat.ONLINE: (Presence.ONLINE,),
     MeetingFormat.BOTH: (Presence.IN_PERSON, Presence.ONLINE),
 }
+_PRESENCE_BY_IS_ONLINE = {True: Presence.ONLINE, False: Presence.IN_PERSON, None: Presence.PRESENT}
+_IS_ONLINE_BY_PROMISE: dict[Rsvp | None, bool] = {Rsvp.ONLINE: True, Rsvp.COMING: False}
 
 InviteeT = TypeVar("InviteeT", bound=Seat | Guest)
 
@@ -116,29 +118,7 @@ def presence_of(seat: Seat) -> Presence:
         return Presence.ABSENT
     if seat.has_left:
         return Presence.LEFT
-    if seat.is_online:
-        return Presence.ONLINE
-    return Presence.IN_PERSON
-
-
-def expected_mode(meeting: Meeting, seat: Seat) -> Presence:
-    """Return how an organisation is assumed to attend: online if it said so, else as usual."""
-    modes = list_modes(meeting)
-    if seat.rsvp is Rsvp.ONLINE and Presence.ONLINE in modes:
-        return Presence.ONLINE
-    return modes[0]
-
-
-def scanned_mode(meeting: Meeting, seat: Seat) -> Presence | None:
-    """Return the way of attending that a scan of the QR code records, or None if it must be asked.
-
-    A mark that is already there stays. Somebody who promised to join online may have come after
-    all, or may see the hall's screen in the video call, and the minutes must not guess which.
-    """
-    if seat.is_in_hall:
-        return presence_of(seat)
-    usual = list_modes(meeting)[0]
-    return usual if expected_mode(meeting, seat) is usual else None
+    return _PRESENCE_BY_IS_ONLINE[seat.is_online]
 
 
 def expected_attendee(seat: Seat, listings: Sequence[Listing]) -> Listing | None:
@@ -155,8 +135,11 @@ def expected_attendee(seat: Seat, listings: Sequence[Listing]) -> Listing | None
     return find_listing(representatives, seat.rsvp_by) or find_main(representatives)
 
 
-def as_entered(meeting: Meeting, seat: Seat, listings: Sequence[Listing]) -> Seat:
-    """Return a seat as staff's tick checks it in. One that is present keeps its details."""
+def as_entered(seat: Seat, listings: Sequence[Listing]) -> Seat:
+    """Return a seat as staff's tick checks it in. One that is present keeps its details.
+
+    The tick confirms the way of attending that was promised. Without a promise it states none.
+    """
     if seat.is_present:
         return seat
     attendee = expected_attendee(seat, listings)
@@ -164,6 +147,6 @@ def as_entered(meeting: Meeting, seat: Seat, listings: Sequence[Listing]) -> Sea
     return replace(
         seat,
         is_entered=True,
-        is_online=expected_mode(meeting, seat) is Presence.ONLINE,
+        is_online=_IS_ONLINE_BY_PROMISE.get(seat.rsvp),
         attendee_id=attendee_id,
     )

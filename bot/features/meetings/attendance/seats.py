@@ -13,6 +13,8 @@ from bot.features.people.listings.rules import find_listing
 from bot.features.people.models import Listing
 from bot.framework.request import Context
 from bot.lib.parsing.person_names import surname_with_initials
+from bot.lib.parsing.text import join_filled
+from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
 
@@ -94,6 +96,17 @@ def name_expected(context: Context, seats: Sequence[Seat]) -> Mapping[int, str]:
         if attendee and attendee.name and not seat.is_present:
             names[seat.organisation_id] = surname_with_initials(attendee.name)
     return names
+
+
+def search_seats(context: Context, meeting: Meeting, words: str) -> list[Seat]:
+    """Return the seats that have these words in their own name, or in those of their people."""
+    listings = context.store.listings.list_by_organisation()
+    matches = []
+    for seat in list_seats(context, meeting):
+        people = [listing.name for listing in listings.get(seat.organisation_id, ())]
+        if contains_words(join_filled(" ", (seat.name, seat.attendee_name, *people)), words):
+            matches.append(seat)
+    return matches
 
 
 def rsvp_version(invitee: Seat | Guest) -> int:

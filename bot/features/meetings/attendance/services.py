@@ -7,10 +7,13 @@ from dataclasses import replace
 
 from bot.features.assembly.models import Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.assembly.operations import attendance
+from bot.features.assembly.operations.cards import redraw_attendance
+from bot.features.assembly.operations.hall_numbers import fix_numbers
 from bot.features.ballots.sending_to_phones import send_to_latecomers
 from bot.features.meetings.attendance import rules
 from bot.features.meetings.attendance.labels import RSVP_LABELS
 from bot.features.meetings.attendance.seats import get_seat, rsvp_version
+from bot.features.people.listings.services import find_or_add_person
 from bot.features.people.models import Listing
 from bot.framework.acting import ActingFor
 from bot.framework.records import responses
@@ -26,6 +29,22 @@ def set_guests_present(
     if repository.set_guests_present(meeting.id, person_ids, is_present=is_present):
         action = "guests checked in" if is_present else "guest check-in removed"
         context.audit(action, meeting=meeting.id)
+        fix_numbers(context, meeting, context.store.meetings.list_guests(meeting.id))
+        context.store.cards.mark_stale_for_people(Subject.of(meeting), person_ids, context.now)
+        redraw_attendance(context, meeting, ())
+
+
+def add_present_guest(request: Request, meeting: Meeting, name: str) -> None:
+    """Check in the guest of this name, adding them to the meeting's guests if they are new."""
+    repository = request.store.meetings
+    guests = repository.list_guests(meeting.id)
+    ids_by_name = {guest.name: guest.person_id for guest in guests}
+    known_id = ids_by_name.get(name) or repository.find_guest_without_address(name)
+    person_id = known_id or find_or_add_person(request, name, None).id
+    person_ids = {person_id, *(guest.person_id for guest in guests)}
+    repository.replace_guests(meeting.id, sorted(person_ids), request.now)
+    set_guests_present(request, meeting, [person_id], is_present=True)
+    request.redraw_cards(meeting)
 
 
 def save_rsvp(
@@ -77,29 +96,14 @@ def check_in_self(request: Request, meeting: Meeting, seat: Seat, mode: Presence
     attendance.check_in(request, meeting, [arrived])
 
 
-def enter_arrivals(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> None:
-    """Check in those of these seats that are not present yet, with the expected attendees."""
+def enter_arrivals(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> list[Seat]:
+    """Check in and return those that are not present yet, with the attendees that lists show."""
     listings = request.store.listings.list_by_organisation()
     arrived = [
-        rules.as_entered(meeting, seat, listings.get(seat.organisation_id, ()))
+        rules.as_entered(seat, listings.get(seat.organisation_id, ()))
         for seat in seats
         if not seat.is_present
     ]
-    _enter(request, meeting, arrived)
-
-
-def enter_all(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> list[Seat]:
-    """Check in many seats whose names staff may not have seen, and return those newly present.
-
-    Only a person who promised to come themselves is named as the attendee.
-    """
-    listings = request.store.listings.list_by_organisation()
-    arrived = []
-    for seat in seats:
-        if not seat.is_present:
-            listed = listings.get(seat.organisation_id, ())
-            answered = [listing for listing in listed if listing.person_id == seat.rsvp_by]
-            arrived.append(rules.as_entered(meeting, seat, answered))
     _enter(request, meeting, arrived)
     return arrived
 
@@ -121,11 +125,12 @@ def enter_presence(request: Request, meeting: Meeting, seat: Seat, presence: Pre
         attendance.remove_attendance(request, meeting, [seat])
     elif presence is Presence.LEFT and seat.is_present:
         attendance.set_left(request, meeting, seat)
-    elif presence in rules.list_modes(meeting):
+    elif presence in {Presence.PRESENT, *rules.list_modes(meeting)}:
         listings = request.store.listings.list_for(seat.organisation_id)
-        entered = rules.as_entered(meeting, seat, listings)
-        corrected = replace(entered, is_online=presence is Presence.ONLINE)
-        _save_row(request, meeting, corrected, is_arrival=not seat.is_in_hall)
+        entered = rules.as_entered(seat, listings)
+        if presence is not Presence.PRESENT:
+            entered = replace(entered, is_online=presence is Presence.ONLINE)
+        _save_row(request, meeting, entered, is_arrival=not seat.is_in_hall)
     else:
         raise Refusal("attendance-mode-impossible")
 
@@ -134,7 +139,7 @@ def enter_attendee(
     request: Request, meeting: Meeting, seat: Seat, attendee: Listing | tuple[str, str]
 ) -> None:
     """Record who came: a listed person, or a name and a position, either of which may be ""."""
-    entered = replace(rules.as_entered(meeting, seat, ()), is_entered=True)
+    entered = replace(rules.as_entered(seat, ()), is_entered=True)
     if isinstance(attendee, Listing):
         corrected = replace(
             entered, attendee_id=attendee.person_id, attendee_name=None, attendee_position=None

@@ -17,6 +17,7 @@ from bot.features.meetings.attendance.callbacks import (
     Arrivals,
     CheckIn,
     CheckInAll,
+    CheckInAsGuest,
     NameAttendee,
     RecordRsvp,
     SetPresence,
@@ -29,6 +30,7 @@ from bot.features.meetings.attendance.labels import (
     RSVP_STATUS_LABELS,
     ask_for_rsvp,
 )
+from bot.features.meetings.attendance.numbers import number_seats
 from bot.features.meetings.attendance.quorum import quorum_sentence
 from bot.features.meetings.attendance.seats import (
     count_quorum,
@@ -113,11 +115,23 @@ def rsvp_options(meeting: Meeting, chosen: Rsvp | None = None, organisation_id: 
     return ask_for_rsvp(buttons, chosen)
 
 
-def check_in_options(meeting: Meeting) -> Options:
+def check_in_options(meeting: Meeting, awaited: Sequence[Seat]) -> Options:
+    """Return the buttons for the one organisation that they name. With several, a press asks."""
+    organisation_id = 0
+    note = Text("attendance-here-note")
+    if len(awaited) == 1:
+        organisation_id = awaited[0].organisation_id
+        note = Text.of("attendance-here-for", name=awaited[0].name)
     buttons = []
     for mode in rules.list_modes(meeting):
-        buttons.append(Button(_CHECK_IN_LABELS[mode], CheckIn(meeting.id, mode)))
-    return Options(Text("attendance-here-question"), buttons, Text("attendance-here-note"))
+        buttons.append(Button(_CHECK_IN_LABELS[mode], CheckIn(meeting.id, mode, organisation_id)))
+    return Options(Text("attendance-here-question"), buttons, note)
+
+
+def guest_check_in_options(meeting: Meeting) -> Options:
+    """Return a guest's one button: no paper states how a guest attended."""
+    button = Button(_CHECK_IN_LABELS[rules.list_modes(meeting)[0]], CheckInAsGuest(meeting.id))
+    return Options(Text("attendance-here-question"), [button], Text("attendance-here-note"))
 
 
 def _status(seat: Seat, stage: Stage) -> Status:
@@ -256,6 +270,20 @@ def _seat_table(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Ta
     return Table(invitees, to_row, search=Text("attendance-search"))
 
 
+def _numbered_seat_table(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Table[Seat]:
+    """Return `_seat_table` with the hall's numbers, once check-in is open."""
+    if not rules.takes_attendance(meeting, request.now):
+        return _seat_table(request, meeting, seats)
+    numbers = number_seats(request, meeting)
+    by_number = sorted(seats, key=lambda seat: numbers[seat.organisation_id])
+    table = _seat_table(request, meeting, by_number)
+
+    def to_row(seat: Seat) -> Row:
+        return replace(table.to_row(seat), number=numbers[seat.organisation_id])
+
+    return replace(table, to_row=to_row)
+
+
 def _is_as_usual(seat: Seat, stage: Stage) -> bool:
     """Return whether a list of those who come says all about a seat, so that it needs no badge."""
     if stage is Stage.BEFORE:
@@ -285,8 +313,7 @@ def _attendance_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat
     is_first_entry = rules.awaits_entry(meeting, seats)
     buttons = []
     if rules.is_entry_complete(meeting, seats) and not meeting.closed_at:
-        to_agenda = Button(Text("item-run"), show_current_item(request, meeting))
-        buttons.append(to_agenda.as_primary())
+        buttons.append(run_button(request, meeting).as_primary())
     if seats and not _has_check_in_callout(meeting, seats):
         buttons.append(tick_off_button(meeting))
     if seats:
@@ -294,6 +321,10 @@ def _attendance_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat
     if not is_first_entry and not rules.is_correction(meeting, seats):
         buttons += check_in_all_buttons(meeting, seats)
     return buttons
+
+
+def run_button(request: Request, meeting: Meeting) -> Button:
+    return Button(Text("item-run"), show_current_item(request, meeting))
 
 
 def sheet_button(meeting: Meeting) -> Button:
@@ -375,7 +406,7 @@ def seat_picker_screen(
             seats,
             to_row,
             search=Text("attendance-search"),
-            in_chat=_seat_table(request, meeting, seats),
+            in_chat=_numbered_seat_table(request, meeting, seats),
         ),
         guests.entry_table(meeting, invited),
         buttons=[_back_to_list(meeting)],

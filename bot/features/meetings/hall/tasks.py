@@ -35,10 +35,15 @@ def _list_meeting_tasks(request: Request, meeting: Meeting) -> list[Task]:
     has_started = meeting.starts_at <= request.now
     if has_started and any(_is_expected(request, seat) for seat in seats):
         tasks.append(_check_in_task(meeting))
+    return tasks + list_vote_tasks(request, meeting)
 
+
+def list_vote_tasks(request: Request, meeting: Meeting) -> list[Task]:
+    seats = list_seats(request, meeting, request.list_acting_ids())
     in_hall_ids = {seat.organisation_id for seat in seats if seat.is_in_hall}
     if not in_hall_ids:
-        return tasks
+        return []
+    tasks = []
     for ballot in request.store.ballots.list_for_meeting(meeting.id):
         is_taking_votes = votes.is_taking_votes(request, meeting, ballot)
         if is_taking_votes and _awaits_vote(request, ballot, in_hall_ids):

@@ -34,7 +34,7 @@ async def hold_assembly(world: World, director: Chat, secretary: Chat) -> None:
     meeting = await as_organiser(world, lambda request: request.store.meetings.get(1))
     with director.acting():
         for account in VOTERS:
-            await attendance.scan_qr_code(world, meeting, account)
+            await attendance.check_in_by_qr_code(world, meeting, account)
     [_, item, _] = await agenda.list_items(world, meeting)
     with secretary.acting():
         await agenda.open_item(world, meeting, 2)

@@ -30,6 +30,7 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.attendance import (
     call_meeting,
+    check_in_by_qr_code,
     load_seats,
     open_card,
     open_list,
@@ -99,34 +100,15 @@ async def test_check_in_opens_by_itself_an_hour_ahead(world: World, meeting: Mee
     assert "Вы отмечены" in card
     assert "1 из 4\nКворума нет, не хватает одной организации." in card
     assert ru("attendance-here-in_person") not in world.labels(IMPLANT)
-    assert "Кворум есть" in await scan_qr_code(world, meeting, CERAMICS)
+    assert "Кворум есть" in await check_in_by_qr_code(world, meeting, CERAMICS)
     assert await list_present(world, meeting) == [2, 3]
 
 
-@pytest.mark.essential
-async def test_qr_code_checks_in_all_own_organisations_once(world: World, running: Meeting) -> None:
+async def test_colleague_who_checked_in_first_stays_the_attendee(world: World, running: Meeting):
     await add_representative(world, 3, PARK)
-    await scan_qr_code(world, running, PARK)
-    await scan_qr_code(world, running, CERAMICS)
-    seats = await load_seats(world, running)
-    assert await list_present(world, running) == [1, 3]
-    assert seats[3].attendee_id == await person_id(world, PARK)
-
-
-@pytest.mark.parametrize("mode", [Presence.IN_PERSON, Presence.ONLINE])
-async def test_qr_code_asks_whoever_promised_to_join_online(
-    world: World, meeting: Meeting, mode: Presence
-) -> None:
-    await press(world, IMPLANT, RecordRsvp(meeting.id, Rsvp.ONLINE))
-    world.clock.tick(hours=1)
-    assert "Вы на собрании?" in await scan_qr_code(world, meeting, IMPLANT)
-    assert world.labels(IMPLANT) == ["Я на месте", "Я на связи"]
-    assert await list_present(world, meeting) == []
-
-    await world.presses(IMPLANT, ru(f"attendance-here-{mode}"))
-    seat = (await load_seats(world, meeting))[2]
-    assert seat.is_present
-    assert seat.is_online == (mode is Presence.ONLINE)
+    for account in (PARK, CERAMICS):
+        await press(world, account, CheckIn(running.id, Presence.IN_PERSON, 3))
+    assert (await load_seats(world, running))[3].attendee_id == await person_id(world, PARK)
 
 
 @pytest.mark.parametrize(
@@ -138,7 +120,7 @@ async def test_qr_code_keeps_the_way_of_attending_that_is_on_record(
     await press(world, IMPLANT, RecordRsvp(meeting.id, promise))
     world.clock.tick(hours=2)
     await press(world, IMPLANT, CheckIn(meeting.id, mode))
-    assert "Вы отмечены" in await scan_qr_code(world, meeting, IMPLANT)
+    assert "отмечена" in await scan_qr_code(world, meeting, IMPLANT)
     assert (await load_seats(world, meeting))[2].is_online == (mode is Presence.ONLINE)
 
 
@@ -161,7 +143,7 @@ async def test_nobody_checks_themselves_in_afterwards(world: World, running: Mee
 
 async def test_latecomer_is_shown_the_open_ballot(world: World, running: Meeting) -> None:
     await assembly.add_ballot(world, running)
-    assert "Утвердить план работы" in await scan_qr_code(world, running, CARDIO)
+    assert "Утвердить план работы" in await check_in_by_qr_code(world, running, CARDIO)
     await world.presses(CARDIO, ru("ballot-choice-against"))
     assert await world.rows("SELECT organisation_id, choice FROM votes") == [(4, "against")]
 
@@ -214,7 +196,7 @@ async def test_who_came_takes_two_actions_or_three_and_sends_nothing(
     ("who", "unnamed"),
     [
         (ru("attendance-all-promised", count=2), 1),
-        (ru("attendance-all-everybody", count=4), 3),
+        (ru("attendance-all-everybody", count=4), 1),
     ],
 )
 async def test_director_who_sends_a_colleague_is_never_recorded(
@@ -236,7 +218,7 @@ async def test_director_who_sends_a_colleague_is_never_recorded(
 async def test_one_press_counts_only_those_whom_it_checks_in(
     world: World, running: Meeting
 ) -> None:
-    await scan_qr_code(world, running, PARK)
+    await check_in_by_qr_code(world, running, PARK)
     await open_list(world, running)
     assert ru("attendance-all-everybody", count=3) in await world.all_labels(ORGANISER)
     await world.presses(ORGANISER, ru("attendance-all-promised", count=1))
@@ -259,9 +241,6 @@ async def test_a_double_tap_does_not_say_that_nobody_was_checked_in(
 async def test_ticking_off_is_offered_once_and_above_the_list(
     world: World, running: Meeting
 ) -> None:
-    await open_list(world, running)
-    assert (await world.all_labels(ORGANISER)).count(ru("attendance-tick")) == 1
-
     browser = await telegram_user_browser(world, ORGANISER)
     await browser.opens(f"/meetings/{running.id}/attendance")
     [button] = re.finditer(rf">\s*{ru('attendance-tick')}\s*<", browser.html)
@@ -286,7 +265,7 @@ async def test_row_is_corrected(world: World, running: Meeting) -> None:
 
     for label, expected in (
         (ru("attendance-set-left"), "Пока 1."),
-        (ru("attendance-set-online"), "Имплант» — онлайн\nИгорь Напарник"),
+        (ru("attendance-set-online"), "Имплант» · Игорь Напарник · онлайн"),
         (ru("attendance-set-absent"), "Пока 1."),
     ):
         await world.says(ORGANISER, "имплант")
@@ -295,9 +274,9 @@ async def test_row_is_corrected(world: World, running: Meeting) -> None:
 
 async def test_ticks_keep_those_who_checked_in_meanwhile(world: World, running: Meeting) -> None:
     await assembly.check_in(world, running, [1, 2])
-    await open_list(world, running)
-    await world.presses(ORGANISER, ru("attendance-tick"), "Обь-Имплант")
-    await scan_qr_code(world, running, CARDIO)
+    await press(world, ORGANISER, TickAttendance(running.id))
+    await world.presses(ORGANISER, "Обь-Имплант")
+    await check_in_by_qr_code(world, running, CARDIO)
     await world.says(ORGANISER, "биокерамика")
     await world.presses(ORGANISER, ru("form-complete"))
     assert await list_present(world, running) == [1, 3, 4]
@@ -305,10 +284,8 @@ async def test_ticks_keep_those_who_checked_in_meanwhile(world: World, running: 
 
 async def test_whoever_pressed_a_vote_cannot_be_unticked(world: World, running: Meeting) -> None:
     await assembly.cast_vote(world, await assembly.add_ballot(world, running), IMPLANT, "for")
-    await open_list(world, running)
-    assert "сам проголосовал" in await world.presses(
-        ORGANISER, ru("attendance-tick"), "Обь-Имплант", ru("form-complete")
-    )
+    await press(world, ORGANISER, TickAttendance(running.id))
+    assert "сам проголосовал" in await world.presses(ORGANISER, "Обь-Имплант", ru("form-complete"))
     assert await list_present(world, running) == [2]
 
 
@@ -320,7 +297,7 @@ async def test_correction_after_the_meeting_recounts(world: World, running: Meet
     shown = await world.presses(
         ORGANISER, ru("attendance-tick"), "Обь-Имплант", ru("form-complete")
     )
-    assert "Обь-Имплант»\nЧеловек 502\n" in shown
+    assert ". ООО «Обь-Имплант» · Человек 502\n" in shown
     assert (await assembly.load_ballot(world, ballot.id)).verdict is Verdict.NO_QUORUM
 
 
@@ -341,9 +318,9 @@ async def test_past_meeting_is_ticked_on_one_page_with_its_guest(world: World) -
 
 async def test_guest_checks_in_by_the_qr_code(world: World, running: Meeting) -> None:
     await add_guest(world, running)
-    assert "как гость" in await scan_qr_code(world, running, STRANGER)
+    assert "как гость" in await check_in_by_qr_code(world, running, STRANGER)
     shown = await open_list(world, running)
-    assert "Гости\n• Степан Прохожий — На собрании" in shown
+    assert "5. ✓ Степан Прохожий, гость" in shown
     assert "Пока никого" in shown
 
 
@@ -380,8 +357,8 @@ async def test_sign_in_sheet_names_the_expected_people(world: World, meeting: Me
 async def test_list_shows_the_name_that_a_check_in_records(world: World, running: Meeting):
     await world.execute("UPDATE people SET name = 'Орлова Анна Павловна'")
     await open_list(world, running)
-    assert "»\nОрлова А." in world.unfolded(ORGANISER)
-    assert "очно\nОрлова А." in await world.presses(ORGANISER, "Кардио")
+    assert "» · Орлова А." in world.unfolded(ORGANISER)
+    assert "✓ ООО «КардиоПротез-Н» · Орлова А." in await world.presses(ORGANISER, "Кардио")
     await world.presses(ORGANISER, "Кардио")
     assert await list_present(world, running) == []
     assert "Орлова А." in await press(world, ORGANISER, ShowSeat(running.id, 1))

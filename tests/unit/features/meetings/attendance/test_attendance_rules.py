@@ -85,24 +85,24 @@ def test_attendance_is_taken_from_an_hour_ahead_unless_cancelled():
 def test_attendee_is_never_somebody_who_said_they_would_be_away(
     rsvp, rsvp_by, listings, attendee_id
 ):
-    seat = rules.as_entered(MEETING, replace(SEAT, rsvp=rsvp, rsvp_by=rsvp_by), listings)
+    seat = rules.as_entered(replace(SEAT, rsvp=rsvp, rsvp_by=rsvp_by), listings)
     assert seat.attendee_id == attendee_id
 
 
 @pytest.mark.parametrize(
-    ("meeting", "rsvp", "presence"),
+    ("rsvp", "presence"),
     [
-        (MEETING, Rsvp.ONLINE, Presence.ONLINE),
-        (MEETING, None, Presence.IN_PERSON),
-        (IN_HALL, Rsvp.ONLINE, Presence.IN_PERSON),
-        (ONLINE, Rsvp.COLLEAGUE, Presence.ONLINE),
+        (Rsvp.ONLINE, Presence.ONLINE),
+        (Rsvp.COMING, Presence.IN_PERSON),
+        (Rsvp.COLLEAGUE, Presence.PRESENT),
+        (None, Presence.PRESENT),
     ],
 )
-def test_way_of_attending_follows_the_rsvp(meeting, rsvp, presence):
-    seat = replace(rules.as_entered(meeting, replace(SEAT, rsvp=rsvp), []), is_present=True)
+def test_tick_confirms_only_a_promised_way_of_attending(rsvp, presence):
+    seat = replace(rules.as_entered(replace(SEAT, rsvp=rsvp), []), is_present=True)
     assert rules.presence_of(seat) is presence
     assert rules.presence_of(replace(seat, has_left=True)) is Presence.LEFT
-    assert rules.as_entered(meeting, seat, [MAIN]) == seat
+    assert rules.as_entered(seat, [MAIN]) == seat
 
 
 def test_entry_is_awaited_until_staff_enter_somebody_or_the_meeting_closes():

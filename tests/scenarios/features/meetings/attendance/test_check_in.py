@@ -1,0 +1,206 @@
+"""One check-in, whichever way it is reached: the QR code, the menu and the hall's list."""
+
+from __future__ import annotations
+
+import re
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+
+from bot.features.absentee.forms import ABSENTEE_FORM
+from bot.features.assembly.models import Meeting, MeetingFormat, Presence, Rsvp
+from bot.features.assembly.operations.meetings import close_meeting
+from bot.features.ballots.hall_form import BALLOT_FORM
+from bot.features.meetings.attendance.callbacks import (
+    Arrivals,
+    CheckIn,
+    CheckInAll,
+    RecordRsvp,
+    SetPresence,
+)
+from bot.features.meetings.hall.callbacks import PutToVote
+from bot.features.people.models import OrganisationStatus
+from bot.framework.forms.engine import Form
+from tests.support.labels import ru
+from tests.support.snapshots import cached_step
+from tests.support.steps import assembly
+from tests.support.steps.accounts import emailed_code, open_world_with_mail
+from tests.support.steps.attendance import LINK, call_meeting, load_seats, open_list, scan_qr_code
+from tests.support.steps.callbacks import press
+from tests.support.steps.minutes import issue_minutes, read_minutes
+from tests.support.steps.people import (
+    add_by_name,
+    as_organiser,
+    change_status,
+    list_by_email,
+    register_organisers,
+)
+from tests.support.steps.voters import add_representative, add_voters
+from tests.support.users import ORGANISER, STRANGER
+from tests.support.world import World
+
+PARK, IMPLANT = 501, 502
+PROMISES = {1: Rsvp.COMING, 2: Rsvp.ONLINE, 3: Rsvp.COLLEAGUE, 4: Rsvp.NOT_COMING, 5: None}
+"""By organisation. A meeting with one way of attending refuses the promise of the other."""
+HERE = ru("attendance-here-in_person")
+
+
+@pytest.fixture
+@cached_step
+async def cluster(world: World) -> World:
+    await add_voters(world, *PROMISES)
+    return world
+
+
+async def check_in_everybody(world: World, meeting: Meeting, way: str, mode: Presence) -> None:
+    ballot = await assembly.add_ballot(world, meeting)
+    if way == "all at once":
+        await press(world, ORGANISER, CheckInAll(meeting.id, Arrivals.PROMISED))
+        await press(world, ORGANISER, CheckInAll(meeting.id, Arrivals.EVERYBODY))
+        return
+    for id_, seat in (await load_seats(world, meeting)).items():
+        match way:
+            case "own button":
+                await scan_qr_code(world, meeting, 500 + id_)
+                await world.presses(500 + id_, ru(f"attendance-here-{mode}"))
+            case "staff's choice":
+                await press(world, ORGANISER, SetPresence(meeting.id, id_, mode))
+            case "number":
+                await open_list(world, meeting)
+                await world.presses(ORGANISER, seat.name)
+            case "vote":
+                await assembly.cast_vote(world, ballot, 500 + id_, "for")
+            case "hand":
+                await assembly.enter_hands(world, ballot, {id_: "for"})
+
+
+@pytest.mark.parametrize(
+    "way", ["own button", "staff's choice", "number", "all at once", "vote", "hand"]
+)
+@pytest.mark.parametrize(
+    ("kind", "mode"),
+    [
+        (MeetingFormat.HALL, Presence.IN_PERSON),
+        (MeetingFormat.ONLINE, Presence.ONLINE),
+        (MeetingFormat.BOTH, Presence.IN_PERSON),
+        (MeetingFormat.BOTH, Presence.ONLINE),
+    ],
+)
+async def test_check_in_records_only_what_was_said(
+    cluster: World, kind: MeetingFormat, mode: Presence, way: str
+) -> None:
+    starts_at = cluster.clock.now() + timedelta(hours=2)
+    meeting = await call_meeting(cluster, starts_at=starts_at, format=kind)
+    for id_, promise in PROMISES.items():
+        if promise:
+            await press(cluster, 500 + id_, RecordRsvp(meeting.id, promise))
+    cluster.clock.tick(hours=2)
+    await check_in_everybody(cluster, meeting, way, mode)
+
+    said: dict[int, bool | None] = dict.fromkeys(PROMISES)
+    if kind is not MeetingFormat.BOTH or way in {"own button", "staff's choice"}:
+        said = dict.fromkeys(PROMISES, mode is Presence.ONLINE)
+    elif way in {"number", "all at once"}:  # staff confirm a promise
+        said |= {1: False, 2: True}
+    came = await load_seats(cluster, meeting)
+    assert all(seat.is_present for seat in came.values())
+    assert {id_: each.is_online for id_, each in came.items()} == said
+    for id_ in (3, 4):  # their directors said that they would be away
+        assert bool(came[id_].attendee_id) == (way in {"own button", "vote"})
+
+
+@pytest.mark.parametrize("other", [Presence.IN_PERSON, Presence.PRESENT])
+async def test_minutes_count_those_online_only_if_all_have_said(cluster: World, other: Presence):
+    meeting = await assembly.add_meeting(cluster, link=LINK)
+    await press(cluster, PARK, CheckIn(meeting.id, Presence.ONLINE))
+    await press(cluster, ORGANISER, SetPresence(meeting.id, 2, other))
+    await issue_minutes(cluster, meeting)
+    text = " ".join(await read_minutes(cluster, meeting))
+    assert ("из них дистанционно" in " ".join(text.split())) == (other is Presence.IN_PERSON)
+
+
+@pytest.mark.essential
+async def test_qr_code_leads_to_the_check_in_of_one_named_organisation(cluster: World) -> None:
+    await add_representative(cluster, 2, PARK)
+    meeting = await assembly.add_meeting(cluster)
+    await scan_qr_code(cluster, meeting, PARK)
+    card = await cluster.presses(PARK, HERE, "Обь-Имплант")
+    seats = await load_seats(cluster, meeting)
+    assert [id_ for id_, seat in seats.items() if seat.is_present] == [2]
+    assert ru("attendance-here-for", name=seats[1].name) in card
+
+
+async def test_first_sign_in_needs_no_second_scan(tmp_path: Path) -> None:
+    async with open_world_with_mail(tmp_path) as world:
+        await register_organisers(world)
+        id_ = await list_by_email(world, "Вера Орлова", "vera@lad.example")
+        meeting = await assembly.add_meeting(world)
+        await scan_qr_code(world, meeting, STRANGER)
+        assert ru("attendance-sign-in-first") in await world.presses(STRANGER, ru("consent-agree"))
+        await world.presses(STRANGER, ru("newcomer-sign-in"))
+        await world.says(STRANGER, "vera@lad.example")
+        assert meeting.title in await world.says(STRANGER, emailed_code(world, "vera@lad.example"))
+        await world.presses(STRANGER, HERE)
+        assert (await load_seats(world, meeting))[id_].is_present
+
+
+async def test_menu_opens_with_the_meeting_while_it_runs(cluster: World) -> None:
+    starts_at = cluster.clock.now() + timedelta(minutes=30)
+    meeting = await assembly.add_meeting(cluster, starts_at=starts_at)
+    assert ru("menu-meeting-running") in await cluster.says(IMPLANT, "/start")
+    await cluster.presses(IMPLANT, HERE)
+    await cluster.says(ORGANISER, "/menu")
+    assert cluster.labels(ORGANISER)[0] == ru("attendance-who-came-question")
+
+    await assembly.check_in(cluster, meeting)
+    ballot = await assembly.add_ballot(cluster, meeting, is_open=False)
+    await press(cluster, ORGANISER, PutToVote(ballot.id))
+    assert "О плане работы" in await cluster.says(ORGANISER, "/menu")
+    assert cluster.labels(ORGANISER)[0] == ru("item-run")
+    await cluster.says(IMPLANT, "/menu")
+    await cluster.presses(IMPLANT, ru("task-hall-vote-button"), ru("ballot-choice-against"))
+
+    await as_organiser(cluster, lambda request: close_meeting(request, meeting))
+    assert ru("menu-meeting-running") not in await cluster.says(IMPLANT, "/menu")
+
+
+@pytest.mark.parametrize(("where", "form"), [("hall", BALLOT_FORM), ("remote", ABSENTEE_FORM)])
+async def test_vote_from_the_menu_of_a_meeting_asks_where(cluster: World, where: str, form: Form):
+    await assembly.add_meeting(cluster)
+    await cluster.says(ORGANISER, "/menu")
+    await cluster.presses(ORGANISER, ru("absentee-new"), ru(f"vote-where-{where}"))
+    assert await cluster.rows("SELECT form FROM drafts") == [(form.name,)]
+
+
+async def test_all_who_promised_records_the_names_that_were_shown(cluster: World) -> None:
+    meeting = await call_meeting(cluster, starts_at=cluster.clock.now() + timedelta(hours=2))
+    await press(cluster, ORGANISER, RecordRsvp(meeting.id, Rsvp.COMING, 2))
+    cluster.clock.tick(hours=2)
+    line = "ООО «Обь-Имплант» · Человек 502"
+    assert line in await open_list(cluster, meeting)
+    assert f"✓ {line}" in await cluster.presses(ORGANISER, ru("attendance-all-promised", count=1))
+
+
+async def test_thirty_long_names_keep_their_numbers_on_one_screen(world: World) -> None:
+    await register_organisers(world)
+    name = "ФГБУ «Научно-исследовательский институт восстановительной хирургии № {}»"
+    await add_by_name(world, *map(name.format, range(1, 28)), contact="Садовая Мария Ильинична")
+    await add_by_name(world, "Министерство", contact="Степной Эдуард Ильич")
+    await change_status(world, "Министерство", OrganisationStatus.OBSERVES)
+    meeting = await assembly.add_meeting(world)
+    await open_list(world, meeting)
+    before = re.findall(r"(?m)^\d+\..*", await world.presses(ORGANISER, "28"))
+    assert world.alert(ORGANISER) == "28. Министерство — Очно"
+
+    await world.presses(ORGANISER, ru("attendance-add-guest"))
+    assert ru("attendance-one-guest") in await world.says(ORGANISER, "Верховцев, k@example.org")
+    assert "1 наблюдатель и 1 гость" in await world.says(ORGANISER, "Константин Верховцев")
+    await add_by_name(world, "АО «Авангард»")
+    shown = await open_list(world, meeting)
+    assert {*before, "30. АО «Авангард»"} <= set(shown.splitlines())
+    assert world.labels(ORGANISER)[29] == "АО «Авангард»"
+
+    assert "29. ✓ Константин Верховцев, гость" in await world.says(ORGANISER, "верхов")
+    assert "29. Константин Верховцев" in await world.presses(ORGANISER, "29")
+    assert "Министерство" in await world.says(ORGANISER, "степной")
