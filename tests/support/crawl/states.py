@@ -9,7 +9,7 @@ from bot.features.ballots.callbacks import ReplaceVote, ShowBallotSubject
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.meetings.agenda.callbacks import UndoNote
-from bot.features.meetings.attendance.callbacks import AddToCounts, TickAttendance
+from bot.features.meetings.attendance.callbacks import AddToCounts, SetGuestPresence, TickAttendance
 from bot.features.meetings.hall.callbacks import (
     AskForHands,
     CloseInHall,
@@ -106,6 +106,7 @@ STATES = (
         State([button], steps)
         for button, steps in ((_ALL_ALONG, _MISS_VOTE), (Confirm, (*_MISS_VOTE, _ALL_ALONG)))
     ),
+    State([SetGuestPresence], [assembly.ShowAttendance(RUNNING)]),
     State([SignMinutes], [Role.CHAIR, assembly.ShowMinutes(ISSUED)]),
     State(
         [SignMinutes],
