@@ -78,3 +78,11 @@ class AttendanceRepository(Repository):
         """Return the names of the attendees who are known people, by organisation id."""
         rows = self._sql.all("list_attendee_names", meeting_id=meeting_id)
         return {row["organisation_id"]: row["name"] for row in rows}
+
+    def list_hall_order(self, meeting_id: int) -> list[int]:
+        """Return the keys of the invitees whose numbers are fixed, from number 1 on."""
+        row = self._sql.one("find_hall_order", meeting_id=meeting_id)
+        return list(json.loads(row["hall_order"]))
+
+    def save_hall_order(self, meeting_id: int, keys: Sequence[int]) -> None:
+        self._sql.change("update_hall_order", meeting_id=meeting_id, keys=json.dumps(keys))

@@ -239,6 +239,7 @@ class BlockRenderer:
             detail_links=tuple(map(self._link, row.detail_links)),
             email_label=self._email_label(row),
             is_chosen=row.is_chosen,
+            number=row.number,
         )
 
     def _email_label(self, row: Row) -> str:

@@ -117,7 +117,7 @@ class RenderedRow:
     cells: tuple[str, ...]
     """HTML: the title and its details, a fact's label and value, or the texts of a `Meta`."""
     number: int = 0
-    """The position in the whole table, counted from 1."""
+    """`Row.number`, or else the position in the whole table, counted from 1."""
     link: str = ""
     """Encoded callback data, or ""."""
     buttons: tuple[RenderedButton, ...] = ()

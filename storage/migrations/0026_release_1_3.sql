@@ -159,6 +159,13 @@ WHERE place IS NOT NULL OR link IS NOT NULL;
 UPDATE changes SET field = 'meeting_body' WHERE subject_type = 'meeting' AND field = 'body';
 
 -- =============================================================================
+-- Check-in
+-- =============================================================================
+
+-- A JSON array of the invitees in the order of their numbers in the hall; see hall_numbers.py.
+ALTER TABLE meetings ADD COLUMN hall_order TEXT NOT NULL DEFAULT '[]';
+
+-- =============================================================================
 -- The inbox
 -- =============================================================================
 

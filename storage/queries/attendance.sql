@@ -27,3 +27,11 @@ FROM seats s JOIN people p ON p.id = s.attendee_id WHERE s.meeting_id = :meeting
 SELECT meeting_id, rsvp FROM seats
 WHERE meeting_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:meeting_ids)) AND rsvp IS NOT NULL
     AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:organisation_ids));
+
+-- name: find_hall_order^
+-- Find the order in which the hall's lists number a meeting's invitees.
+SELECT hall_order FROM meetings WHERE id = :meeting_id;
+
+-- name: update_hall_order!
+-- Save that order. :keys is a JSON array.
+UPDATE meetings SET hall_order = :keys WHERE id = :meeting_id;

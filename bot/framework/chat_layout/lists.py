@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from operator import attrgetter
 
 from bot.framework.block_text import bold, list_row_details, row_text, row_title
 from bot.framework.chat_layout.keyboard import fill_rows, number_grid
 from bot.framework.rendered import ButtonRow, RenderedBlock, RenderedButton, RenderedRow
 from bot.framework.screen import Look
 
-MAX_ITEMS_WITH_BUTTONS = 25
+MAX_ITEMS_WITH_BUTTONS = 30
 """For a list without pages. Telegram takes no more than 100 buttons."""
 _MAX_SPACED_ITEMS = 5
 """A longer list has no empty lines between its items, unless they are comments."""
@@ -64,7 +65,7 @@ def list_keyboard(tables: Sequence[RenderedBlock]) -> list[ButtonRow]:
         rows += filter(has_buttons, table.rows)
     numbers = []
     actions = []
-    for row in rows[:MAX_ITEMS_WITH_BUTTONS]:
+    for row in sorted(rows[:MAX_ITEMS_WITH_BUTTONS], key=attrgetter("number")):
         if link := row.chat_link or row.link:
             numbers.append(RenderedButton(str(row.number), link, is_chosen=bool(row.is_chosen)))
             continue

@@ -12,7 +12,7 @@ from bot.framework.block_rendering import BlockRenderer
 from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage
 from bot.framework.chat_layout.keyboard import compose_keyboard, fill_rows
 from bot.framework.chat_layout.lists import has_buttons, list_keyboard
-from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE, PagedLists
+from bot.framework.chat_layout.pages import PagedLists
 from bot.framework.chat_layout.paragraphs import Paragraph, describe_options, list_paragraphs
 from bot.framework.chat_layout.text import add_no_break_spaces, write_text
 from bot.framework.i18n import html_to_plain_text
@@ -94,7 +94,7 @@ class ChatMessage:
 
     def render(self, start: int) -> RenderedScreen:
         """Lay out the page that has this item; see `Viewport.start`."""
-        page = min(start // MAX_ITEMS_PER_PAGE, self._lists.page_count - 1)
+        page = min(start // self._lists.page_size, self._lists.page_count - 1)
         blocks = tuple(self._lists.list_blocks(page))
         rows = self._list_rows(blocks, page)
         html = self._write(blocks, self._describe_page(page))
@@ -164,7 +164,7 @@ class ChatMessage:
     def _page_button(self, label: Text, page: int) -> ButtonRow:
         if not 0 <= page < self._lists.page_count:
             return ()
-        return self._button(label, ShowPage(page * MAX_ITEMS_PER_PAGE, self._frame.source))
+        return self._button(label, ShowPage(page * self._lists.page_size, self._frame.source))
 
     def _button(self, label: Text, callback: Callback) -> tuple[RenderedButton, ...]:
         return self._parts.buttons([Button(label, callback).as_back()])

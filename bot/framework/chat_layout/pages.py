@@ -1,4 +1,4 @@
-"""Splits the lists of a chat screen into pages of ten items."""
+"""Splits the lists of a chat screen into pages of ten items or, in a hall, thirty."""
 
 from __future__ import annotations
 
@@ -15,6 +15,9 @@ from bot.framework.rendered import RenderedBlock, RenderedRow
 from bot.framework.screen import Look, Table
 
 MAX_ITEMS_PER_PAGE = 10
+MAX_HALL_ITEMS_PER_PAGE = 30
+_MAX_HALL_TITLES_CHARS = 2600
+"""What one message has left for the names, beside their marks and the rest of the screen."""
 
 Item = tuple[int, int]
 """The index of a table among the screen's blocks, and of an item in that table."""
@@ -51,8 +54,16 @@ class PagedLists:
         if self.is_thread:  # the first page has the newest comments
             self.items.reverse()
         item_count = max(len(self.items), 1)
-        self._page_size = MAX_ITEMS_PER_PAGE if can_turn else item_count
-        self.page_count = ceil(item_count / self._page_size)
+        self.page_size = self._choose_page_size() if can_turn else item_count
+        self.page_count = ceil(item_count / self.page_size)
+
+    def _choose_page_size(self) -> int:
+        if not self.items or not self._build_row(self.items[0]).number:
+            return MAX_ITEMS_PER_PAGE
+        rows = map(self._build_row, self.items[:MAX_HALL_ITEMS_PER_PAGE])
+        if sum(len(row.cells[0]) for row in rows) > _MAX_HALL_TITLES_CHARS:
+            return MAX_ITEMS_PER_PAGE
+        return MAX_HALL_ITEMS_PER_PAGE
 
     def _build_row(self, item: Item) -> RenderedRow:
         if item not in self._rows:
@@ -65,13 +76,16 @@ class PagedLists:
         filled = {}
         for index, own_items in groupby(sorted(items), itemgetter(0)):
             first = self._first_numbers[index]
-            rows = [replace(self._build_row(item), number=first + item[1]) for item in own_items]
+            rows = []
+            for item in own_items:
+                row = self._build_row(item)
+                rows.append(replace(row, number=row.number or first + item[1]))
             filled[index] = replace(self._blocks[index], rows=tuple(rows))
         return filled
 
     def list_blocks(self, page: int) -> Iterator[RenderedBlock]:
         """Yield the screen's blocks, with only the items of this page, counted from 0."""
-        start = page * self._page_size
-        filled = self._fill_tables(self.items[start : start + self._page_size])
+        start = page * self.page_size
+        filled = self._fill_tables(self.items[start : start + self.page_size])
         for index, block in enumerate(self._blocks):
             yield filled.get(index, block)

@@ -54,6 +54,11 @@ class Row:
 
     The `status` of such a row is its mark: it is bold, and never moves an item to another page.
     """
+    number: int = 0
+    """Its lasting number in a hall, which a chat shows in place of its position.
+
+    Such a list has 30 items to a page, and its buttons stay in the order of their numbers.
+    """
 
 
 SortOrder = Literal["", "ascending", "descending"]

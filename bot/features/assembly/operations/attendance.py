@@ -8,6 +8,7 @@ from dataclasses import replace
 from bot.features.assembly.models import Meeting, Seat, Stage
 from bot.features.assembly.operations import ballots, integrity
 from bot.features.assembly.operations.cards import redraw_attendance
+from bot.features.assembly.operations.hall_numbers import fix_numbers
 from bot.features.assembly.operations.roll import list_seats
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
@@ -24,6 +25,7 @@ def check_in(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
     in_hall_ids = {seat.organisation_id for seat in seats_before if seat.is_in_hall}
     seats = [replace(seat, is_present=True, has_left=False) for seat in seats]
     context.store.seats.save(meeting.id, seats)
+    fix_numbers(context, meeting, seats)
     arrived_ids = ids - in_hall_ids
     if not arrived_ids:
         return
