@@ -19,7 +19,7 @@ from bot.features.ballots.callbacks import Choose, ReplaceVote
 from bot.features.home.callbacks import SwitchLanguage
 from bot.features.inbox.callbacks import FileItem
 from bot.features.meetings.attendance.callbacks import RecordGuestRsvp, RecordRsvp, SetPresence
-from bot.features.meetings.hall.callbacks import EnterHand
+from bot.features.meetings.hall.callbacks import SelectVoter
 from bot.features.polls.callbacks import AnswerPoll
 from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback
@@ -39,7 +39,8 @@ TICKS: dict[type[Callback], str] = {
     CastVote: _VOTE,
     ReplaceVote: _VOTE,
     Choose: "ballots WHERE id = :ballot_id AND closed_at IS NULL",  # its marks are stored nowhere
-    EnterHand: "votes WHERE ballot_id = :ballot_id AND organisation_id = :voter",
+    SelectVoter: """drafts WHERE person_id = :reader AND form = 'hands' AND subject = :ballot_id
+        AND instr(' ' || json_extract(answers, '$.selected') || ' ', ' ' || :voter || ' ')""",
     RecordRsvp: """seats
         WHERE meeting_id = :meeting_id AND organisation_id IN acting AND rsvp = :answer""",
     RecordGuestRsvp: """meeting_guests WHERE meeting_id = :meeting_id
@@ -59,7 +60,7 @@ TICKS: dict[type[Callback], str] = {
 
 KNOWN_GAPS: dict[str, set[str]] = {
     # The refusal says what must be corrected first.
-    "EnterHand": {"ballot-too-many-marks"},
+    "EnterSelectedHands": {"ballot-too-many-marks"},
     "SetPresence": {"attendance-has-vote", "attendance-is-final"},
     **collect_entries("crawl", "KNOWN_GAPS"),
 }

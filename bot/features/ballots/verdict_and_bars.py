@@ -31,6 +31,7 @@ from bot.framework.screen import (
     ChatOnly,
     Figure,
     Figures,
+    Heading,
     Mark,
     StatusTone,
     Text,
@@ -78,7 +79,17 @@ def _describe_turnout(ballot: Ballot, outcome: Outcome) -> Text:
     return Text.of(key, took_part=count, eligible=outcome.eligible, quorum=outcome.quorum)
 
 
+def count_unfilled(ballot: Ballot, outcome: Outcome) -> int:
+    """Return the seats left empty by a ballot that has filled some."""
+    if ballot.has_selection and outcome.winners:
+        return ballot.seats - len(outcome.winners)
+    return 0
+
+
 def chat_verdict(ballot: Ballot, outcome: Outcome) -> Text:
+    if unfilled := count_unfilled(ballot, outcome):
+        elected = len(outcome.winners)
+        return Text.of("result-partly-elected", count=elected, of=ballot.seats, unfilled=unfilled)
     verdict = status_and_terms.verdict_text(ballot, outcome.verdict)
     if ballot.is_procedural:
         return verdict
@@ -98,7 +109,7 @@ def chat_numbers(ballot: Ballot, outcome: Outcome, *, if_final: Text | None = No
     explanations = _explain_verdict(ballot, outcome)
     if outcome.verdict is not Verdict.NO_QUORUM and not outcome.is_withheld:
         del explanations[0]  # the bars have those votes
-        if _has_threshold(ballot):
+        if has_threshold(ballot):
             explanations.insert(0, Text.of("result-needed", needed=outcome.needed))
     numbers = lines(
         _describe_turnout(ballot, outcome), *list_turnout_notes(ballot, outcome), *explanations
@@ -108,6 +119,28 @@ def chat_numbers(ballot: Ballot, outcome: Outcome, *, if_final: Text | None = No
         code = Text.of("result-check-code", code=check_code(ballot.file_sha256))
     force = lines(_describe_force(ballot, outcome) or if_final, code)
     return ChatOnly(*blocks, numbers, force)
+
+
+def election_aloud(ballot: Ballot, outcome: Outcome, silent_names: Sequence[str]) -> list[Block]:
+    """Return an election that filled seats as a chair reads it out, with no candidate left out."""
+    blocks: list[Block] = [Heading(Text("result-elected")), bars(ballot, outcome, outcome.winners)]
+    others = [key for key in list_ordered_keys(ballot, outcome) if key not in outcome.winners]
+    others_votes = [outcome.tallies[key] for key in others]
+    if any(others_votes):
+        caption = Text("result-not-elected")
+        if has_threshold(ballot) and max(others_votes) < outcome.needed:
+            caption = Text.of("result-short-of", needed=outcome.needed)
+        blocks += [Heading(caption), bars(ballot, outcome, others)]
+    if not all(others_votes):
+        blocks.append(Text("result-others-unvoted"))
+    blocks.append(bars(ballot, outcome, ballot.built_in_choices))
+
+    notes = list_turnout_notes(ballot, outcome)
+    if silent_names and not ballot.is_on_paper:
+        notes = [Text.of("result-silent-names", names="; ".join(silent_names))]
+    _votes, *ties = _explain_verdict(ballot, outcome)
+    turnout = _describe_turnout(ballot, outcome)
+    return [*blocks, ChatOnly(lines(*ties, turnout, *notes, _describe_force(ballot, outcome)))]
 
 
 def worded_result(ballot: Ballot, outcome: Outcome) -> tuple[Callout, list[Block]]:
@@ -124,7 +157,10 @@ def worded_result(ballot: Ballot, outcome: Outcome) -> tuple[Callout, list[Block
 
 def verdict_callout(ballot: Ballot, outcome: Outcome, ending: Text | None = None) -> Callout:
     """Return the verdict, the resolution, and a sentence on the votes and on what comes next."""
-    explanation = [*_explain_verdict(ballot, outcome), _describe_force(ballot, outcome), ending]
+    explanation = _explain_verdict(ballot, outcome)
+    if unfilled := count_unfilled(ballot, outcome):
+        explanation.append(Text.of("result-empty-seats", count=unfilled))
+    explanation += [_describe_force(ballot, outcome), ending]
     return Callout(
         _choose_tone(ballot, outcome),
         status_and_terms.verdict_text(ballot, outcome.verdict),
@@ -171,9 +207,6 @@ def _explain_verdict(ballot: Ballot, outcome: Outcome) -> list[Text | None]:
         sentences.append(Text.of("result-tied", options=_join_titles(ballot, outcome.tied)))
     if split_keys := list_evenly_split(ballot, outcome):
         sentences.append(Text.of("result-evenly-split", options=_join_titles(ballot, split_keys)))
-    empty_seats = ballot.seats - len(outcome.winners)
-    if ballot.has_selection and outcome.winners and empty_seats > 0:
-        sentences.append(Text.of("result-empty-seats", count=empty_seats))
     return sentences
 
 
@@ -185,7 +218,7 @@ def _describe_votes(ballot: Ballot, outcome: Outcome) -> Text | None:
         return Text.of("result-motion-rejected", **numbers)
     if outcome.winners and not ballot.has_selection:
         return Text.of("result-winner", option=_join_titles(ballot, outcome.winners), **numbers)
-    if _has_threshold(ballot):
+    if has_threshold(ballot):
         return Text.of("result-needed", needed=outcome.needed)
     return None
 
@@ -197,7 +230,7 @@ def _join_titles(ballot: Ballot, keys: Sequence[str]) -> Text:
     return Text.of("result-and", others=join_texts(others), last=last)
 
 
-def _has_threshold(ballot: Ballot) -> bool:
+def has_threshold(ballot: Ballot) -> bool:
     """Return whether an option needs a number of votes, and not only more than the others."""
     if ballot.is_ranked:
         return False
@@ -265,7 +298,7 @@ def _votes_bar(ballot: Ballot, outcome: Outcome, key: str, *, is_first: bool) ->
     votes = outcome.tallies[key]
     total = max(outcome.base, 1)
     mark = None
-    if is_first and _has_threshold(ballot) and outcome.verdict is not Verdict.NO_QUORUM:
+    if is_first and has_threshold(ballot) and outcome.verdict is not Verdict.NO_QUORUM:
         mark = Mark(outcome.needed, Text.of("result-mark-needed", needed=outcome.needed))
     share = None
     if not ballot.has_selection:  # where a vote has several marks, shares would exceed the whole

@@ -320,6 +320,17 @@ result-needed = A decision needed { $needed ->
         [one] { $needed } vote
        *[other] { $needed } votes
     }.
+result-partly-elected = { $count } of { $of } elected: { $unfilled ->
+        [1] one seat is
+       *[other] { $unfilled } seats are
+    } unfilled
+result-elected = Elected
+result-not-elected = Not elected
+result-short-of = Short of the { $needed } { $needed ->
+        [one] vote
+       *[other] votes
+    } needed
+result-silent-names = Did not vote: { $names }
 result-empty-seats = { $count ->
         [one] { $count } seat is
        *[other] { $count } seats are

@@ -43,7 +43,7 @@ hall-hint-open = Votes from phones come in by themselves. Tick any raised hands,
 hall-nobody-found = No such organisation votes in this ballot. Try another part of its name.
 hall-column-name = Organisation
 hall-column-vote = Vote
-hall-no-vote = Not ticked
+hall-no-vote = Unmarked
 hall-all = All
 hall-segment-for = For
 hall-segment-against = Against
@@ -62,21 +62,65 @@ hall-refresh = Refresh
 hall-open = Open the vote
 hall-mark-hands = Mark the raised hands
 hall-how = <b>How do they vote?</b> Marks can be corrected until the minutes are signed.
-hall-hands = { $against } against, { $abstaining } abstaining
-hall-abstaining = Abstaining
 hall-tick = Mark
-hall-who-against = Who is against?
 hall-who-abstain = Who abstains?
 hall-who-for = Who is for? Leave no mark on those who did not vote.
 hall-who-absent = Who was away for this vote?
 hall-who-option = Who is for “{ $option }”?
 hall-option-number = Option { $number }
 hall-legend = <b>{ $label }:</b> { $option }
-hall-mark-for = for
-hall-mark-against = against
-hall-mark-abstain = abstains
-hall-mark-absent = away
-hall-mark-pressed = voted themselves
+hall-silent = Did not vote
+hall-clear = Clear the mark
+hall-group = { $mark } — { $count }
+hall-numbers = { $count ->
+        [0] No. { $last }
+       *[other] Nos. { $others } and { $last }
+    }
+hall-entered = { $numbers }: { $mark }
+hall-press-numbers = <b>Press numbers, then their vote.</b>
+hall-how-selected = <b>How { $count ->
+        [1] does
+       *[other] do
+    } { $numbers } vote?</b>
+hall-all-marked = <b>✓ All { $count } are marked</b>
+hall-select-unmarked = { $marks ->
+        [1] Select all the unmarked
+       *[other] Select all with votes left
+    }
+hall-nobody-selected = Nobody is selected: press their numbers
+hall-say-vote-first = First say how they voted
+hall-unmarked-question = Record the unmarked as not voting?
+hall-round-question = <b>Hold another round for { $count ->
+        [1] that seat
+       *[other] those seats
+    }?</b>
+hall-round-for-seats = Next round for { $count } { $count ->
+        [one] seat
+       *[other] seats
+    }
+hall-leave-empty = Leave the { $count ->
+        [1] seat
+       *[other] seats
+    } empty
+hall-unable = { $names } { $count ->
+        [1] is
+       *[other] are
+    } unable to vote secretly by phone
+hall-unable-why = { $count ->
+        [1] It is present, but its representative has not joined, and nobody can enter a secret vote for it.
+       *[other] They are present, but their representatives have not joined, and nobody can enter a secret vote for them.
+    }
+hall-still-needed = It still takes { $needed } { $needed ->
+        [one] vote
+       *[other] votes
+    } of { $base } to win.
+hall-would-fail = <b>By phone the ballot would fail:</b> { $able } can vote, and the quorum is { $quorum }.
+hall-online-no-paper = Attending online, and unable to vote on paper: { $names }
+hall-paper-instead = Vote on paper instead?
+hall-nothing-sent = Nothing has been sent yet.
+hall-all-on-paper = Everybody votes on paper
+hall-invite = Invite its representative
+hall-send-anyway = Send anyway · { $able } of { $present }
 hall-amend = Amend
 hall-others = { $count ->
         [1] The last one

@@ -337,6 +337,22 @@ result-needed = Для решения { $needed ->
         [few] нужно было { $needed } голоса
        *[other] нужно было { $needed } голосов
     }.
+result-partly-elected = { $count ->
+        [one] Избран
+       *[other] Избраны
+    } { $count } из { $of }: { $unfilled ->
+        [1] одно место не занято
+        [one] { $unfilled } место не занято
+        [few] { $unfilled } места не заняты
+       *[other] { $unfilled } мест не заняты
+    }
+result-elected = Избраны
+result-not-elected = Не избраны
+result-short-of = Не набрали { $needed ->
+        [one] нужный { $needed } голос
+       *[other] нужных { $needed } голосов
+    }
+result-silent-names = Не голосовали: { $names }
 result-empty-seats = { $count ->
         [one] { $count } место не занято
         [few] { $count } места не заняты

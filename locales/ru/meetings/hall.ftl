@@ -29,7 +29,7 @@ hall-turnout = { $voted ->
        *[other] Проголосовали { $voted } из { $present }.
     }
 hall-voted = Проголосовали
-hall-pressed-count = Голосовали сами
+hall-pressed-count = Проголосовали сами
 hall-needed = нужно { $needed }
 hall-on-paper = Раздайте бюллетени, подсчитайте их и внесите числа.
 hall-secret-too-late = Собрание закончилось, и тайно проголосовать уже нельзя. Если голосовали бюллетенями, { $is_open ->
@@ -62,21 +62,67 @@ hall-refresh = Обновить
 hall-open = Открыть голосование
 hall-mark-hands = Отметить поднятые руки
 hall-how = <b>Как голосуют?</b> Отметки можно исправить, пока протокол не подписан.
-hall-hands = Против — { $against }, воздержались — { $abstaining }
-hall-abstaining = Воздержались
 hall-tick = Отметить
-hall-who-against = Кто против?
 hall-who-abstain = Кто воздержался?
 hall-who-for = Кто за? Тех, кто не голосовал, оставьте без отметки.
 hall-who-absent = Кого не было при голосовании?
 hall-who-option = Кто за вариант «{ $option }»?
 hall-option-number = Вариант { $number }
 hall-legend = <b>{ $label }:</b> { $option }
-hall-mark-for = за
-hall-mark-against = против
-hall-mark-abstain = воздержались
-hall-mark-absent = не было
-hall-mark-pressed = проголосовали сами
+hall-silent = Не голосовали
+hall-clear = Снять отметку
+hall-group = { $mark } — { $count }
+hall-numbers = { $count ->
+        [0] № { $last }
+       *[other] № { $others } и { $last }
+    }
+hall-entered = { $numbers } — { $mark }
+hall-press-numbers = <b>Нажмите номера, затем их голос.</b>
+hall-how-selected = <b>Как { $count ->
+        [1] голосует
+       *[other] голосуют
+    } { $numbers }?</b>
+hall-all-marked = <b>✓ Отмечены все { $count }</b>
+hall-select-unmarked = { $marks ->
+        [1] Выбрать всех без отметки
+       *[other] Все, у кого остались голоса
+    }
+hall-nobody-selected = Никто не выбран: нажмите номера
+hall-say-vote-first = Сначала укажите их голос
+hall-unmarked-question = Записать, что эти организации не голосовали?
+hall-round-question = <b>Провести ещё один тур на { $count ->
+        [1] это место
+       *[other] эти места
+    }?</b>
+hall-round-for-seats = Следующий тур на { $count } { $count ->
+        [one] место
+        [few] места
+       *[other] мест
+    }
+hall-leave-empty = Оставить { $count ->
+        [1] место свободным
+       *[other] места свободными
+    }
+hall-unable = { $names } не { $count ->
+        [1] сможет
+       *[other] смогут
+    } тайно проголосовать с телефона
+hall-unable-why = { $count ->
+        [1] Организация присутствует, но её представитель не подключён, а внести тайный голос за него нельзя.
+       *[other] Организации присутствуют, но их представители не подключены, а внести тайный голос за них нельзя.
+    }
+hall-still-needed = Набрать всё равно нужно { $needed } { $needed ->
+        [one] голос
+        [few] голоса
+       *[other] голосов
+    } из { $base }.
+hall-would-fail = <b>С телефонов голосование не состоится:</b> голосов будет не больше { $able }, а кворум — { $quorum }.
+hall-online-no-paper = Участвуют онлайн и не смогут голосовать на бумаге: { $names }
+hall-paper-instead = Проголосуем на бумаге?
+hall-nothing-sent = Пока ничего не разослано.
+hall-all-on-paper = Всем голосовать на бумаге
+hall-invite = Подключить представителя
+hall-send-anyway = Всё равно разослать · { $able } из { $present }
 hall-amend = Внести поправку
 hall-others = { $count ->
         [1] Ещё одна

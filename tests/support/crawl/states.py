@@ -10,7 +10,12 @@ from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.meetings.agenda.callbacks import UndoNote
 from bot.features.meetings.attendance.callbacks import TickAttendance
-from bot.features.meetings.hall.callbacks import AskForHands, EnterOtherHands
+from bot.features.meetings.hall.callbacks import (
+    AskForHands,
+    EnterOtherHands,
+    EnterSelectedHands,
+    SelectVoter,
+)
 from bot.features.minutes.callbacks import CloseWithoutMinutes, SignMinutes
 from bot.features.people import callbacks as people
 from bot.framework.confirmation import Confirm
@@ -82,6 +87,7 @@ STATES = (
         )
         for id_ in (RUNNING, FOREIGN)
     ),
+    State([EnterSelectedHands(HALL_BALLOTS[0], "for")], [SelectVoter(HALL_BALLOTS[0], NEIGHBOUR)]),
     State([EnterOtherHands], [assembly.ShowHands(HALL_BALLOTS[0]), AskForHands]),
     *(
         State([EnterOtherHands], [assembly.ShowHands(id_)])

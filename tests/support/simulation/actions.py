@@ -28,6 +28,7 @@ from bot.features.meetings.hall.callbacks import (
     EnterOtherHands,
     EnterPaperCount,
     PutToVote,
+    SendAnyway,
 )
 from bot.features.minutes.callbacks import AddMinutesScan, SignMinutes
 from bot.features.people import callbacks as people
@@ -383,6 +384,8 @@ class Actions:
 
     def put_to_vote(self, user: int, ballot: Ballot) -> None:
         reply = self.cluster.press(user, PutToVote(ballot.id))
+        if anyway := self.cluster.find_button(reply, SendAnyway):
+            reply = self.cluster.press(user, anyway)
         self._agree(reply, self.model.put_to_vote(user, ballot))
 
     def vote(self, user: int, ballot: Ballot, organisation: int, choice: str, version: int) -> None:

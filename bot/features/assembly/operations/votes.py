@@ -321,6 +321,20 @@ def mark_absent(request: Request, ballot: Ballot, organisation_id: int) -> Ballo
     return ballots.recount(request, ballot)
 
 
+def mark_not_voting(request: Request, ballot: Ballot, voter_ids: Collection[int]) -> Ballot:
+    """Record that organisations were in the hall during a ballot without voting, and recount.
+
+    Raises:
+        Refusal: As `enter_hands` does.
+    """
+    ballot = enter_hands(request, ballot, dict.fromkeys(voter_ids))
+    ballots.check_is_intact(request, ballot)
+    request.store.votes.set_presence(ballot.id, voter_ids, is_present=True)
+    ballot = ballots.recount(request, ballot)
+    _check_in_by_hands(request, request.store.meetings.get(ballot.meeting_id), voter_ids)
+    return ballot
+
+
 def enter_paper_count(request: Request, ballot: Ballot, paper_count: PaperCount) -> Ballot:
     """Save or correct the totals of a paper ballot, which closes and counts it.
 

@@ -20,6 +20,8 @@ from bot.features.ballots import status_and_terms
 from bot.features.ballots.verdict_and_bars import (
     chat_numbers,
     chat_verdict,
+    count_unfilled,
+    election_aloud,
     verdict_callout,
     worded_result,
 )
@@ -27,6 +29,7 @@ from bot.features.decisions.views import record_vote_button
 from bot.features.meetings.agenda import item_buttons, rules, services
 from bot.features.meetings.agenda.item_state import ItemState, is_on_web, load_item_state
 from bot.features.meetings.agenda.overview import short_agenda
+from bot.features.meetings.attendance.cards import who_came_button
 from bot.features.meetings.attendance.quorum import (
     quorum_figures,
     short_quorum_sentence,
@@ -42,8 +45,8 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    Closing,
     Facts,
-    Group,
     Heading,
     Icon,
     Marker,
@@ -129,17 +132,39 @@ def result_screen(request: Request, item: AgendaItem, ballot: Ballot) -> Screen:
     outcome = count(request, ballot)
     others = [each for each in (*state.ballots, *state.ballots_left_open) if each.id != ballot.id]
     words = status_and_terms.mark_if_procedural(ballot, show_question(ballot.question))
-    blocks = (
+    blocks: list[Block] = [
         Heading(chat_verdict(ballot, outcome)),
         lines(words, status_and_terms.round_note(request, ballot)),
-        Group(lines(verdict_callout(ballot, outcome).quote) if ballot.options else None),
-        chat_numbers(ballot, outcome),
-        Text.of("as-is", text=joined(_position(state), item.title)),
-        Table(others, ballot_row, caption=Text("item-ballots")),
-    )
-    votes = Button(Text("item-result-votes"), callbacks.ShowBallot(ballot.id)).as_fallback()
-    result = item_card(request, state, ()).append_buttons(votes)
-    return replace(result, blocks=blocks, live=None, marker=Marker.BALLOT)
+    ]
+    if ballot.seats > 1 and outcome.winners and not ballot.is_ranked:
+        silent = request.store.votes.load_box(ballot).awaited_in_hall
+        blocks += election_aloud(ballot, outcome, [entry.name for entry in silent])
+    else:
+        quote = verdict_callout(ballot, outcome).quote if ballot.options else None
+        blocks += [lines(quote), chat_numbers(ballot, outcome)]
+    blocks.append(Text.of("as-is", text=joined(_position(state), item.title)))
+    blocks.append(Table(others, ballot_row, caption=Text("item-ballots")))
+
+    result = item_card(request, state, ())
+    next_round = callbacks.NextRoundInHall(ballot.id)
+    steps = [each for each in result.buttons if each.callback == next_round]
+    unfilled = count_unfilled(ballot, outcome)
+    if steps and unfilled and state.is_current:
+        blocks.append(Closing(Text.of("hall-round-question", count=unfilled)))
+        steps = [
+            Button(Text.of("hall-round-for-seats", count=unfilled), next_round).as_primary(),
+            replace(
+                item_buttons.onwards_button(state),
+                label=Text.of("hall-leave-empty", count=unfilled),
+            ),
+        ]
+    else:
+        steps.insert(0, result.buttons[0])
+    leading = [step.in_row(row) for row, step in enumerate(steps, 1)]
+    leading.append(Button(Text("item-result-votes"), callbacks.ShowBallot(ballot.id), row=3))
+    leading.append(who_came_button(state.meeting).in_row(3))
+    buttons = item_buttons.merge_buttons(leading, result.buttons, is_runner=state.is_runner)
+    return replace(result, blocks=tuple(blocks), buttons=buttons, live=None, marker=Marker.BALLOT)
 
 
 def item_card(request: Request, state: ItemState, blocks: Sequence[Block | None]) -> Screen:

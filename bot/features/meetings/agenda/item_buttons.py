@@ -39,6 +39,15 @@ def merge_buttons(
     return tuple(by_callback.values())
 
 
+def onwards_button(state: ItemState) -> Button:
+    item = state.item
+    if not state.is_current:
+        return Button(Text("item-go-here"), GoToItem(item.id, state.current.number))
+    if state.following:
+        return Button(Text("item-next"), GoToItem(state.following.id, item.number))
+    return Button(Text("item-issue"), callbacks.IssueMinutes(state.meeting.id))
+
+
 def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
     """Return the leading buttons for the user who is taking the minutes.
 
@@ -46,13 +55,7 @@ def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
     holding a ballot. If there is nothing of the kind, it is moving on.
     """
     item = state.item
-    if not state.is_current:
-        onwards = Button(Text("item-go-here"), GoToItem(item.id, state.current.number))
-    elif state.following:
-        onwards = Button(Text("item-next"), GoToItem(state.following.id, item.number))
-    else:
-        onwards = Button(Text("item-issue"), callbacks.IssueMinutes(state.meeting.id))
-
+    onwards = onwards_button(state)
     if has_anybody_come(list_seats(request, state.meeting)):
         primary = _pending_ballot_button(request, state.ballots) or onwards
     else:

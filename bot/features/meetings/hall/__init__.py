@@ -1,9 +1,11 @@
 """Holding a ballot in the hall, from the motion to the count.
 
 * `handlers`: the motion, amendments, the show of hands, the count and the next round.
-* `hands_in_chat`: the secretary's screens in a chat, which ask for one mark at a time.
+* `hands_in_chat`: the secretary's screens in a chat, where numbers select and an option enters.
+* `selection`: the numbers that she has selected there.
 * `hands_page`: her page, with all the marks in each row and the agenda item beside them.
 * `views` has what the two share, and `state` who is there and what can still be entered.
+* `secret_warning`: who cannot vote secretly by phone, and what to do about it.
 * `paper_count`: entering the totals of a ballot that was held on paper.
 * `tasks`: a representative's tasks to check in and to vote.
 

@@ -14,6 +14,7 @@ class AskForHands(Callback, tag="handsof"):
     """Show the screen of `ShowHands`, with buttons that enter this mark.
 
     The mark "unmarked" narrows the list on a page to those who have no vote yet.
+    A chat lists the voters for any mark but "", and shows the result once there is one.
     """
 
     ballot_id: int
@@ -25,6 +26,24 @@ class EnterHand(Callback, tag="hand"):
     voter: int
     """The id of an organisation on the ballot's roll."""
     is_ticked: int
+    mark: HandMark
+
+
+class SelectVoter(Callback, tag="handsel"):
+    """Add an organisation to the user's selection, or take it out."""
+
+    ballot_id: int
+    voter: int
+
+
+class SelectUnmarked(Callback, tag="handall"):
+    ballot_id: int
+
+
+class EnterSelectedHands(Callback, tag="handput"):
+    """Give the mark, which may also be "silent" or "unmarked", to the user's selection."""
+
+    ballot_id: int
     mark: HandMark
 
 
@@ -45,6 +64,16 @@ class NewAmendment(Callback, tag="amend"):
 
 
 class PutToVote(Callback, tag="hallopen"):
+    ballot_id: int
+
+
+class SendAnyway(Callback, tag="hallsend"):
+    """Send a secret ballot to phones, although some of those present cannot vote there."""
+
+    ballot_id: int
+
+
+class VoteOnPaper(Callback, tag="hallpaper"):
     ballot_id: int
 
 

@@ -31,18 +31,24 @@ from bot.features.decisions.views import typed_resolution_rows
 from bot.features.meetings.agenda import cards, services
 from bot.features.meetings.agenda.handlers import show_item, take_note
 from bot.features.meetings.agenda.item_state import is_on_web
-from bot.features.meetings.hall import rules
+from bot.features.meetings.hall import rules, secret_warning
 from bot.features.meetings.hall.callbacks import (
     AskForHands,
     CloseInHall,
     EnterHand,
     EnterOtherHands,
+    EnterSelectedHands,
     HandMark,
     NewAmendment,
     PutToVote,
+    SelectUnmarked,
+    SelectVoter,
+    SendAnyway,
+    VoteOnPaper,
 )
-from bot.features.meetings.hall.hands_in_chat import chat_screen
+from bot.features.meetings.hall.hands_in_chat import ask_about_selected, chat_screen, describe_entry
 from bot.features.meetings.hall.hands_page import hall_page
+from bot.features.meetings.hall.selection import Selection, save_selection
 from bot.features.meetings.hall.state import Hall, load_hall
 from bot.features.minutes.forms import ISSUE_FORM
 from bot.framework.confirmation import Confirmation
@@ -54,10 +60,10 @@ from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.menu import is_menu_label
 from bot.framework.permissions import Permission
 from bot.framework.records import access
-from bot.framework.records.editing import created
+from bot.framework.records.editing import created, edit_record
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Marker, Screen, Table, Text, screen
+from bot.framework.screen import Button, Heading, Marker, Screen, Table, Text, lines, screen
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
@@ -77,11 +83,23 @@ routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings, marker=M
 
 @routes.page(callbacks.ShowHands, path="/ballots/{}/hands")
 def show_hands(request: Request, ballot: Ballot) -> Screen:
-    return ask_for_hands(request, ballot, "")
+    return _show_hall(request, ballot, "")
 
 
 @routes.page(AskForHands)
 def ask_for_hands(request: Request, ballot: Ballot, mark: HandMark) -> Screen:
+    """Follow a ballot. In a chat it ends as the result, whoever has counted it."""
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    if ballot.verdict and _takes_entries(meeting, ballot) and not is_on_web(request):
+        return show_result(request, ballot)
+    return _show_hall(request, ballot, mark)
+
+
+def show_voters(request: Request, ballot: Ballot) -> Screen:
+    return _show_hall(request, ballot, rules.UNMARKED)
+
+
+def _show_hall(request: Request, ballot: Ballot, mark: str) -> Screen:
     """Show the hall's screen with buttons for this mark, or the card if nothing can be entered."""
     meeting = request.store.meetings.get(ballot.meeting_id)
     if not _takes_entries(meeting, ballot):
@@ -236,6 +254,23 @@ def submit_amendment(request: Request, ballot: Ballot, answers: Answers) -> Scre
 
 @routes.button(PutToVote, refresh=show_hands)
 def put_to_vote(request: Request, ballot: Ballot) -> Screen:
+    hall = _load(request, ballot)
+    unable = secret_warning.list_unable(request, hall)
+    if unable and ballot.is_prepared and hall.stage is Stage.RUNNING:
+        return secret_warning.warning_screen(request, hall, unable)
+    return open_and_send(request, ballot)
+
+
+@routes.button(VoteOnPaper, refresh=show_hands)
+def vote_on_paper(request: Request, ballot: Ballot) -> Screen:
+    if not ballot.is_prepared:
+        raise Refusal("ballot-is-opened")
+    edit_record(request, ballot, {forms.PROCEDURE: str(Procedure.PAPER)})
+    return open_and_send(request, request.store.ballots.get(ballot.id))
+
+
+@routes.button(SendAnyway, refresh=show_hands)
+def open_and_send(request: Request, ballot: Ballot) -> Screen:
     hall = _open(request, _load(request, ballot))
     send_ballot(request, hall.meeting, hall.ballot)
     return show_hands(request, hall.ballot)
@@ -288,14 +323,101 @@ def _show_after_hand(request: Request, ballot: Ballot, mark: str) -> Screen:
     """Show the hands again. A browser gets an empty reply, and so keeps its filter and search."""
     if is_on_web(request):
         return screen()
-    return ask_for_hands(request, ballot, mark)
+    return _show_hall(request, ballot, mark)
+
+
+def _load_for_hands(request: Request, ballot: Ballot) -> Hall:
+    ballots.check_is_unfinished(ballot)
+    hall = _load(request, ballot)
+    if not hall.has_table:
+        raise Refusal("button-expired")
+    return hall
+
+
+@routes.button(SelectVoter, refresh=show_voters)
+def select_voter(request: Request, ballot: Ballot, voter: int) -> Screen:
+    hall = _load_for_hands(request, ballot)
+    if hall.has_pressed(hall.box.get_voter(voter)):
+        return show_voters(request, ballot).with_toast(Text("hall-has-pressed"))
+    return _select(request, hall, hall.selected_ids ^ {voter})
+
+
+@routes.button(SelectUnmarked, refresh=show_voters)
+def select_unmarked(request: Request, ballot: Ballot) -> Screen:
+    """Select those without a vote and, where it has several marks, those with some left."""
+    hall = _load_for_hands(request, ballot)
+    selected_ids = hall.selected_ids
+    for mark in rules.list_marks(ballot):
+        selected_ids |= {entry.organisation_id for entry in hall.list_others(mark)}
+    return _select(request, hall, selected_ids)
+
+
+def _select(request: Request, hall: Hall, selected_ids: frozenset[int]) -> Screen:
+    hall = replace(hall, selection=replace(hall.selection, selected=selected_ids))
+    save_selection(request, hall.ballot, hall.selection)
+    request.redraw_answers(hall.ballot, ())
+    toast = Text("hall-nobody-selected")
+    if selected_ids:
+        toast = ask_about_selected(request, hall)
+    return show_voters(request, hall.ballot).with_toast(toast)
+
+
+@routes.button(EnterSelectedHands, refresh=show_voters)
+def enter_selected_hands(request: Request, ballot: Ballot, mark: HandMark) -> Screen:
+    """Give a mark to the organisations that the user has selected, and clear the selection."""
+    hall = _load_for_hands(request, ballot)
+    selected_ids = hall.selected_ids
+    if not selected_ids:
+        return show_voters(request, ballot).with_toast(Text("hall-nobody-selected"))
+    if not ballot.opened_at:
+        hall = _open(request, hall)
+    ballot = _write_selected(request, hall, mark)
+
+    silent_ids = hall.selection.silent - selected_ids
+    if mark == rules.SILENT:
+        silent_ids |= selected_ids
+    save_selection(request, ballot, Selection(silent=silent_ids))
+    return show_voters(request, ballot).with_toast(describe_entry(request, hall, mark))
+
+
+def _write_selected(request: Request, hall: Hall, mark: str) -> Ballot:
+    ballot = hall.ballot
+    voters = sorted(hall.selected_ids)
+    if mark == rules.ABSENT:
+        for voter in voters:
+            ballot = votes.mark_absent(request, ballot, voter)
+        return ballot
+    if mark == rules.UNMARKED and ballot.verdict:  # clearing adds nobody to a count
+        return votes.enter_hands(request, ballot, dict.fromkeys(voters))
+    if mark in {rules.SILENT, rules.UNMARKED}:
+        return votes.mark_not_voting(request, ballot, voters)
+    _check_mark(ballot, mark)
+    choices = {}
+    for voter in voters:
+        old_choice = hall.get_choice(hall.box.get_voter(voter))
+        choices[voter] = rules.apply_mark(ballot, old_choice, mark, is_ticked=True)
+    return votes.enter_hands(request, ballot, choices)
+
+
+def _ask_for_selected_first(request: Request, hall: Hall) -> Screen | None:
+    """Return what stops a count in the chat while a number is selected."""
+    if is_on_web(request) or hall.ballot.verdict or not hall.selected_ids:
+        return None
+    return show_voters(request, hall.ballot).with_toast(Text("hall-say-vote-first"))
+
+
+def show_hands_or_result(request: Request, ballot: Ballot) -> Screen:
+    """Show the result to somebody whose colleague was first to count."""
+    if ballot.awaits_signature and not request.store.meetings.get(ballot.meeting_id).is_remote:
+        return show_result(request, ballot)
+    return show_hands(request, ballot)
 
 
 def _list_whether_sent(request: Request, ballot: Ballot) -> list[bool]:
     return [was_sent(request, ballot)]
 
 
-@routes.button(EnterOtherHands, refresh=show_hands, rests_on=_list_whether_sent)
+@routes.button(EnterOtherHands, refresh=show_hands_or_result, rests_on=_list_whether_sent)
 def enter_other_hands(
     request: Request, ballot: Ballot, attendance_checksum: int, mark: HandMark
 ) -> Screen:
@@ -305,6 +427,8 @@ def enter_other_hands(
         Refusal: If somebody has come or gone since the button was shown, or the mark is impossible.
     """
     hall = _load(request, ballot)
+    if reminder := _ask_for_selected_first(request, hall):
+        return reminder
     has_exceptions = mark == rules.FOR_EXCEPT
     if has_exceptions:
         mark = FOR
@@ -338,32 +462,32 @@ def _check_mark(ballot: Ballot, mark: str) -> None:
 
 
 def warn_of_closing(request: Request, ballot: Ballot) -> Confirmation | None:
-    """Ask before closing a secret ballot in which somebody who is present has not voted.
-
-    A hand can be entered after the count, but a secret vote cannot.
-    """
+    """Ask before counting a secret ballot or raised hands, if somebody present has no vote."""
     hall = _load(request, ballot)
     waiting = hall.list_others(ABSTAIN)
-    if not (ballot.is_open and ballot.procedure is Procedure.SECRET and waiting):
+    if not (ballot.is_open and waiting) or _ask_for_selected_first(request, hall):
+        return None
+    if hall.hands:
+        heading = Heading(Text("hall-unmarked-question"), summary=show_wording(ballot))
+        names = lines(*(entry.name for entry in waiting))
+        return Confirmation([heading, names], Text("hall-close"), is_destructive=False)
+    if ballot.procedure is not Procedure.SECRET:
         return None
     warning = Text("hall-close-sure")
     if count_box(ballot, hall.box).is_withheld:
         warning = Text.of("hall-close-fails-sure", quorum=hall.quorum)
+    if unable := secret_warning.list_unable(request, hall):
+        warning = lines(warning, secret_warning.describe_unable(unable))
     return Confirmation(
         [Heading(Text("hall-close-question"), summary=show_wording(ballot)), warning],
         Text("hall-close"),
     )
 
 
-def show_hands_or_result(request: Request, ballot: Ballot) -> Screen:
-    """Show the result to somebody whose colleague was first to count."""
-    if ballot.awaits_signature and not request.store.meetings.get(ballot.meeting_id).is_remote:
-        return show_result(request, ballot)
-    return show_hands(request, ballot)
-
-
 @routes.button(CloseInHall, refresh=show_hands_or_result, confirm=warn_of_closing)
 def close_in_hall(request: Request, ballot: Ballot) -> Screen:
+    if reminder := _ask_for_selected_first(request, _load(request, ballot)):
+        return reminder
     return show_result(request, ballots.close_ballot(request, ballot))
 
 
@@ -372,7 +496,7 @@ def show_result(request: Request, ballot: Ballot) -> Screen:
     item = request.store.agenda.get(ballot.agenda_item_id)
     if is_on_web(request):  # the item's page has its last result
         return show_item(request, item)
-    return cards.result_screen(request, item, ballot)
+    return replace(cards.result_screen(request, item, ballot), source=AskForHands(ballot.id, ""))
 
 
 FEATURE = routes.feature(hooks=Feature(text_handlers={AskForHands: find_voter}))

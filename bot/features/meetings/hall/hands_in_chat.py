@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
@@ -11,6 +11,7 @@ from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.models import (
     ABSTAIN,
     AGAINST,
+    AGAINST_ALL,
     BUILT_IN_CHOICES,
     FOR,
     Ballot,
@@ -19,15 +20,24 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations.votes import is_taking_votes
 from bot.features.ballots import status_and_terms
-from bot.features.ballots.links import card_button, reading_buttons
+from bot.features.ballots.links import reading_buttons
 from bot.features.ballots.sending_to_phones import was_sent
 from bot.features.ballots.verdict_and_bars import result_blocks
+from bot.features.meetings.attendance.cards import who_came_button
+from bot.features.meetings.attendance.numbers import number_seats
 from bot.features.meetings.hall import rules, views
-from bot.features.meetings.hall.callbacks import AskForHands, EnterHand, EnterOtherHands, PutToVote
-from bot.features.meetings.hall.rules import ABSENT
+from bot.features.meetings.hall.callbacks import (
+    AskForHands,
+    EnterOtherHands,
+    EnterSelectedHands,
+    PutToVote,
+    SelectUnmarked,
+    SelectVoter,
+)
+from bot.features.meetings.hall.rules import ABSENT, SILENT, UNMARKED
 from bot.features.meetings.hall.state import Hall
-from bot.features.people.organisations.rules import name_sort_key
 from bot.framework.callbacks import Callback
+from bot.framework.chat_layout.pages import MAX_HALL_ITEMS_PER_PAGE
 from bot.framework.chat_layout.sizes import label_width, max_label_width
 from bot.framework.forms.questions import in_user_language
 from bot.framework.request import Request
@@ -35,7 +45,6 @@ from bot.framework.screen import (
     Block,
     Button,
     Closing,
-    Folded,
     Heading,
     Row,
     Screen,
@@ -50,27 +59,27 @@ from bot.framework.screen import (
 MAX_NAMED_OPTIONS = 6
 """More options than this are called "Option 1" on their buttons, which fits three to a row."""
 
-_MOTION_MARKS = {
-    FOR: Text("hall-mark-for"),
-    AGAINST: Text("hall-mark-against"),
-    ABSTAIN: Text("hall-mark-abstain"),
-}
+_PRESSED = "pressed"
+"""The group of those who voted themselves. It never says how."""
+_MOTION_ROWS = {FOR: 2, AGAINST: 2, ABSTAIN: 3, SILENT: 3}
+_CHOICE_ROWS = {AGAINST_ALL: 3, ABSTAIN: 3}
 
 
 def chat_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[int] = ()) -> Screen:
     """Return the screen of a ballot that is neither final nor cancelled.
 
     Args:
-        mark: What a number enters; by default the first of `list_marks`.
+        mark: Any but "" asks for the list of voters, even before the opening or beside the phones.
         found: The ids of the only organisations to list, after a search.
     """
     ballot = hall.ballot
     is_on_phones = not (mark and hall.has_table) and _is_on_phones(request, hall)
     if found or (hall.is_marking(mark) and not is_on_phones):
-        mark = rules.mark_or_first(ballot, mark)
-        shown = _marking_screen(request, hall, mark, found)
+        shown = _marking_screen(request, hall, found)
     else:
         shown = _steps_screen(request, hall, is_on_phones=is_on_phones)
+    if ballot.verdict:  # `AskForHands` now leads to the result
+        shown = replace(shown, source=callbacks.ShowHands(ballot.id))
     if ballot.is_open and not found:  # a refresh would replace what was found with the whole list
         shown = replace(shown, live=shown.source)
     search = AskForHands(ballot.id, rules.mark_or_first(ballot, mark))
@@ -101,11 +110,11 @@ def _steps_screen(request: Request, hall: Hall, *, is_on_phones: bool) -> Screen
         blocks.append(Closing(Text("hall-sent")))
         actions += _list_hands_after_phones(hall)
     if ballot.is_open_electronically:  # only an organiser's screen is live
-        actions.append(Button(Text("hall-refresh"), callbacks.ShowHands(ballot.id)))
+        actions.append(Button(Text("hall-refresh"), AskForHands(ballot.id, "")))
 
     buttons = _arrange_steps(hall, actions)
     buttons.append(_back_button(callbacks.ShowAgendaItem(ballot.agenda_item_id)))
-    shown = screen(*blocks, buttons=buttons, source=callbacks.ShowHands(ballot.id))
+    shown = screen(*blocks, buttons=buttons, source=AskForHands(ballot.id, ""))
     turnout = _describe_turnout(hall)
     if ballot.is_open and turnout:  # "Refresh" gets an answer even if nothing has changed
         return shown.with_toast(turnout)
@@ -118,17 +127,12 @@ def _list_hands_after_phones(hall: Hall) -> list[Button]:
     mark_hands = views.mark_hands_button(hall.ballot)
     if not (hall.may_be_unanimous and hall.box.votes):
         return [mark_hands]
-    # The card's button lifts "The others are for" above the item's button that leads here.
     others_for = views.list_others_for_buttons(hall)[:1]
-    return [*others_for, mark_hands, card_button(hall.ballot)]
+    return [*others_for, mark_hands]
 
 
 def _arrange_steps(hall: Hall, actions: Sequence[Button]) -> list[Button]:
-    """Give each action a row, above the ways to edit or count the ballot.
-
-    Those that open it share the third row from the bottom. The buttons that lead here stand higher
-    or lower, so the second tap of a double tap misses them.
-    """
+    """Give each action a row. Those that open the ballot share one, as do those that edit it."""
     ballot = hall.ballot
     if not ballot.opened_at:
         actions = [*reading_buttons(ballot), *actions]
@@ -152,9 +156,6 @@ def _describe_turnout(hall: Hall) -> Text | None:
     if ballot.verdict or hall.stage is Stage.BEFORE:
         return None
     present = len(hall.present)
-    if hall.awaits_hands_for:
-        hands = hall.hands
-        return Text.of("hall-hands", against=hands.count(AGAINST), abstaining=hands.count(ABSTAIN))
     if ballot.is_open_electronically:
         return Text.of("hall-turnout", voted=len(hall.box.votes), present=present)
     if not hall.has_quorum:
@@ -162,50 +163,107 @@ def _describe_turnout(hall: Hall) -> Text | None:
     return Text.of("hall-quorum", present=present, eligible=len(hall.box.voters))
 
 
-def _marking_screen(request: Request, hall: Hall, mark: str, found: Sequence[int]) -> Screen:
+def _marking_screen(request: Request, hall: Hall, found: Sequence[int]) -> Screen:
     ballot = hall.ballot
     labels, legend = _fit_labels(request, ballot)
-    notes = views.list_question_notes(request, ballot, has_terms=False)
-    heading = Heading(show_question(ballot.question), summary=_describe_turnout(hall))
+    numbers = _number_voters(request, hall)
+    entries = _list_entries(request, hall, found)
+    entries.sort(key=lambda entry: numbers[entry.organisation_id])
+    heading = Heading(show_question(ballot.question))
     if ballot.verdict:
         heading = replace(heading, status=status_and_terms.status(ballot))
-    blocks: list[Block] = [heading, lines(*notes, *views.list_hints(hall))]
-    if not ballot.is_for_or_against:
-        blocks += [lines(*legend), Folded(status_and_terms.terms_note(request, ballot))]
-
-    buttons = _list_marking_buttons(request, hall, mark, labels[mark])
-    entries = _list_entries(request, hall, found)
-    if len(found) == 1:
-        [entry] = entries
-        blocks.append(Closing(joined(entry.name, views.describe_vote(hall, entry))))
-        buttons += map(Button.as_option, views.list_hand_buttons(hall, entry, labels))
-    else:
-        options = views.mark_options(ballot, labels, mark)
-        if ballot.is_for_or_against and not ballot.verdict and mark in {AGAINST, ABSTAIN}:
-            against, abstain, *seldom_used = options.buttons
-            options = replace(options, buttons=[against, abstain])
-            buttons += map(Button.as_rare, seldom_used)
-        blocks.append(Table(entries, lambda each: _row(hall, each, mark, labels), is_numbered=True))
-        blocks.append(replace(options, note=Text("attendance-press-number")))
+    notes = views.list_question_notes(request, ballot, has_terms=False)
 
     parent: Callback = callbacks.ShowHands(ballot.id)
     if ballot.opened_at:
         parent = callbacks.ShowAgendaItem(ballot.agenda_item_id)
-    source = AskForHands(ballot.id, mark)
-    return screen(*blocks, buttons=[*buttons, _back_button(parent)], source=source)
+    return screen(
+        heading,
+        lines(*notes, *views.list_hints(hall)),
+        lines(*legend),
+        *_list_voter_blocks(hall, entries, labels, numbers),
+        Closing(_prompt(request, hall)),
+        buttons=[
+            *_list_mark_buttons(ballot, labels),
+            _count_button(hall).in_row(4),
+            *_list_early_count(hall),
+            *views.list_next_round_buttons(request, hall),
+            who_came_button(hall.meeting).as_rare(),
+            _back_button(parent),
+        ],
+        source=AskForHands(ballot.id, UNMARKED),
+    )
 
 
-def _list_marking_buttons(request: Request, hall: Hall, mark: str, label: Text) -> list[Button]:
-    ballot = hall.ballot
-    buttons = views.list_marking_steps(request, hall, mark, label)
-    if rules.adds_up(ballot, mark) and not ballot.verdict:
-        # Always two rows, or the count would take the place of "The others" once that is pressed.
-        others = (each for each in buttons if isinstance(each.callback, EnterOtherHands))
-        refresh = Button(Text("hall-refresh"), AskForHands(ballot.id, mark))
-        return [views.closing_button(hall).in_row(1), next(others, refresh).in_row(2)]
-    if ballot.is_open and hall.awaits_hands_for:  # the first of them counts it
-        buttons[1:] = map(Button.as_rare, buttons[1:])
+def _number_voters(request: Request, hall: Hall) -> dict[int, int]:
+    numbers = number_seats(request, hall.meeting)
+    for voter in sorted(hall.box.voter_ids - numbers.keys()):  # it has left the body since
+        numbers[voter] = max(numbers.values(), default=0) + 1
+    return numbers
+
+
+def _prompt(request: Request, hall: Hall) -> Text:
+    if hall.selected_ids:
+        return ask_about_selected(request, hall)
+    if hall.ballot.verdict or hall.list_others(ABSTAIN):
+        return Text("hall-press-numbers")
+    return Text.of("hall-all-marked", count=len(hall.present))
+
+
+def ask_about_selected(request: Request, hall: Hall) -> Text:
+    numbers = _name_selected(request, hall)
+    return Text.of("hall-how-selected", numbers=numbers, count=len(hall.selected_ids))
+
+
+def describe_entry(request: Request, hall: Hall, mark: str) -> Text:
+    """Return the toast for giving this mark to the selected: "Nos. 7 and 13: Association"."""
+    labels, _legend = _fit_labels(request, hall.ballot)
+    return Text.of("hall-entered", numbers=_name_selected(request, hall), mark=labels[mark])
+
+
+def _name_selected(request: Request, hall: Hall) -> Text:
+    numbers = _number_voters(request, hall)
+    return _name_numbers(numbers[voter] for voter in hall.selected_ids)
+
+
+def _name_numbers(numbers: Iterable[int]) -> Text:
+    """Return "Nos. 2, 5 and 21", with no more than a page of them."""
+    *others, last = map(str, sorted(numbers))
+    if len(others) >= MAX_HALL_ITEMS_PER_PAGE:
+        others[MAX_HALL_ITEMS_PER_PAGE - 1 :] = ["…"]
+    return Text.of("hall-numbers", count=len(others), others=", ".join(others), last=last)
+
+
+def _list_mark_buttons(ballot: Ballot, labels: Mapping[str, Text]) -> list[Button]:
+    """Return buttons that depend on no mark, and so never move. Row 0 is under "More"."""
+    buttons = []
+    rows = _MOTION_ROWS
+    if not ballot.is_for_or_against:
+        rows = dict.fromkeys(rules.list_marks(ballot), 2) | _CHOICE_ROWS | {ABSENT: 0}
+        select_all = Text.of("hall-select-unmarked", marks=ballot.max_marks)
+        buttons.append(Button(select_all, SelectUnmarked(ballot.id), row=1))
+    for mark, label in {**labels, UNMARKED: Text("hall-clear")}.items():
+        buttons.append(Button(label, EnterSelectedHands(ballot.id, mark), row=rows.get(mark, 0)))
     return buttons
+
+
+def _count_button(hall: Hall) -> Button:
+    ballot = hall.ballot
+    if ballot.verdict:
+        return Button(Text("hall-to-ballot"), AskForHands(ballot.id, "")).as_primary()
+    unmarked = hall.list_others(ABSTAIN)
+    if unmarked and ballot.is_for_or_against:
+        return views.list_others_for_buttons(hall)[0].as_primary()
+    if unmarked or hall.selected_ids:
+        return views.closing_button(hall).demoted()
+    return views.closing_button(hall)
+
+
+def _list_early_count(hall: Hall) -> list[Button]:
+    """Return the way to count a motion without entering the unmarked as for it."""
+    if hall.box.votes and isinstance(_count_button(hall).callback, EnterOtherHands):
+        return [views.closing_button(hall).as_rare()]
+    return []
 
 
 def _fit_labels(request: Request, ballot: Ballot) -> tuple[dict[str, Text], list[Text]]:
@@ -222,6 +280,10 @@ def _fit_labels(request: Request, ballot: Ballot) -> tuple[dict[str, Text], list
             label = Text.of("hall-option-number", number=number)
             legend.append(Text.of("hall-legend", label=label, option=labels[mark]))
             labels[mark] = label
+    if ballot.is_for_or_against:
+        labels = {FOR: labels[FOR], **labels}
+    absent = labels.pop(ABSENT)
+    labels |= {SILENT: Text("hall-silent"), ABSENT: absent, UNMARKED: Text("hall-no-vote")}
     return labels, legend
 
 
@@ -232,23 +294,52 @@ def _list_entries(request: Request, hall: Hall, found: Sequence[int]) -> list[Ro
         seats = request.store.seats.list_for(hall.meeting.id)
         listed_ids = {seat.organisation_id for seat in seats if seat.is_in_hall}
         listed_ids |= {entry.organisation_id for entry in hall.present}
-    entries = [entry for entry in hall.box.voters if entry.organisation_id in listed_ids]
-    return sorted(entries, key=lambda entry: name_sort_key(entry.name))
+        listed_ids |= hall.selected_ids
+    return [entry for entry in hall.box.voters if entry.organisation_id in listed_ids]
 
 
-def _row(hall: Hall, entry: RollEntry, mark: str, labels: Mapping[str, Text]) -> Row:
-    """Return a row whose number sets `mark`, or takes it off. A pressed vote has no number."""
+def _list_groups(hall: Hall, entry: RollEntry) -> list[str]:
+    """Return the marks under which an organisation is listed."""
     if hall.has_pressed(entry):
-        return Row(entry.name, status=Text("hall-mark-pressed"), is_chosen=False)
-    choice = hall.get_choice(entry)
-    is_ticked = rules.has_mark(choice, mark)
-    names = _MOTION_MARKS if hall.ballot.is_for_or_against else labels
-    status = joined(*(name for each, name in names.items() if rules.has_mark(choice, each)))
+        return [_PRESSED]
+    if choice := hall.get_choice(entry):
+        return [choice] if choice in BUILT_IN_CHOICES else list(choice)
     if not entry.is_present:
-        status = Text("hall-mark-absent")
-    return Row(
-        entry.name,
-        link=EnterHand(hall.ballot.id, entry.organisation_id, int(not is_ticked), mark),
-        status=status,
-        is_chosen=is_ticked or choice in {AGAINST, ABSTAIN},
-    )
+        return [ABSENT]
+    if hall.ballot.verdict or hall.is_silent(entry):
+        return [SILENT]
+    return [UNMARKED]
+
+
+def _list_voter_blocks(
+    hall: Hall, entries: Sequence[RollEntry], labels: Mapping[str, Text], numbers: Mapping[int, int]
+) -> list[Block]:
+    """List the names under their marks.
+
+    If a name could stand in several groups or move to another page, the groups have only numbers.
+    """
+    labels = {_PRESSED: Text("hall-pressed-count"), **labels}
+    selected_ids = hall.selected_ids
+    has_pages = len(entries) > MAX_HALL_ITEMS_PER_PAGE
+
+    def to_row(entry: RollEntry) -> Row:
+        voter = entry.organisation_id
+        select = SelectVoter(hall.ballot.id, voter)
+        row = Row(entry.name, link=select, number=numbers[voter], is_chosen=voter in selected_ids)
+        if row.is_chosen:
+            row = replace(row, title=Text.of("ballot-strong", text=entry.name))
+        if has_pages or hall.ballot.is_ranked:
+            row = replace(row, status=joined(*map(labels.get, _list_groups(hall, entry))))
+        return row
+
+    tables: list[Block] = []
+    summaries = []
+    for mark, label in labels.items():
+        if group := [entry for entry in entries if mark in _list_groups(hall, entry)]:
+            caption = Text.of("hall-group", mark=label, count=len(group))
+            tables.append(Table(group, to_row, caption=caption))
+            members = _name_numbers(numbers[entry.organisation_id] for entry in group)
+            summaries.append(Text.of("hall-legend", label=caption, option=members))
+    if has_pages or hall.ballot.max_marks > 1:
+        return [lines(*summaries), Table(entries, to_row)]
+    return tables

@@ -15,7 +15,7 @@ from bot.features.meetings.agenda import cards
 from bot.features.meetings.agenda.item_state import load_item_state
 from bot.features.meetings.hall import rules, views
 from bot.features.meetings.hall.callbacks import AskForHands
-from bot.features.meetings.hall.rules import ABSENT
+from bot.features.meetings.hall.rules import ABSENT, UNMARKED
 from bot.features.meetings.hall.state import Hall
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.request import Request
@@ -37,9 +37,6 @@ from bot.framework.screen import (
     Text,
     lines,
 )
-
-UNMARKED = "unmarked"
-"""In place of a mark, it narrows the list to those who are present and have no vote yet."""
 
 _COLUMNS = (Column(Text("hall-column-name")), Column(Text("hall-column-vote")))
 _SEGMENT_LABELS = {

@@ -25,6 +25,14 @@ ABSENT = "absent"
 """The mark of an organisation that was out of the hall during a ballot."""
 
 
+SILENT = "silent"
+"""The mark of an organisation that was in the hall and did not vote."""
+
+
+UNMARKED = "unmarked"
+"""In place of a mark: present, and without a vote so far."""
+
+
 FOR_EXCEPT = "for_except"
 """In place of the others' mark: "for" without the count, so that some can be unticked first."""
 

@@ -4,12 +4,21 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bot.features.assembly.counting.majorities import quorum_needed
-from bot.features.assembly.models import FOR, Ballot, BallotBox, Meeting, RollEntry, Stage
+from bot.features.assembly.counting.majorities import apply_body_terms, quorum_needed
+from bot.features.assembly.models import (
+    FOR,
+    Ballot,
+    BallotBox,
+    Meeting,
+    RollEntry,
+    Stage,
+    VotingTerms,
+)
 from bot.features.assembly.operations.ballots import get_body_terms
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.meetings.hall import rules
-from bot.framework.request import Context
+from bot.features.meetings.hall.selection import Selection, load_selection
+from bot.framework.request import Request
 
 
 @dataclass(frozen=True)
@@ -23,6 +32,10 @@ class Hall:
     """The roll and the votes; for a prepared ballot, the roll that it would open with."""
     quorum: int
     """How many organisations must take part."""
+    terms: VotingTerms
+    """For a prepared ballot, those that it would open with."""
+    selection: Selection
+    """The user's own."""
 
     @property
     def present(self) -> list[RollEntry]:
@@ -75,9 +88,18 @@ class Hall:
         others = []
         for entry in self.present:
             has_room = rules.has_room(self.ballot, self.get_choice(entry), mark)
-            if has_room and not self.has_pressed(entry):
+            if has_room and not (self.has_pressed(entry) or self.is_silent(entry)):
                 others.append(entry)
         return others
+
+    @property
+    def selected_ids(self) -> frozenset[int]:
+        """The selection, without those who have since voted themselves or lost their vote."""
+        return (self.selection.selected & self.box.voter_ids).difference(self.box.pressed_votes)
+
+    def is_silent(self, entry: RollEntry) -> bool:
+        """Return whether the user has marked it "Did not vote", and it still has no vote."""
+        return entry.organisation_id in self.selection.silent and self.get_choice(entry) is None
 
     def get_choice(self, entry: RollEntry) -> str | None:
         vote = self.box.votes.get(entry.organisation_id)
@@ -87,12 +109,13 @@ class Hall:
         return self.box.has_pressed(entry.organisation_id)
 
 
-def load_hall(context: Context, meeting: Meeting, ballot: Ballot) -> Hall:
+def load_hall(request: Request, meeting: Meeting, ballot: Ballot) -> Hall:
     if ballot.opened_at:
-        box = context.store.votes.load_box(ballot)
+        box = request.store.votes.load_box(ballot)
         terms = ballot.terms
     else:
-        box = BallotBox(tuple(build_roll(context, meeting, ballot)), {})
-        terms = get_body_terms(context, ballot)
+        box = BallotBox(tuple(build_roll(request, meeting, ballot)), {})
+        terms = apply_body_terms(ballot, get_body_terms(request, ballot))
     quorum = quorum_needed(terms.quorum, len(box.voters))
-    return Hall(meeting, meeting.stage(context.now), ballot, box, quorum)
+    selection = load_selection(request, ballot)
+    return Hall(meeting, meeting.stage(request.now), ballot, box, quorum, terms, selection)

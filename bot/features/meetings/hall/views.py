@@ -36,14 +36,12 @@ from bot.framework.screen import (
 
 _MOTION_LABELS = {
     AGAINST: Text("hall-segment-against"),
-    ABSTAIN: Text("hall-abstaining"),
+    ABSTAIN: Text("hall-segment-abstain"),
     FOR: Text("hall-segment-for"),
     ABSENT: Text("hall-absent"),
 }
 _PROMPTS = {
-    AGAINST: Text("hall-who-against"),
     ABSTAIN: Text("hall-who-abstain"),
-    FOR: Text("hall-who-for"),
     ABSENT: Text("hall-who-absent"),
 }
 
@@ -126,10 +124,15 @@ def list_actions(request: Request, hall: Hall) -> list[Button]:
     if ballot.is_on_paper:
         label = Text("paper-correct") if ballot.verdict else Text("paper-enter")
         actions.append(Button(label, EnterPaperCount(ballot.id)))
+    return [*actions, *list_next_round_buttons(request, hall)]
+
+
+def list_next_round_buttons(request: Request, hall: Hall) -> list[Button]:
+    ballot = hall.ballot
     is_undecided = may_have_next_round(ballot, count_box(ballot, hall.box))
     if is_undecided and not request.store.ballots.find_next_round(ballot.id):
-        actions.append(next_round_button(ballot))
-    return actions
+        return [next_round_button(ballot)]
+    return []
 
 
 def _prepared_actions(hall: Hall) -> list[Button]:
@@ -217,6 +220,8 @@ def describe_vote(hall: Hall, entry: RollEntry) -> Text:
         return Text("hall-pressed")
     if choice:
         return status_and_terms.choice_text(ballot, choice)
+    if hall.is_silent(entry):
+        return Text("hall-silent")
     if entry.is_present:
         return Text("hall-no-vote")
     return Text("hall-absent")

@@ -10,16 +10,18 @@ from httpx import URL
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AGAINST, Ballot, BallotKind, Meeting, Procedure, Verdict
 from bot.features.assembly.operations.meetings import close_meeting
+from bot.features.meetings.hall import hands_in_chat
 from bot.features.meetings.hall.callbacks import CloseInHall, EnterHand, EnterPaperCount
+from bot.framework.chat_layout import pages
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
-from tests.support.steps import assembly
+from tests.support.steps import assembly, minutes
 from tests.support.steps.agenda import adopt_unanimously, move, open_hands, open_item
 from tests.support.steps.callbacks import send_callback
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import VOTER_BASE, add_voters
-from tests.support.users import ORGANISER, participant
+from tests.support.users import ORGANISER, SECOND_ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
@@ -30,6 +32,10 @@ NAMES = {number: participant(number).short_name for number in NUMBERS}
 FIRST, SECOND = sorted(PRESENT, key=NAMES.__getitem__)[:2]
 LAST = max(PRESENT, key=NAMES.__getitem__)
 MARK_HANDS = ru("hall-mark-hands")
+HAND_AGAINST = ru("hall-segment-against")
+SILENT = ru("hall-silent")
+SELECT_ALL = ru("hall-select-unmarked", marks=1)
+COUNT = ru("hall-close")
 
 
 @pytest.fixture
@@ -95,6 +101,7 @@ async def test_a_show_of_hands_with_one_against_sends_nothing(world, meeting):
         ORGANISER,
         MARK_HANDS,
         NAMES[FIRST],
+        HAND_AGAINST,
         ru("hall-others-for", count=5),
     )
     assert await read_votes(world) == all_for() | {FIRST: AGAINST}
@@ -128,7 +135,8 @@ async def test_an_own_vote_is_hidden_until_the_count_and_never_replaced(world, m
     await world.presses(MEMBER, ru("ballot-choice-against"))
     await send_callback(world, ORGANISER, EnterHand(1, 1, 1, "for"))
     assert "проголосовала сама" in world.alert(ORGANISER)
-    assert f"{NAMES[1]} · Проголосовала сама" in await world.says(ORGANISER, NAMES[1])
+    assert "Проголосовали сами — 1" in await world.says(ORGANISER, NAMES[1])
+    assert HAND_AGAINST not in await world.presses(ORGANISER, NAMES[1], ru("hall-segment-for"))
     await world.presses(ORGANISER, ru("hall-others-for", count=5))
     assert await read_votes(world) == all_for() | {1: AGAINST}
 
@@ -164,20 +172,10 @@ async def test_a_vote_recorded_after_the_meeting_sends_nothing(world, meeting):
 @pytest.mark.parametrize(
     ("steps", "changes"),
     [
-        ([NAMES[FIRST]], {}),
-        (
-            [NAMES[FIRST], NAMES[SECOND]],
-            {SECOND: AGAINST},
-        ),
-        ([ru("ballot-choice-for"), NAMES[FIRST]], {}),
-        (
-            [ru("hall-abstaining"), NAMES[FIRST]],
-            {FIRST: "abstain"},
-        ),
-        ([ru("ballot-choice-for"), NAMES[SECOND]], {FIRST: AGAINST, SECOND: None}),
-        ([ru("hall-absent"), NAMES[FIRST]], {FIRST: None}),
-        ([None, ru("hall-segment-against")], {FIRST: AGAINST, LAST: AGAINST}),
-        ([None, ru("hall-absent")], {FIRST: AGAINST, LAST: None}),
+        ([NAMES[FIRST], ru("hall-segment-for")], {}),
+        ([NAMES[FIRST], ru("hall-segment-abstain")], {FIRST: "abstain"}),
+        ([NAMES[SECOND], HAND_AGAINST], {FIRST: AGAINST, SECOND: AGAINST}),
+        ([NAMES[SECOND], SILENT], {FIRST: AGAINST, SECOND: None}),
     ],
 )
 async def test_a_mis_ticked_hand_is_corrected_in_three_actions(world, meeting, steps, changes):
@@ -186,13 +184,13 @@ async def test_a_mis_ticked_hand_is_corrected_in_three_actions(world, meeting, s
         ORGANISER,
         MARK_HANDS,
         NAMES[FIRST],
+        HAND_AGAINST,
         ru("hall-others-for", count=5),
     )
     await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
     chat = CountedChat(world, ORGANISER)
     await chat.presses(ru("ballot-correct-count"))
-    for label in steps:
-        await (chat.presses(label) if label else chat.says(NAMES[LAST].lower()))
+    await chat.presses(*steps)
     expected = {number: choice for number, choice in (all_for() | changes).items() if choice}
     assert await read_votes(world) == expected
     assert chat.actions <= 3
@@ -213,7 +211,7 @@ async def test_a_correction_recounts_until_the_result_is_final(world, meeting):
 
 async def test_a_typo_in_a_decision_by_hands_is_mended(world, meeting):
     await adopt_unanimously(world, "Взнос 500 000")
-    await world.presses(ORGANISER, "Взнос 500 000", ru("record-edit"))
+    await world.presses(ORGANISER, ru("item-result-votes"), ru("record-edit"))
     await world.presses_keys(ORGANISER, "label-ballot_question")
     await world.says(ORGANISER, "Взнос 50 000")
     await world.presses(ORGANISER, ru("record-save"))
@@ -237,7 +235,9 @@ async def test_an_amendment_is_only_minuted_and_its_motion_stays_under_the_item(
     await world.presses(ORGANISER, ru("hall-amend"))
     assert ru("ballot-procedural") in await world.says(ORGANISER, "Снизить взнос вдвое")
     assert ru("hall-amend") not in world.labels(ORGANISER)
-    assert ru("ballot-procedural") in await world.presses(ORGANISER, MARK_HANDS, NAMES[FIRST])
+    assert ru("ballot-procedural") in await world.presses(
+        ORGANISER, MARK_HANDS, NAMES[FIRST], HAND_AGAINST
+    )
     counted = await world.presses(ORGANISER, ru("hall-others-for", count=5))
     assert "Предложение принято\nСнизить взнос вдвое (поправка или порядок ведения)" in counted
     assert "Решение принято" not in counted
@@ -266,13 +266,11 @@ async def test_an_election_by_hands_goes_to_a_run_off_under_its_item(world, meet
     ballot = await assembly.add_ballot(world, meeting, kind=BallotKind.CHOICE, options=names)
     await assembly.enter_hands(world, ballot, {1: "A", 2: "A", 3: "A", 4: "C"})
     await open_hands(world, ballot)
-    await world.presses(ORGANISER, "Ким", ru("hall-others", count=2, choice="Ким"))
+    await world.presses(ORGANISER, SELECT_ALL, "Ким", COUNT)
     shown = await world.presses(ORGANISER, ru("hall-next-round"))
     assert "Ким" in shown
     assert "Петров" not in shown
-    await world.presses(
-        ORGANISER, ru("hall-vote"), MARK_HANDS, ru("hall-others", count=6, choice="Орлова")
-    )
+    await world.presses(ORGANISER, ru("hall-vote"), MARK_HANDS, SELECT_ALL, "Орлова", COUNT)
     assert await world.rows("SELECT agenda_item_id, verdict FROM ballots ORDER BY id") == [
         (1, "run_off"),
         (1, "adopted"),
@@ -285,10 +283,11 @@ async def test_several_seats_are_filled_by_hands_candidate_by_candidate(world, m
         world, meeting, kind=BallotKind.CHOICE, options=names, seats=2, max_marks=2
     )
     await open_hands(world, ballot)
-    await world.presses(
-        ORGANISER, ru("hall-others", count=6, choice="Орлова"), "Петров", NAMES[FIRST], "Ким"
-    )
-    await world.presses(ORGANISER, ru("hall-others", count=5, choice="Ким"), ru("hall-close"))
+    select_all = ru("hall-select-unmarked", marks=2)
+    shown = await world.presses(ORGANISER, select_all, "Орлова", NAMES[FIRST], "Петров")
+    assert "Петров — 1: № " in shown
+    assert shown.count(NAMES[FIRST]) == 1
+    await world.presses(ORGANISER, select_all, "Ким", COUNT)
     assert await read_votes(world) == dict.fromkeys(PRESENT, "AB") | {FIRST: "AC"}
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.ADOPTED
 
@@ -311,7 +310,7 @@ async def test_an_election_closed_after_one_vote_waits_for_a_signature(world, me
     ballot = await assembly.add_ballot(world, meeting, kind=BallotKind.CHOICE, options=names)
     await assembly.cast_vote(world, ballot, MEMBER, "A")
     await open_hands(world, ballot)
-    await world.presses(ORGANISER, ru("hall-others", count=5, choice="Орлова"))
+    await world.presses(ORGANISER, SELECT_ALL, "Орлова", COUNT)
     world.clock.tick(days=60)
     await world.settle()
     ballot = await assembly.load_ballot(world, 1)
@@ -394,32 +393,31 @@ async def test_the_pages_figures_do_not_show_a_pressed_vote(world, meeting):
     page = await telegram_user_browser(world, ORGANISER)
     await assembly.cast_vote(world, ballot, MEMBER, AGAINST)
     shown = await page.opens("/ballots/1/hands")
-    assert "Голосовали сами 1" in shown
+    assert "Проголосовали сами 1" in shown
     await assembly.cast_vote(world, ballot, MEMBER, "for")
     assert await page.reloads() == shown
 
 
-async def test_marks_move_no_row_and_one_who_was_away_is_not_filled_in(world, meeting):
+async def test_marks_move_no_button_and_one_who_was_away_is_not_filled_in(world, meeting):
     await move(world, "Ввести взносы")
     await world.presses(ORGANISER, MARK_HANDS)
     keyboard = world.keyboard(ORGANISER)
-    shown = await world.presses(ORGANISER, NAMES[FIRST])
-    assert f"3. {NAMES[FIRST]} — против" in shown
+    shown = await world.presses(ORGANISER, NAMES[LAST], HAND_AGAINST)
+    assert shown.index("Против — 1") < shown.index(NAMES[LAST]) < shown.index("Без отметки — 5")
     assert NAMES[7] not in shown
-    assert list(map(len, world.keyboard(ORGANISER))) == list(map(len, keyboard))
-    shown = await world.presses(ORGANISER, ru("hall-absent"), NAMES[SECOND])
-    assert f"4. {NAMES[SECOND]} — не было" in shown
+    assert "Не было в зале — 1" in await world.presses(ORGANISER, NAMES[SECOND], ru("hall-absent"))
+    assert world.keyboard(ORGANISER)[:-2] == keyboard[:-2]
     await world.presses(ORGANISER, ru("hall-others-for", count=4))
     assert (await read_votes(world)).keys() == set(PRESENT) - {SECOND}
 
 
-async def test_a_long_option_is_named_in_the_prompt_and_numbered_on_buttons(world, meeting):
+async def test_a_long_option_is_listed_and_numbered_on_buttons(world, meeting):
     long_title = "Автономная некоммерческая организация при технопарке"
     await put_choice_to_vote(world, meeting, "Фонд", long_title)
     second = ru("hall-option-number", number=2)
-    await world.presses(ORGANISER, MARK_HANDS, second)
+    await world.presses(ORGANISER, MARK_HANDS)
     assert long_title in world.unfolded(ORGANISER)
-    await world.presses(ORGANISER, ru("hall-others", count=6, choice=second))
+    await world.presses(ORGANISER, SELECT_ALL, second)
     assert await read_votes(world) == dict.fromkeys(PRESENT, "B")
 
 
@@ -458,9 +456,8 @@ async def test_the_screen_follows_the_phones_and_counting_is_in_view(world, meet
     await world.presses(ORGANISER, MARK_HANDS)
     for number in (1, 2, 3, 4):
         await assembly.cast_vote(world, ballot, VOTER_BASE + number, "A")
-    assert ru("hall-turnout", voted=4, present=6) in await wait_for_refresh(world)
+    assert "Проголосовали сами — 4" in await wait_for_refresh(world)
     assert list_rows(world).count([ru("hall-close")]) == 1
-    assert any(label.startswith("Остальные 2") for label in world.labels(ORGANISER))
     assert ru("ballot-verdict-adopted") in await world.presses(ORGANISER, ru("hall-close"))
 
 
@@ -469,7 +466,9 @@ def list_rows(world: World) -> list[list[str]]:
     return [[button["text"] for button in row] for row in rows]
 
 
-async def test_a_vote_does_not_turn_the_secretarys_page_back(world, meeting):
+async def test_a_vote_does_not_turn_the_secretarys_page_back(world, meeting, monkeypatch):
+    monkeypatch.setattr(pages, "MAX_HALL_ITEMS_PER_PAGE", 10)
+    monkeypatch.setattr(hands_in_chat, "MAX_HALL_ITEMS_PER_PAGE", 10)
     await add_voters(world, *range(8, 13))
     await assembly.check_in(world, meeting, range(8, 13))
     ballot = await put_choice_to_vote(world, meeting, "Орлова", "Ким")
@@ -478,7 +477,7 @@ async def test_a_vote_does_not_turn_the_secretarys_page_back(world, meeting):
     assert await wait_for_refresh(world) == second_page
     await world.presses(ORGANISER, ru("page-earlier-arrow"))
     await assembly.cast_vote(world, ballot, MEMBER + 1, "A")
-    assert ru("hall-turnout", voted=2, present=11) in await wait_for_refresh(world)
+    assert "Проголосовали сами — 2" in await wait_for_refresh(world)
 
 
 async def test_equal_votes_for_two_options_are_called_a_tie_and_get_a_next_round(world, meeting):
@@ -529,88 +528,149 @@ async def test_members_read_the_terms_and_the_same_turnout_as_the_secretary(worl
     assert "Проголосовали 1 из 6" in await world.presses(MEMBER, ru("ballot-details"))
 
 
-async def press_clear_of_the_count(world: World, label: str) -> None:
-    """Press a button, and check that a second tap in its row would not end the voting."""
-    before = world.keyboard(ORGANISER)
-    index = [label in row for row in before].index(True)
-    await world.presses(ORGANISER, label)
-    after = world.keyboard(ORGANISER)
-    in_its_place = str([after[index:][:1], after[index - len(before) :][:1]])
-    assert ru("hall-close") not in in_its_place
-    assert "Остальные" not in in_its_place
-
-
-async def test_sending_says_so_and_no_double_tap_counts(world, meeting):
+async def test_sending_says_so_and_the_count_comes_with_the_first_vote(world, meeting):
     await move(world, "Ввести взносы")
-    await press_clear_of_the_count(world, ru("hall-vote"))
-    assert "Бюллетени разосланы" in world.unfolded(ORGANISER)
-    assert ru("hall-close") not in world.labels(ORGANISER)
+    assert "Бюллетени разосланы" in await world.presses_keys(ORGANISER, "hall-vote")
+    assert COUNT not in world.labels(ORGANISER)
     await world.presses(MEMBER, ru("ballot-choice-for"))
-    await press_clear_of_the_count(world, ru("hall-refresh"))
+    await world.presses_keys(ORGANISER, "hall-refresh")
     assert ru("hall-turnout", voted=1, present=6) in world.unfolded(ORGANISER)
-    assert ru("hall-close") in world.labels(ORGANISER)
-    await world.presses_keys(ORGANISER, "form-back")
-    await press_clear_of_the_count(world, ru("item-to-vote"))
-    await press_clear_of_the_count(world, MARK_HANDS)
+    assert COUNT in world.labels(ORGANISER)
 
 
-async def test_no_double_tap_counts_an_election_after_its_first_candidate(world, meeting):
-    names = assembly.options("Орлова", "Ким", "Петров")
+@pytest.mark.parametrize("is_redrawn", [False, True])
+async def test_presses_at_full_speed_apply_in_their_order(world, meeting, is_redrawn):
+    await move(world, "Ввести взносы")
+    await world.presses(ORGANISER, MARK_HANDS)
+    labels = [
+        NAMES[1],
+        NAMES[2],
+        HAND_AGAINST,
+        NAMES[2],
+        SILENT,
+        NAMES[3],
+        HAND_AGAINST,
+        "Остальные",
+    ]
+    buttons = [await world._find_button(ORGANISER, label) for label in labels]
+    for index, button in enumerate(buttons):
+        world.telegram.press(ORGANISER, *button, quick=index > 0)
+        if is_redrawn:
+            await world.settle()
+    await world.settle()
+    assert await read_votes(world) == {1: AGAINST, 3: AGAINST, 4: "for", 5: "for", 6: "for"}
+
+
+async def test_nothing_is_entered_without_a_number_or_counted_with_one(world, meeting):
+    await move(world, "Ввести взносы")
+    await world.presses(ORGANISER, MARK_HANDS, HAND_AGAINST)
+    assert world.alert(ORGANISER) == ru("hall-nobody-selected")
+    await world.presses(ORGANISER, NAMES[FIRST], ru("hall-others-for", count=6))
+    assert world.alert(ORGANISER) == ru("hall-say-vote-first")
+    assert (await assembly.load_ballot(world, 1)).is_prepared
+
+
+async def test_an_early_count_names_the_unmarked_and_asks(world, meeting):
+    await put_choice_to_vote(world, meeting, "Орлова", "Ким")
+    shown = await world.presses(ORGANISER, MARK_HANDS, SELECT_ALL, "Ким")
+    assert "Отмечены все 6" in shown
+    question = await world.presses(ORGANISER, NAMES[LAST], ru("hall-clear"), COUNT)
+    assert ru("hall-unmarked-question") in question
+    assert NAMES[LAST] in question
+    assert NAMES[FIRST] not in question
+    assert ru("result-silent", count=1) in await world.presses(ORGANISER, COUNT)
+
+
+@pytest.mark.parametrize(("label", "choice"), [(HAND_AGAINST, AGAINST), (SILENT, None)])
+async def test_one_who_was_overlooked_is_added_to_a_count(world, meeting, label, choice):
+    await adopt_unanimously(world, "Ввести взносы")
+    await assembly.check_in(world, meeting, [7])
+    await world.presses_keys(ORGANISER, "item-result-votes", "ballot-correct-count")
+    assert "7 из 7" in await world.presses(ORGANISER, NAMES[7], label, ru("hall-to-ballot"))
+    assert (await read_votes(world)).get(7) == choice
+    await assembly.finalise(world, await assembly.load_ballot(world, 1))
+
+
+@pytest.mark.parametrize("is_open", [False, True])
+async def test_a_colleagues_card_becomes_the_result(world, meeting, is_open):
+    ballot = await assembly.add_ballot(world, meeting, is_open=is_open)
+    await open_hands(world, ballot, account=SECOND_ORGANISER)
+    await open_hands(world, ballot)
+    result = await world.presses(ORGANISER, "Остальные" if is_open else ru("hall-unanimously"))
+    assert await wait_for_refresh(world) == result
+    assert world.screen(SECOND_ORGANISER) == result
+
+
+async def test_an_unfilled_seat_is_in_view_of_the_hall_the_voters_and_the_signer(world, meeting):
+    names = assembly.options("Орлова", "Ким", "Петров", "Лугов")
     ballot = await assembly.add_ballot(
-        world, meeting, is_open=False, kind=BallotKind.CHOICE, options=names, seats=2, max_marks=2
+        world, meeting, is_open=False, kind=BallotKind.CHOICE, options=names, seats=3, max_marks=3
     )
     await open_hands(world, ballot)
-    await press_clear_of_the_count(world, MARK_HANDS)
-    await press_clear_of_the_count(world, ru("hall-others", count=6, choice="Орлова"))
+    await world.presses_keys(ORGANISER, "hall-vote")
+    ballot = await assembly.load_ballot(world, 1)
+    for number, choice in enumerate(["ABC", "AB", "AB", "AB", "AD"], 1):
+        await assembly.cast_vote(world, ballot, VOTER_BASE + number, choice)
+    await world.presses(ORGANISER, ru("hall-refresh"), COUNT)
+
+    shown = world.unfolded(ORGANISER)
+    news = "Избраны 2 из 3: одно место не занято"
+    assert news in shown.splitlines()[0]
+    assert shown.index("Ким") < shown.index(ru("result-short-of", needed=4)) < shown.index("Петров")
+    assert ru("result-silent-names", names=NAMES[6]) in shown
+    assert world.labels(ORGANISER)[0] == ru("hall-round-for-seats", count=1)
+    assert news in world.unfolded(MEMBER)
+    assert "О взносах" in await world.presses(ORGANISER, ru("hall-leave-empty", count=1))
+    await minutes.issue_minutes(world, meeting)
+    await minutes.open_minutes(world, meeting, MEMBER)
+    assert ru("minutes-sign") in world.labels(MEMBER)
+    assert ru("minutes-elected", count=2, of=3, unfilled=1) in world.unfolded(MEMBER)
 
 
-@pytest.mark.parametrize("way", ["subject", "item", "amendment", "choice", "round", "card"])
-async def test_no_double_tap_adopts_or_sends_a_prepared_ballot(world, meeting, way):
-    label = ru("item-put")
-    names = assembly.options("Орлова", "Ким")
-    if way == "subject":
-        await world.presses_keys(ORGANISER, "item-add-vote", "ballot-kind-motion")
-        label = ru("hall-use-title")
-    elif way == "choice":
-        await assembly.add_ballot(
-            world, meeting, is_open=False, kind=BallotKind.CHOICE, options=names
-        )
-        await open_item(world, meeting)
-    elif way == "round":
-        ballot = await assembly.add_ballot(world, meeting, kind=BallotKind.CHOICE, options=names)
-        await assembly.enter_hands(world, ballot, dict(zip(PRESENT, "AAABBB", strict=True)))
-        await send_callback(world, ORGANISER, CloseInHall(ballot.id))
-        label = ru("hall-next-round")
-    else:
-        await move(world, "Ввести взносы")
-    if way == "item":
-        await world.presses_keys(ORGANISER, "form-back")
-    elif way == "amendment":
-        await world.presses_keys(ORGANISER, "hall-amend")
-        await world.says(ORGANISER, "Снизить взнос вдвое")
-        await world.presses_keys(ORGANISER, "hall-unanimously")
-    elif way == "card":
-        await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
-        label = ru("ballot-hold")
+async def prepare_secret_ballot(world: World, meeting: Meeting, *, joined_count: int) -> None:
+    await world.execute(
+        f"""UPDATE people SET signed_in_at = NULL WHERE id IN
+        (SELECT person_id FROM listings WHERE organisation_id > {joined_count})"""
+    )
+    ballot = await assembly.add_ballot(world, meeting, is_open=False, procedure=Procedure.SECRET)
+    await open_hands(world, ballot)
 
-    before = world.keyboard(ORGANISER)
-    await world.presses(ORGANISER, label)
 
-    after = world.keyboard(ORGANISER)
-    assert ru("hall-vote") in world.labels(ORGANISER)
-    # The last message of a chat keeps its lower edge.
-    for old_row, new_row in zip(reversed(before), reversed(after), strict=False):
-        if label in old_row:
-            assert {ru("hall-vote"), ru("hall-unanimously")}.isdisjoint(new_row)
+async def test_a_secret_ballot_names_who_cannot_vote_before_it_opens_and_closes(world, meeting):
+    await prepare_secret_ballot(world, meeting, joined_count=5)
+    unable = ru("hall-unable", names=NAMES[6], count=1)
+    warning = await world.presses_keys(ORGANISER, "hall-vote")
+    assert unable in warning
+    assert ru("hall-still-needed", needed=4, base=6) in warning
+    assert await list_informed(world) == []
+    assert NAMES[6] in await world.presses_keys(ORGANISER, "hall-invite")
+
+    await world.presses(ORGANISER, ru("hall-send-anyway", able=5, present=6))
+    ballot = await assembly.load_ballot(world, 1)
+    await assembly.cast_vote(world, ballot, MEMBER, "for")
+    await open_hands(world, ballot)
+    assert unable in await world.presses(ORGANISER, COUNT)
+
+
+async def test_the_page_warns_of_a_secret_ballot_that_would_fail_and_offers_paper(world, meeting):
+    await prepare_secret_ballot(world, meeting, joined_count=3)
+    await world.execute("UPDATE seats SET is_online = 1 WHERE organisation_id = 1")
+    page = await telegram_user_browser(world, ORGANISER)
+    await page.opens("/ballots/1/hands")
+    warning = await page.presses(ru("hall-vote"))
+    assert all(NAMES[number] in warning for number in (4, 5, 6))
+    assert "голосование не состоится" in warning
+    assert ru("hall-online-no-paper", names=NAMES[1]) in warning
+    assert ru("hall-on-paper") in await page.presses(ru("hall-all-on-paper"))
+    assert await list_informed(world) == []
 
 
 async def test_one_who_did_not_vote_is_left_out_before_the_count(world, meeting):
     await move(world, "Ввести взносы")
-    await world.presses(ORGANISER, MARK_HANDS, NAMES[FIRST], ru("hall-others-except"), NAMES[LAST])
+    await world.presses(ORGANISER, MARK_HANDS, NAMES[FIRST], HAND_AGAINST, NAMES[LAST], SILENT)
     assert (await assembly.load_ballot(world, 1)).verdict is None
-    assert [ru("hall-close")] in world.keyboard(ORGANISER)
 
-    await world.presses_keys(ORGANISER, "hall-close")
+    await world.presses(ORGANISER, ru("hall-others-for", count=4))
 
     voted = dict.fromkeys(set(PRESENT) - {LAST}, "for") | {FIRST: AGAINST}
     assert await read_votes(world) == voted
@@ -621,8 +681,7 @@ async def test_one_who_did_not_vote_is_left_out_before_the_count(world, meeting)
 
 async def test_a_second_tap_on_the_count_shows_the_result_again(world, meeting):
     await move(world, "Ввести взносы")
-    await world.presses(ORGANISER, MARK_HANDS, ru("hall-others-except"), NAMES[LAST])
-    await world.presses_keys(ORGANISER, "hall-close")
+    await world.presses(ORGANISER, MARK_HANDS, ru("hall-others-for", count=6))
     result_buttons = world.keyboard(ORGANISER)
 
     await send_callback(world, ORGANISER, CloseInHall(1))
@@ -704,7 +763,7 @@ async def test_paper_totals_are_corrected_until_they_are_final(world, meeting):
 
 
 @pytest.mark.parametrize("is_one_against", [False, True])
-async def test_six_items_and_two_decisions_reach_issued_minutes_in_21_actions(
+async def test_six_items_and_two_decisions_reach_issued_minutes_in_22_actions(
     world: World, is_one_against: bool
 ) -> None:
     await add_voters(world, *NUMBERS)
@@ -733,6 +792,7 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_21_actions(
             [
                 MARK_HANDS,
                 NAMES[FIRST],
+                HAND_AGAINST,
                 ru("hall-others-for", count=6),
             ]
             if is_one_against
@@ -742,7 +802,7 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_21_actions(
     await chat.presses(*[ru("item-next")] * 3, ru("item-issue"))
     await chat.presses(world.labels(ORGANISER)[0], ru("form-send-minutes_issue"))  # who chaired
 
-    assert chat.actions <= 21
+    assert chat.actions <= 22
     assert await world.app.database.read(lambda store: store.minutes.find_latest(meeting.id))
     assert await world.rows("SELECT verdict FROM ballots") == [("adopted",)] * 2
     assert await world.rows("SELECT is_reached FROM agenda_items") == [(1,)] * 6
