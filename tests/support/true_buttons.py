@@ -24,7 +24,7 @@ from bot.features.meetings.attendance.callbacks import (
     SetGuestPresence,
     SetPresence,
 )
-from bot.features.meetings.hall.callbacks import EnterHand
+from bot.features.meetings.hall.callbacks import SelectVoter
 from bot.features.polls.callbacks import AnswerPoll
 from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback
@@ -44,7 +44,8 @@ TICKS: dict[type[Callback], str] = {
     CastVote: _VOTE,
     ReplaceVote: _VOTE,
     Choose: "ballots WHERE id = :ballot_id AND closed_at IS NULL",  # its marks are stored nowhere
-    EnterHand: "votes WHERE ballot_id = :ballot_id AND organisation_id = :voter",
+    SelectVoter: """drafts WHERE person_id = :reader AND form = 'hands' AND subject = :ballot_id
+        AND instr(' ' || json_extract(answers, '$.selected') || ' ', ' ' || :voter || ' ')""",
     RecordRsvp: """seats
         WHERE meeting_id = :meeting_id AND organisation_id IN acting AND rsvp = :answer""",
     RecordGuestRsvp: """meeting_guests WHERE meeting_id = :meeting_id
@@ -66,7 +67,7 @@ TICKS: dict[type[Callback], str] = {
 
 KNOWN_GAPS: dict[str, set[str]] = {
     # The refusal says what must be corrected first.
-    "EnterHand": {"ballot-too-many-marks"},
+    "EnterSelectedHands": {"ballot-too-many-marks"},
     "SetPresence": {"attendance-has-vote", "attendance-is-final"},
     **collect_entries("crawl", "KNOWN_GAPS"),
 }

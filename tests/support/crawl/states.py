@@ -15,6 +15,8 @@ from bot.features.meetings.hall.callbacks import (
     CloseInHall,
     EnterHand,
     EnterOtherHands,
+    EnterSelectedHands,
+    SelectVoter,
 )
 from bot.features.minutes.callbacks import CloseWithoutMinutes, SignMinutes
 from bot.features.people import callbacks as people
@@ -92,6 +94,7 @@ STATES = (
         )
         for id_ in (RUNNING, FOREIGN)
     ),
+    State([EnterSelectedHands(HALL_BALLOTS[0], "for")], [SelectVoter(HALL_BALLOTS[0], NEIGHBOUR)]),
     State([EnterOtherHands], [assembly.ShowHands(HALL_BALLOTS[0]), AskForHands]),
     *(
         State([EnterOtherHands], [assembly.ShowHands(id_)])
