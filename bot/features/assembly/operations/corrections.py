@@ -162,7 +162,7 @@ def _check_is_possible(request: Request, old: _Count, new: _Count, question: Que
 
 def refuse(request: Request, reason: Text, steps: Sequence[Button]) -> None:
     """Raise UnconfirmedError with no way to agree, but with the steps that can be taken."""
-    blocks = [Heading(Text("correction-refused")), reason]
+    blocks = (Heading(Text("correction-refused")), reason)
     require_agreement(request, Confirmation(blocks, None, marker=Marker.ERROR, instead=steps))
 
 
