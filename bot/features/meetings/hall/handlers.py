@@ -387,9 +387,9 @@ def _write_selected(request: Request, hall: Hall, mark: str) -> Ballot:
         for voter in voters:
             ballot = votes.mark_absent(request, ballot, voter)
         return ballot
-    if mark == rules.UNMARKED and ballot.verdict:  # clearing adds nobody to a count
-        return votes.enter_hands(request, ballot, dict.fromkeys(voters))
-    if mark in {rules.SILENT, rules.UNMARKED}:
+    if mark == rules.UNMARKED:
+        return _clear_marks(request, ballot, voters)
+    if mark == rules.SILENT:
         return votes.mark_not_voting(request, ballot, voters)
     _check_mark(ballot, mark)
     choices = {}
@@ -397,6 +397,16 @@ def _write_selected(request: Request, hall: Hall, mark: str) -> Ballot:
         old_choice = hall.get_choice(hall.box.get_voter(voter))
         choices[voter] = rules.apply_mark(ballot, old_choice, mark, is_ticked=True)
     return votes.enter_hands(request, ballot, choices)
+
+
+def _clear_marks(request: Request, ballot: Ballot, voters: list[int]) -> Ballot:
+    """Take hands back and, before the count, "Was not present" too. Nobody is checked in."""
+    ballot = votes.enter_hands(request, ballot, dict.fromkeys(voters))
+    if ballot.verdict:
+        return ballot
+    seats = request.store.seats.list_for(ballot.meeting_id)
+    in_hall_ids = {seat.organisation_id for seat in seats if seat.is_in_hall}
+    return votes.mark_not_voting(request, ballot, in_hall_ids.intersection(voters))
 
 
 def _ask_for_selected_first(request: Request, hall: Hall) -> Screen | None:

@@ -570,6 +570,15 @@ async def test_nothing_is_entered_without_a_number_or_counted_with_one(world, me
     assert (await assembly.load_ballot(world, 1)).is_prepared
 
 
+async def test_clearing_brings_back_one_marked_as_away_but_checks_nobody_in(world, meeting):
+    await move(world, "Ввести взносы")
+    await world.presses(ORGANISER, MARK_HANDS, NAMES[FIRST], ru("hall-absent"))
+    await world.says(ORGANISER, NAMES[7])
+    shown = await world.presses(ORGANISER, NAMES[7], NAMES[FIRST], ru("hall-clear"))
+    assert "Без отметки — 6" in shown
+    assert NAMES[7] not in shown
+
+
 async def test_an_early_count_names_the_unmarked_and_asks(world, meeting):
     await put_choice_to_vote(world, meeting, "Орлова", "Ким")
     shown = await world.presses(ORGANISER, MARK_HANDS, SELECT_ALL, "Ким")
