@@ -15,8 +15,8 @@ from tests.support.scripted_bot import IVAN, SandboxHarness
 
 pytestmark = USES_BROWSER_LOOP
 
-MAY_SCROLL = {"signed"}
-"""Resolutions and dissents are never folded."""
+MAY_SCROLL = {"signed", "check-in", "check-in-marked"}
+"""Resolutions and dissents are never folded, and the hall's list is one message."""
 MEASURE_JS = """(message) => ({
   excess: message.offsetHeight - document.querySelector("#scroll").clientHeight,
   cut: [...message.querySelectorAll(".key span")]

@@ -152,5 +152,6 @@ def _list_actions(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> 
     elif request.actor.is_organiser:
         buttons.append(Button(Text("attendance-add-guest"), AddGuest(meeting.id)))
     correct = Button(Text("attendance-correct"), ShowSeat(meeting.id))
-    first, *others = *buttons, correct, views.sheet_button(meeting)
+    buttons += [correct, views.sheet_button(meeting)]
+    first, *others = buttons
     return [first, *map(Button.as_rare, others)]

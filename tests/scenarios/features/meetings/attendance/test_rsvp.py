@@ -192,6 +192,6 @@ async def test_export_has_every_invited_organisation(world: World, meeting: Meet
     table = await as_organiser(world, lambda request: export_rsvps(request, Language.RU))
     assert [row[2:] for row in table.rows] == [
         (users.participant(1).short_name, "Нет ответа", ""),
-        (users.participant(2).short_name, "Придут очно", "✓ очно"),
+        (users.participant(2).short_name, "Придут очно", "✓"),
         (users.participant(3).short_name, "Не смогут", ""),
     ]
