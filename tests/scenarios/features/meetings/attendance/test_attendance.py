@@ -297,6 +297,9 @@ async def test_correction_after_the_meeting_recounts(world: World, running: Meet
     shown = await world.presses(
         ORGANISER, ru("attendance-tick"), "Обь-Имплант", ru("form-complete")
     )
+    assert "принято → нет кворума" in shown
+    assert (await assembly.load_ballot(world, ballot.id)).verdict is Verdict.ADOPTED
+    shown = await world.presses_keys(ORGANISER, "correction-yes")
     assert ". ООО «Обь-Имплант» · Человек 502\n" in shown
     assert (await assembly.load_ballot(world, ballot.id)).verdict is Verdict.NO_QUORUM
 
