@@ -61,6 +61,8 @@ class UnconfirmedError(Refusal):
         if confirmation.yes is None:
             return replace(question, is_refusal=True)
         agree = Button(confirmation.yes, yes).as_confirmation()
+        if buttons:  # it is one of several answers, which stand together above "Back"
+            agree = agree.in_row(len(buttons) + 1)
         if not confirmation.is_destructive:
             agree = agree.as_primary()
         return question.append_buttons(agree)

@@ -37,11 +37,15 @@ attendance-has-vote = A representative of { $name } voted at this meeting, so it
 correction-question = This changes more. Go on?
 correction-yes = Yes, change it
 correction-refused = Nothing has been changed
-correction-erases = “{ $question }”: { $count ->
+correction-ballot = { $round ->
+        [1] “{ $question }”
+       *[other] “{ $question }”, round { $round }
+    }
+correction-erases = { $question }: { $count ->
         [one] a vote is erased.
        *[other] { $count } votes are erased.
     }
-correction-recounts = “{ $question }” is counted again, with { $present } present.
+correction-recounts = { $question } is counted again, with { $present } taking part.
 correction-overturns = <b>Its result changes: { $old } → { $new }.</b>
 correction-verdict = { $verdict ->
         [adopted] adopted
@@ -54,9 +58,9 @@ correction-verdict = { $verdict ->
 correction-verdict-with = { $verdict } ({ $options })
 correction-loses-quorum = <b>The meeting loses its quorum,</b> so its resolutions without a vote are no longer decisions.
 correction-outdates-minutes = The issued minutes become out of date: they must be corrected and signed again.
-correction-surplus-papers = “{ $question }” would have more papers than the { $present } present. Correct the number of papers first.
+correction-surplus-papers = { $question } would have more papers than the { $present } present. Correct the number of papers first.
 correction-mend-papers = Correct the papers
-correction-breaks-round = The next round of “{ $question }” has opened, and would no longer follow from this one. Cancel it first, and then make this change again.
+correction-breaks-round = The next round of { $question } has already opened. After this change it would be needless, or have other candidates or seats. Cancel it first, and then make this change again.
 correction-cancel-round = Cancel the next round
 ballot-round-is-too-late = The minutes are signed, so this meeting can hold no further round. Open the earlier round and press “Call the next round” to hold it remotely.
 ballot-awaits-earlier-round = It becomes final only once the minutes of the earlier round are signed.

@@ -37,12 +37,16 @@ attendance-has-vote = { $name }: представитель сам прогол�
 correction-question = Изменится не только это. Продолжить?
 correction-yes = Да, изменить
 correction-refused = Ничего не изменено
-correction-erases = «{ $question }»: { $count ->
+correction-ballot = { $round ->
+        [1] «{ $question }»
+       *[other] «{ $question }», тур { $round }
+    }
+correction-erases = { $question }: { $count ->
         [one] будет удалён { $count } голос.
         [few] будут удалены { $count } голоса.
        *[many] будут удалены { $count } голосов.
     }
-correction-recounts = «{ $question }»: итог будет пересчитан, присутствующих — { $present }.
+correction-recounts = { $question }: итог будет пересчитан, участвующих — { $present }.
 correction-overturns = <b>Итог изменится: { $old } → { $new }.</b>
 correction-verdict = { $verdict ->
         [adopted] принято
@@ -55,9 +59,9 @@ correction-verdict = { $verdict ->
 correction-verdict-with = { $verdict } ({ $options })
 correction-loses-quorum = <b>У собрания не будет кворума,</b> и решения без голосования потеряют силу.
 correction-outdates-minutes = Оформленный протокол устареет: его нужно будет исправить и подписать заново.
-correction-surplus-papers = «{ $question }»: бюллетеней окажется больше, чем присутствующих ({ $present }). Сначала исправьте число бюллетеней.
+correction-surplus-papers = { $question }: бюллетеней окажется больше, чем присутствующих ({ $present }). Сначала исправьте число бюллетеней.
 correction-mend-papers = Исправить бюллетени
-correction-breaks-round = «{ $question }»: следующий тур уже начат, а после исправления он не будет следовать из этого. Сначала отмените его, затем повторите исправление.
+correction-breaks-round = { $question }: следующий тур уже начат, а после исправления он окажется лишним или с другими кандидатами и местами. Сначала отмените этот тур, затем повторите исправление.
 correction-cancel-round = Отменить следующий тур
 ballot-round-is-too-late = Протокол подписан, и на этом собрании новый тур провести нельзя. Откройте прошлый тур и нажмите «Назначить следующий тур», чтобы провести его заочно.
 ballot-awaits-earlier-round = Итог вступит в силу только после подписания протокола прошлого тура.

@@ -57,7 +57,7 @@ def compose_keyboard(
     actions = list(map(_with_count, actions))
     options = [each for each in actions if each.kind == ButtonKind.OPTION]
     exits = [each for each in actions if each.kind == ButtonKind.BACK]
-    confirmations = list(filter(attrgetter("is_confirmation"), actions))
+    confirmations = [each for each in actions if each.is_confirmation and not each.row]
     exits += confirmations
     others = [each for each in actions if each not in options + exits and not _is_current(each)]
 

@@ -19,12 +19,13 @@ from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Ballot, BallotBox, Meeting, Outcome
 from bot.features.assembly.operations.absentee import shorten
+from bot.features.assembly.operations.ballots import list_earlier_rounds
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.views import join_texts
 from bot.framework.confirmation import Confirmation, require_agreement
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.request import Request
-from bot.framework.screen import Block, Button, Heading, Marker, Screen, Text, lines
+from bot.framework.screen import Button, Closing, Heading, Marker, Screen, Text, lines
 
 
 @dataclass(frozen=True)
@@ -33,7 +34,7 @@ class Question:
 
     heading: Text
     yes: Text
-    preface: Block | None = None
+    preface: Text | None = None
     instead: Sequence[Button] = ()
     """Harmless things that the user may have meant. They are offered with a refusal too."""
 
@@ -92,13 +93,16 @@ def changing_facts(
     pairs = [(old, _count(request, id_, after)) for id_, old in before.counts.items()]
     for old, new in pairs:
         _check_is_possible(request, old, new, question)
-    consequences = _describe_ballots([pair for pair in pairs if pair[0].ballot.id != own_id])
+    consequences = _describe_ballots(
+        request, [pair for pair in pairs if pair[0].ballot.id != own_id]
+    )
     if before.has_typed_decisions and not after.has_typed_decisions:
         consequences.append(Text("correction-loses-quorum"))
     if before.has_true_minutes and not after.has_true_minutes:
         consequences.append(Text("correction-outdates-minutes"))
     if consequences:
-        blocks = [Heading(question.heading), question.preface, lines(*consequences)]
+        own = _describe_ballots(request, [pair for pair in pairs if pair[0].ballot.id == own_id])
+        blocks = [Heading(question.heading), Closing(lines(question.preface, *own, *consequences))]
         warning = Confirmation(blocks, question.yes, marker=Marker.ERROR, instead=question.instead)
         require_agreement(request, warning)
 
@@ -146,7 +150,7 @@ def _has_typed_decisions(request: Request, meeting: Meeting) -> bool:
 def _check_is_possible(request: Request, old: _Count, new: _Count, question: Question) -> None:
     """Refuse only what this change spoils, so that a record that 1.2.0 spoilt can be mended."""
     ballot = new.ballot
-    words = show_wording(ballot, shorten)
+    words = _name_ballot(request, ballot)
     if new.surplus_papers > old.surplus_papers:
         reason = Text.of("correction-surplus-papers", question=words, present=len(new.box.present))
         step = Button(Text("correction-mend-papers"), ShowHands(ballot.id))
@@ -166,22 +170,28 @@ def refuse(request: Request, reason: Text, steps: Sequence[Button]) -> None:
     require_agreement(request, Confirmation(blocks, None, marker=Marker.ERROR, instead=steps))
 
 
-def _describe_ballots(pairs: Sequence[tuple[_Count, _Count]]) -> list[Text]:
+def _describe_ballots(request: Request, pairs: Sequence[tuple[_Count, _Count]]) -> list[Text]:
     """Name each ballot that loses a vote, is counted with other people, or ends otherwise."""
     consequences = []
     for old, new in pairs:
-        words = show_wording(new.ballot, shorten)
+        words = _name_ballot(request, new.ballot)
+        is_overturned = rules.effect_of(old.outcome) != rules.effect_of(new.outcome)
         erased_count = len(old.box.votes.keys() - new.box.votes.keys())
         if erased_count:
             consequences.append(Text.of("correction-erases", question=words, count=erased_count))
-        elif old.ballot.verdict and old.box.present != new.box.present:
-            present = len(new.box.present)
+        elif old.ballot.verdict and (is_overturned or old.box.present != new.box.present):
+            present = new.outcome.took_part
             consequences.append(Text.of("correction-recounts", question=words, present=present))
-        if old.ballot.verdict and rules.effect_of(old.outcome) != rules.effect_of(new.outcome):
+        if old.ballot.verdict and is_overturned:
             consequences.append(
                 Text.of("correction-overturns", old=_name_result(old), new=_name_result(new))
             )
     return consequences
+
+
+def _name_ballot(request: Request, ballot: Ballot) -> Text:
+    number = len(list_earlier_rounds(request, ballot)) + 1
+    return Text.of("correction-ballot", question=show_wording(ballot, shorten), round=number)
 
 
 def _name_result(count: _Count) -> Text:

@@ -192,3 +192,13 @@ async def test_after_the_signature_an_unheld_round_is_remote(world, meeting):
     assert await list_verdicts(world) == ["adopted"]
     await press(world, ORGANISER, ShowBallot(first.id))
     assert ru("ballot-call-next-round") in world.labels(ORGANISER)
+
+
+async def test_a_hand_that_outdates_the_minutes_names_the_verdict_it_overturns(world, meeting):
+    ballot = await hold(world, meeting, THREE_TO_TWO)
+    await minutes.issue_minutes(world, meeting)
+
+    question = await press(world, ORGANISER, EnterHand(ballot.id, 1, 1, "against"))
+
+    assert "принято → не принято" in question
+    assert await list_verdicts(world) == ["adopted"]

@@ -22,7 +22,7 @@ def test_record_stays_possible_and_nothing_changes_unseen(steps: int):
 @pytest.mark.parametrize(
     ("owner", "guard", "nothing", "finding"),
     [
-        (corrections, "_describe_ballots", lambda _pairs: [], "changed unseen"),
+        (corrections, "_describe_ballots", lambda *_: [], "changed unseen"),
         (corrections._Count, "surplus_papers", 0, "more votes than people"),
         (corrections._Count, "due_round", None, "the round"),
     ],
