@@ -15,6 +15,7 @@ from bot.framework.screen import ButtonKind
 MAX_OTHER_BUTTONS = 4
 """The ordinary buttons in view, unless the screen fixes its rows."""
 MAX_OPTION_ROWS = 9
+_MAX_EVEN_ROWS = 3
 OPTIONS_PER_ROW = 3
 MAX_BUTTONS_PER_ROW = 5
 MAX_OPTION_NUMBERS_PER_ROW = 7
@@ -169,8 +170,15 @@ def fill_rows(buttons: Sequence[RenderedButton], per_row: int = 2) -> list[Butto
 def number_grid(
     buttons: Sequence[RenderedButton], per_row: int = MAX_BUTTONS_PER_ROW
 ) -> list[ButtonRow]:
-    """Return even rows of up to `per_row` buttons: eight make two rows of four."""
+    """Return even rows of up to `per_row` buttons: eight make two rows of four.
+
+    The hall's long lists get full rows, so that a number stays in its column.
+    """
     row_count = ceil(len(buttons) / per_row)
+    if row_count > _MAX_EVEN_ROWS:
+        return [
+            tuple(buttons[start : start + per_row]) for start in range(0, len(buttons), per_row)
+        ]
     remaining = iter(buttons)
     rows = []
     for index in range(row_count):
