@@ -70,6 +70,7 @@ attendance-leaving-answers = <b>Left early:</b> its votes and the results stand.
     <b>Never here:</b>
 attendance-left-early = Left early
 attendance-never-here = Never here: erase its votes
+attendance-is-late = { $name } counts as a latecomer, and is in none of the earlier votes.
 attendance-all-along = Was here from the start
 attendance-all-along-question = Count { $name } as present at the earlier votes?
-attendance-all-along-done = { $name } now counts as present at the earlier votes. If it raised a hand, correct those counts.
+attendance-all-along-done = { $name } now counts as present at the earlier votes. <b>It has no vote in them yet:</b> open each in which it raised a hand, and enter it.

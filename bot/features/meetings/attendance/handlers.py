@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.corrections import Question, changing_facts, refuse
@@ -67,7 +68,9 @@ from bot.framework.screen import (
     Linkified,
     Marker,
     NotInChat,
+    Row,
     Screen,
+    Table,
     Text,
     screen,
 )
@@ -400,13 +403,21 @@ def _take_mark_off(request: Request, meeting: Meeting, seat: Seat) -> None:
 def add_to_counts(request: Request, meeting: Meeting, invitee: int) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seat = get_seat(request, meeting, invitee)
-    if not attendance.list_missed(request, meeting, seat):
+    missed = attendance.list_missed(request, meeting, seat)
+    if not missed:
         raise Refusal("button-expired")
     heading = Text.of("attendance-all-along-question", name=seat.name)
     with changing_facts(request, meeting, Question(heading, Text("attendance-all-along"))):
         attendance.add_to_counts(request, meeting, seat)
     receipt = Text.of("attendance-all-along-done", name=seat.name)
-    return show_seat(request, meeting, invitee).prepend(receipt)
+    by_hands = [ballot for ballot in missed if not ballot.is_secret]
+    return screen(
+        receipt,
+        Table(
+            by_hands, lambda ballot: Row(show_wording(ballot), link=callbacks.ShowHands(ballot.id))
+        ),
+        buttons=[Button(Text("form-back"), callbacks.ShowAttendance(meeting.id)).as_back()],
+    )
 
 
 @routes.button(SetPresence, refresh=show_attendance, confirm=if_required)
@@ -427,7 +438,12 @@ def _show_after_mark(request: Request, meeting: Meeting, seat: Seat) -> Screen:
     status = PRESENCE_LABELS[rules.presence_of(saved)]
     receipt = Text.of("attendance-row", name=seat.name, status=status)
     toast = mark_toast(request, meeting, seat, status)
-    return show_attendance(request, meeting).prepend(NotInChat(receipt)).with_toast(toast)
+    shown = show_attendance(request, meeting).prepend(NotInChat(receipt)).with_toast(toast)
+    if not attendance.list_missed(request, meeting, saved):
+        return shown
+    shown = _with_advice(shown, Text.of("attendance-is-late", name=seat.name))
+    all_along = Button(Text("attendance-all-along"), AddToCounts(meeting.id, seat.organisation_id))
+    return shown.prepend_buttons(all_along.in_row(1))
 
 
 @routes.button(SetGuestPresence, refresh=show_attendance)

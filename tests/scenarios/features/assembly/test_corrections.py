@@ -17,7 +17,7 @@ from bot.features.assembly.models import (
     Procedure,
 )
 from bot.features.assembly.operations import ballots, votes
-from bot.features.meetings.attendance.callbacks import SetPresence, ShowSeat
+from bot.features.meetings.attendance.callbacks import SetPresence
 from bot.features.meetings.hall.callbacks import EnterHand
 from bot.framework.records.callbacks import RemoveRecord
 from tests.support.labels import has_text, ru
@@ -115,10 +115,10 @@ async def test_a_late_mark_joins_a_count_only_on_purpose(world, meeting):
     await minutes.open_minutes(world, meeting, CHAIR)
     assert ru("minutes-sign") not in world.labels(CHAIR)
 
-    await press(world, ORGANISER, ShowSeat(meeting.id, 6))
     assert "принято → не принято" in await world.presses_keys(ORGANISER, "attendance-all-along")
     await world.presses_keys(ORGANISER, "attendance-all-along")
     assert await list_verdicts(world) == ["not_adopted"]
+    assert "Без отметки — 1" in await world.presses(ORGANISER, "Утвердить план работы")
 
 
 async def test_a_page_asks_too(world, meeting):
