@@ -120,7 +120,10 @@ class VotingPart:
         ballot = self.ballot
         question = self.phrases.question(self.result)
         is_only_motion = ballot.is_for_or_against and len(self.section.resolutions) <= 1
-        is_in_resolution = is_only_motion or ballot.is_election
+        subjects = {
+            each.ballot.subject_id for each in self.section.results if each.ballot.is_election
+        }
+        is_in_resolution = is_only_motion or (ballot.is_election and len(subjects) == 1)
         if is_in_resolution and wording.is_resolution(self.result):
             return ""
         if question.rstrip(".") == self.item_title.rstrip("."):

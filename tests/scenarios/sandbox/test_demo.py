@@ -247,7 +247,7 @@ async def _read_linked_pages(world: World, person: int) -> dict[str, str]:
     while paths:
         path = paths.pop()
         name = f"{person} {re.sub(r'[0-9]+', 'N', unquote(path))}"
-        is_russian_edition = "minfile" in path and unquote(path).endswith(":ru")
+        is_russian_edition = "/p/min" in path and unquote(path).endswith(":ru")
         if name in texts or is_russian_edition or not path.startswith("/"):
             continue
         if path.startswith("/chart/"):  # a picture, which tests do not draw
