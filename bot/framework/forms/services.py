@@ -365,7 +365,7 @@ def _search_next_pickers(
     request: Request, form: Form, draft: Draft, question: Question, text: str
 ) -> Screen | None:
     """Offer what fits a name that was typed one step early, as at "Who is responsible?"."""
-    if text in question.choices:
+    if text in question.choices or not any(map(str.isalnum, text)):
         return None
     questions = {each.key: each for each in form.questions}
     for choice, key in question.choice_pickers.items():

@@ -118,7 +118,7 @@ async def test_a_late_mark_joins_a_count_only_on_purpose(world, meeting):
     assert "принято → не принято" in await world.presses_keys(ORGANISER, "attendance-all-along")
     await world.presses_keys(ORGANISER, "attendance-all-along")
     assert await list_verdicts(world) == ["not_adopted"]
-    assert "Без отметки — 1" in await world.presses(ORGANISER, "Утвердить план работы")
+    assert "Не голосовали — 1" in await world.presses(ORGANISER, "Утвердить план работы")
 
 
 async def test_a_page_asks_too(world, meeting):
