@@ -67,7 +67,7 @@ TICKS: dict[type[Callback], str] = {
 
 KNOWN_GAPS: dict[str, set[str]] = {
     # The refusal says what must be corrected first.
-    "EnterSelectedHands": {"ballot-too-many-marks"},
+    "EnterSelectedHands": {"hall-marks-are-used"},
     "SetPresence": {"attendance-has-vote", "attendance-is-final"},
     **collect_entries("crawl", "KNOWN_GAPS"),
 }

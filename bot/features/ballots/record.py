@@ -80,6 +80,8 @@ def _cancel(request: Request, ballot: Ballot, reason: str) -> Button | None:
         ballots.cancel_ballot(request, ballot, reason)
     meeting = request.store.meetings.get(ballot.meeting_id)
     if not meeting.is_remote:
+        if ballot.previous_id:
+            return Button(Text("ballot-to-earlier-round"), callbacks.ShowHands(ballot.previous_id))
         return None
     _update_or_cancel(request, meeting, ballot, reason)
     return corrected_button(ballot)
@@ -120,12 +122,17 @@ def _list_search_entries(request: Request) -> Iterator[SearchEntry]:
     return request.store.ballots.list_search_entries(guest_id, is_staff=request.actor.is_organiser)
 
 
+def _name_ballot(ballot: Ballot) -> str | Text:
+    words = show_wording(ballot, absentee.shorten)
+    return Text.of("ballot-later-round", question=words) if ballot.previous_id else words
+
+
 BALLOT = RecordType[Ballot](
     model=Ballot,
     wording=lambda ballot: ballot.words_and_stage,
     load=lambda context, ballot_id: context.store.ballots.find(ballot_id),
     policy=PART_POLICY,
-    title=lambda ballot: show_wording(ballot, absentee.shorten),
+    title=_name_ballot,
     show=callbacks.ShowBallot,
     show_list=callbacks.ShowBallots(),
     editing=Editing(

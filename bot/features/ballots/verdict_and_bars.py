@@ -87,6 +87,8 @@ def count_unfilled(ballot: Ballot, outcome: Outcome) -> int:
 
 
 def chat_verdict(ballot: Ballot, outcome: Outcome) -> Text:
+    if ballot.cancel_reason:
+        return Text("ballot-state-cancelled")
     if unfilled := count_unfilled(ballot, outcome):
         elected = len(outcome.winners)
         return Text.of("result-partly-elected", count=elected, of=ballot.seats, unfilled=unfilled)

@@ -118,7 +118,11 @@ def list_entered(content: Content) -> dict[int, Text]:
             name = attendance.attendee.name if attendance.attendee else None
             lines[attendance.organisation_id] = [Text.of("minutes-entered-presence", name=name)]
     for result in content.results:
+        if result.ballot.cancel_reason:
+            continue
         question = show_reference(result.ballot.question)
+        if result.ballot.previous_id:
+            question = Text.of("ballot-later-round", question=question)
         for vote in result.votes:
             if vote.choice is None:
                 line = Text.of("minutes-entered-no-vote", question=question)

@@ -70,6 +70,7 @@ hall-who-option = Who is for “{ $option }”?
 hall-option-number = Option { $number }
 hall-legend = <b>{ $label }:</b> { $option }
 hall-silent = Did not vote
+hall-marks-are-used = Somebody selected already has all { $most } marks. To move one, press “More…” and “Clear the mark”, and enter their votes again.
 hall-clear = Clear the mark
 hall-group = { $mark } — { $count }
 hall-numbers = { $count ->

@@ -70,6 +70,7 @@ hall-who-option = Кто за вариант «{ $option }»?
 hall-option-number = Вариант { $number }
 hall-legend = <b>{ $label }:</b> { $option }
 hall-silent = Не голосовали
+hall-marks-are-used = У кого-то из выбранных уже стоят все отметки: { $most }. Чтобы заменить одну, нажмите «Ещё…» и «Снять отметку», затем внесите их голоса заново.
 hall-clear = Снять отметку
 hall-group = { $mark } — { $count }
 hall-numbers = { $count ->

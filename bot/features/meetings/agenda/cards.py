@@ -294,7 +294,10 @@ def notes_blocks(request: Request, state: ItemState) -> list[Block]:
 
 def ballot_row(ballot: Ballot) -> Row:
     show = callbacks.ShowBallot(ballot.id)
-    return Row(_wording(ballot), link=show, status=status_and_terms.status(ballot), lead=Icon.VOTE)
+    words = _wording(ballot)
+    if ballot.previous_id:
+        words = Text.of("ballot-later-round", question=words)
+    return Row(words, link=show, status=status_and_terms.status(ballot), lead=Icon.VOTE)
 
 
 def _ballot_blocks(request: Request, state: ItemState) -> list[Block]:

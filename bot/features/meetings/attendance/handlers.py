@@ -407,7 +407,8 @@ def add_to_counts(request: Request, meeting: Meeting, invitee: int) -> Screen:
     if not missed:
         raise Refusal("button-expired")
     heading = Text.of("attendance-all-along-question", name=seat.name)
-    with changing_facts(request, meeting, Question(heading, Text("attendance-all-along"))):
+    question = Question(heading, Text("attendance-all-along"), Text("attendance-all-along-note"))
+    with changing_facts(request, meeting, question):
         attendance.add_to_counts(request, meeting, seat)
     receipt = Text.of("attendance-all-along-done", name=seat.name)
     by_hands = [ballot for ballot in missed if not ballot.is_secret]

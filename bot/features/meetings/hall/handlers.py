@@ -399,6 +399,9 @@ def _write_selected(request: Request, hall: Hall, mark: str) -> Ballot:
     choices = {}
     for voter in voters:
         old_choice = hall.get_choice(hall.box.get_voter(voter))
+        is_full = bool(old_choice and old_choice.isupper() and len(old_choice) == ballot.max_marks)
+        if is_full and rules.adds_up(ballot, mark) and not rules.has_mark(old_choice, mark):
+            raise Refusal("hall-marks-are-used", most=ballot.max_marks)
         choices[voter] = rules.apply_mark(ballot, old_choice, mark, is_ticked=True)
     return votes.enter_hands(request, ballot, choices)
 

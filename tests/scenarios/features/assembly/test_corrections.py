@@ -18,11 +18,11 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import ballots, votes
 from bot.features.meetings.attendance.callbacks import SetPresence
-from bot.features.meetings.hall.callbacks import EnterHand
+from bot.features.meetings.hall.callbacks import EnterHand, SelectVoter
 from bot.framework.records.callbacks import RemoveRecord
 from tests.support.labels import has_text, ru
 from tests.support.steps import assembly, minutes
-from tests.support.steps.callbacks import press
+from tests.support.steps.callbacks import press, send_callback
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER
@@ -158,9 +158,14 @@ async def test_round_one_changes_only_once_round_two_is_cancelled(world, meeting
     assert has_text(await press(world, ORGANISER, third_hand), "correction-refused")
 
     await world.presses_keys(ORGANISER, "correction-cancel-round")
-    await world.says(ORGANISER, "Ошибка в первом туре")
-    await world.presses_keys(ORGANISER, "ballot-cancel-yes")
-    await press(world, ORGANISER, third_hand)
+    assert "(следующий тур)" in await world.says(ORGANISER, "Ошибка в первом туре")
+    await world.presses_keys(ORGANISER, "ballot-cancel-yes", "ballot-to-earlier-round")
+    await send_callback(world, ORGANISER, SelectVoter(first.id, 3))
+    await world.presses(ORGANISER, "Бета")
+    assert has_text(world.alert(ORGANISER), "hall-marks-are-used")
+    await world.presses_keys(ORGANISER, "hall-clear")
+    await send_callback(world, ORGANISER, SelectVoter(first.id, 3))
+    await world.presses(ORGANISER, "Бета")
     await issue_and_sign(world, meeting)
     assert await list_council(world) == [1, 2]
 

@@ -11,7 +11,7 @@ from tests.support.simulation.machine import simulate
 pytestmark = pytest.mark.sqlite_only
 
 
-@pytest.mark.parametrize("steps", [100, pytest.param(2000, marks=pytest.mark.nightly)])
+@pytest.mark.parametrize("steps", [300, pytest.param(2000, marks=pytest.mark.nightly)])
 def test_record_stays_possible_and_nothing_changes_unseen(steps: int):
     counters = simulate(steps, machine=HallSimulation, shrinks=False)
     assert counters["later rounds"], counters
