@@ -117,9 +117,8 @@ def list_entered(content: Content) -> dict[int, Text]:
         if attendance.took_part and attendance.is_entered:
             name = attendance.attendee.name if attendance.attendee else None
             lines[attendance.organisation_id] = [Text.of("minutes-entered-presence", name=name)]
-    for result in content.results:
-        if result.ballot.cancel_reason:
-            continue
+    standing = [result for result in content.results if not result.ballot.cancel_reason]
+    for result in standing:
         question = show_reference(result.ballot.question)
         if result.ballot.previous_id:
             question = Text.of("ballot-later-round", question=question)

@@ -116,6 +116,7 @@ async def test_organisation_stays_left_out_after_its_merge(world: World):
     await merge(world, 1, 2)
 
     await press(world, ORGANISER, PutToVote(ballot.id))
+    await world.presses_keys(ORGANISER, "correction-yes")
 
     voters = await world.rows("SELECT organisation_id FROM ballot_rolls WHERE is_left_out = 0")
     assert voters == [(3,)]

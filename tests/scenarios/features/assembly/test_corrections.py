@@ -162,7 +162,7 @@ async def test_round_one_changes_only_once_round_two_is_cancelled(world, meeting
     await world.presses_keys(ORGANISER, "ballot-cancel-yes", "ballot-to-earlier-round")
     await send_callback(world, ORGANISER, SelectVoter(first.id, 3))
     await world.presses(ORGANISER, "Бета")
-    assert has_text(world.alert(ORGANISER), "hall-marks-are-used")
+    assert ru("hall-clear") in world.alert(ORGANISER)
     await world.presses_keys(ORGANISER, "hall-clear")
     await send_callback(world, ORGANISER, SelectVoter(first.id, 3))
     await world.presses(ORGANISER, "Бета")

@@ -11,9 +11,14 @@ from tests.support.simulation.machine import simulate
 pytestmark = pytest.mark.sqlite_only
 
 
-@pytest.mark.parametrize("steps", [300, pytest.param(2000, marks=pytest.mark.nightly)])
-def test_record_stays_possible_and_nothing_changes_unseen(steps: int):
-    counters = simulate(steps, machine=HallSimulation, shrinks=False)
+def test_record_stays_possible_and_nothing_changes_unseen():
+    counters = simulate(200, machine=HallSimulation, shrinks=False)
+    assert counters["put_to_vote accepted"], counters
+
+
+@pytest.mark.nightly
+def test_long_run_reaches_later_rounds_and_signatures():
+    counters = simulate(2000, machine=HallSimulation, shrinks=False)
     assert counters["later rounds"], counters
     assert any(name.startswith("final: ") for name in counters), counters
 

@@ -66,11 +66,19 @@ async def test_a_latecomer_takes_part_only_in_the_open_ballot(world: World, meet
     assert await list_present(world, running) == {1, 2, 3, 4}
 
 
-async def test_a_check_in_after_the_meeting_recounts_what_is_not_final(world, meeting):
+async def add_all_along(world: World, meeting: Meeting, organisation_id: int) -> None:
+    await steps.check_in(world, meeting, [organisation_id])
+    await as_organiser(
+        world,
+        lambda r: attendance.add_to_counts(r, meeting, *list_seats(r, meeting, [organisation_id])),
+    )
+
+
+async def test_being_there_all_along_recounts_what_is_not_final(world, meeting):
     final = await steps.finalise(world, await count_two_hands(world, meeting))
     counted = await count_two_hands(world, meeting)
     await as_organiser(world, lambda request: close_meeting(request, meeting))
-    await steps.check_in(world, meeting, [4])
+    await add_all_along(world, meeting, 4)
 
     assert await list_present(world, final) == {1, 2, 3}
     assert (await steps.finalise(world, counted)).verdict is Verdict.NOT_ADOPTED
@@ -82,7 +90,7 @@ async def test_correcting_attendance_does_not_cover_up_an_altered_count(world, m
     await world.execute("UPDATE ballots SET verdict = 'not_adopted'")
 
     with pytest.raises(Refusal, match="ballot-differs-from-journal"):
-        await steps.check_in(world, meeting, [4])
+        await add_all_along(world, meeting, 4)
     with pytest.raises(Refusal, match="ballot-differs-from-journal"):
         await remove(world, meeting, 3)
 
