@@ -372,6 +372,10 @@ class Request(Context):
         key = (record_type.name, record_id)
         return self._load_once(key, partial(record_type.load, self, record_id))
 
+    def keep_loaded(self, record: Record) -> None:
+        """Spare `find_record` a query for a record that a list has just loaded in full."""
+        self._loaded[(Subject.of(record).type, record.id), self.store.sql.revision] = record
+
     def _load_once(self, key: Hashable, load: Callable[[], T]) -> T:
         """Return the result of `load`, which is kept until this request writes or rolls back."""
         current_key = (key, self.store.sql.revision)

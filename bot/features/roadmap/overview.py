@@ -122,6 +122,7 @@ def timeline(request: Request, items: Sequence[ActionItem]) -> Table[ActionItem]
         if stage not in {Stage.PLANNED, Stage.DONE}:  # the row's mark and date say these
             row = replace(row, status=status)
         if request.actor.is_organiser:
+            request.keep_loaded(item)  # its buttons are stamped
             return _with_choices(row, item, owner_labels)
         return row
 
