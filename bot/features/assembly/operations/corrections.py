@@ -102,7 +102,7 @@ def changing_facts(
         consequences.append(Text("correction-outdates-minutes"))
     if consequences:
         own = _describe_ballots(request, [pair for pair in pairs if pair[0].ballot.id == own_id])
-        blocks = [Heading(question.heading), Closing(lines(question.preface, *own, *consequences))]
+        blocks = (Heading(question.heading), Closing(lines(question.preface, *own, *consequences)))
         warning = Confirmation(blocks, question.yes, marker=Marker.ERROR, instead=question.instead)
         require_agreement(request, warning)
 
