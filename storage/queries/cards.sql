@@ -68,7 +68,7 @@ WHERE has_marks = 0 AND (
 UPDATE cards SET due_at = :now, version = version + 1
 WHERE subject_type = 'inbox_item' AND EXISTS (
     SELECT 1 FROM inbox_items i JOIN listings l ON l.person_id = i.person_id
-    WHERE i.id = cards.subject_id AND :organisation_id IN (0, l.organisation_id)
+    WHERE i.id = cards.subject_id AND (l.organisation_id = :organisation_id OR :organisation_id = 0)
 );
 
 -- name: mark_superseded_cards_stale!
