@@ -144,6 +144,11 @@ class CardRepository(Repository):
             "mark_cards_of_people_stale", **_about(subject), now=now, ids=json.dumps(list(ids))
         )
 
+    def mark_stale_many(self, subject_type: str, ids: Sequence[int], now: datetime) -> None:
+        self._sql.change(
+            "mark_cards_of_records_stale", subject_type=subject_type, ids=json.dumps(ids), now=now
+        )
+
     def mark_stale_for_rights(
         self, person_id: int | None, organisation_id: int | None, now: datetime
     ) -> None:

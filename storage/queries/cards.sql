@@ -43,6 +43,11 @@ WHERE subject_type = :subject_type AND subject_id = :subject_id AND is_watched =
     WHERE ended_at IS NULL AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ));
 
+-- name: mark_cards_of_records_stale!
+-- Ask for the cards of these records of one type to be redrawn.
+UPDATE cards SET due_at = :now, version = version + 1
+WHERE subject_type = :subject_type AND subject_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
 -- name: mark_cards_of_people_stale!
 -- Ask for these people's cards of a record to be redrawn.
 UPDATE cards SET due_at = :now, version = version + 1

@@ -266,8 +266,8 @@ def confirm_no_comments(request: Request, review: Review, acting_for: ActingFor)
 
 
 def redraw_comments(context: Context, review_id: int) -> None:
-    for comment in context.store.use(ReviewRepository).list_comments(review_id):
-        context.redraw_cards(comment)
+    comments = context.store.use(ReviewRepository).list_comments(review_id)
+    context.store.cards.mark_stale_many("comment", [each.id for each in comments], context.now)
 
 
 def select_unanswered(comments: list[Comment]) -> list[Comment]:
