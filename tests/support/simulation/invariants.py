@@ -278,13 +278,16 @@ class Checker:
             turnout = "голоса не публикуются"
         text = " ".join(card.html.split())
         quotation = " ".join(block.text for block in card.blocks if block.kind == "callout")
+        verdict = _VERDICTS[result.verdict]
+        if 0 < len(result.winners) < ballot.question.seats:
+            verdict = f"{len(result.winners)} из {ballot.question.seats}: одно место не занято"
         winners = set()
         if result.winners:
             winners = {title for title in ballot.question.options if title in quotation}
         if (
             +Counter(bars) != Counter(tallies)
             or turnout not in text
-            or _VERDICTS[result.verdict] not in text
+            or verdict not in text
             or winners != ballot.winning_titles
         ):
             yield f"expected {result} and {turnout!r} on {card.html}"
