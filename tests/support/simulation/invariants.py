@@ -281,6 +281,8 @@ class Checker:
         verdict = _VERDICTS[result.verdict]
         if 0 < len(result.winners) < ballot.question.seats:
             verdict = f"{len(result.winners)} из {ballot.question.seats}: одно место не занято"
+        if ballot.state == "cancelled":
+            verdict = "Отменено"
         winners = set()
         if result.winners:
             winners = {title for title in ballot.question.options if title in quotation}
