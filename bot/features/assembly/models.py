@@ -576,6 +576,11 @@ class Ballot:
         return bool(self.verdict) and not self.is_final_or_cancelled
 
     @property
+    def holds_up_next_round(self) -> bool:
+        """Whether a later round awaits its signature. A repeat for lack of a quorum does not."""
+        return self.awaits_signature and self.verdict is not Verdict.NO_QUORUM
+
+    @property
     def is_secret(self) -> bool:
         return self.procedure is not Procedure.OPEN
 

@@ -215,7 +215,7 @@ def round_note(context: Context, ballot: Ballot) -> Text | None:
     else:
         reason = Text("ballot-round-after-recount")
     note = Text.of("ballot-round", number=len(earlier_rounds) + 1, reason=reason)
-    if previous.awaits_signature and previous.meeting_id != ballot.meeting_id:
+    if previous.holds_up_next_round and previous.meeting_id != ballot.meeting_id:
         return Text.of("lines", lines=(note, Text("ballot-awaits-earlier-round")))
     return note
 

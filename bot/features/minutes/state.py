@@ -121,7 +121,9 @@ def load_state(context: Context, meeting: Meeting) -> MinutesState:
         if edition.scan:
             has_scan = not context.store.files.has_any_failed(edition.scan.split())
     ballots = context.store.ballots.list_for_meeting(meeting.id)
-    waiting_ids = [ballot.id for ballot in ballots if meeting.is_remote and ballot.awaits_signature]
+    waiting_ids = [
+        ballot.id for ballot in ballots if meeting.is_remote and ballot.holds_up_next_round
+    ]
     return MinutesState(
         meeting=meeting,
         edition=edition,

@@ -209,7 +209,9 @@ def awaits_earlier_round(context: Context, ballot: Ballot) -> bool:
     1.2.0 let an earlier round be cancelled. That stands in the way only if it had elected somebody.
     """
     for earlier in list_earlier_rounds(context, ballot):
-        if earlier.awaits_signature or (earlier.cancel_reason and count(context, earlier).winners):
+        if earlier.holds_up_next_round or (
+            earlier.cancel_reason and count(context, earlier).winners
+        ):
             return True
     return False
 
@@ -263,8 +265,10 @@ def finalise(context: Context, ballot: Ballot) -> Ballot:
     if subject and not ballot.is_procedural:
         subject.on_final(context, ballot, rules.count_box(ballot, box))
     later = store.ballots.find_next_round(ballot.id)
-    if later and later.awaits_signature and later.meeting_id != ballot.meeting_id:
-        store.jobs.schedule(NEXT_ROUND_JOB, str(later.meeting_id), context.now)
+    while later:
+        if later.awaits_signature and later.meeting_id != ballot.meeting_id:
+            store.jobs.schedule(NEXT_ROUND_JOB, str(later.meeting_id), context.now)
+        later = store.ballots.find_next_round(later.id)
     return ballot
 
 
