@@ -164,7 +164,8 @@ def _list_buttons(
     if review.alternative:
         keyboard.append(review.alternative(draft).in_row(1))
         submit = submit.demoted().in_row(2)
-    keyboard += [submit, *(button.in_row(2) for button in others)]
+    keyboard.append(submit.in_row(0) if submit.is_confirmation else submit)  # beside the way out
+    keyboard += [button.in_row(2) for button in others]
     keyboard += _list_edit_buttons(form, draft, review)
     keyboard += [button.in_row(button.row or submit.row) for button in review.buttons(draft)]
     if not form.has_single_question:
