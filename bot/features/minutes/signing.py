@@ -148,7 +148,9 @@ def _finalise_signed(context: Context, state: MinutesState) -> None:
 
 def finalise_next_round(job: JobContext) -> None:
     """Let the results take effect that were signed or decided, but awaited an earlier round."""
-    meeting = job.store.meetings.get(int(job.key))
+    meeting = job.store.meetings.find(int(job.key))
+    if meeting is None:
+        return
     state = load_state(job, meeting)
     if state.edition and state.edition.is_signed and state.is_current:
         _finalise_signed(job, state)
