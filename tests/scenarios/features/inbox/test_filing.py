@@ -9,6 +9,7 @@ from tests.support.presses import press_label
 from tests.support.steps import absentee
 from tests.support.steps.announcements import ANNA, ORGANISER, set_up_audience
 from tests.support.steps.inbox import SEND, let_staff_hear, open_inbox, reply_to_newest
+from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.meetings import call_meeting
 from tests.support.steps.polls import send_poll
 from tests.support.steps.records import BORISS_ORGANISATION, announce, list_person, texts, wait
@@ -41,6 +42,7 @@ async def test_reply_is_filed_as_an_rsvp_and_a_wrong_press_is_corrected(cluster:
 async def test_filing_never_replaces_a_later_answer_of_their_own(
     cluster: World, has_earlier_answer: bool
 ) -> None:
+    stop_redrawing(cluster)
     await call_meeting(cluster)
     notice_id = cluster.messages(ANNA)[-1]["message_id"]
     if has_earlier_answer:
