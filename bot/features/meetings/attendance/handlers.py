@@ -45,6 +45,7 @@ from bot.features.meetings.attendance.seats import (
     get_seat,
     search_seats,
 )
+from bot.features.people.accounts.start import postpone_link
 from bot.features.people.callbacks import NewListing
 from bot.features.people.policies import may_manage_people
 from bot.framework.acting import Acting, ActingFor
@@ -209,13 +210,14 @@ def check_in_as_guest(request: Request, meeting: Meeting) -> Screen:
 def open_check_in(request: Request, payload: str) -> Screen | None:
     """Answer the QR code with the meeting's card, which has "I am here". A scan records nothing.
 
-    Whoever must sign in first ends at the menu, which opens with this meeting and that button.
+    Whoever must sign in first comes back here after the emailed code.
     """
     match = re.fullmatch(rf"{projector.CHECK_IN_PREFIX}([0-9]{{1,15}})", payload)
     if not match:
         return None
     if not request.has_permission(Permission.SEE_MEETINGS):
-        raise Refusal("attendance-sign-in-first")
+        postpone_link(request, payload)
+        return request.app.show_home(request, None).prepend(Text("attendance-sign-in-first"))
     meeting = request.store.meetings.find(int(match[1]))
     if meeting is None or meeting.is_remote or not may_see(request, meeting):
         raise Refusal("attendance-not-representative")

@@ -148,7 +148,7 @@ def take_code(request: Request, message: FreeMessage) -> Screen | None:
     email = codes.redeem_code(request, requester, text)
     if isinstance(email, Refusal):
         return None
-    return _confirmed_screen(services.add_proven_email(request, email), email)
+    return _sign_in(request, email)
 
 
 def _is_at_code_question(request: Request) -> bool:
@@ -192,14 +192,19 @@ def _enter_code(request: Request, text: str) -> Screen:
             return Screen((refusal_text(email),), is_refusal=True)
         blocks = (refusal_text(email), Text("code-other-way"))
         return Screen(blocks, (views.new_code_button(),), is_refusal=True)
-    return _confirmed_screen(services.add_proven_email(request, email), email)
+    return _sign_in(request, email)
 
 
-def _confirmed_screen(request: Request, email: str) -> Screen:
-    home = request.app.show_home(request, None)
+def _sign_in(request: Request, email: str) -> Screen:
+    start_code = start.pop_postponed_link(request)  # first, as the user's record may be merged away
+    return _confirmed_screen(services.add_proven_email(request, email), email, start_code)
+
+
+def _confirmed_screen(request: Request, email: str, start_code: str = "") -> Screen:
+    target = start.open_link_again(request, start_code)
     if request.has_permission(Permission.READ):
-        return home.prepend(Text.of("account-email-added", email=Linkified(email)))
-    return home.prepend(Text.of("account-not-listed", email=Linkified(email)))
+        return target.prepend(Text.of("account-email-added", email=Linkified(email)))
+    return target.prepend(Text.of("account-not-listed", email=Linkified(email)))
 
 
 def _list_removable(request: Request) -> list[str]:

@@ -13,6 +13,7 @@ from bot.features.people.listings.invitations import open_invitation
 from bot.features.people.members import members_have_changed
 from bot.features.people.staff import links
 from bot.framework.feature import CommandPlace
+from bot.framework.forms.engine import Draft
 from bot.framework.i18n import Language, refusal_text
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -24,6 +25,8 @@ from bot.lib.refusal import Refusal
 _START_CODE = re.compile(f"[A-Za-z0-9_-]{{0,{callbacks.MAX_CODE_CHARS}}}")
 """What Telegram allows in a link, as far as it fits a consent button."""
 _MALFORMED_CODE = "-"
+_POSTPONED_LINK = "postponed_link"
+"""The name of a closed draft without a form, which the clean-up deletes like any unchanged one."""
 
 routes = Routes(Permission.PUBLIC)
 
@@ -79,7 +82,7 @@ def decline_consent(request: Request, language: Language, code: callbacks.Code) 
 def give_consent(request: Request, language: Language, code: callbacks.Code) -> Screen:
     """Sign the user in for the first time, as the listed owner of their address if there is one."""
     if request.actor.person_id is not None:  # a second press must not hide where the first led
-        return _open_link_again(request, code)
+        return open_link_again(request, code)
     app = request.app
     store = request.store
     address = store.people.as_stored(request.actor.address)
@@ -110,8 +113,24 @@ def give_consent(request: Request, language: Language, code: callbacks.Code) -> 
     return _follow_start_code(services.as_current_actor(request, address), code)
 
 
-def _open_link_again(request: Request, code: str) -> Screen:
-    """Show where a link leads, or the menu without a complaint if the first press used it up."""
+def postpone_link(request: Request, code: str) -> None:
+    """Keep a /start code, which must be no secret, until the user has entered an emailed code."""
+    answers = {"code": code}
+    draft = Draft(_POSTPONED_LINK, answers=answers, initial_answers=answers)
+    request.store.drafts.save(request.actor.id, draft, request.now, is_open=False)
+
+
+def pop_postponed_link(request: Request) -> str:
+    """Return and forget the code that `postpone_link` kept; "" if there is none."""
+    draft = request.store.drafts.find(request.actor.id, _POSTPONED_LINK, 0)
+    if draft is None:
+        return ""
+    request.store.drafts.delete(request.actor.id, draft)
+    return draft.answers["code"]
+
+
+def open_link_again(request: Request, code: str) -> Screen:
+    """Show where a link leads, or the menu without a complaint if it no longer works."""
     target = None
     with suppress(Refusal), request.savepoint():
         target = _open_deep_link(request, code)

@@ -38,6 +38,7 @@ from tests.support.steps.people import (
 )
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.users import ORGANISER, STRANGER
+from tests.support.web_client import WebSite
 from tests.support.world import World
 
 PARK, IMPLANT = 501, 502
@@ -140,8 +141,23 @@ async def test_first_sign_in_needs_no_second_scan(tmp_path: Path) -> None:
         assert ru("attendance-sign-in-first") in await world.presses(STRANGER, ru("consent-agree"))
         await world.presses(STRANGER, ru("newcomer-sign-in"))
         await world.says(STRANGER, "vera@lad.example")
-        assert meeting.title in await world.says(STRANGER, emailed_code(world, "vera@lad.example"))
+        card = await world.says(STRANGER, emailed_code(world, "vera@lad.example"))
+        assert meeting.title in card
+        assert ru("menu-meeting-running") not in card
         await world.presses(STRANGER, HERE)
+        assert (await load_seats(world, meeting))[id_].is_present
+
+
+async def test_first_sign_in_on_the_website_ends_at_the_meeting(tmp_path: Path) -> None:
+    async with open_world_with_mail(tmp_path) as world:
+        await register_organisers(world)
+        id_ = await list_by_email(world, "Вера Орлова", "vera@lad.example")
+        meeting = await assembly.add_meeting(world)
+        browser = WebSite(world).new_client()
+        await browser.logs_in("vera@lad.example", f"/c/start/checkin-{meeting.id}")
+        await browser.presses(ru("consent-agree"))
+        assert f"/meetings/{meeting.id}" in browser.url
+        await browser.presses(HERE)
         assert (await load_seats(world, meeting))[id_].is_present
 
 
