@@ -41,7 +41,7 @@ class SelectUnmarked(Callback, tag="handall"):
 
 
 class EnterSelectedHands(Callback, tag="handput"):
-    """Give the mark, which may also be "silent" or "unmarked", to the user's selection."""
+    """Give the mark, which may also be "silent", "unmarked" or "undo_A", to the selection."""
 
     ballot_id: int
     mark: HandMark

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
+from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.models import (
     ABSTAIN,
@@ -20,7 +21,7 @@ from bot.features.assembly.models import (
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.agenda import make_current
 from bot.features.assembly.operations.cards import redraw_business
-from bot.features.assembly.operations.corrections import changes_ballot
+from bot.features.assembly.operations.corrections import changes_ballot, changing_facts
 from bot.features.ballots import forms, hall_form
 from bot.features.ballots.hall_form import BALLOT_FORM
 from bot.features.ballots.new_body import add_new_body
@@ -52,7 +53,7 @@ from bot.features.meetings.hall.hands_page import hall_page
 from bot.features.meetings.hall.selection import Selection, save_selection
 from bot.features.meetings.hall.state import Hall, load_hall
 from bot.features.minutes.forms import ISSUE_FORM
-from bot.framework.confirmation import Confirmation, if_required
+from bot.framework.confirmation import Confirmation, UnconfirmedError, if_required
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, Draft, Form, Widget, answers_to_submit
 from bot.framework.forms.questions import text_question
@@ -366,16 +367,23 @@ def _select(request: Request, hall: Hall, selected_ids: frozenset[int]) -> Scree
 
 
 @routes.button(EnterSelectedHands, refresh=show_voters, confirm=if_required)
-@changes_ballot
 def enter_selected_hands(request: Request, ballot: Ballot, mark: HandMark) -> Screen:
     """Give a mark to the organisations that the user has selected, and clear the selection."""
     hall = _load_for_hands(request, ballot)
     selected_ids = hall.selected_ids
     if not selected_ids:
         return show_voters(request, ballot).with_toast(Text("hall-nobody-selected"))
-    if not ballot.opened_at:
-        hall = _open(request, hall)
-    ballot = _write_selected(request, hall, mark)
+    try:
+        with request.savepoint(), changing_facts(request, ballot):
+            if not ballot.opened_at:
+                hall = _open(request, hall)
+            ballot = _write_selected(request, hall, mark)
+    except UnconfirmedError as error:
+        if error.confirmation.yes:  # agreeing repeats this press, with the same selection
+            raise
+        save_selection(request, ballot, Selection(silent=hall.selection.silent))
+        back = Button(Text("form-back"), callbacks.ShowHands(ballot.id)).as_back()
+        return error.to_screen(EnterSelectedHands(ballot.id, mark)).append_buttons(back)
 
     silent_ids = hall.selection.silent - selected_ids
     if mark == rules.SILENT:
@@ -395,14 +403,16 @@ def _write_selected(request: Request, hall: Hall, mark: str) -> Ballot:
         return _clear_marks(request, ballot, voters)
     if mark == rules.SILENT:
         return votes.mark_not_voting(request, ballot, voters)
+    is_ticked = not mark.startswith(rules.UNDO)
+    mark = mark.removeprefix(rules.UNDO)
     _check_mark(ballot, mark)
     choices = {}
     for voter in voters:
         old_choice = hall.get_choice(hall.box.get_voter(voter))
-        is_full = bool(old_choice and old_choice.isupper() and len(old_choice) == ballot.max_marks)
-        if is_full and rules.adds_up(ballot, mark) and not rules.has_mark(old_choice, mark):
+        choice = rules.apply_mark(ballot, old_choice, mark, is_ticked=is_ticked)
+        if choice and len(selected_keys(ballot, choice)) > ballot.max_marks:
             raise Refusal("hall-marks-are-used", most=ballot.max_marks)
-        choices[voter] = rules.apply_mark(ballot, old_choice, mark, is_ticked=True)
+        choices[voter] = choice
     return votes.enter_hands(request, ballot, choices)
 
 

@@ -184,7 +184,7 @@ def _marking_screen(request: Request, hall: Hall, found: Sequence[int]) -> Scree
         *_list_voter_blocks(hall, entries, labels, numbers),
         Closing(_prompt(request, hall)),
         buttons=[
-            *_list_mark_buttons(ballot, labels),
+            *_list_mark_buttons(ballot, labels | _name_undoings(hall, labels)),
             _count_button(hall).in_row(4),
             *_list_early_count(hall),
             *views.list_next_round_buttons(request, hall),
@@ -218,7 +218,10 @@ def ask_about_selected(request: Request, hall: Hall) -> Text:
 def describe_entry(request: Request, hall: Hall, mark: str) -> Text:
     """Return the toast for giving this mark to the selected: "Nos. 7 and 13: Association"."""
     labels, _legend = _fit_labels(request, hall.ballot)
-    return Text.of("hall-entered", numbers=_name_selected(request, hall), mark=labels[mark])
+    label = labels[mark.removeprefix(rules.UNDO)]
+    if mark.startswith(rules.UNDO):
+        label = Text.of("hall-unticked", mark=label)
+    return Text.of("hall-entered", numbers=_name_selected(request, hall), mark=label)
 
 
 def _name_selected(request: Request, hall: Hall) -> Text:
@@ -234,8 +237,19 @@ def _name_numbers(numbers: Iterable[int]) -> Text:
     return Text.of("hall-numbers", count=len(others), others=", ".join(others), last=last)
 
 
+def _name_undoings(hall: Hall, labels: Mapping[str, Text]) -> dict[str, Text]:
+    """Where a vote has several hands, offer to take back each that the selected have raised."""
+    choices = [hall.get_choice(hall.box.get_voter(voter)) for voter in hall.selected_ids]
+    undoings = {}
+    for mark, label in labels.items():
+        is_raised = any(rules.has_mark(choice, mark) for choice in choices)
+        if is_raised and rules.adds_up(hall.ballot, mark):
+            undoings[rules.UNDO + mark] = Text.of("hall-untick", mark=label)
+    return undoings
+
+
 def _list_mark_buttons(ballot: Ballot, labels: Mapping[str, Text]) -> list[Button]:
-    """Return buttons that depend on no mark, and so never move. Row 0 is under "More"."""
+    """Return the buttons, of which those in view never move. Row 0 is under "More"."""
     buttons = []
     rows = _MOTION_ROWS
     if not ballot.is_for_or_against:

@@ -33,6 +33,10 @@ UNMARKED = "unmarked"
 """In place of a mark: present, and without a vote so far."""
 
 
+UNDO = "undo_"
+"""Before an option's letter: take that hand back, and leave the voter's other hands."""
+
+
 FOR_EXCEPT = "for_except"
 """In place of the others' mark: "for" without the count, so that some can be unticked first."""
 

@@ -162,7 +162,7 @@ async def test_round_one_changes_only_once_round_two_is_cancelled(world, meeting
     await world.presses_keys(ORGANISER, "ballot-cancel-yes", "ballot-to-earlier-round")
     await send_callback(world, ORGANISER, SelectVoter(first.id, 3))
     await world.presses(ORGANISER, "Бета")
-    assert ru("hall-clear") in world.alert(ORGANISER)
+    assert ru("hall-marks-are-used", most=2) in world.alert(ORGANISER)
     await world.presses_keys(ORGANISER, "hall-clear")
     await send_callback(world, ORGANISER, SelectVoter(first.id, 3))
     await world.presses(ORGANISER, "Бета")
@@ -207,3 +207,30 @@ async def test_a_hand_that_outdates_the_minutes_names_the_verdict_it_overturns(w
 
     assert "принято → не принято" in question
     assert await list_verdicts(world) == ["adopted"]
+
+
+async def test_one_hand_moves_while_round_two_is_open(world, meeting):
+    titles = ("Альфа", "Бета", "Гамма", "Дельта", "Омега")
+    first = await hold(
+        world,
+        meeting,
+        {1: "AB", 2: "AC", 3: "B", 4: "C", 5: "AD"},
+        kind=BallotKind.CHOICE,
+        options=tuple(Option(str(key), title) for key, title in enumerate(titles, 1)),
+        seats=2,
+        max_marks=2,
+    )
+    await open_next_round(world, first, meeting)
+    fifth = SelectVoter(first.id, 5)
+
+    await send_callback(world, ORGANISER, fifth)
+    assert has_text(await world.presses_keys(ORGANISER, "hall-clear"), "correction-refused")
+    assert has_text(await world.presses_keys(ORGANISER, "form-back"), "hall-press-numbers")
+
+    await send_callback(world, ORGANISER, fifth)
+    await world.presses(ORGANISER, ru("hall-untick", mark="Дельта"))
+    await send_callback(world, ORGANISER, fifth)
+    await world.presses(ORGANISER, "Омега")
+
+    box = await world.app.database.read(lambda store: store.votes.load_box(first))
+    assert box.votes[5].choice == "AE"
