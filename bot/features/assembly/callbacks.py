@@ -117,6 +117,10 @@ class ShowHands(Callback, tag="hands"):
     ballot_id: int
 
 
+class EnterPaperCount(Callback, tag="papers"):
+    ballot_id: int
+
+
 class NextRoundInHall(Callback, tag="hallround"):
     ballot_id: int
 

@@ -298,7 +298,10 @@ def _list_staff_buttons(
 
     if not meeting.is_remote:
         show_hands = callbacks.ShowHands(ballot.id)
-        if ballot.verdict:
+        if ballot.paper_count:
+            correct_totals = callbacks.EnterPaperCount(ballot.id)
+            buttons.append(Button(Text("paper-correct"), correct_totals, row=1))
+        elif ballot.verdict:
             buttons.append(Button(Text("ballot-correct-count"), show_hands, row=1))
         else:
             buttons.append(Button(Text("ballot-hold"), show_hands).as_primary())

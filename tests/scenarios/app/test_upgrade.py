@@ -22,7 +22,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.counting.ballot_file import file_sha256, recount_ballot_file
 from bot.features.assembly.models import FOR, Ballot
 from bot.features.assembly.operations import integrity
-from bot.features.meetings.hall.callbacks import CloseInHall, EnterPaperCount
+from bot.features.meetings.hall.callbacks import CloseInHall
 from bot.features.minutes.callbacks import SignMinutes
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
@@ -373,7 +373,7 @@ async def finish_running_meeting(world: World, open_ballots: list[Ballot]) -> No
     secretary = await open_chat(world, SECRETARY)
     for ballot in open_ballots:
         if ballot.is_on_paper:
-            await secretary.send(EnterPaperCount(ballot.id))
+            await secretary.send(callbacks.EnterPaperCount(ballot.id))
             await world.says(SECRETARY, "6", "0", "5 1 0")
             await secretary._read_chat()
             await secretary.press(SubmitForm)

@@ -33,7 +33,7 @@ from bot.features.meetings import services as meetings
 from bot.features.meetings.agenda.callbacks import FinishMeeting
 from bot.features.meetings.agenda_question import AGENDA
 from bot.features.meetings.attendance.callbacks import CheckIn, RecordRsvp
-from bot.features.meetings.hall.callbacks import CloseInHall, EnterPaperCount, PutToVote
+from bot.features.meetings.hall.callbacks import CloseInHall, PutToVote
 from bot.features.meetings.handlers import MEETING
 from bot.features.minutes.callbacks import AddMinutesScan
 from bot.features.polls.callbacks import AnswerPoll, ClosePoll, NewDatePoll
@@ -156,7 +156,7 @@ async def _open(cluster: Cluster, meeting: Meeting, procedure: Procedure) -> Bal
 async def _hold(cluster: Cluster, meeting: Meeting, procedure: Procedure) -> None:
     ballot, act = await _open(cluster, meeting, procedure), partial(cluster.act, Role.ORGANISER)
     if ballot.is_on_paper:
-        await act(EnterPaperCount(ballot.id), "3", "0", "2 1 0", SubmitForm)
+        await act(callbacks.EnterPaperCount(ballot.id), "3", "0", "2 1 0", SubmitForm)
         return
     for role in (Role.EMAIL_MEMBER, Role.THIRD_MEMBER):
         await cluster.act(role, callbacks.CastVote(ballot.id, 0, 0, _CHOICES[role]))
@@ -187,7 +187,7 @@ async def _add_past_meetings(cluster: Cluster) -> None:
     for procedure in Procedure:
         ballot = await _open(cluster, meeting, procedure)
         if ballot.is_on_paper:
-            await act(EnterPaperCount(ballot.id), "3", "0", "2 1 0", SubmitForm)
+            await act(callbacks.EnterPaperCount(ballot.id), "3", "0", "2 1 0", SubmitForm)
         await act(RemoveRecord(ballot.id, "ballot"), "SharedReason", SubmitForm)
     await act(FinishMeeting(FINISHED), Confirm)
 

@@ -32,7 +32,6 @@ from bot.features.meetings.hall.callbacks import (
     CloseInHall,
     EnterHand,
     EnterOtherHands,
-    EnterPaperCount,
     PutToVote,
     SendAnyway,
 )
@@ -455,7 +454,7 @@ class Actions:
         answers = _describe_papers(ballot, papers)
         if ballot.papers and answers == _describe_papers(ballot, ballot.papers):
             return
-        reply = self.cluster.fill_in(user, EnterPaperCount(ballot.id), answers)
+        reply = self.cluster.fill_in(user, callbacks.EnterPaperCount(ballot.id), answers)
         self._agree(reply, self.model.enter_papers(user, ballot, papers))
 
     def add_next_round(self, user: int, ballot: Ballot) -> None:

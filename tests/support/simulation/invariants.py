@@ -13,7 +13,7 @@ from functools import partial
 from bot.features.assembly import callbacks
 from bot.features.ballots.callbacks import ShowBallotDetails
 from bot.features.meetings.agenda.callbacks import FinishMeeting
-from bot.features.meetings.hall.callbacks import CloseInHall, EnterPaperCount
+from bot.features.meetings.hall.callbacks import CloseInHall
 from bot.features.minutes.callbacks import AddMinutesScan
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import RemoveRecord
@@ -424,7 +424,7 @@ class Checker:
         path = (card, callbacks.ShowHands(ballot.id))
         if ballot.procedure == "paper":
             act = partial(actions.enter_papers, user, ballot, Papers(len(ballot.present), ()))
-            return WayToFinish(user, (*path, EnterPaperCount(ballot.id)), act)
+            return WayToFinish(user, (*path, callbacks.EnterPaperCount(ballot.id)), act)
         act = partial(actions.close_ballot, user, ballot)
         if not ballot.votes:  # there is nothing to count, so the way out is to remove it
             return WayToFinish(user, (card, RemoveRecord(ballot.id, "ballot")), act)

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from functools import wraps
 
 from bot.features.assembly.ballot_words import show_title, show_wording
-from bot.features.assembly.callbacks import ShowHands
+from bot.features.assembly.callbacks import EnterPaperCount
 from bot.features.assembly.counting import rules
 from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.counting.majorities import quorum_needed
@@ -153,7 +153,7 @@ def _check_is_possible(request: Request, old: _Count, new: _Count, question: Que
     words = _name_ballot(request, ballot)
     if new.surplus_papers > old.surplus_papers:
         reason = Text.of("correction-surplus-papers", question=words, present=len(new.box.present))
-        step = Button(Text("correction-mend-papers"), ShowHands(ballot.id))
+        step = Button(Text("correction-mend-papers"), EnterPaperCount(ballot.id))
         refuse(request, reason, [*question.instead, step])
     if new.due_round == old.due_round:
         return

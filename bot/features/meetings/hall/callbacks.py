@@ -79,7 +79,3 @@ class VoteOnPaper(Callback, tag="hallpaper"):
 
 class CloseInHall(Callback, tag="hallclose"):
     ballot_id: int
-
-
-class EnterPaperCount(Callback, tag="papers"):
-    ballot_id: int

@@ -5,13 +5,13 @@ from __future__ import annotations
 from bot.features.assembly.ballot_words import (
     show_wording,
 )
+from bot.features.assembly.callbacks import EnterPaperCount
 from bot.features.assembly.models import Ballot, PaperCount
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.ballots.status_and_terms import choice_text, key_text
 from bot.features.meetings.agenda import services
 from bot.features.meetings.hall import rules
-from bot.features.meetings.hall.callbacks import EnterPaperCount
 from bot.features.meetings.hall.handlers import show_hands, show_result
 from bot.framework.forms.engine import (
     Answers,

@@ -19,7 +19,6 @@ from bot.features.meetings.hall.callbacks import (
     CloseInHall,
     EnterHand,
     EnterOtherHands,
-    EnterPaperCount,
     NewAmendment,
     PutToVote,
 )
@@ -123,7 +122,7 @@ def list_actions(request: Request, hall: Hall) -> list[Button]:
     actions = []
     if ballot.is_on_paper:
         label = Text("paper-correct") if ballot.verdict else Text("paper-enter")
-        actions.append(Button(label, EnterPaperCount(ballot.id)))
+        actions.append(Button(label, callbacks.EnterPaperCount(ballot.id)))
     return [*actions, *list_next_round_buttons(request, hall)]
 
 

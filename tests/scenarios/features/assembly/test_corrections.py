@@ -142,7 +142,7 @@ async def test_papers_never_outnumber_people(world, meeting):
 
     assert await world.rows("SELECT sum(is_present) FROM seats") == [(5,)]
     assert ru("attendance-never-here") not in world.labels(ORGANISER)
-    await world.presses_keys(ORGANISER, "correction-mend-papers", "paper-correct")
+    await world.presses_keys(ORGANISER, "correction-mend-papers", "label-paper_totals")
 
 
 async def test_round_one_changes_only_once_round_two_is_cancelled(world, meeting):

@@ -7,9 +7,9 @@ from collections.abc import Callable
 
 import pytest
 
-from bot.features.assembly.callbacks import NewActionItems, ShowBallot
+from bot.features.assembly.callbacks import EnterPaperCount, NewActionItems, ShowBallot
 from bot.features.assembly.models import BallotKind, Meeting, Procedure, Threshold, VotingTerms
-from bot.features.meetings.hall.callbacks import EnterPaperCount, NewAmendment
+from bot.features.meetings.hall.callbacks import NewAmendment
 from tests.support.labels import en, ru
 from tests.support.steps import absentee, assembly, minutes
 from tests.support.steps.agenda import open_hands, open_item

@@ -11,7 +11,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.models import AGAINST, Ballot, BallotKind, Meeting, Procedure, Verdict
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.meetings.hall import hands_in_chat
-from bot.features.meetings.hall.callbacks import CloseInHall, EnterHand, EnterPaperCount
+from bot.features.meetings.hall.callbacks import CloseInHall, EnterHand
 from bot.framework.chat_layout import pages
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
@@ -758,13 +758,13 @@ async def test_paper_totals_are_corrected_until_they_are_final(world, meeting):
     await page.fills(paper_totals="1 5 0")
     await page.presses(ru("form-send-paper_count"))
 
-    await open_hands(world, await assembly.load_ballot(world, 1))
+    await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
     assert "1 5 0" in await world.presses(ORGANISER, ru("paper-correct"), ru("label-paper_totals"))
     await world.says(ORGANISER, "5 1 0")
     await world.presses(ORGANISER, ru("form-send-paper_count"))
     ballot = await assembly.finalise(world, await assembly.load_ballot(world, 1))
     assert ballot.verdict is Verdict.ADOPTED
-    await send_callback(world, ORGANISER, EnterPaperCount(1))
+    await send_callback(world, ORGANISER, callbacks.EnterPaperCount(1))
     assert await world.rows("SELECT form FROM drafts") == []
 
 
