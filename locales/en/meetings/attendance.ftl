@@ -144,6 +144,7 @@ attendance-here-online = I am online
 attendance-here-question = Are you at the meeting?
 attendance-here-note = Check in, so that you are on the list of those present.
 attendance-here-for = Check in for { $name }.
+attendance-here-again = Marked as having left: { $names }. Check in again only if you are back.
 attendance-sign-in-first = To check in at the meeting, sign in first. If you cannot, ask its secretary to check you in.
 attendance-checked-in = <b>You are checked in: { $names }.</b>
 attendance-guest-checked-in = <b>You are checked in as a guest.</b>

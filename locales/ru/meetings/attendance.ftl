@@ -160,6 +160,7 @@ attendance-here-online = Я на связи
 attendance-here-question = Вы на собрании?
 attendance-here-note = Отметьтесь, чтобы попасть в список присутствующих.
 attendance-here-for = Отметьте свою организацию: { $name }.
+attendance-here-again = { $names }: отмечено, что вы ушли. Отметьтесь снова, только если вернулись.
 attendance-sign-in-first = Чтобы отметиться на собрании, сначала войдите. Не получается? Попросите секретаря отметить вас.
 attendance-checked-in = <b>Вы отмечены на собрании: { $names }.</b>
 attendance-guest-checked-in = <b>Вы отмечены на собрании как гость.</b>

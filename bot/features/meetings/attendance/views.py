@@ -124,6 +124,8 @@ def check_in_options(meeting: Meeting, awaited: Sequence[Seat]) -> Options:
     if len(awaited) == 1:
         organisation_id = awaited[0].organisation_id
         note = Text.of("attendance-here-for", name=awaited[0].name)
+    if all(seat.has_left for seat in awaited):
+        note = Text.of("attendance-here-again", names=", ".join(seat.name for seat in awaited))
     buttons = []
     for mode in rules.list_modes(meeting):
         buttons.append(Button(_CHECK_IN_LABELS[mode], CheckIn(meeting.id, mode, organisation_id)))

@@ -132,6 +132,18 @@ async def test_qr_code_leads_to_the_check_in_of_one_named_organisation(cluster: 
     assert ru("attendance-here-for", name=seats[1].name) in card
 
 
+async def test_whoever_has_left_is_told_so_and_can_come_back(cluster: World) -> None:
+    meeting = await assembly.add_meeting(cluster)
+    await assembly.check_in(cluster, meeting)
+    await press(cluster, ORGANISER, SetPresence(meeting.id, 2, Presence.LEFT))
+
+    note = ru("attendance-here-again", names=(await load_seats(cluster, meeting))[2].name)
+    assert note in await cluster.says(IMPLANT, "/menu")
+    assert note in await scan_qr_code(cluster, meeting, IMPLANT)
+    await cluster.presses(IMPLANT, HERE)
+    assert (await load_seats(cluster, meeting))[2].is_in_hall
+
+
 async def test_first_sign_in_needs_no_second_scan(tmp_path: Path) -> None:
     async with open_world_with_mail(tmp_path) as world:
         await register_organisers(world)
