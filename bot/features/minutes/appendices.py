@@ -88,6 +88,8 @@ class Appendices:
             if vote.organisation_id in attendances:
                 person = self._describe_attendee(attendances[vote.organisation_id])
             marks = "; ".join(self._list_marks(result.ballot, vote))
+            if vote.choice == ABSTAIN:  # the usual label is a plural
+                marks = self.phrases.translate("minutes-doc-vote-abstain")
             day = ""
             if vote.at:
                 day = self.phrases.translate("as-is", text=TableDate(self.phrases.day(vote.at)))
@@ -133,6 +135,8 @@ class Appendices:
             notes.append(self.phrases.translate("minutes-doc-note-online"))
         if attendance.has_left:
             notes.append(self.phrases.translate("minutes-doc-note-left"))
+        elif any(self.content.was_away(attendance, result) for result in self.content.results):
+            notes.append(self.phrases.translate("minutes-doc-note-away"))
         return ", ".join(notes)
 
     def _absent(self) -> list[Paragraph]:
@@ -207,8 +211,6 @@ class Appendices:
         return marks
 
     def _choice_label(self, ballot: Ballot, key: str) -> str:
-        if key == ABSTAIN:  # the tally's label is a plural, which does not suit one organisation
-            return self.phrases.translate("minutes-doc-vote-abstain")
         if key in BUILT_IN_CHOICES:
             return self.phrases.translate(BUILT_IN_CHOICE_TEXT_KEYS[key])
         return wording.list_titles(translate_ballot(ballot, self.phrases.language), [key])

@@ -273,6 +273,12 @@ class Content:
             return False
         return all(result.outcome.is_withheld for result in self.results)
 
+    def was_away(self, attendance: Attendance, result: Result) -> bool:
+        """Return whether it is a voter that came to the meeting and missed this vote."""
+        if self.is_remote or attendance.organisation_id in result.present_ids:
+            return False
+        return attendance.votes and attendance.took_part and attendance.name not in result.left_out
+
     def has_same_results(self, results: list[Result]) -> bool:
         """Return whether the results are equal, apart from editorial corrections."""
         return _without_corrections(self.results) == _without_corrections(results)

@@ -81,6 +81,8 @@ class VotingPart:
             text = _join(self._state_motion(), self._count_papers(), self._conclude())
             blocks.append(paragraph(label, text))
         else:
+            if self.ballot.cancel_reason:  # or the table would be read as a result
+                label = Strong(self.phrases.translate("minutes-doc-voted-cancelled"))
             blocks.append(paragraph(label, self._introduce_table(), keep_with_next=True))
             if self.fills_seats or self.ballot.has_selection:
                 blocks.append(self._order_table())
@@ -359,21 +361,10 @@ class VotingPart:
             names = "; ".join(result.left_out)
             reason = self.ballot.left_out_reason
             notes.append(self.phrases.translate("minutes-doc-left-out", names=names, reason=reason))
-        if away := self._list_away():
+        content = self.phrases.content
+        if away := [each.name for each in content.attendance if content.was_away(each, result)]:
             notes.append(self.phrases.translate("minutes-doc-away", names="; ".join(away)))
         return notes
-
-    def _list_away(self) -> list[str]:
-        """Return the names of the voters that came to the meeting and missed this vote."""
-        content = self.phrases.content
-        if content.is_remote:
-            return []
-        names = []
-        for voter in content.voters:
-            was_away = voter.took_part and voter.organisation_id not in self.result.present_ids
-            if was_away and voter.name not in self.result.left_out:
-                names.append(voter.name)
-        return names
 
 
 def _join(*sentences: str) -> str:

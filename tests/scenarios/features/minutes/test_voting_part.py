@@ -8,11 +8,13 @@ import docx
 import pytest
 
 from bot.features.assembly.models import BallotKind, BallotSubjectKind, Option
+from bot.features.assembly.operations.ballots import cancel_ballot
 from bot.framework.i18n import Language
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import hold_meeting, name_of, vote_by_hands
 from tests.support.steps import assembly as steps
 from tests.support.steps.minutes import issue_minutes, read_minutes
+from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import VOTER_BASE
 from tests.support.word_text import text_lines
 from tests.support.world import World
@@ -56,7 +58,7 @@ async def test_absentee_election_has_a_title(
     lines = await read_minutes(cluster, vote)
     assert f"1.\t{russian}." in lines
     assert "ГОЛОСОВАЛИ открыто. Мест — 1, кандидатов — 2, подано бюллетеней — 6." in lines
-    assert "Воздержаться" in lines
+    assert "Воздержался" in lines
     assert "Воздержались" not in lines
     assert f"1.\t{english}." in text_lines(await samples.render(cluster, vote, Language.EN))
 
@@ -100,3 +102,22 @@ async def test_a_page_may_end_between_a_table_of_options_and_its_resolution(clus
     resolved = next(n for n, each in enumerate(paragraphs) if each.text.startswith("РЕШИЛИ"))
     assert paragraphs[resolved].paragraph_format.keep_with_next
     assert not paragraphs[resolved - 1].paragraph_format.keep_with_next
+
+
+async def test_a_cancelled_table_a_latecomer_and_abstentions_are_named(cluster: World) -> None:
+    meeting = await steps.add_meeting(cluster)
+    await steps.check_in(cluster, meeting, [1, 2, 3, 4, 5, 6])
+    options = steps.options("Академпарк", "Экспоцентр")
+    ballot = await vote_by_hands(
+        cluster, meeting, "Где?", "ABBBBB", kind=BallotKind.CHOICE, options=options
+    )
+    await as_organiser(cluster, lambda request: cancel_ballot(request, ballot, "зал занят"))
+    await vote_by_hands(cluster, meeting, "Утвердить логотип.", "++++00")
+    await steps.check_in(cluster, meeting, [7])
+    await issue_minutes(cluster, meeting)
+
+    lines = await read_minutes(cluster, meeting)
+    assert "голосование отменено" in lines[lines.index("Вариант") - 1]
+    assert lines.count("не на всех голосованиях") == 1
+    assert lines.index("не на всех голосованиях") > lines.index(name_of(7))
+    assert lines[lines.index(f"{name_of(6)}; {name_of(5)}") - 2] == "Воздержались"
