@@ -550,6 +550,9 @@ class Feature:
     true_minutes: tuple[Callable[[Context, Meeting], bool], ...] = ()
     """Say whether a meeting has issued minutes that agree with its records as they stand."""
 
+    minutes_differences: tuple[Callable[[Context, Meeting], set[object]], ...] = ()
+    """Return the names and notes in which a meeting's records differ from its issued minutes."""
+
     ballot_subjects: Mapping[str, BallotSubject] = field(default_factory=dict)
     """The objects of other features that ballots can decide on, by `Ballot.subject_kind`."""
 

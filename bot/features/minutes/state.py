@@ -147,6 +147,24 @@ def has_true_minutes(context: Context, meeting: Meeting) -> bool:
     return not _has_other_attendance(context, meeting, state.content)
 
 
+def find_differences(context: Context, meeting: Meeting) -> set[object]:
+    """Return the guests, attendees and items that only the latest edition or only the records have.
+
+    By themselves they keep no edition from being signed: a person may just have been renamed.
+    """
+    edition = context.store.minutes.find_latest(meeting.id)
+    if edition is None:
+        return set()
+    issued = context.store.minutes.load_content(edition)
+    return _names_and_notes(issued) ^ _names_and_notes(collect(context, meeting, issued))
+
+
+def _names_and_notes(content: Content) -> set[object]:
+    attendees = [(each.name, each.attendee, each.is_online) for each in content.attendance]
+    items = [section.item for section in content.sections]
+    return {*content.guests, *attendees, *items}
+
+
 def _has_other_attendance(context: Context, meeting: Meeting, content: Content) -> bool:
     if meeting.is_remote:
         return False

@@ -1,4 +1,4 @@
-"""The one gate for changes to a meeting's facts: attendance, hands, papers, rounds and cancelling.
+"""The one gate for changes to a meeting's facts: attendance, notes, hands, papers and rounds.
 
 It compares the results before and after (product rule 3). Usually nothing else has changed, and
 nothing is asked. Otherwise the change is undone until the user has agreed to its consequences or,
@@ -26,6 +26,7 @@ from bot.framework.confirmation import Confirmation, require_agreement
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.request import Request
 from bot.framework.screen import Button, Closing, Heading, Marker, Screen, Text, lines
+from bot.lib.refusal import Refusal
 
 
 @dataclass(frozen=True)
@@ -66,15 +67,17 @@ class _Count:
 class _Facts:
     counts: Mapping[int, _Count]
     """The opened ballots that are not final, by id."""
-    has_typed_decisions: bool
+    has_quorum: bool | None
+    """None unless the meeting has resolutions without a vote, which rest on it."""
     has_true_minutes: bool
+    minutes_differences: set[object]
 
 
 @contextmanager
 def changing_facts(
     request: Request, subject: Meeting | Ballot, question: Question = _USUAL_QUESTION
 ) -> Iterator[None]:
-    """Let the block change a meeting's attendance, or one ballot, whose own verdict may change.
+    """Let the block change attendance, the agenda, or one ballot, whose own verdict may change.
 
     Use it in a form's handler, or in that of a button with `confirm=if_required`.
 
@@ -96,10 +99,12 @@ def changing_facts(
     consequences = _describe_ballots(
         request, [pair for pair in pairs if pair[0].ballot.id != own_id]
     )
-    if before.has_typed_decisions and not after.has_typed_decisions:
+    if before.has_quorum and after.has_quorum is False:
         consequences.append(Text("correction-loses-quorum"))
     if before.has_true_minutes and not after.has_true_minutes:
         consequences.append(Text("correction-outdates-minutes"))
+    elif before.has_true_minutes and after.minutes_differences - before.minutes_differences:
+        consequences.append(Text("correction-misses-minutes"))
     if consequences:
         own = _describe_ballots(request, [pair for pair in pairs if pair[0].ballot.id == own_id])
         blocks = (Heading(question.heading), Closing(lines(question.preface, *own, *consequences)))
@@ -125,7 +130,10 @@ def _read_facts(request: Request, meeting_id: int) -> _Facts:
         if ballot.opened_at and not ballot.is_final_or_cancelled:
             counts[ballot.id] = _load_count(request, ballot)
     has_true_minutes = any(check(request, meeting) for check in request.app.features.true_minutes)
-    return _Facts(counts, _has_typed_decisions(request, meeting), has_true_minutes)
+    differences: set[object] = set()
+    for find in request.app.features.minutes_differences:
+        differences |= find(request, meeting)
+    return _Facts(counts, _has_quorum(request, meeting), has_true_minutes, differences)
 
 
 def _load_count(request: Request, ballot: Ballot) -> _Count:
@@ -138,10 +146,9 @@ def _count(request: Request, ballot_id: int, facts: _Facts) -> _Count:
     return facts.counts.get(ballot_id) or _load_count(request, request.store.ballots.get(ballot_id))
 
 
-def _has_typed_decisions(request: Request, meeting: Meeting) -> bool:
-    """Return whether it has resolutions without a vote, and the quorum that they need."""
+def _has_quorum(request: Request, meeting: Meeting) -> bool | None:
     if not any(item.decided for item in request.store.agenda.list_for(meeting.id)):
-        return False
+        return None
     voters = [seat.is_present for seat in list_seats(request, meeting) if seat.votes]
     rule = meeting.quorum or request.store.bodies.get(meeting.body_id).terms.quorum
     return sum(voters) >= max(quorum_needed(rule, len(voters)), 1)
@@ -162,6 +169,21 @@ def _check_is_possible(request: Request, old: _Count, new: _Count, question: Que
         step = Button(Text("correction-cancel-round"), RemoveRecord.of(later))
         reason = Text.of("correction-breaks-round", question=words)
         refuse(request, reason, [*question.instead, step])
+
+
+def check_may_become_final(request: Request, ballots: Sequence[Ballot]) -> None:
+    """Raise Refusal, with the remedy, if 1.2.0, which had no gate, left a result impossible."""
+    for ballot in ballots:
+        if not ballot.awaits_signature:
+            continue
+        count = _load_count(request, ballot)
+        words = _name_ballot(request, ballot)
+        if count.surplus_papers:
+            raise Refusal("correction-spoilt-papers", question=words)
+        if ballot.previous_id:
+            earlier = _load_count(request, request.store.ballots.get(ballot.previous_id))
+            if earlier.due_round != (ballot.option_keys, ballot.seats):
+                raise Refusal("correction-spoilt-round", question=words)
 
 
 def refuse(request: Request, reason: Text, steps: Sequence[Button]) -> None:

@@ -8,6 +8,7 @@ from datetime import timedelta
 
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
 from bot.features.assembly.operations.cards import redraw_business
+from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.assembly.operations.times import record_business
 from bot.features.decisions.typed import check_keeps_final
 from bot.features.meetings.agenda import forms
@@ -77,7 +78,9 @@ def add_item(request: Request, meeting: Meeting, answers: Answers) -> AgendaItem
     number = len(request.store.agenda.list_for(meeting.id)) + 1
     empty = AgendaItem(meeting_id=meeting.id, number=number, title="")
     is_late = has_notice_arrived(request, meeting)
-    item = request.store.agenda.add(replace(forms.apply_answers(empty, answers), is_late=is_late))
+    item = replace(forms.apply_answers(empty, answers), is_late=is_late)
+    with changing_facts(request, meeting):
+        item = request.store.agenda.add(item)
     copies.update_copies(request, meeting)
     return item
 
@@ -108,7 +111,8 @@ def save_edit(request: Request, item: AgendaItem, answers: Answers) -> None:
     if was_voted_on and not edited.is_reached:
         raise Refusal("item-was-voted-on")
     check_keeps_final(request, edited)
-    request.store.agenda.update(edited)
+    with changing_facts(request, meeting):
+        request.store.agenda.update(edited)
     redraw_business(request, meeting.id)
     for decision in request.store.decisions.list_typed(meeting.id):
         request.redraw_cards(decision)

@@ -258,12 +258,13 @@ def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seats = list_seats(request, meeting)
     arrived = seats
+    guest_ids = []
     if who is Arrivals.PROMISED:
         arrived = rules.filter_promised(seats)
         promised = rules.filter_promised(request.store.meetings.list_guests(meeting.id))
         guest_ids = [guest.person_id for guest in promised]
-        services.set_guests_present(request, meeting, guest_ids, is_present=True)
     with changing_facts(request, meeting):
+        services.set_guests_present(request, meeting, guest_ids, is_present=True)
         marked = services.enter_arrivals(request, meeting, arrived)
     if not request.is_in_chat:
         return _show_after_entry(request, meeting, seats)
@@ -304,15 +305,14 @@ def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen
     absent = [seat for seat in seats if seat.is_present and invitee_key(seat) in removed]
     offered = [*seats, *list_later_seats(request, meeting)]
     arrived = [seat for seat in offered if invitee_key(seat) in added]
+    arrived_guest_ids = [guest.person_id for guest in invited if invitee_key(guest) in added]
+    absent_guest_ids = [guest.person_id for guest in invited if invitee_key(guest) in removed]
     with changing_facts(request, meeting):
         attendance.remove_attendance(request, meeting, absent)
         services.enter_arrivals(request, meeting, arrived)
+        services.set_guests_present(request, meeting, arrived_guest_ids, is_present=True)
+        services.set_guests_present(request, meeting, absent_guest_ids, is_present=False)
     correct_roll(request, meeting)
-
-    arrived_guest_ids = [guest.person_id for guest in invited if invitee_key(guest) in added]
-    absent_guest_ids = [guest.person_id for guest in invited if invitee_key(guest) in removed]
-    services.set_guests_present(request, meeting, arrived_guest_ids, is_present=True)
-    services.set_guests_present(request, meeting, absent_guest_ids, is_present=False)
     return _show_after_entry(request, meeting, seats)
 
 
@@ -449,15 +449,16 @@ def _show_after_mark(request: Request, meeting: Meeting, seat: Seat) -> Screen:
     return shown.prepend_buttons(all_along.in_row(1))
 
 
-@routes.button(SetGuestPresence, refresh=show_attendance)
+@routes.button(SetGuestPresence, refresh=show_attendance, confirm=if_required)
 def set_guest_presence(
     request: Request, meeting: Meeting, guest: int, presence: Presence
 ) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     invited = guests.get_guest(request, meeting, guest)
-    services.set_guests_present(
-        request, meeting, [guest], is_present=presence is not Presence.ABSENT
-    )
+    with changing_facts(request, meeting):
+        services.set_guests_present(
+            request, meeting, [guest], is_present=presence is not Presence.ABSENT
+        )
     toast = mark_toast(request, meeting, invited, PRESENCE_LABELS[presence])
     return show_attendance(request, meeting).with_toast(toast)
 
@@ -465,7 +466,8 @@ def set_guest_presence(
 @routes.form(AddGuest, forms.GUEST_FORM, permission=Permission.MANAGE, refresh=show_attendance)
 def submit_guest(request: Request, meeting: Meeting, answers: Answers) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
-    services.add_present_guest(request, meeting, answers[forms.GUEST])
+    with changing_facts(request, meeting):
+        services.add_present_guest(request, meeting, answers[forms.GUEST])
     return show_attendance(request, meeting)
 
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.features.assembly.callbacks import NextRoundInHall, ShowBallot
+from bot.features.assembly.callbacks import IssueMinutes, NextRoundInHall, ShowBallot
 from bot.features.assembly.models import (
     Ballot,
     BallotKind,
@@ -16,10 +16,15 @@ from bot.features.assembly.models import (
     Presence,
     Procedure,
 )
-from bot.features.assembly.operations import ballots, votes
-from bot.features.meetings.attendance.callbacks import SetPresence
+from bot.features.assembly.operations import attendance, ballots, votes
+from bot.features.meetings.attendance.callbacks import (
+    AddGuest,
+    NameAttendee,
+    SetGuestPresence,
+    SetPresence,
+)
 from bot.features.meetings.hall.callbacks import EnterHand, SelectVoter
-from bot.framework.records.callbacks import RemoveRecord
+from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from tests.support.labels import has_text, ru
 from tests.support.steps import assembly, minutes
 from tests.support.steps.callbacks import press, send_callback
@@ -234,3 +239,88 @@ async def test_one_hand_moves_while_round_two_is_open(world, meeting):
 
     box = await world.app.database.read(lambda store: store.votes.load_box(first))
     assert box.votes[5].choice == "AE"
+
+
+async def test_a_guest_or_a_name_that_issued_minutes_lack_is_warned_of(world, meeting):
+    await press(world, ORGANISER, AddGuest(meeting.id))
+    await world.says(ORGANISER, "Гостев Пётр Ильич")
+    [(guest_id,)] = await world.rows("SELECT person_id FROM meeting_guests")
+    await minutes.issue_minutes(world, meeting)
+
+    unmark = SetGuestPresence(meeting.id, guest_id, Presence.ABSENT)
+    assert has_text(await press(world, ORGANISER, unmark), "correction-misses-minutes")
+    assert await world.rows("SELECT is_present FROM meeting_guests") == [(1,)]
+    await world.presses_keys(ORGANISER, "correction-yes")
+    for form, name in (
+        (AddGuest(meeting.id), "Новиков Лев"),
+        (NameAttendee(meeting.id, 3), "Орлов Ян"),
+    ):
+        await press(world, ORGANISER, form)
+        assert has_text(await world.says(ORGANISER, name), "correction-misses-minutes")
+        await world.presses_keys(ORGANISER, "correction-yes")
+
+    await minutes.issue_minutes(world, meeting)
+    text = " ".join(await minutes.read_minutes(world, meeting))
+    assert "Новиков" in text
+    assert "Орлов" in text
+    assert "Гостев" not in text
+
+
+@pytest.mark.parametrize(
+    ("field", "warning", "can_sign"),
+    [
+        ("label-item_heard", "correction-misses-minutes", True),
+        ("label-item_decided", "correction-outdates-minutes", False),
+    ],
+)
+async def test_edited_notes_say_what_becomes_of_the_minutes(
+    world, meeting, field, warning, can_sign
+):
+    ballot = await hold(world, meeting, THREE_TO_TWO)
+    await minutes.issue_minutes(world, meeting)
+    await press(world, ORGANISER, EditRecord(ballot.agenda_item_id, "agenda_item"))
+    await world.presses_keys(ORGANISER, field)
+    await world.says(ORGANISER, "Собраться в марте")
+
+    assert has_text(await world.presses_keys(ORGANISER, "record-save"), warning)
+    assert "Собраться в марте" in await world.presses_keys(ORGANISER, "correction-yes")
+    await minutes.open_minutes(world, meeting, CHAIR)
+    assert (ru("minutes-sign") in world.labels(CHAIR)) == can_sign
+
+
+async def test_surplus_papers_of_an_earlier_version_are_not_signed(world, meeting, monkeypatch):
+    ballot = await assembly.add_ballot(world, meeting, procedure=Procedure.PAPER)
+
+    def spoil(request):
+        votes.enter_paper_count(request, ballot, PaperCount(5, 0, {"for": 5}))
+        attendance.remove_attendance(
+            request, meeting, request.store.seats.list_for(meeting.id, [5])
+        )
+
+    await as_organiser(world, spoil)
+    with monkeypatch.context() as earlier_version:
+        earlier_version.setattr(
+            "bot.features.minutes.services.check_may_become_final", lambda *_: None
+        )
+        await minutes.issue_minutes(world, meeting)
+
+    shown = await minutes.sign_minutes(world, meeting, CHAIR)
+    assert "бюллетеней больше" in f"{world.alert(CHAIR)} {shown}"
+    assert await world.rows("SELECT final_at FROM ballots") == [(None,)]
+
+
+async def test_a_needless_round_of_an_earlier_version_must_be_cancelled(world, meeting):
+    first = await elect_one_of_two(world, meeting)
+    second = await open_next_round(world, first, meeting)
+    await assembly.enter_hands(world, second, dict.fromkeys(range(1, 6), "B"))
+    await assembly.close_ballot(world, second)
+    await assembly.enter_hands(world, first, {5: "AB"})
+
+    shown = await press(world, ORGANISER, IssueMinutes(meeting.id))
+    assert "тур 2: этот тур не следует" in f"{world.alert(ORGANISER)} {shown}"
+
+    await press(world, ORGANISER, RemoveRecord.of(second))
+    await world.says(ORGANISER, "Ошибка в первом туре")
+    await world.presses_keys(ORGANISER, "ballot-cancel-yes")
+    await issue_and_sign(world, meeting)
+    assert await list_council(world) == [1, 2]

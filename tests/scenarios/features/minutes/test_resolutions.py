@@ -95,6 +95,8 @@ async def edit_decided(world: World, meeting: Meeting, text: str) -> str:
     await world.presses(ORGANISER, ru("label-item_decided"))
     await world.says(ORGANISER, text)
     shown = await world.presses(ORGANISER, ru("record-save"))
+    if ru("correction-yes") in world.labels(ORGANISER):
+        shown = await world.presses_keys(ORGANISER, "correction-yes")
     return f"{world.alert(ORGANISER)} {shown}"
 
 
