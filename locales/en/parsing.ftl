@@ -106,6 +106,7 @@ answers-reason-words = Give the reason in words.
 date-shape = This day and time could not be read: { $typed }. Enter the day, month and time or, for example, “tomorrow 10am” or “in a week at 15:30”.
 date-past-shape = This time could not be read: { $typed }. Enter, for example, “10:05”, “yesterday 10:05” or “5 July 14:00”.
 date-day-shape = This day could not be read: { $typed }. Enter the day and month or, for example, “tomorrow” or “in 2 weeks”.
+date-past-day-shape = This day could not be read: { $typed }. Name one day: for example, “yesterday”, “Thursday” or “15 December”. Add the year if it was a year ago or more.
 date-clock = There is no such time: { $time }. Enter the day and time again: hours from 00 to 23, minutes from 00 to 59.
 date-month = There is no month { $month }. Enter the date again: first the day, then the month.
 date-year = Check the year: { $year }. Enter the date again.

@@ -214,7 +214,7 @@ def parse_past_date(text: str, now: datetime, zone: ZoneInfo) -> date:
     """
     cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
     phrase = DatePhrase(tokenise(cleaned), now.astimezone(zone), zone, date_only=True, is_past=True)
-    day = _resolve_day_alone(phrase, if_unread=Refusal("answers-date-shape", typed=cleaned))
+    day = _resolve_day_alone(phrase, if_unread=Refusal("date-past-day-shape", typed=cleaned))
     if day > phrase.today:
         raise Refusal("date-day-ahead")
     return day

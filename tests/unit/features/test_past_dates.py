@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date, datetime
 from itertools import product
 from zoneinfo import ZoneInfo
@@ -13,6 +14,7 @@ from bot.features.people.listings import forms as listings
 from bot.features.roadmap import forms as roadmap
 from bot.framework.forms.engine import ParseContext
 from bot.lib.refusal import Refusal
+from tests.support.labels import en, ru
 
 MONDAY = ParseContext({}, datetime(2027, 1, 11, 15, 30, tzinfo=ZoneInfo("Asia/Novosibirsk")))
 QUESTIONS = {
@@ -69,6 +71,17 @@ def test_every_suggestion_is_accepted(field):
     assert suggestions
     for suggestion in suggestions:
         assert QUESTIONS[field].parse(suggestion, MONDAY)
+
+
+@pytest.mark.parametrize(("label", "typed"), [(ru, "на прошлой неделе"), (en, "last Thursday")])
+def test_unread_day_is_refused_with_recent_examples_that_work(label, typed):
+    parse = roadmap.DONE_ON_QUESTION.parse
+    with pytest.raises(Refusal) as refused:
+        parse(typed, MONDAY)
+
+    examples = re.findall("[«“](.+?)[»”]", label(refused.value.key, typed=typed))
+
+    assert [parse(each, MONDAY) for each in examples] == ["2027-01-10", "2027-01-07", "2026-12-15"]
 
 
 def test_last_day_of_a_power_of_attorney_is_the_next_such_day():
