@@ -129,6 +129,13 @@ WHERE o.message_id > 0 AND o.subject_type IS NOT NULL AND o.recalled_at IS NULL 
 ON CONFLICT (person_id, message_id) DO NOTHING;
 
 -- =============================================================================
+-- Elections
+-- =============================================================================
+
+-- The options are people who stand for a post, so the ballot is headed as an election.
+ALTER TABLE ballots ADD COLUMN elects_people BIGINT NOT NULL DEFAULT 0 CHECK (elects_people IN (0, 1));
+
+-- =============================================================================
 -- Polls
 -- =============================================================================
 

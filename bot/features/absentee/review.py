@@ -41,7 +41,7 @@ def review_vote(request: Request, answers: Answers) -> Review:
 
     first = vote.ballots[0]
     question = Text.of(
-        "absentee-review", kind=ballot_review.name_kind(first, answers), count=len(first.options)
+        "absentee-review", kind=ballot_review.name_kind(first), count=len(first.options)
     )
     if len(vote.ballots) > 1:
         question = Text.of("absentee-review-several", count=len(vote.ballots))

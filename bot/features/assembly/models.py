@@ -492,6 +492,8 @@ class Ballot:
     kind: BallotKind = BallotKind.MOTION
     options: tuple[Option, ...] = ()
     """Its options, without the built-in choices; empty for a motion."""
+    elects_people: bool = False
+    """Whether its options are people who stand for a post. It is counted as any other choice."""
     resolution: str | None = None
     """What a choice resolves, with WINNER_PLACE for the winners. An option's own comes first."""
     subject_resolution: Bilingual | None = None

@@ -96,7 +96,7 @@ LEGAL_FORM = "legal_form"
 """A kind in the form only: the ready-made choice among legal forms."""
 PEOPLE = "people"
 ORGANISATIONS = "organisations"
-"""The answers to ELECTS. Once saved, an election of people is an ordinary choice."""
+"""The answers to ELECTS. Once saved, an election of people is edited as an ordinary choice."""
 NO_SEATS = "order"
 """The answer about seats for a ballot that only puts its options in order."""
 
@@ -691,6 +691,8 @@ def from_answers(context: Context, answers: Answers, base: Ballot) -> Ballot:
         ballot = replace(ballot, left_out_ids=(), left_out_reason=None)
     if KIND in answers:
         ballot = _with_content(context, answers, ballot)
+        stays_election = base.elects_people and _is_choice(answers)
+        ballot = replace(ballot, elects_people=stays_election or _elects_people(answers))
     elif OPTIONS in answers:
         ballot = replace(ballot, options=_retitle(base.options, answers[OPTIONS].splitlines()))
     if base.opened_at and not _changes_choice_words(base, answers):

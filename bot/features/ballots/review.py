@@ -96,11 +96,11 @@ def list_voter_ids(context: Context, meeting: Meeting, ballot: Ballot) -> list[i
     return [entry.organisation_id for entry in roll if not entry.is_left_out]
 
 
-def name_kind(ballot: Ballot, answers: Answers) -> str:
+def name_kind(ballot: Ballot) -> str:
     """Return the selector by which a review's question and its button name the ballot."""
     if ballot.is_for_or_against:
         return BallotKind.MOTION
-    if ballot.is_election or answers.get(forms.KIND) == forms.ELECTION:
+    if ballot.is_election or ballot.elects_people:
         return "secret_election" if ballot.is_secret else "open_election"
     if ballot.is_on_legal_form:
         return forms.LEGAL_FORM
@@ -203,9 +203,7 @@ def _list_unseated_names(context: Context, ballot: Ballot) -> list[str]:
 def review_for_item(request: Request, item: AgendaItem, ballot: Ballot, answers: Answers) -> Review:
     """Return the review of an unsaved ballot that will wait under an item of a meeting."""
     meeting = request.store.meetings.get(item.meeting_id)
-    question = Text.of(
-        "ballot-review-for-item", kind=name_kind(ballot, answers), count=len(ballot.options)
-    )
+    question = Text.of("ballot-review-for-item", kind=name_kind(ballot), count=len(ballot.options))
     review = build_review(request, meeting, ballot, answers, question)
     where = Text.of(
         "ballot-review-in-hall",

@@ -232,6 +232,7 @@ def next_round(ballot: Ballot, outcome: Outcome) -> Ballot:
         question=ballot.words_to_reuse,
         kind=ballot.kind,
         options=options,
+        elects_people=ballot.elects_people,
         resolution=ballot.resolution,
         seats=seats,
         max_marks=max_marks,

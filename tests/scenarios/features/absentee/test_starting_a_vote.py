@@ -9,6 +9,7 @@ from collections.abc import Callable
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.callbacks import ShowBallot
 from bot.features.meetings.hall.callbacks import PutToVote
 from tests.support.labels import en, has_text, ru
 from tests.support.snapshots import cached_step
@@ -171,6 +172,24 @@ async def test_example_of_an_election_of_people_works_and_its_secrecy_is_asked(c
     assert f"{post}: {people[0]}." in review
     assert cluster.labels(ANNA)[:2] == people
     assert (await latest_vote(cluster)).ballots[0].is_secret
+
+
+async def test_election_of_people_is_headed_as_one_also_when_it_is_sent_again(cluster: World):
+    await choose_kind(cluster, "election")
+    await cluster.presses_keys(ORGANISER, "ballot-elects-people")
+    await cluster.says(ORGANISER, "Избрать председателя\nОлег Ким\nВера Орлова", "1")
+    await cluster.presses_keys(ORGANISER, "ballot-procedure-open")
+    await start_vote(cluster)
+    assert ru("ballot-open-election") in cluster.screen(ANNA)
+
+    await cluster.presses(ANNA, "Олег Ким")
+    await press(cluster, ORGANISER, ShowBallot(1))
+    await cluster.presses_keys(ORGANISER, "ballot-cancel")
+    await cluster.says(ORGANISER, "Ошибка в имени")
+    await cluster.presses_keys(ORGANISER, "ballot-cancel-yes", "ballot-send-corrected")
+    review = await cluster.says(ORGANISER, "Избрать председателя совета")
+
+    assert ru("ballot-open-election") in review
 
 
 async def test_advised_deadline_is_still_accepted_most_of_an_hour_later(cluster, label):

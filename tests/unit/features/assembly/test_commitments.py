@@ -91,6 +91,7 @@ COMMITTED = {
 NOT_COMMITTED = {
     Ballot: {
         "agenda_item_id": "It only says where the minutes print the ballot.",
+        "elects_people": "It only chooses the heading of the card.",
         "decided_line_count": "It only says where under its item the minutes print it.",
         "correction": "An editorial correction may be added to a final ballot.",
         "left_out_ids": "The roll has them, from the opening on.",

@@ -51,6 +51,7 @@ UNCHECKED = {
         "agenda_item_id",
         "correction",
         "cancel_reason",
+        "elects_people",  # it only chooses the heading
         "decided_line_count",  # it only orders the minutes
         "last_count",  # these two only word a card's "It was"
         "earlier_count",
