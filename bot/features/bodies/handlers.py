@@ -21,7 +21,7 @@ from bot.features.home.views import menu_button
 from bot.framework.callbacks import LongJob
 from bot.framework.dates import local_day, month_and_year, with_days_as_details
 from bot.framework.feature import BallotSubject, Feature, MenuSection
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.engine import Answers, Draft
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.menu import list_tabs
@@ -223,11 +223,16 @@ def _describe_body(request: Request, answers: Answers) -> Review:
     )
 
 
+def _check_name(request: Request, _draft: Draft, name: str) -> None:
+    services.check_name_is_free(request, Body(name=name))
+
+
 @routes.form(
     NewBody,
     forms.BODY_FORM,
     permission=Permission.MANAGE,
     refresh=show_bodies,
+    checks={forms.NAME: _check_name},
     preview=_describe_body,
     is_reviewed_on_page=False,
 )

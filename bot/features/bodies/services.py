@@ -40,7 +40,7 @@ def audience(context: Context, body: Body) -> Audience:
     return Audience(person_ids=context.store.listings.list_contacted_ids(ids))
 
 
-def _check_name_is_free(context: Context, body: Body) -> None:
+def check_name_is_free(context: Context, body: Body) -> None:
     """Refuse a name under which a body's decisions would pass for those of another."""
     assembly = in_both_languages("body-assembly")
     in_minutes = in_both_languages("minutes-doc-assembly")
@@ -57,7 +57,7 @@ def _fold_name(name: str) -> list[str]:
 
 
 def add(context: Context, body: Body) -> int:
-    _check_name_is_free(context, body)
+    check_name_is_free(context, body)
     body = replace(body, id=context.store.bodies.add(body.name or ""))
     context.store.bodies.update(body)
     _log(context, Act.BODY_ADDED, body)
@@ -70,7 +70,7 @@ def save(context: Context, old: Body, new: Body) -> None:
     if new.terms.quorum != old.terms.quorum:
         keep_quorum_of_begun_meetings(context, old)
     if new.name != old.name:
-        _check_name_is_free(context, new)
+        check_name_is_free(context, new)
         _log(context, Act.BODY_RENAMED, new)
     if replace(new, name=old.name, member_ids=old.member_ids) != old:
         act = Act.RULES_CHANGED if new.is_assembly else Act.BODY_RULES_CHANGED

@@ -7,7 +7,13 @@ from collections.abc import Callable
 
 import pytest
 
-from bot.features.assembly.callbacks import EnterPaperCount, NewActionItems, ShowBallot
+from bot.features.assembly.callbacks import (
+    EnterPaperCount,
+    NewActionItems,
+    ShowBallot,
+    ShowBodies,
+    ShowMinutes,
+)
 from bot.features.assembly.models import BallotKind, Meeting, Procedure, Threshold, VotingTerms
 from bot.features.meetings.hall.callbacks import NewAmendment
 from tests.support.labels import en, ru
@@ -150,3 +156,34 @@ async def test_a_ballot_that_leaves_everybody_out_names_the_field_to_change(worl
     await world.presses(ORGANISER, field, names[0], text("form-complete"))
     await absentee.start_vote(world)
     assert (await assembly.load_ballot(world, 1)).is_open
+
+
+async def test_a_scan_that_was_lost_is_replaced(world: World, text: Translate):
+    meeting = await begin_meeting(world)
+    await minutes.review_minutes(world, meeting, ORGANISER)
+    await world.presses(ORGANISER, text("form-send-minutes_issue"))
+    await press(world, ORGANISER, ShowMinutes(meeting.id))
+    await world.presses(ORGANISER, text("minutes-add-scan"))
+    await world.sends_file(ORGANISER, "lost.pdf", b"%PDF-1.7 lost", mime="application/pdf")
+    await world.execute("UPDATE files SET state = 'lost', sha256 = '' WHERE name = 'lost.pdf'")
+    advice = text("minutes-scan-failed")
+    await world.presses(ORGANISER, text("form-send-minutes_scan"))
+    assert world.alert(ORGANISER) == advice
+
+    await world.presses(ORGANISER, *quoted(advice), text("label-minutes_scan"))
+    await world.sends_file(ORGANISER, "new.pdf", b"%PDF-1.7 new", mime="application/pdf")
+    await world.presses(ORGANISER, text("form-send-minutes_scan"))
+
+    assert await world.rows("SELECT count(signed_at) FROM minutes") == [(1,)]
+
+
+async def test_another_name_is_typed_for_a_body_whose_name_is_taken(world: World, text: Translate):
+    await assembly.add_body(world, "Совет", [1])
+    await press(world, ORGANISER, ShowBodies())
+    await world.presses(ORGANISER, text("body-new"))
+    assert text("body-name-is-taken", name="Совет") in await world.says(ORGANISER, "Совет")
+
+    await world.says(ORGANISER, "Правление")
+    await world.presses(ORGANISER, text("pick-none"), text("form-send-body"))
+
+    assert ("Правление",) in await world.rows("SELECT name FROM bodies")
