@@ -189,6 +189,19 @@ def surname_with_initials(name: str) -> str:
     return name
 
 
+def name_for_list(name: str) -> str:
+    """Return `surname_with_initials`, or «Иванова А.» if one of two words is surely a given name.
+
+    Different people may get the same result, so it is only for showing.
+    """
+    words = name.split()
+    given_name = name_to_greet(name)
+    if given_name in words and _CAPITALISED_WORDS.fullmatch(name) and is_full_name(name):
+        words.remove(given_name)
+        return f"{words[0]} {given_name[0]}."
+    return surname_with_initials(name)
+
+
 def name_to_greet(name: str) -> str:
     """Return «Анна Петровна» or «Анна», in whichever order the name is written.
 

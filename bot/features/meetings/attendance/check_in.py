@@ -32,7 +32,7 @@ from bot.framework.screen import (
     lines,
     screen,
 )
-from bot.lib.parsing.person_names import surname_with_initials
+from bot.lib.parsing.person_names import name_for_list
 from bot.lib.parsing.text import shorten_line
 
 MAX_TOAST_NAME_CHARS = 50
@@ -92,9 +92,8 @@ def _list_tables(
     numbers = number_invitees(request, meeting)
     everybody: list[Seat | Guest] = [*seats, *guests]
     invitees = {numbers[invitee_key(invitee)]: invitee for invitee in everybody}
-    attendees = name_attendees(request, meeting, seats)
-    names = {id_: surname_with_initials(name) for id_, name in attendees.items()}
-    names.update(name_expected(request, seats))
+    people = {**name_attendees(request, meeting, seats), **name_expected(request, seats)}
+    names = {id_: name_for_list(name) for id_, name in people.items()}
 
     def to_row(number: int) -> Row:
         invitee = invitees[number]

@@ -4,7 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.lib.parsing.person_names import matches_name, name_to_greet, surname_with_initials
+from bot.lib.parsing.person_names import (
+    matches_name,
+    name_for_list,
+    name_to_greet,
+    surname_with_initials,
+)
 
 
 @pytest.mark.parametrize(
@@ -43,6 +48,18 @@ def test_initials_are_used_only_if_the_surname_can_be_identified():
     assert surname_with_initials("Иванов Иван Петрович") == "Иванов И. П."
     assert surname_with_initials("Иван Петрович Иванов") == "Иванов И. П."
     assert surname_with_initials("Борис Заречный") == "Борис Заречный"
+
+
+@pytest.mark.parametrize("name", ["Борис Заречный", "Заречный Борис"])
+def test_a_list_shortens_the_given_name(name: str) -> None:
+    assert name_for_list(name) == "Заречный Б."
+
+
+@pytest.mark.parametrize(
+    "name", ["Анна", "Анна Павловна", "Анна К.", "Anna K.", "Анна К.П.", "Роман Борис", "Ли Вэй"]
+)
+def test_a_list_keeps_a_name_without_a_certain_surname(name: str) -> None:
+    assert name_for_list(name) == name
 
 
 @pytest.mark.parametrize(

@@ -265,7 +265,7 @@ async def test_row_is_corrected(world: World, running: Meeting) -> None:
 
     for label, expected in (
         (ru("attendance-set-left"), "Пока 1."),
-        (ru("attendance-set-online"), "Имплант» · Игорь Напарник · онлайн"),
+        (ru("attendance-set-online"), "Имплант» · Напарник И. · онлайн"),
         (ru("attendance-set-absent"), "Пока 1."),
     ):
         await world.says(ORGANISER, "имплант")
