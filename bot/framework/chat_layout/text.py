@@ -18,7 +18,9 @@ _SPACE_AROUND_QUOTATION = re.compile(r"\n+(?=<blockquote)|(?<=</blockquote>)\n+"
 _NO_BREAK_PLACE = re.compile(
     r"(?P<verbatim><(?P<tag>a|code|pre)\b.*?</(?P=tag)>|<[^>]*>|[/@][^\s<]* )"
     rf"|(?<![^\s>(«“])(?:(?:{'|'.join(WORDS_BEFORE_NO_BREAK_SPACE)}) |\d+ (?=[^\W\d]))"
-    r"| (?=— )",
+    r"| (?=[—·] )"
+    r"|(?<=—) (?=<b>\d)"  # the count after a bar
+    r"| (?=[^\W\d]\.(?: \w\.)?</i>)",  # the initials of a person in a list
     re.DOTALL | re.IGNORECASE,
 )
 
@@ -61,6 +63,7 @@ def _join(paragraphs: Sequence[Paragraph]) -> str:
 def add_no_break_spaces(html: str) -> str:
     """Keep prepositions, abbreviations and numbers with the next word, and dashes with the last.
 
+    Nor does a line begin with "·", a count or initials.
     Links and code stay as they are, so that they can be followed and copied.
     """
 

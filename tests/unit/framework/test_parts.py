@@ -115,16 +115,14 @@ EVERYTHING = screen(HEADING, OPTIONS, VERDICT, BARS, GRID, TIMELINE, ASIDE)
 
 
 def test_chat_writes_each_part_as_lines() -> None:
-    assert render(screen(HEADING, VERDICT, BARS, GRID, TIMELINE)).html.split("\n\n") == [
+    html = render(screen(HEADING, VERDICT, BARS, GRID, TIMELINE)).html
+    assert html.replace("\N{NO-BREAK SPACE}", "~").split("\n\n") == [
         "<b>Which form?</b>\nUntil Friday\nOpen\nWe choose one.",
-        "<b>Adopted</b>\n<blockquote>Create a fund.</blockquote>\nBy 3\N{NO-BREAK SPACE}of 4.",
-        "■■■■■■□□ Fund\N{NO-BREAK SPACE}— <b>3</b> of 4",
-        "• Alpha\n<i>19\N{NO-BREAK SPACE}March, 11:00</i>",
-        "<b>Can come · 19\N{NO-BREAK SPACE}March, 11:00: 1 · Any day: 0</b>",
-        (
-            "<b>Founding</b>\n"
-            "• 19\N{NO-BREAK SPACE}March · Charter\N{NO-BREAK SPACE}— Late\n<i>Alpha</i>"
-        ),
+        "<b>Adopted</b>\n<blockquote>Create a fund.</blockquote>\nBy 3~of 4.",
+        "■■■■■■□□ Fund~—~<b>3</b> of 4",
+        "• Alpha\n<i>19~March, 11:00</i>",
+        "<b>Can come~· 19~March, 11:00: 1~· Any day: 0</b>",
+        ("<b>Founding</b>\n• 19~March~· Charter~— Late\n<i>Alpha</i>"),
     ]
 
 
@@ -158,7 +156,7 @@ def test_rare_action_is_under_more_even_if_there_is_room() -> None:
 def test_chat_names_the_current_tab_and_offers_the_others() -> None:
     tabs = [button("Decisions", 1).as_tab(), button("Minutes", 2).as_tab(is_chosen=True)]
     rendered = render(screen(Heading("Decisions"), buttons=tabs, source=Open(2)))
-    assert rendered.html == "<b>Decisions · Minutes</b>"
+    assert rendered.html == "<b>Decisions\N{NO-BREAK SPACE}· Minutes</b>"
     assert labels(rendered) == ["Decisions"]
 
 
@@ -195,5 +193,5 @@ def test_every_web_page_of_a_long_list_has_the_aside_and_no_caption_without_rows
 
 
 def test_joined_values_leave_out_what_is_missing() -> None:
-    assert render(screen(lines(joined("a", None, 0, ""), None, "b"))).html == "a · 0\nb"
+    assert render(screen(lines(joined("a", None, 0, ""), None, "b"))).html == "a\xa0· 0\nb"
     assert joined(None, "") is None

@@ -252,6 +252,8 @@ def test_a_chat_omits_the_zone_and_within_six_months_the_year(month: int, expect
 @pytest.mark.parametrize(
     "expected",
     [
+        "Фонд~— членам~—~<b>12</b>",
+        "Фонд~· <i>Орлова~Г.~П.</i>~· онлайн",
         "В~зале и~на~сайте~— 12~из~21, №~5",
         '<a href="https://a.example">в зале</a> <code>1 до 2</code>',
         "https://a.example/1 — +7 383 000-00-11",
