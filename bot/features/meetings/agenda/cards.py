@@ -142,7 +142,6 @@ def result_screen(request: Request, item: AgendaItem, ballot: Ballot) -> Screen:
     else:
         quote = verdict_callout(ballot, outcome).quote if ballot.options else None
         blocks += [lines(quote), chat_numbers(ballot, outcome)]
-    blocks.append(Text.of("as-is", text=joined(_position(state), item.title)))
     blocks.append(Table(others, ballot_row, caption=Text("item-ballots")))
 
     result = item_card(request, state, ())
@@ -196,13 +195,9 @@ def item_card(request: Request, state: ItemState, blocks: Sequence[Block | None]
     return replace(record_card, buttons=buttons, live=live, text_input=note_input)
 
 
-def _position(state: ItemState) -> Text:
-    return Text.of("item-position", number=state.item.number, total=len(state.agenda))
-
-
 def _heading(request: Request, state: ItemState) -> Heading:
     item = state.item
-    position = _position(state)
+    position = Text.of("item-position", number=item.number, total=len(state.agenda))
     duration = None
     if item.duration_minutes:
         duration = Text.of("item-minutes", count=item.duration_minutes)
