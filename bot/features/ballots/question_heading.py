@@ -222,8 +222,8 @@ def always_states_rules(meeting: Meeting, ballot: Ballot) -> bool:
     return ballot.is_on_legal_form or (is_choice and meeting.is_remote)
 
 
-def _fold(meeting: Meeting, ballot: Ballot, roll: RollNotes) -> Folded:
-    """Return the ready-made words, the covering text and the rules."""
+def _fold(meeting: Meeting, ballot: Ballot, roll: RollNotes) -> Block | None:
+    """Fold the ready-made words, the covering text and the rules. The rules alone stay open."""
     paragraphs: list[Text | None] = []
     if gist := _find_gist(ballot):
         paragraphs.append(Text.of("ballot-captioned", caption=Text("ballot-draft"), text=gist))
@@ -235,13 +235,11 @@ def _fold(meeting: Meeting, ballot: Ballot, roll: RollNotes) -> Folded:
             hint = status_and_terms.describe_option(option)
             hints.append(Text.of("ballot-captioned", caption=show_title(option), text=hint))
     paragraphs.append(lines(*hints))
-    if (
-        always_states_rules(meeting, ballot)
-        or any(paragraphs)
-        or needs_more_than_simple_majority(ballot.terms)
-    ):
-        paragraphs.append(roll.terms)
-    return Folded(*paragraphs)
+    if any(paragraphs):
+        return Folded(*paragraphs, roll.terms)
+    if always_states_rules(meeting, ballot) or needs_more_than_simple_majority(ballot.terms):
+        return roll.terms
+    return None
 
 
 def option_list(ballot: Ballot) -> Block | None:

@@ -274,7 +274,7 @@ async def test_any_choice_can_have_a_resolution_with_a_place(cluster: World):
     }
     vote = await send_vote(cluster, "Где провести форум?", fields)
     assert "Проект решения. Провести форум в городе (победивший вариант)." in cluster.screen(ANNA)
-    assert "Кворум — " in cluster.screen(ANNA)
+    assert "Кворум — " in cluster.unfolded(ANNA)
 
     for voter in VOTERS:
         await assembly.cast_vote(cluster, vote.ballots[0], voter, "B")
