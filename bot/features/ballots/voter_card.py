@@ -144,7 +144,7 @@ def _ask_to_confirm(meeting: Meeting, ballot: Ballot, voter: Voter, marks: str) 
     panel = own_panel(meeting, ballot, voter, marks)
     confirm = confirm_button(ballot, voter.organisation_id, marks)
     return [
-        ChatOnly(Closing(marked, warning)),
+        ChatOnly(Closing(lines(marked, warning))),
         replace(
             panel, prompt=by_channel(elsewhere=panel.prompt), note=by_channel(elsewhere=panel.note)
         ),

@@ -160,6 +160,7 @@ async def test_a_long_name_is_ticked_in_the_list_and_not_repeated(cluster):
 
     assert f"1. ✓ {name}\n2. {PEOPLE[1].title}\n" in card
     assert card.count(name) == 1
+    assert "Отмечено 1 из 2.\nГолос ещё не подан" in card
 
 
 async def test_a_stray_mark_after_voting_says_that_the_vote_stands(cluster):
