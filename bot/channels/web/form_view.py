@@ -83,7 +83,7 @@ def load_form_view(
         subject = request.render(route.refresh(request, draft.subject), request.language)
     background = []
     if subject and draft.subject and not route.form.is_edit:
-        background = _list_background(subject)
+        background = _list_background(route.form, subject)
     editings = [record_type.editing for record_type in request.app.features.record_types.values()]
     editable_forms = [
         each.form.name for each in editings if request.has_permission(each.permission)
@@ -158,10 +158,10 @@ def _describe_defaults(
     return joined(*(defaults or labels))
 
 
-def _list_background(subject: RenderedScreen) -> list[RenderedBlock]:
+def _list_background(form: Form, subject: RenderedScreen) -> list[RenderedBlock]:
     """Return a card's summary, its texts and facts up to the first caption, and its thread."""
     blocks = []
-    if subject.heading and subject.heading.text:
+    if subject.heading and subject.heading.text and not form.echo:  # or it is above the title
         blocks.append(RenderedBlock("text", subject.heading.text))
     is_under_caption = False
     for block in subject.body:

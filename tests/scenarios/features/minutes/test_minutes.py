@@ -571,7 +571,9 @@ async def test_rejected_motion_is_not_closed_without_minutes(world: World):
 async def test_minutes_are_issued_and_signed_on_the_website(world: World, meeting: Meeting):
     secretary = await telegram_user_browser(world, ORGANISER)
     await secretary.opens(f"/minutes/{meeting.id}")
-    assert ru("form-send-minutes_issue") not in await secretary.presses(ru("minutes-issue"))
+    form = await secretary.presses(ru("minutes-issue"))
+    assert ru("form-send-minutes_issue") not in form
+    assert form.count(meeting.title) == 1
     review = await secretary.fills(minutes_chair=str(meeting.chair_id))
     assert ru("minutes-please-sign", number="1") in review
     assert "Ждём, когда Демидова" in await secretary.presses(ru("form-send-minutes_issue"))
