@@ -15,6 +15,7 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
     Heading,
+    Marker,
     Row,
     Screen,
     Status,
@@ -25,7 +26,7 @@ from bot.framework.screen import (
 )
 from bot.lib.refusal import Refusal
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, marker=Marker.ORGANISATION)
 
 
 @routes.page(ShowChecklist, dashboard=("checklist", URGENT))

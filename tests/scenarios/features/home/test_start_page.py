@@ -94,6 +94,7 @@ async def test_an_empty_cluster_shows_the_first_steps_once(world: World) -> None
 async def test_my_tasks_of_an_empty_cluster_are_the_first_steps(world: World) -> None:
     await start_and_consent(world, ORGANISER)
     await world.says(ORGANISER, "/desk")
+    assert world.telegram.history(ORGANISER)[-1]["text"].startswith(f"🏢 {ru('checklist')}")
     assert ru("applicants-invite") in world.labels(ORGANISER)
 
 
