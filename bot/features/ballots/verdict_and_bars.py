@@ -36,6 +36,7 @@ from bot.framework.screen import (
     StatusTone,
     Text,
     by_channel,
+    joined,
 )
 
 MAX_RESULT_OPTIONS = 7
@@ -133,8 +134,8 @@ def election_aloud(ballot: Ballot, outcome: Outcome, silent_names: Sequence[str]
         if has_threshold(ballot) and max(others_votes) < outcome.needed:
             caption = Text.of("result-short-of", needed=outcome.needed)
         blocks += [Heading(caption), bars(ballot, outcome, others)]
-    if not all(others_votes):
-        blocks.append(Text("result-others-unvoted"))
+    if unvoted := [tally_label(ballot, key) for key in others if not outcome.tallies[key]]:
+        blocks.append(Text.of("result-unvoted", names=joined(*unvoted)))
     blocks.append(bars(ballot, outcome, ballot.built_in_choices))
 
     notes = list_turnout_notes(ballot, outcome)

@@ -308,6 +308,7 @@ result-news = { $verdict ->
         [no_quorum] Failed: no quorum
        *[other] { $label }
     }
+result-unvoted = No votes: { $names }
 result-others-unvoted = The other options got no votes.
 result-is-final = The result is final.
 result-silent = Of those present, { $count } did not vote.

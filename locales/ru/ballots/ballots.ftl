@@ -320,6 +320,7 @@ result-news = { $verdict ->
         [no_quorum] Не состоялось: нет кворума
        *[other] { $label }
     }
+result-unvoted = Без голосов: { $names }
 result-others-unvoted = Остальные варианты — без голосов.
 result-is-final = Итог окончательный.
 result-silent = { $count ->

@@ -612,7 +612,7 @@ async def test_a_colleagues_card_becomes_the_result(world, meeting, is_open):
 
 
 async def test_an_unfilled_seat_is_in_view_of_the_hall_the_voters_and_the_signer(world, meeting):
-    names = assembly.options("Орлова", "Ким", "Петров", "Лугов")
+    names = assembly.options("Орлова", "Ким", "Петров", "Лугов", "Нилов")
     ballot = await assembly.add_ballot(
         world, meeting, is_open=False, kind=BallotKind.CHOICE, options=names, seats=3, max_marks=3
     )
@@ -627,6 +627,7 @@ async def test_an_unfilled_seat_is_in_view_of_the_hall_the_voters_and_the_signer
     news = "Избраны 2 из 3: одно место не занято"
     assert news in shown.splitlines()[0]
     assert shown.index("Ким") < shown.index(ru("result-short-of", needed=4)) < shown.index("Петров")
+    assert ru("result-unvoted", names="Нилов") in shown
     assert ru("result-silent-names", names=NAMES[6]) in shown
     assert world.labels(ORGANISER)[0] == ru("hall-round-for-seats", count=1)
     assert news in world.unfolded(MEMBER)
