@@ -168,7 +168,7 @@ def _describe_rules(context: Context, meeting: Meeting, ballot: Ballot) -> Text 
         rules.append(Text.of("ballot-quorum", needed=needed, eligible=eligible))
         if ballot.seats:
             majority = describe_majority(replace(ballot, terms=terms))
-            rules.append(Text.of("ballot-needs-majority", majority=majority))
+            rules.append(Text.of("ballot-review-majority", seats=ballot.seats, majority=majority))
     if ballot.milestone_id:
         title = list_milestone_titles(context).get(ballot.milestone_id, "")
         rules.append(Text.of("ballot-review-milestone", title=title))

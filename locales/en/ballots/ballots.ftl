@@ -44,6 +44,11 @@ ballot-quorum = { $needed ->
        *[other] The quorum is { $needed } of { $eligible }.
     }
 ballot-quorum-and-majority = { $quorum } A decision needs { $majority }.
+ballot-review-majority =
+    { $seats ->
+        [1] A decision
+       *[other] Each winner
+    } needs { $majority }.
 ballot-needs-majority = A decision needs { $majority }.
 ballot-most-votes-overruled = <b>“Most votes” does not apply under the present rules.</b> A decision needs { $majority }.
 ballot-ranking-must-change = A ranking cannot be held: the rules now require more than a simple majority. Change its kind to “{ ballot-kind-choice }”. A next round must be deleted and called again.

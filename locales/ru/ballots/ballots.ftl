@@ -46,6 +46,11 @@ ballot-quorum = { $needed ->
        *[other] Кворум — { $needed } из { $eligible }.
     }
 ballot-quorum-and-majority = { $quorum } Для решения нужно { $majority }.
+ballot-review-majority =
+    { $seats ->
+        [1] Для решения
+       *[other] Каждому победителю
+    } нужно { $majority }.
 ballot-needs-majority = Для решения нужно { $majority }.
 ballot-most-votes-overruled = <b>По нынешним правилам «Больше голосов» не действует.</b> Для решения нужно { $majority }.
 ballot-ranking-must-change = Голосовать по предпочтению нельзя: по нынешним правилам простого большинства мало. Измените вид на «{ ballot-kind-choice }», а если это следующий тур — удалите его и назначьте заново.
@@ -173,7 +178,7 @@ ballot-vote-line = Голос { $name }{ $source ->
        *[other] { $choice }
     }
 ballot-code-line = Код голоса <code>{ $code }</code>
-ballot-secret-cast = <b>✓ Голос { $name } принят</b>
+ballot-secret-cast = <b>✓ Принят голос { $name }</b>
     Видно только, что вы участвовали.
 ballot-secret-cast-by = <b>Голос уже подан коллегой: { $person }</b>
     У { $name } один голос, и тайный голос изменить нельзя. Ваши отметки не учитываются.

@@ -124,7 +124,7 @@ FLOWS = {
     "preparing a ballot": Flow(
         _start_ballot, _finish_ballot, {ANNA: "Голосование до", VERA: "Голосование до"}
     ),
-    "voting in secret": Flow(_start_vote, _finish_vote, {ANNA: "Голос ООО «Обь-Имплант» принят"}),
+    "voting in secret": Flow(_start_vote, _finish_vote, {ANNA: "Принят голос ООО «Обь-Имплант»"}),
     "reporting": Flow(_start_report, _finish_report, {ORGANISER: "Поручение выполнено"}),
 }
 
