@@ -119,7 +119,7 @@ def _enter(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> None:
 
 def enter_presence(request: Request, meeting: Meeting, seat: Seat, presence: Presence) -> None:
     """Correct whether and how an organisation attends."""
-    if presence is rules.presence_of(seat):
+    if presence is rules.presence_of(seat) or (presence is Presence.PRESENT and seat.is_in_hall):
         return
     if presence is Presence.ABSENT:
         attendance.remove_attendance(request, meeting, [seat])
