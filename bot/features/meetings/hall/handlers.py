@@ -388,7 +388,10 @@ def enter_selected_hands(request: Request, ballot: Ballot, mark: HandMark) -> Sc
     silent_ids = hall.selection.silent - selected_ids
     if mark == rules.SILENT:
         silent_ids |= selected_ids
-    save_selection(request, ballot, Selection(silent=silent_ids))
+    selection = Selection(silent=silent_ids)
+    if mark.startswith(rules.UNDO):  # the hand usually goes to another candidate next
+        selection = replace(selection, selected=selected_ids)
+    save_selection(request, ballot, selection)
     return show_voters(request, ballot).with_toast(describe_entry(request, hall, mark))
 
 

@@ -234,7 +234,6 @@ async def test_one_hand_moves_while_round_two_is_open(world, meeting):
 
     await send_callback(world, ORGANISER, fifth)
     await world.presses(ORGANISER, ru("hall-untick", mark="Дельта"))
-    await send_callback(world, ORGANISER, fifth)
     await world.presses(ORGANISER, "Омега")
 
     box = await world.app.database.read(lambda store: store.votes.load_box(first))
