@@ -190,6 +190,7 @@ attendance-toast = { $number ->
     } — { $status }
 attendance-line-guest = { $name }, гость
 attendance-others = Наблюдатели и гости
+attendance-no-match = <b>В списке такого нет.</b> Пишите по одному имени. Гостя организатор добавляет через «Ещё…».
 attendance-add-guest = Добавить гостя
 attendance-without-vote = Без голоса: { $observers ->
         [0] {""}

@@ -148,7 +148,7 @@ def _list_actions(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> 
         buttons += views.check_in_all_buttons(meeting, seats)
     if meeting.stage(request.now) is Stage.AFTER:  # the form also has those who were listed later
         buttons.append(views.tick_off_button(meeting))
-    elif request.actor.is_organiser:
+    if request.actor.is_organiser:
         buttons.append(Button(Text("attendance-add-guest"), AddGuest(meeting.id)))
     correct = Button(Text("attendance-correct"), ShowSeat(meeting.id))
     buttons += [correct, views.sheet_button(meeting)]

@@ -362,8 +362,10 @@ def find_in_hall(
     seats = search_seats(request, meeting, words)
     invited = request.store.meetings.list_guests(meeting.id)
     invited = [guest for guest in invited if contains_words(guest.name, words)]
-    if not (seats or invited) or not views.may_check_others_in(request, meeting):
+    if not words.strip() or not views.may_check_others_in(request, meeting):
         return None
+    if not (seats or invited):
+        return _with_advice(check_in_screen(request, meeting), Text("attendance-no-match"))
     if len(seats) == 1 and not invited:
         return views.seat_screen(request, meeting, seats[0])
     return matches_screen(request, meeting, seats, invited).marked(Marker.MEETING)

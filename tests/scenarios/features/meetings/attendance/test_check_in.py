@@ -232,3 +232,15 @@ async def test_thirty_long_names_keep_their_numbers_on_one_screen(world: World) 
     assert "29. ✓ Константин Верховцев, гость" in await world.says(ORGANISER, "верхов")
     assert "29. Константин Верховцев" in await world.presses(ORGANISER, "29")
     assert "Министерство" in await world.says(ORGANISER, "степной")
+
+
+async def test_a_forgotten_guest_is_added_from_the_list_after_the_meeting(cluster: World) -> None:
+    meeting = await assembly.add_meeting(cluster)
+    await assembly.check_in(cluster, meeting)
+    cluster.clock.tick(days=2)
+    await open_list(cluster, meeting)
+
+    assert ru("attendance-no-match") in await cluster.says(ORGANISER, "Иван Гостев")
+    await cluster.presses(ORGANISER, ru("attendance-add-guest"))
+
+    assert "✓ Иван Гостев" in await cluster.says(ORGANISER, "Иван Гостев")
