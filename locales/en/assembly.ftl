@@ -34,7 +34,7 @@ attendance-has-vote = A representative of { $name } voted at this meeting, so it
 
 ## A correction and what rests on it
 
-correction-question = This changes more. Go on?
+correction-question = This has consequences. Go on?
 correction-yes = Yes, change it
 correction-refused = Nothing has been changed
 correction-ballot = { $round ->

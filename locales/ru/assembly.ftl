@@ -34,7 +34,7 @@ attendance-has-vote = { $name }: представитель сам прогол�
 
 ## A correction and what rests on it
 
-correction-question = Изменится не только это. Продолжить?
+correction-question = У этого есть последствия. Продолжить?
 correction-yes = Да, изменить
 correction-refused = Ничего не изменено
 correction-ballot = { $round ->

@@ -157,7 +157,7 @@ question-minutes_counters = <b>Who counted the votes, if not the secretary?</b>
 label-minutes_counters = Counted by
 question-minutes_tell = <b>Tell the members of the new edition?</b>
 
-    Its resolutions and attendance are the same. The signer gets it either way.
+    Its resolutions and the organisations present are the same. The signer gets it either way.
 label-minutes_tell = Members
 minutes-tell-yes = Correct it and tell them
 minutes-tell-no = Correct it without telling
