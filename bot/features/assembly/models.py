@@ -596,6 +596,11 @@ class Ballot:
         return len(self.options) <= 1
 
     @property
+    def has_candidates(self) -> bool:
+        """Whether it is worded as an election, of organisations or of people."""
+        return self.is_election or self.elects_people
+
+    @property
     def is_election(self) -> bool:
         """Whether it fills a body or adds to one. Its options are then organisations."""
         return self.subject_kind == BallotSubjectKind.BODY or self.is_by_election

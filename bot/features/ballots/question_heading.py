@@ -119,7 +119,7 @@ def summary(ballot: Ballot) -> Text | None:
 def heading(context: Context, meeting: Meeting, ballot: Ballot) -> Heading:
     """Return the question above the facts of a ballot that is still to be counted."""
     kind = Text("ballot-kind-secret" if ballot.is_secret else "ballot-kind-open")
-    if ballot.is_election or ballot.elects_people:
+    if ballot.has_candidates:
         kind = Text("ballot-secret-election" if ballot.is_secret else "ballot-open-election")
     seats = None
     if ballot.seats > 1:

@@ -100,7 +100,7 @@ def name_kind(ballot: Ballot) -> str:
     """Return the selector by which a review's question and its button name the ballot."""
     if ballot.is_for_or_against:
         return BallotKind.MOTION
-    if ballot.is_election or ballot.elects_people:
+    if ballot.has_candidates:
         return "secret_election" if ballot.is_secret else "open_election"
     if ballot.is_on_legal_form:
         return forms.LEGAL_FORM

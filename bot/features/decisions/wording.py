@@ -97,7 +97,7 @@ def voted_resolution(ballot: Ballot, winners: Sequence[Option]) -> Text:
         return Text.of("as-is", text=_fill_in(ballot.resolution, titles))
     if not winners or starts_with_verb(ballot.question):
         return resolution(ballot.question, titles)
-    key = "resolution-elect" if ballot.is_election else "resolution-answer"
+    key = "resolution-elect" if ballot.has_candidates else "resolution-answer"
     return Text.of(key, question=show_question(ballot.question), winners=show_titles(winners))
 
 

@@ -175,7 +175,7 @@ class VotingPart:
         ballot = self.ballot
         if self.outcome.is_withheld or not self.fills_seats:
             return ""
-        key = "minutes-doc-seats-election" if ballot.is_election else "minutes-doc-seats"
+        key = "minutes-doc-seats-election" if ballot.has_candidates else "minutes-doc-seats"
         cast = self.outcome.voted + self.outcome.invalid
         return self.phrases.translate(
             key, seats=ballot.seats, options=len(ballot.options), cast=cast
