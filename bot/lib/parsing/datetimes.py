@@ -460,6 +460,9 @@ def _weekday_candidates(phrase: DatePhrase) -> tuple[date, ...]:
         return (this_week,) if is_this_week else (next_week,)
     if qualifier is Week.THIS:
         return (this_week,)
+    if qualifier is Week.LAST:
+        last_week = this_week - _ONE_WEEK
+        return (last_week, this_week) if this_week < today else (last_week,)
     if phrase.is_past and qualifier is None:
         days_ago = (today - this_week).days % _ONE_WEEK.days
         return (today - days_ago * _ONE_DAY,)

@@ -16,6 +16,7 @@ _Meaning = TypeVar("_Meaning")
 class Week(StrEnum):
     """The week that a word before a weekday points to."""
 
+    LAST = "last"
     THIS = "this"
     NEXT = "next"
     NEAREST = "nearest"
@@ -75,6 +76,7 @@ WEEK_QUALIFIERS = _expand_synonyms(
         "эту|этот|это|этой|this": Week.THIS,
         "следующую|следующий|следующее|следующей|следующего|следующему|след": Week.NEXT,
         "будущей|next": Week.NEXT,
+        "прошлую|прошлый|прошлое|last": Week.LAST,
         "ближайшую|ближайший|ближайшее|ближайшей|ближайшего|ближайшему|coming": Week.NEAREST,
     }
 )

@@ -73,7 +73,7 @@ def test_every_suggestion_is_accepted(field):
         assert QUESTIONS[field].parse(suggestion, MONDAY)
 
 
-@pytest.mark.parametrize(("label", "typed"), [(ru, "на прошлой неделе"), (en, "last Thursday")])
+@pytest.mark.parametrize(("label", "typed"), [(ru, "на прошлой неделе"), (en, "last week")])
 def test_unread_day_is_refused_with_recent_examples_that_work(label, typed):
     parse = roadmap.DONE_ON_QUESTION.parse
     with pytest.raises(Refusal) as refused:
@@ -87,3 +87,11 @@ def test_unread_day_is_refused_with_recent_examples_that_work(label, typed):
 def test_last_day_of_a_power_of_attorney_is_the_next_such_day():
     december = ParseContext({listings.POWER_DATE: "2027-12-01"}, MONDAY.now.replace(month=12))
     assert QUESTIONS[listings.POWER_UNTIL].parse("15 января", december) == "2028-01-15"
+
+
+@pytest.mark.parametrize("typed", ["в прошлый четверг", "last Thursday"])
+def test_last_thursday_is_asked_about_only_if_this_week_has_had_one(typed):
+    parse = roadmap.DONE_ON_QUESTION.parse
+    assert parse(typed, MONDAY) == "2027-01-07"
+    with pytest.raises(Refusal, match="date-two"):
+        parse(typed, ParseContext({}, MONDAY.now.replace(day=15)))
