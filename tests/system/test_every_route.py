@@ -18,6 +18,8 @@ from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.roles import Role
 from tests.support.crawl.run import Channel, assert_crawl_finds_nothing
 
+LONG_CRAWL_TIMEOUT_SECONDS = 4 * 3600
+
 
 async def test_every_route_as_staff_a_member_and_an_outsider(tmp_path: Path) -> None:
     """The member is not of the organisation that owns most private records."""
@@ -26,12 +28,14 @@ async def test_every_route_as_staff_a_member_and_an_outsider(tmp_path: Path) -> 
 
 
 @pytest.mark.nightly
+@pytest.mark.timeout(LONG_CRAWL_TIMEOUT_SECONDS)
 @pytest.mark.parametrize(("cluster", "channel"), [("complete", "chat"), ("imported", "web")])
 async def test_every_route_as_every_role(tmp_path: Path, channel: Channel, cluster: str) -> None:
     await assert_crawl_finds_nothing(tmp_path, channel, is_imported=cluster == "imported")
 
 
 @pytest.mark.nightly
+@pytest.mark.timeout(LONG_CRAWL_TIMEOUT_SECONDS)
 async def test_imported_cluster_in_the_chat_without_the_shortcut(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -58,6 +58,8 @@ class LayoutCheck:
 
     def check_answer(self, after: Visit, show_before: Callable[[], Visit]) -> None:
         """Compare a card's options before and after a press on one of them."""
+        if after.route == "ReplaceVote":  # it stands under a question, not among the options
+            return
         new = after.reply.rendered
         if not (after.changes and new.source and _place_options(new)):
             return
