@@ -165,6 +165,19 @@ async def test_file_that_was_given_up_is_tried_again_when_forwarded(cluster: Wor
     assert await states(cluster) == ["stored"]
 
 
+async def test_author_is_told_how_to_replace_a_lost_file_after_sending(cluster: World) -> None:
+    refuse_downloads(cluster)
+    await announce(cluster, files=("a.pdf",))
+    await retry_until_given_up(cluster)
+    assert f"нажмите «{ru('record-edit')}»" in cluster.screen(ORGANISER)
+
+    cluster.telegram.faults.clear()
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-announcement_files"))
+    await cluster.sends_file(ORGANISER, "b.pdf", b"%PDF-1.7", mime="application/pdf")
+    assert "b.pdf" in await cluster.presses(ORGANISER, ru("record-save"))
+    assert sorted(await states(cluster)) == ["lost", "stored"]
+
+
 async def test_sender_is_told_that_a_file_is_too_large_to_keep(
     cluster: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
