@@ -466,11 +466,10 @@ def _weekday_candidates(phrase: DatePhrase) -> tuple[date, ...]:
     if phrase.is_past and qualifier is None:
         days_ago = (today - this_week).days % _ONE_WEEK.days
         return (today - days_ago * _ONE_DAY,)
-    if this_week < today:
+    is_next = qualifier is Week.NEXT
+    if this_week < today or (is_next and this_week == today):
         return (next_week,)
-    if qualifier is Week.NEXT:
-        return (next_week,) if this_week == today else (next_week, this_week)
-    is_ambiguous = this_week == today and phrase.time_of_day is None
+    is_ambiguous = is_next or (this_week == today and phrase.time_of_day is None)
     return (next_week, this_week) if is_ambiguous else (this_week,)
 
 
