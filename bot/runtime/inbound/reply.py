@@ -6,6 +6,7 @@ import asyncio
 from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field, replace
+from itertools import chain
 from weakref import WeakValueDictionary
 
 from bot.framework.email_links import NO_SUBJECT, subject_of
@@ -115,6 +116,8 @@ def describe_card(request: Request, response: Screen, reply: Reply) -> NewCard |
     subject = subject_of(page)
     if subject == NO_SUBJECT and hasattr(page, "organisation_id"):
         subject = Subject("organisation", page.organisation_id)
+    if subject == NO_SUBJECT:
+        subject = _find_answered_subject(request, rendered)
     is_plain = not (reply.file or response.permanent)
     shows_record = is_plain and subject != NO_SUBJECT
     if not (shows_record or rendered.live or response.has_marks):
@@ -133,6 +136,15 @@ def describe_card(request: Request, response: Screen, reply: Reply) -> NewCard |
         has_marks=response.has_marks,
         first_item=reply.first_item,
     )
+
+
+def _find_answered_subject(request: Request, rendered: RenderedScreen) -> Subject:
+    """Return the record that a general page takes an answer for, as the menu does a check-in."""
+    for button in chain(*rendered.buttons):
+        callback = request.app.renderer.codec.find(button.data)
+        if callback and request.app.routes[type(callback)].is_answer:
+            return subject_of(callback)
+    return NO_SUBJECT
 
 
 def build_secret_receipt(request: Request, receipt: Screen, language: Language) -> Reply:

@@ -28,6 +28,7 @@ from tests.support.steps import assembly
 from tests.support.steps.accounts import emailed_code, open_world_with_mail
 from tests.support.steps.attendance import LINK, call_meeting, load_seats, open_list, scan_qr_code
 from tests.support.steps.callbacks import press
+from tests.support.steps.live_cards import advance_time
 from tests.support.steps.minutes import issue_minutes, read_minutes
 from tests.support.steps.people import (
     add_by_name,
@@ -244,3 +245,14 @@ async def test_a_forgotten_guest_is_added_from_the_list_after_the_meeting(cluste
     await cluster.presses(ORGANISER, ru("attendance-add-guest"))
 
     assert "✓ Иван Гостев" in await cluster.says(ORGANISER, "Иван Гостев")
+
+
+async def test_the_menu_stops_asking_whoever_has_been_checked_in(cluster: World) -> None:
+    meeting = await assembly.add_meeting(cluster)
+    await cluster.says(IMPLANT, "/menu")
+    assert HERE in cluster.labels(IMPLANT)
+
+    await press(cluster, ORGANISER, SetPresence(meeting.id, 2, Presence.PRESENT))
+    await advance_time(cluster, minutes=1)
+
+    assert HERE not in cluster.labels(IMPLANT)
