@@ -117,5 +117,5 @@ label-inbox_answer_text = Text
 question-inbox_answer_files = <b>Files</b>
 label-inbox_answer_files = Files
 inbox-answer-sent = Sent.
-inbox-invitation-by-email = The answer was not sent: it would go by email, and the bot never emails an invitation. Remove the link and pass it on yourself, from your own mailbox or in a messenger.
+inbox-invitation-by-email = The answer was not sent: it would go by email, and the bot never emails an invitation. Edit “Text” to remove the link, and pass it on yourself, from your own mailbox or in a messenger.
 inbox-unverified-answer = Your answer was not sent: the sender of the email is not verified. Open the message under “Messages”, “Inbox” and press “Reply”.
