@@ -14,6 +14,7 @@ from itertools import chain
 
 from bot.framework import acting
 from bot.framework.app_context import AppContext
+from bot.framework.permissions import Permission
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
 from bot.runtime.inbound.recent_dict import RecentDict
 from bot.runtime.inbound.reply import Reply
@@ -160,9 +161,15 @@ class QuickPressGuard:
                 self._permanent_messages[message] = True
 
     def _list_successors(self, press: ButtonPress, keyboard: Keyboard) -> set[int]:
-        """Leave out the list's other marks if they stay put, though rows come or go below them."""
-        kind = type(self._codec.find(press.data))
+        """Leave out the list's other marks if they stay put, though rows come or go below them.
+
+        That serves quick marks in polls and the hall. An organiser's desk work needs no such haste.
+        """
+        pressed = self._codec.find(press.data)
+        kind = type(pressed)
         in_place = set(list_in_place(press.data, press.keyboard, keyboard))
+        if pressed and self._app.routes[type(pressed)].permission is Permission.MANAGE:
+            return set(map(self._identify, in_place))
         for old, new in zip(chain(*press.keyboard), chain(*keyboard), strict=False):
             if new in in_place and isinstance(self._codec.find(old), kind) and old != press.data:
                 is_unmoved = self._identify(old) in {
