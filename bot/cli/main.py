@@ -55,7 +55,7 @@ json_option = click.option("--json", "as_json", is_flag=True, help="Print JSON."
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run a command and return its exit code: 0 success, 1 failure, 2 bad usage or settings."""
-    signal.signal(signal.SIGTERM, _exit_on_signal)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # click turns both into Abort
     os.umask(0o077)  # files we create are accessible only to their owner
     try:
         _refuse_cluster_option(sys.argv[1:] if arguments is None else arguments)
@@ -67,7 +67,8 @@ def main(arguments: Sequence[str] | None = None) -> int:
         click.echo(str(error), err=True)
         return error.exit_code
     except click.Abort:
-        return 0
+        click.echo("Interrupted: the command did not finish. Run it again.", err=True)
+        return 1
 
 
 def _refuse_cluster_option(arguments: Sequence[str]) -> None:
@@ -144,6 +145,7 @@ def init(
 @veche.command()
 def run() -> int:
     """Start the bot, or the sandbox if neither BOT_TOKEN nor MAIL_URL is set."""
+    _treat_signals_as_normal_stop()
     with loading_code():
         from bot.app.server import serve
         from bot.config.data_dir import exclusive_lock
@@ -168,6 +170,7 @@ def run() -> int:
 @click.option("--keep", is_flag=True, hidden=True, help="Keep sandbox data (the default).")
 def sandbox(*, port: int | None, empty: bool, language: str | None, fresh: bool, keep: bool) -> int:
     """Try the bot in a browser with a fake Telegram; real data is never used."""
+    _treat_signals_as_normal_stop()
     from bot.config.settings import read_settings
 
     if fresh and keep:
@@ -461,6 +464,12 @@ def _warn_of_missing_files(count: int) -> None:
 
     if count:
         click.echo(f"Warning: {checks.lost_files_problem(count).describe()}", err=True)
+
+
+def _treat_signals_as_normal_stop() -> None:
+    """Let SIGINT and SIGTERM end a server with exit code 0, even while it is starting."""
+    signal.signal(signal.SIGINT, _exit_on_signal)
+    signal.signal(signal.SIGTERM, _exit_on_signal)
 
 
 def _exit_on_signal(_signal_number: int, _frame: object) -> NoReturn:

@@ -106,8 +106,8 @@ roles.
 
 Run `veche COMMAND`, or `.venv/bin/python -m bot COMMAND` in a clone; the default is `run`.
 `--help` describes a command,
-and `--version` prints the version. Exit codes: 0 done, 1 refused or found a problem, 2 wrong usage
-or [settings](settings.md).
+and `--version` prints the version. Exit codes: 0 done, 1 refused, interrupted or found a problem,
+2 wrong usage or [settings](settings.md).
 
 All commands except `run` and `sandbox` take `--json`.
 Only `restore` needs the bot to be stopped. The [operator's
@@ -134,8 +134,8 @@ guide](operators.en.md) says when to use what.
 
 Запуск: `veche КОМАНДА`, а в клоне — `.venv/bin/python -m bot КОМАНДА`; по умолчанию `run`.
 Справку даёт `--help`,
-версию — `--version`. Консоль отвечает по-английски. Коды выхода: 0 — готово, 1 — отказ или найдена
-неполадка, 2 — ошибка в вызове или [настройках](settings.ru.md).
+версию — `--version`. Консоль отвечает по-английски. Коды выхода: 0 — готово, 1 — отказ, прерывание
+или найдена неполадка, 2 — ошибка в вызове или [настройках](settings.ru.md).
 
 Все команды, кроме `run` и `sandbox`, принимают `--json`.
 Останавливать бота нужно только для `restore`. Когда какая команда нужна,

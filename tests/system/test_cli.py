@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import os
+import pkgutil
 import signal
 import socket
 import sqlite3
@@ -267,6 +268,50 @@ def test_sandbox_exits_cleanly_on_sigint(console):
     result = program.wait()
     assert result.returncode == 0
     assert "Traceback" not in result.stderr
+
+
+def run_until_signal(function: str, signal_name: str, *argv: str) -> int:
+    """Run a command that receives the signal when it reaches the function."""
+    original = pkgutil.resolve_name(function)
+
+    def interrupt(*arguments: object) -> object:
+        signal.raise_signal(signal.Signals[signal_name])
+        return original(*arguments)  # asyncio acts on SIGINT only at the next `await`
+
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job ignores it
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(function, interrupt)
+        return fork_server.run_cli(*argv)
+
+
+@pytest.mark.parametrize("signal_name", ["SIGINT", "SIGTERM"])
+def test_an_interrupted_backup_or_restore_fails_and_keeps_the_data(console, signal_name: str):
+    settings = make_settings(console.folder / "data")
+    settings.data_dir.mkdir(mode=0o700)
+    appoint(settings, 1)
+    console.run("backup", "old.zip")
+    appoint(settings, 2)
+    console.bot = run_until_signal
+
+    for function, command in [
+        ("archives._pack_and_verify", ["backup", "new.zip"]),
+        ("restore.open_database", ["restore", "old.zip"]),
+        ("engine._merge_stored_files", ["restore", "old.zip"]),
+    ]:
+        result = console.run(f"bot.app.admin.{function}", signal_name, *command)
+        assert result.returncode == 1
+        assert result.stderr.strip() == "Interrupted: the command did not finish. Run it again."
+
+    assert list_organisers(settings) == [1, 2]
+    assert {path.name for path in console.folder.iterdir()} == {"data", "old.zip"}
+
+
+@pytest.mark.parametrize("signal_name", ["SIGINT", "SIGTERM"])
+@pytest.mark.parametrize("command", ["run", "sandbox"])
+def test_a_server_interrupted_as_it_starts_stops_cleanly(console, command: str, signal_name: str):
+    console.bot = run_until_signal
+    result = console.run("bot.config.settings.read_settings", signal_name, command)
+    assert (result.returncode, result.stderr) == (0, "")
 
 
 def test_a_second_bot_on_the_same_folder_is_refused_in_one_line(console):

@@ -161,10 +161,11 @@ class SqliteEngine:
         target.touch()
 
     def replace(self, database: Path, files_dir: Path) -> None:
+        # The files go first, so that an interruption leaves no database without its files.
+        _merge_stored_files(files_dir, self._folder / FILES_DIR)
         for suffix in _WAL_SUFFIXES:  # SQLite would apply the old log to the restored file
             Path(f"{self._path}{suffix}").unlink(missing_ok=True)
         database.replace(self._path)
-        _merge_stored_files(files_dir, self._folder / FILES_DIR)
 
 
 def _merge_stored_files(source_dir: Path, target_dir: Path) -> None:
