@@ -99,6 +99,10 @@ class Scheduler(SleepingWorker):
         return job_type
 
     def _run_job(self, store: Store, job: Job, now: datetime) -> None:
+        if self._type_of(job) is UNKNOWN_JOB:
+            log.warning("unknown job cancelled", kind=job.kind, key=job.key)
+            store.jobs.cancel(job.kind, job.key, now)
+            return
         working_time = self._app.calendar.next_working_time(now)
         if job.is_automatic and self._type_of(job).is_digest and working_time > now:
             store.jobs.defer(job, working_time)

@@ -94,7 +94,7 @@ async def test_nothing_fails_or_waits_for_ever(world: World) -> None:
     assert QUEUED_TEXT in world.screen(ORGANISER)
     assert await world.rows("SELECT id FROM cards WHERE message_id = 999 AND is_watched = 1") == []
     jobs = "SELECT DISTINCT state FROM jobs WHERE kind = 'cook recipe' OR key = 'recipe:1'"
-    assert await world.rows(jobs) == [("done",)]
+    assert await world.rows(jobs) == [("cancelled",)]
 
     browser = await telegram_user_browser(world, ORGANISER)
     for path in ("/", "/tasks"):
