@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 
 from storage.migrate import list_migrations
-from storage.readonly import count_rows, list_tables
+from storage.readonly import list_tables
 from storage.sql import RawConnection
 
 _OWNERSHIP = re.compile(r"^-- plugin (\w+): (.+)$", re.MULTILINE)
+_DATA_CONDITION = re.compile(r"^-- data in (\w+): (.+)$", re.MULTILINE)
 
 
 def read_owners() -> dict[str, str]:
@@ -21,11 +22,25 @@ def read_owners() -> dict[str, str]:
     return owners
 
 
+def _read_data_conditions() -> dict[str, str]:
+    """Return {table: SQL condition}, from lines such as "-- data in notes: text IS NOT NULL"."""
+    conditions: dict[str, str] = {}
+    for _version, path in list_migrations():
+        conditions.update(_DATA_CONDITION.findall(path.read_text(encoding="utf-8")))
+    return conditions
+
+
 def list_plugins_with_data(connection: RawConnection) -> set[str]:
-    """Return the plug-ins that have a row in any table, whatever the schema version."""
+    """Return the plug-ins that have data in any table, whatever the schema version.
+
+    Every row counts, unless a migration gives a condition that leaves out emptied ones.
+    """
+    conditions = _read_data_conditions()
     existing_tables = list_tables(connection)
     plugins = set()
     for table, plugin in read_owners().items():
-        if table in existing_tables and count_rows(connection, table):
+        condition = conditions.get(table, "1 = 1")
+        select = f'SELECT 1 FROM "{table}" WHERE {condition} LIMIT 1'  # noqa: S608 - from migrations
+        if table in existing_tables and connection.execute(select).fetchall():
             plugins.add(plugin)
     return plugins

@@ -208,6 +208,13 @@ CREATE TABLE typed_messages (
 CREATE INDEX typed_messages_by_draft ON typed_messages (person_id, form, subject);
 
 -- =============================================================================
+-- Rows whose words were removed do not keep a plug-in from being switched off
+-- =============================================================================
+
+-- data in ballot_comments: text IS NOT NULL
+-- data in annual_report_texts: results <> '' OR plans <> ''
+
+-- =============================================================================
 -- Columns that nothing reads
 -- =============================================================================
 

@@ -33,6 +33,7 @@ from tests.support.steps.callbacks import press
 from tests.support.steps.emails import ANNA_EMAIL, link_email, open_email_world
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.people import download_personal_data
+from tests.support.steps.plugins import can_switch_off
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.users import ORGANISER
 from tests.support.web_client import WebClient, WebSite, telegram_user_browser
@@ -286,3 +287,13 @@ async def test_emailed_link_only_reads_and_is_masked_in_a_comment(tmp_path: Path
         assert "<textarea" not in page.html
         await page.submits(page.button(ru("discussion-write")), target="talkwrite:1:0", typed="Я")
         assert await list_texts(world) == [text]
+
+
+@pytest.mark.sqlite_only
+async def test_a_removed_comment_does_not_keep_the_plugin_on(cluster: World):
+    await write(cluster, FIRST)
+    assert not can_switch_off(cluster, "discussion")
+
+    await press(cluster, ORGANISER, ShowBallotComment(1))
+    await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
+    assert can_switch_off(cluster, "discussion")

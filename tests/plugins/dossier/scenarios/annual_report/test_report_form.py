@@ -16,6 +16,7 @@ from tests.support.plugins import needs_plugins
 from tests.support.steps.callbacks import press
 from tests.support.steps.files import last_file
 from tests.support.steps.people import as_organiser
+from tests.support.steps.plugins import can_switch_off
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
@@ -153,3 +154,12 @@ async def test_a_member_cannot_open_the_form(cluster: World):
 
     assert ru("form-send-report_period") not in cluster.labels(VOTER_BASE + 2)
     assert await cluster.rows("SELECT form FROM drafts") == []
+
+
+@pytest.mark.sqlite_only
+async def test_removed_texts_do_not_keep_the_plugin_on(world: World):
+    await world.execute("INSERT INTO annual_report_texts VALUES (2026, '', 'Расти.')")
+    assert not can_switch_off(world, "dossier")
+
+    await world.execute("UPDATE annual_report_texts SET plans = ''")
+    assert can_switch_off(world, "dossier")
