@@ -96,7 +96,7 @@ def test_daily_backups_retain_ten_that_span_three_weeks() -> None:
     for day_offset in range(60):
         today = TODAY + timedelta(days=day_offset)
         retained = days_to_retain({*retained, today}, today) or {*retained, today}
-        assert today - min(retained) <= timedelta(days=27), "restic's copies take two days more"
+        assert today - min(retained) <= timedelta(days=27)
     assert len(retained) == 10
     assert today - min(retained) >= timedelta(days=21)
 
