@@ -69,6 +69,8 @@ class DemoInfo:
     language: Language = Language.RU
     is_ready: bool = True
     """False while the demo is being seeded or loaded."""
+    percent_filled: int = 0
+    """How far the seeding has come."""
     failure: str = ""
     """Why the demo that the page asked for could not be filled."""
     database: Database | None = None
@@ -139,6 +141,7 @@ class ControlApi:
             "language": self.demo.language,
             "sample": load_content(self.demo.language).sample_organisation,
             "ready": self.demo.is_ready,
+            "percent": self.demo.percent_filled,
             "failure": self.demo.failure,
         }
         return JSONResponse({"bot": bot, "zone": self.zone, "people": people, "demo": demo})

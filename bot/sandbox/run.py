@@ -145,6 +145,7 @@ class Sandbox:
         )
         server = await start_http_server(router, self._settings.http_host, self._settings.http_port)
         try:
+            _print_address(self._settings)
             async with self._restart_lock:
                 await self._start_bot()
             if self._demo.is_ready:
@@ -232,7 +233,7 @@ class Sandbox:
         if self._app and self._bot_task:
             self._demo.is_ready = False
             self._web_routes = ()
-            self._telegram.notify_change("people")
+            self._show_progress(0)
             self._stop.set()
             await self._bot_task
             self._bot_task = None
@@ -299,13 +300,17 @@ class Sandbox:
         (self._data_dir / READY_FILE).write_bytes(marker)
 
     async def _seed_cluster_until_shutdown(self, driver: ChatDriver) -> None:
-        seeding = asyncio.create_task(demo.seed_cluster(driver, self._clock))
+        seeding = asyncio.create_task(demo.seed_cluster(driver, self._clock, self._show_progress))
         shutdown = asyncio.create_task(self._shutdown.wait())
         await asyncio.wait([seeding, shutdown], return_when=asyncio.FIRST_COMPLETED)
         shutdown.cancel()
         seeding.cancel()
         with suppress(asyncio.CancelledError):
             await seeding
+
+    def _show_progress(self, percent: int) -> None:
+        self._demo.percent_filled = percent
+        self._telegram.notify_change("people")
 
     def _save_cluster_settings(self, store: Store) -> None:
         """Save the demo's settings, and let everybody sign in.
@@ -368,11 +373,15 @@ def _fsync(path: Path) -> None:
         os.fsync(file.fileno())
 
 
+def _print_address(settings: Settings) -> None:
+    sys.stdout.write(f"Preparing the demo. Open {settings.own_url} in a browser now.\n")
+    sys.stdout.flush()
+
+
 def _print_banner(settings: Settings, token: str) -> None:
-    address = f"http://{settings.http_host}:{settings.http_port}"
+    address = settings.own_url
     sys.stdout.write(
         f"The sandbox is open: {address}\n"
-        "Open it in a browser and choose something to try.\n"
         f"What you do is kept in {settings.data_dir}; to start over, add --fresh.\n"
         f"For programs of yours, the Bot API of this start: {address}/bot{token}/\n"
     )

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from bot.cli.main import main
 from bot.framework.i18n import Language
-from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import cluster
 from bot.sandbox.demo.driver import ChatDriver, StepRefusedError
 
@@ -14,7 +13,7 @@ REASON = "the ballot is too short"
 def run_sandbox_that_fails_in_english() -> int:
     """Open the Russian demo, which is left unfilled to save time."""
 
-    async def seed(driver: ChatDriver, _clock: SandboxClock) -> None:
+    async def seed(driver: ChatDriver, *_arguments: object) -> None:
         if driver.language is Language.EN:
             raise StepRefusedError(REASON)
 

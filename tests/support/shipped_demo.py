@@ -77,7 +77,7 @@ async def run_demo(
     context.on("weberror", lambda error: page_errors.append(str(error.error)))
     demo = Demo(f"http://127.0.0.1:{port}", en if "en" in arguments else ru, log)
     try:
-        await wait_until(lambda: demo.url in log.read_text() or not process.is_alive())
+        await wait_until(lambda: "is open" in log.read_text() or not process.is_alive())
         assert process.is_alive(), log.read_text()
         yield demo
         assert await list_refused_calls(demo) == []

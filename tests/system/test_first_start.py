@@ -134,6 +134,18 @@ async def test_init_and_run_lead_to_a_signed_in_organiser_and_a_website(tmp_path
                     await visit(https_port, "stranger.invalid")
 
 
+async def watch_filling(port: int) -> list[int]:
+    """Return the percentages that the demo's page is given until the demo is ready."""
+    percentages = []
+    async with httpx.AsyncClient(timeout=HANG_TIMEOUT_SECONDS) as client:
+        while True:
+            demo = (await client.get(f"http://127.0.0.1:{port}/sandbox/people")).json()["demo"]
+            if demo["ready"]:
+                return percentages
+            percentages.append(demo["percent"])
+            await asyncio.sleep(0.5)
+
+
 async def test_demo_shows_its_pages_and_files(tmp_path):
     """A package that lacks a template, a text, the demo's data or a font fails here.
 
@@ -154,6 +166,10 @@ async def test_demo_shows_its_pages_and_files(tmp_path):
         start(*command, cwd=tmp_path, env=environment, stdout=asyncio.subprocess.PIPE) as sandbox,
         secretary,
     ):
+        await sandbox.stdout.readuntil(f"http://127.0.0.1:{port}".encode())
+        percentages = await watch_filling(port)
+        assert percentages == sorted(percentages)
+        assert any(0 < percent < 100 for percent in percentages)
         await sandbox.stdout.readuntil(b"The sandbox is open")
         await secretary.get("/enter")
         for path in DEMO_PATHS:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Callable
 from dataclasses import dataclass, fields, replace
 from datetime import date, datetime, timedelta
 from functools import cache, partial
@@ -160,23 +161,31 @@ def find_group(telegram: FakeTelegram) -> int:
     return groups[0].id
 
 
-async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
+async def seed_cluster(
+    driver: ChatDriver,
+    clock: SandboxClock,
+    on_progress: Callable[[int], None] = lambda _percent: None,
+) -> None:
     """Simulate the past weeks: participants, meetings, ballots and a road map.
 
-    The clock is set back first and restored at the end.
+    The clock is set back first and restored at the end. After each part of the story,
+    `on_progress` gets the approximate percentage of the work that is done.
 
     Raises:
         StepRefusedError: At the first step that the bot refuses.
     """
+    strict_driver = StrictDriver(driver.app, driver.telegram, driver.language)
     try:
-        await _play_script(StrictDriver(driver.app, driver.telegram, driver.language), clock)
+        await _play_script(strict_driver, clock, on_progress)
     except Refusal as refusal:  # from a step that calls a service directly
         translator = driver.app.context.renderer.translator
         reason = translator.to_plain_text(refusal_text(refusal), driver.language)
         raise StepRefusedError(f'the bot answered "{reason}"') from refusal
 
 
-async def _play_script(driver: ChatDriver, clock: SandboxClock) -> None:
+async def _play_script(
+    driver: ChatDriver, clock: SandboxClock, on_progress: Callable[[int], None]
+) -> None:
     original_offset = clock.offset
     now = clock.now().astimezone(driver.app.context.zone)
     body = await driver.app.database.read(lambda store: store.bodies.get(ASSEMBLY_ID))
@@ -200,10 +209,12 @@ async def _play_script(driver: ChatDriver, clock: SandboxClock) -> None:
     member_user_ids = [member.person for member in in_telegram] + [CONTACT]
     for user_id in (*ORGANISERS, *member_user_ids):
         await start_and_consent(driver, user_id)
+    on_progress(10)
     await driver.app.database.transaction(partial(_list_participants, driver, listed))
     await scene.let_plugins_act(Moment.PARTICIPANTS_LISTED)
     await driver.app.database.transaction(partial(_describe_cluster, driver))
     await driver.all_say(dict.fromkeys(member_user_ids, "/menu"))
+    on_progress(20)
 
     assembly = AssemblyScript(
         driver,
@@ -215,21 +226,27 @@ async def _play_script(driver: ChatDriver, clock: SandboxClock) -> None:
         representatives={member.id: member.name for member in in_telegram},
     )
     await assembly.seed_past_meetings()
+    on_progress(45)
 
     await assembly.wait_until(dates.preparation, MORNING)
     await scene.let_plugins_act(Moment.FIRST_MEETINGS_HELD)
     await _seed_activities(scene, in_telegram)
+    on_progress(60)
     await assembly.call_second_assembly()
+    on_progress(70)
     await assembly.open_legal_form_ballot()
     await scene.let_plugins_act(Moment.BALLOT_OPENED)
+    on_progress(80)
     await assembly.send_date_poll()
     await _connect_group(driver, clock, in_telegram[0].person)
+    on_progress(90)
 
     clock.offset = original_offset - timedelta(days=1)
     await _seed_last_day(driver, clock, applicants)
     clock.offset = original_offset
     await scene.let_plugins_act(Moment.TODAY)
     await driver.settle()  # or what fell due this morning would be reported as late
+    on_progress(100)
 
 
 async def _seed_last_day(

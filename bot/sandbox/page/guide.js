@@ -8,20 +8,18 @@ const JOB_ICONS = { join: "plus", meet: "calendar", vote: "ballot", milestone: "
 const JOBS_WITH_OUTCOME = ["join", "meet", "vote", "milestone"];
 const VISITOR = 0;
 
-export function drawGuide({ demo, people, followHint, showOutcome, switchDemo }) {
+export function drawGuide({ demo, followHint, showOutcome, switchDemo }) {
   const draw = () => {
     if (demo.failure) return failure(demo, switchDemo);
-    return demo.ready ? introduction(demo, followHint, showOutcome, switchDemo) : progress();
+    return demo.ready ? introduction(demo, followHint, showOutcome, switchDemo) : progress(demo.percent);
   };
   reconcile(byId("guide"), [{ key: "guide", version: JSON.stringify([demo, currentLanguage()]), draw }]);
-  // Seeding introduces the people to the bot one by one.
-  if (!demo.ready && !demo.failure) byId("progress").value = people.filter(({ started }) => started).length / (people.length || 1);
 }
 
 const cover = (title, ...rest) => make("div", { className: "cover" }, make("h3", {}, title), ...rest);
 
-const progress = () => cover(translate("setting"),
-  make("progress", { id: "progress", "aria-label": translate("setting") }), make("p", {}, translate("setting_text")));
+const progress = (percent) => cover(translate("setting"),
+  make("progress", { id: "progress", max: 100, value: percent, "aria-label": translate("setting") }), make("p", {}, translate("setting_text")));
 
 const demoButton = (language, switchDemo) => make("button", { type: "button", onclick: () => switchDemo(language) }, translate(`demo_${language}`));
 

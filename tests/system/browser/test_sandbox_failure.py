@@ -26,7 +26,7 @@ async def test_failed_switch_of_language_is_explained(tmp_path: Path, context: B
         output=output,
     )
     try:
-        await wait_until(lambda: url in output.read_text())
+        await wait_until(lambda: "is open" in output.read_text())
         page = await context.new_page()
         await page.goto(url)
         await page.locator("#guide .more button").last.click()
