@@ -11,8 +11,16 @@ x-worker: &worker
   build:
     context: ..
     dockerfile: deploy/Dockerfile
+  # A value here overrides the one that `init` has stored in the volume `settings`.
+  env_file:
+    - path: ../.env
+      required: false
   environment:
-    DATABASE_URL: postgresql://veche:${DATABASE_PASSWORD:?add it to .env}@postgres/veche
+    # These override .env, whose values would lead out of the volume or away from Caddy.
+    DATA_DIR: /var/lib/veche
+    HTTP_HOST: 0.0.0.0
+    HTTP_PORT: 8080
+    DATABASE_URL: postgresql://veche:${DATABASE_PASSWORD:?add it to deploy/.env}@postgres/veche
     # Take the client's address from Caddy. Safe only while these services publish no port.
     FORWARDED_ALLOW_IPS: "*"
     VECHE_START_COMMAND: docker compose up -d
@@ -41,7 +49,7 @@ services:
   postgres:
     image: docker.io/library/postgres:17
     environment:
-      POSTGRES_PASSWORD: ${DATABASE_PASSWORD:?add it to .env}
+      POSTGRES_PASSWORD: ${DATABASE_PASSWORD:?add it to deploy/.env}
     volumes:
       - postgres:/var/lib/postgresql/data
       - ./postgres-init.sql:/docker-entrypoint-initdb.d/veche.sql:ro

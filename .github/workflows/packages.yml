@@ -46,25 +46,32 @@ jobs:
         run: veche/bin/veche run 2>&1 | grep --fixed-strings 'veche[postgres]'
 
   image:
-    name: Image, Python ${{ matrix.python }}
+    name: Image, ${{ matrix.runner }}
     strategy:
       fail-fast: false
       matrix:
-        python: ["3.11", "3.13"]
-    runs-on: ubuntu-latest
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
 
       - name: Build the image
-        run: |
-          docker build --file deploy/Dockerfile --tag veche \
-            --build-arg BASE_IMAGE=docker.io/library/python:${{ matrix.python }}-slim-bookworm .
+        run: docker build --file deploy/Dockerfile --tag veche .
 
       - name: Check its user and PostgreSQL's driver
         run: |
           test "$(docker run --rm --entrypoint id veche -u)" = 10001
           docker run --rm --entrypoint python3 veche -c 'import psycopg'
+
+      - name: Check that Compose asks for a token
+        run: docker compose run --rm veche 2>&1 | grep 'BOT_TOKEN and MAIL_URL are empty'
+
+      - name: Open the demo with Compose
+        run: |
+          docker compose up --detach demo
+          curl --fail --retry 60 --retry-delay 5 --retry-all-errors http://127.0.0.1:8080/readyz
+          docker compose stop demo
 
       # The sandbox listens only on loopback, so the container shares the runner's network.
       - name: Open the demo

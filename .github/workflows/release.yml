@@ -27,21 +27,23 @@ jobs:
           make wheel
           ls "dist/veche-${GITHUB_REF_NAME#v}-py3-none-any.whl"
 
-      - name: Build the image
+      - name: Check the image's version
         run: |
-          docker build --file deploy/Dockerfile --tag veche \
-            --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
+          docker build --file deploy/Dockerfile --tag veche .
           test "$(docker run --rm veche --version)" = "veche ${GITHUB_REF_NAME#v}"
 
-      - name: Push the image
+      - uses: docker/setup-qemu-action@v3
+      - uses: docker/setup-buildx-action@v3
+
+      - name: Build and push the image for x86 and ARM
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
           echo "$GH_TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
-          for tag in "${GITHUB_REF_NAME#v}" latest; do
-            docker tag veche "ghcr.io/${GITHUB_REPOSITORY,,}:$tag"
-            docker push "ghcr.io/${GITHUB_REPOSITORY,,}:$tag"
-          done
+          image="ghcr.io/${GITHUB_REPOSITORY,,}"
+          docker buildx build --file deploy/Dockerfile --platform linux/amd64,linux/arm64 \
+            --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" \
+            --tag "$image:${GITHUB_REF_NAME#v}" --tag "$image:latest" --push .
 
       - name: Publish the release
         env:

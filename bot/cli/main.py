@@ -168,7 +168,16 @@ def run() -> int:
 @click.option("--language", type=click.Choice(["ru", "en"]), help="Default: DEFAULT_LANGUAGE.")
 @click.option("--fresh", is_flag=True, help="Delete earlier sandbox data in this language.")
 @click.option("--keep", is_flag=True, hidden=True, help="Keep sandbox data (the default).")
-def sandbox(*, port: int | None, empty: bool, language: str | None, fresh: bool, keep: bool) -> int:
+@click.option("--unsafe-listen", default="", hidden=True, help="For the demo in compose.yml only.")
+def sandbox(
+    *,
+    port: int | None,
+    empty: bool,
+    language: str | None,
+    fresh: bool,
+    keep: bool,
+    unsafe_listen: str,
+) -> int:
     """Try the bot in a browser with a fake Telegram; real data is never used."""
     _treat_signals_as_normal_stop()
     from bot.config.settings import read_settings
@@ -178,7 +187,7 @@ def sandbox(*, port: int | None, empty: bool, language: str | None, fresh: bool,
     settings = read_settings()
     if language:
         settings = settings.model_copy(update={"default_language": language})
-    return _start_sandbox(settings, port=port, empty=empty, fresh=fresh)
+    return _start_sandbox(settings, port=port, empty=empty, fresh=fresh, listen_host=unsafe_listen)
 
 
 @veche.command()
@@ -384,7 +393,9 @@ def verify_ballot(*, file: Path, as_json: bool) -> int:
     return 0
 
 
-def _start_sandbox(settings: Settings, *, empty: bool, fresh: bool, port: int | None = None) -> int:
+def _start_sandbox(
+    settings: Settings, *, empty: bool, fresh: bool, port: int | None = None, listen_host: str = ""
+) -> int:
     with loading_code():
         from bot.config.data_dir import exclusive_lock
         from bot.config.logs import configure_logging
@@ -394,7 +405,7 @@ def _start_sandbox(settings: Settings, *, empty: bool, fresh: bool, port: int | 
     settings = sandbox_settings(settings, port=port, empty=empty)
     with exclusive_lock(settings.data_dir):
         configure_logging(settings)
-        return run_sandbox(settings, empty=empty, fresh=fresh)
+        return run_sandbox(settings, empty=empty, fresh=fresh, listen_host=listen_host)
 
 
 def _cluster_settings() -> Settings:

@@ -376,10 +376,18 @@ def describe_missing_channel(settings: Settings) -> str:
 
 
 def check_sandbox_fallback_allowed(settings: Settings) -> None:
-    """Raise SettingsError if PUBLIC_URL or an existing database suggests a real deployment.
+    """Raise SettingsError if a container, PUBLIC_URL or a database suggests a real deployment.
 
     Called when no channel is configured, so that a lost token does not silently start the demo.
     """
+    if start_command := os.environ.get("VECHE_START_COMMAND"):
+        raise SettingsError(
+            "BOT_TOKEN and MAIL_URL are empty: put the token from @BotFather into .env beside "
+            f'compose.yml, as in .env.example, and type "{start_command}"; '
+            'the demo is "docker compose up demo"'
+        )
+    if not validators.is_loopback(settings.http_host):  # as in the image
+        raise SettingsError("BOT_TOKEN and MAIL_URL are empty: set either, or run `init`")
     if settings.public_url:
         raise SettingsError(
             "MAIL_URL: it is empty, and so is BOT_TOKEN: nobody could log in to the pages; "

@@ -69,18 +69,19 @@ READY_FILE = "ready"
 """Written into a demo's folder when seeding has finished; holds "empty" if there is no cluster."""
 
 
-def run_sandbox(settings: Settings, *, empty: bool, fresh: bool) -> int:
+def run_sandbox(settings: Settings, *, empty: bool, fresh: bool, listen_host: str = "") -> int:
     """Serve the demo in the default language until SIGTERM or SIGINT; return the exit code.
 
     With `empty`, a new demo gets its Telegram accounts but no cluster data. `fresh` first deletes
     the data of this language. The caller holds the lock of `settings.data_dir`.
+    For `listen_host`, see `Sandbox.serve`.
     """
     english_dir = demo_settings(settings, Language.EN).data_dir
     with data_dir.exclusive_lock(english_dir):
         if fresh:
             folder = demo_settings(settings, settings.default_language).data_dir
             data_dir.clear(folder, keep=english_dir)
-        return asyncio.run(Sandbox(settings, is_empty=empty).serve())
+        return asyncio.run(Sandbox(settings, is_empty=empty).serve(listen_host))
 
 
 class Sandbox:
@@ -130,8 +131,13 @@ class Sandbox:
         self._demo.notes = demo.account_descriptions(language)
         (base.data_dir / DEMO_LANGUAGE_FILE).write_text(language, encoding="utf-8")
 
-    async def serve(self) -> int:
-        """Start the server, load or seed the demo, and run until SIGTERM or SIGINT."""
+    async def serve(self, listen_host: str = "") -> int:
+        """Start the server, load or seed the demo, and run until SIGTERM or SIGINT.
+
+        Args:
+            listen_host: Where to listen in a container whose port is published on the host's
+                loopback. Links and the accepted Host headers remain those of loopback.
+        """
         self._shutdown = create_stop_event()
         streams = EventStreams(self._telegram)
         bot_api = BotApi(self._telegram)
@@ -143,7 +149,8 @@ class Sandbox:
             chat_url=self._settings.own_url,
             on_email=self._receive_email,
         )
-        server = await start_http_server(router, self._settings.http_host, self._settings.http_port)
+        host = listen_host or self._settings.http_host
+        server = await start_http_server(router, host, self._settings.http_port)
         try:
             _print_address(self._settings)
             async with self._restart_lock:

@@ -1,4 +1,4 @@
-"""Checks that the files in deploy/ agree with the bot's settings and with each other."""
+"""Checks that compose.yml and deploy/ agree with the bot's settings and with each other."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bot.config.settings import allowed_env_names
 from tests.support.paths import ROOT
 
 DEPLOY = ROOT / "deploy"
-COMPOSE_FILES = ["compose.yml", "compose.postgres.yml"]
+COMPOSE_FILES = ["../compose.yml", "compose.postgres.yml"]
 VARIABLES_OF_OTHER_PROGRAMS = {
     "BASE_IMAGE",
     "PATH",
@@ -63,6 +63,27 @@ def test_settings_and_data_are_in_volumes_that_the_bots_user_owns(name):
     assert owned == [settings_dir, data_dir]
     assert f"- settings:{settings_dir}\n" in read(name)
     assert f"- data:{data_dir}\n" in read(name)
+
+
+@pytest.mark.parametrize("name", COMPOSE_FILES)
+def test_env_file_cannot_move_the_data_or_the_port(name):
+    assert {"DATA_DIR", "HTTP_HOST", "HTTP_PORT"} <= assigned_variables(name)
+
+
+@pytest.mark.parametrize("name", COMPOSE_FILES)
+def test_project_keeps_the_name_that_existing_volumes_have(name):
+    assert "\nname: veche\n" in read(name)
+
+
+def test_demo_is_published_on_loopback_and_shares_nothing_with_the_real_bot():
+    text = read("../compose.yml")
+    common = re.search(r"&bot\n(.+\n)+", text)[0]
+    demo = re.search(r"  demo:\n(.+\n)+", text)[0]
+    assert not re.search("env_file|volumes", common + demo)
+    assert "profiles: [demo]" in demo
+    assert "networks: [demo]" in demo
+    assert re.findall(r'- "([^:]+):', demo) == ["127.0.0.1"]
+    assert "--unsafe-listen" not in text.replace(demo, "")
 
 
 @pytest.mark.parametrize("language", ["en", "ru"])

@@ -11,7 +11,13 @@ from bot.config.settings import allowed_env_names
 from tests.support import references
 from tests.support.paths import ROOT
 
-OTHER_UPPER_CASE_NAMES = {"COMPOSE_FILE", "VECHE_IMAGE", "CONSENT_VERSION", "FORWARDED_ALLOW_IPS"}
+OTHER_UPPER_CASE_NAMES = {
+    "COMPOSE_FILE",
+    "VECHE_IMAGE",
+    "DEMO_PORT",
+    "CONSENT_VERSION",
+    "FORWARDED_ALLOW_IPS",
+}
 
 
 def test_references_are_up_to_date():

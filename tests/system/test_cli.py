@@ -27,7 +27,7 @@ from bot.config.settings import allowed_env_names
 from bot.lib.version import VERSION
 from storage.migrate import migrate
 from tests.support import fork_server
-from tests.support.bot_process import free_port
+from tests.support.bot_process import free_port, wait_until
 from tests.support.filled_demo import copy_filled_demo
 from tests.support.stopped_cluster import appoint, list_organisers
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -312,6 +312,36 @@ def test_a_server_interrupted_as_it_starts_stops_cleanly(console, command: str, 
     console.bot = run_until_signal
     result = console.run("bot.config.settings.read_settings", signal_name, command)
     assert (result.returncode, result.stderr) == (0, "")
+
+
+def test_demo_behind_a_published_port_keeps_its_loopback_address(console):
+    """127.0.0.2 stands for the container's own address."""
+    port = console.port
+    program = console.start("sandbox", "--empty", f"--port={port}", "--unsafe-listen=127.0.0.2")
+    program.output.touch()
+    asyncio.run(
+        wait_until(lambda: f"is open: http://127.0.0.1:{port}" in program.output.read_text())
+    )
+
+    with httpx.Client(
+        base_url=f"http://127.0.0.2:{port}", timeout=HANG_TIMEOUT_SECONDS, trust_env=False
+    ) as client:
+        assert client.get("/").status_code == 421
+        assert client.get("/", headers={"Host": f"127.0.0.1:{port}"}).status_code == 200
+        page = client.get("/login", headers={"Host": f"p0.localhost:{port}"})
+    assert f'href="http://127.0.0.1:{port}/?person=' in page.text
+
+
+@pytest.mark.parametrize(
+    ("start_command", "advice"), [("", "`init`"), ("docker compose up -d", "compose up -d")]
+)
+def test_container_without_a_token_says_what_is_missing(console, start_command, advice):
+    result = console.run("run", HTTP_HOST="0.0.0.0", VECHE_START_COMMAND=start_command)
+    [line] = result.stderr.splitlines()
+    assert result.returncode == 2
+    assert "BOT_TOKEN" in line
+    assert advice in line
+    assert list(console.folder.iterdir()) == []
 
 
 def test_a_second_bot_on_the_same_folder_is_refused_in_one_line(console):
