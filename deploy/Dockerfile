@@ -17,6 +17,8 @@ FROM ${BASE_IMAGE}
 RUN groupadd --gid 10001 veche \
     && useradd --uid 10001 --gid veche --home-dir /var/lib/veche --shell /usr/sbin/nologin veche \
     && install -d -o veche -g veche -m 700 /etc/veche /var/lib/veche
+# `run` writes CLUSTER_CREATED only into a file that exists.
+RUN install -o veche -g veche -m 600 /dev/null /etc/veche/.env
 COPY --from=build /opt/veche /opt/veche
 # HTTP_PORT is left unset, so that a hosting platform's PORT counts.
 ENV PATH=/opt/veche/bin:$PATH \
