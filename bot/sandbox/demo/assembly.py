@@ -7,7 +7,7 @@ open. The second assembly will discuss the result.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from itertools import cycle, islice
@@ -82,7 +82,7 @@ class AssemblyScript:
     representatives: Mapping[str, str]
     """The representatives' names by participant id."""
 
-    async def seed_past_meetings(self) -> None:
+    async def seed_past_meetings(self, on_progress: Callable[[int], None]) -> None:
         """Hold a meeting of each body and an absentee vote, and move the clock past them."""
         content = self._content
         dates = self.dates
@@ -91,7 +91,9 @@ class AssemblyScript:
             content.first_assembly, dates.first_assembly, VOTERS[0]
         )
         await self.wait_until(dates.first_assembly, MORNING)
+        on_progress(15)
         await self._hold_meeting(assembly_id, content.first_assembly, VOTERS + OBSERVERS)
+        on_progress(35)
 
         await self._add_body(content.working_group, WORKING_GROUP)
         group_id = await self._call_meeting(
@@ -104,8 +106,10 @@ class AssemblyScript:
             content.council_meeting, dates.council, COUNCIL[0], content.council
         )
         await self._send_absentee_vote()
+        on_progress(50)
         await self.wait_until(dates.working_group, MORNING)
         await self._hold_meeting(group_id, content.working_group_meeting, WORKING_GROUP)
+        on_progress(60)
         await self.wait_until(dates.council, MORNING)
         await self._hold_meeting(council_id, content.council_meeting, COUNCIL)
         await self.wait_until(dates.council, CLOSING_TIME.replace(minute=1))

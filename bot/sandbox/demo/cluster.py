@@ -209,12 +209,12 @@ async def _play_script(
     member_user_ids = [member.person for member in in_telegram] + [CONTACT]
     for user_id in (*ORGANISERS, *member_user_ids):
         await start_and_consent(driver, user_id)
-    on_progress(10)
+    on_progress(5)
     await driver.app.database.transaction(partial(_list_participants, driver, listed))
     await scene.let_plugins_act(Moment.PARTICIPANTS_LISTED)
     await driver.app.database.transaction(partial(_describe_cluster, driver))
     await driver.all_say(dict.fromkeys(member_user_ids, "/menu"))
-    on_progress(20)
+    on_progress(10)
 
     assembly = AssemblyScript(
         driver,
@@ -225,21 +225,21 @@ async def _play_script(
         short_names={member.id: member.short_name for member in in_telegram},
         representatives={member.id: member.name for member in in_telegram},
     )
-    await assembly.seed_past_meetings()
-    on_progress(45)
+    await assembly.seed_past_meetings(on_progress)
+    on_progress(70)
 
     await assembly.wait_until(dates.preparation, MORNING)
     await scene.let_plugins_act(Moment.FIRST_MEETINGS_HELD)
     await _seed_activities(scene, in_telegram)
-    on_progress(60)
+    on_progress(80)
     await assembly.call_second_assembly()
-    on_progress(70)
+    on_progress(85)
     await assembly.open_legal_form_ballot()
     await scene.let_plugins_act(Moment.BALLOT_OPENED)
-    on_progress(80)
+    on_progress(90)
     await assembly.send_date_poll()
     await _connect_group(driver, clock, in_telegram[0].person)
-    on_progress(90)
+    on_progress(95)
 
     clock.offset = original_offset - timedelta(days=1)
     await _seed_last_day(driver, clock, applicants)
