@@ -118,12 +118,15 @@ class SqliteDatabase(Database):
 
         SQLite's own checkpoint is part of whichever commit fills the log. If that had to copy a
         broadcast's megabytes to the database file, all other transactions would wait for it.
+
+        With an older SQLite they do wait: there a checkpoint that meets another connection's commit
+        can damage the file. Source: https://sqlite.org/wal.html#the_wal_reset_bug
         """
         count_before = self.change_count
         result = await super().transaction(unit, is_quiet=is_quiet)
         is_large = self.change_count - count_before >= _LARGE_TRANSACTION_ROWS
         is_running = self._background_checkpoint and not self._background_checkpoint.done()
-        if is_large and not is_running:
+        if is_large and not is_running and _has_wal_reset_fix(sqlite3.sqlite_version_info):
             checkpoint = run_in_thread(_checkpoint_passively, self._path)
             self._background_checkpoint = asyncio.create_task(checkpoint)
         return result
@@ -199,6 +202,15 @@ class SqliteDatabase(Database):
             self._writer.raw.execute("PRAGMA synchronous = OFF").close()
 
         await self._writer.call(set_pragma)
+
+
+def _has_wal_reset_fix(version: tuple[int, int, int]) -> bool:
+    """Return whether an SQLite version is 3.51.3 or later, or has the fix backported."""
+    major, minor, patch = version
+    first_fixed_patch = {(3, 44): 6, (3, 50): 7}.get((major, minor))
+    if first_fixed_patch is not None:
+        return patch >= first_fixed_patch
+    return version >= (3, 51, 3)
 
 
 def _checkpoint_passively(path: Path) -> None:

@@ -243,11 +243,6 @@ def _describe_failure(error: DeliveryError) -> str:
 def list_advice(settings: Settings) -> list[str]:
     """Return English notes on a set-up that works but could be safer."""
     notes = []
-    if not settings.uses_postgres and not _has_wal_reset_fix(sqlite3.sqlite_version_info[:3]):
-        notes.append(
-            f"SQLite {sqlite3.sqlite_version} can damage a database to which two programs write at "
-            "once (fixed in 3.51.3, 3.50.7 and 3.44.6): only the bot and its commands may write"
-        )
     can_reach_operator = any(to.channel in settings.channels for to in settings.operator_contact)
     if settings.has_channel and not can_reach_operator:
         notes.append(
@@ -262,12 +257,3 @@ def list_advice(settings: Settings) -> list[str]:
     if settings.has_mailbox and not settings.mailbox_authserv_id:
         notes.append("set MAILBOX_AUTHSERV_ID to verify the senders of replies")
     return notes
-
-
-def _has_wal_reset_fix(version: tuple[int, int, int]) -> bool:
-    """Return whether an SQLite version is 3.51.3 or later, or has the fix backported."""
-    major, minor, patch = version
-    first_fixed_patch = {(3, 44): 6, (3, 50): 7}.get((major, minor))
-    if first_fixed_patch is not None:
-        return patch >= first_fixed_patch
-    return version >= (3, 51, 3)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import sqlite3
 import random
 
 import pytest
@@ -308,10 +309,25 @@ async def test_durability_and_security_pragmas_are_set(db: DatabaseHarness):
     assert [value for [[value]] in pragmas] == ["wal", 2, 1, 1, 0]
 
 
+IS_SAFE_BY_SQLITE_VERSION = {
+    (3, 40, 1): False,
+    (3, 44, 5): False,
+    (3, 44, 6): True,
+    (3, 45, 9): False,
+    (3, 50, 7): True,
+    (3, 51, 2): False,
+    (3, 51, 3): True,
+    (3, 52, 0): True,
+}
+
+
+@pytest.mark.parametrize(("version", "is_safe"), IS_SAFE_BY_SQLITE_VERSION.items())
 @pytest.mark.sqlite_only
-async def test_large_transaction_reaches_the_database_file_without_another_commit(
-    db: DatabaseHarness,
+async def test_second_connection_checkpoints_a_large_transaction_only_where_that_is_safe(
+    db: DatabaseHarness, monkeypatch, version, is_safe
 ):
+    monkeypatch.setattr(sqlite3, "sqlite_version_info", version)
+
     def write_many(store: Store) -> None:
         for number in range(1000):
             append_entry(store, number)
@@ -320,12 +336,15 @@ async def test_large_transaction_reaches_the_database_file_without_another_commi
     await db.run(write_many)
     await db.database._wait_for_background_checkpoint()
 
-    assert db.path.stat().st_size > size_before
+    assert (db.path.stat().st_size > size_before) is is_safe
     assert await count_verified_entries(db) == 1000
 
 
 @pytest.mark.sqlite_only
-async def test_log_can_be_emptied_straight_after_a_large_transaction(db: DatabaseHarness):
+async def test_log_can_be_emptied_straight_after_a_large_transaction(
+    db: DatabaseHarness, monkeypatch
+):
+    monkeypatch.setattr(sqlite3, "sqlite_version_info", (3, 51, 3))
     await db.run(lambda store: [append_entry(store, number) for number in range(1000)])
 
     assert await db.database.truncate_wal()

@@ -1,14 +1,11 @@
-"""Environment checks: data folder, disk and SQLite version."""
+"""Environment checks: data folder and disk."""
 
 from __future__ import annotations
-
-import sqlite3
 
 import pytest
 
 from bot.app.admin.checks import (
     check_cluster,
-    list_advice,
 )
 from bot.config import data_dir
 from bot.config.settings import Settings
@@ -50,22 +47,3 @@ def test_network_disk_and_low_space_are_reported(folder, monkeypatch):
         "network-disk",
         "disk-full",
     }
-
-
-IS_SAFE_BY_SQLITE_VERSION = {
-    (3, 40, 1): False,
-    (3, 44, 5): False,
-    (3, 44, 6): True,
-    (3, 45, 9): False,
-    (3, 50, 7): True,
-    (3, 51, 2): False,
-    (3, 51, 3): True,
-    (3, 52, 0): True,
-}
-
-
-@pytest.mark.parametrize(("version", "is_safe"), IS_SAFE_BY_SQLITE_VERSION.items())
-def test_sqlite_version_is_reported_with_a_warning_if_unsafe(folder, monkeypatch, version, is_safe):
-    monkeypatch.setattr(sqlite3, "sqlite_version_info", version)
-    notes = list_advice(Settings(data_dir=folder, bot_token=""))
-    assert ("two programs" in "".join(notes)) is not is_safe
