@@ -16,7 +16,7 @@ from bot.app.admin.database_errors import check_folder_is_unused
 from bot.app.admin.engine import select_unchecked_engine
 from bot.cli import questions
 from bot.config.draft import ENV_FILE, SettingsDraft
-from bot.config.errors import FatalError, SettingsError
+from bot.config.errors import FatalError, SettingsError, program_name
 from bot.config.logs import configure_logging
 from bot.config.postgres_driver import check_postgres_driver
 from bot.config.settings import Settings, read_settings
@@ -32,7 +32,6 @@ def set_up_cluster(
     as_json: bool,
 ) -> int:
     """Run `init` with its options, and return the exit code."""
-    context = click.get_current_context()
     can_ask = not (no_input or as_json) and _has_terminal()
     draft = SettingsDraft(overrides)
     draft.check_folders()
@@ -54,7 +53,7 @@ def set_up_cluster(
             bot_link = asyncio.run(setup.find_bot_link(settings))
     link = setup.invite_first_organiser(settings, bot_link)
     path = ENV_FILE.absolute()
-    start_command = os.environ.get("VECHE_START_COMMAND") or f"{context.find_root().info_name} run"
+    start_command = os.environ.get("VECHE_START_COMMAND") or f"{program_name()} run"
     if as_json:
         row = {
             "settings": str(path),

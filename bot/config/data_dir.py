@@ -15,7 +15,7 @@ MIN_FREE_BYTES = 200 * 1024 * 1024
 NETWORK_FILESYSTEMS = frozenset(
     {"nfs", "nfs4", "cifs", "smb3", "smbfs", "fuse.sshfs", "fuse.glusterfs"}
 )
-FOLDER_HINT = "use another folder, for example DATA_DIR=~/veche-data make run"
+FOLDER_HINT = "use another folder, for example DATA_DIR=~/veche-data in .env"
 LOCK_NAME = "lock"
 MOUNTS = Path("/proc/mounts")
 

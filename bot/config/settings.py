@@ -29,7 +29,7 @@ from pydantic_settings import (
 
 from bot.config import validators
 from bot.config.env_file import check_env_file, read_env_file, resolve_secret_files
-from bot.config.errors import SettingsError
+from bot.config.errors import SettingsError, program_name
 from bot.config.named_clusters import refuse_named_folder, refuse_removed_settings
 from bot.lib.address import EMAIL, TELEGRAM
 from bot.lib.vocabulary.organisations import DEFAULT_CLUSTER_NAME
@@ -397,7 +397,7 @@ def check_sandbox_fallback_allowed(settings: Settings) -> None:
         database = "DATABASE_URL" if settings.uses_postgres else settings.database_path
         raise SettingsError(
             f"BOT_TOKEN: it is empty, and {database} holds real data; "
-            'allowed: the token, or start the demo with "make run ARGS=sandbox"'
+            f'allowed: the token, or start the demo with "{program_name()} sandbox"'
         )
 
 

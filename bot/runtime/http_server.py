@@ -124,5 +124,5 @@ def bind_socket(host: str, port: int) -> socket.socket:
 def _bind_error_message(error: OSError, *, host: str, port: int) -> str:
     if error.errno == errno.EADDRINUSE:
         setting = f"HTTP_PORT={port % MAX_PORT + 1}"
-        return f'port {port} is taken: put {setting} into .env, or type "make run {setting}"'
+        return f"port {port} is taken: put {setting} into .env or the environment"
     return f"HTTP_HOST or HTTP_PORT: {host} port {port} cannot be listened on ({error.strerror})"

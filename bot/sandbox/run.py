@@ -30,7 +30,7 @@ from bot.channels.email.parser import IncomingEmail
 from bot.channels.telegram.client import create_client
 from bot.channels.web.sessions import Authenticator, SessionGuard
 from bot.config import data_dir
-from bot.config.errors import FatalError
+from bot.config.errors import FatalError, program_name
 from bot.config.keys import web_signing_key
 from bot.config.settings import DEMO_LANGUAGE_FILE, Settings, demo_settings
 from bot.framework.i18n import Language
@@ -297,7 +297,7 @@ class Sandbox:
             reason = " ".join(str(error).split())
             raise FatalError(
                 f"The demo could not be filled ({reason}), but you can open an empty cluster with"
-                ' `make run ARGS="sandbox --empty"` or `veche sandbox --empty`.'
+                f" `{program_name()} sandbox --empty`."
             ) from error
         finally:
             await app.close()

@@ -174,7 +174,7 @@ def test_missing_token_with_real_data_does_not_start_the_sandbox(console):
     result = console.run()
     assert result.returncode == 2
     assert "BOT_TOKEN" in result.stderr
-    assert "make run ARGS=sandbox" in result.stderr
+    assert "veche sandbox" in result.stderr
     assert len(result.stderr.splitlines()) == 1
 
 
@@ -356,7 +356,7 @@ def test_port_in_use_gives_a_one_line_error_with_a_hint(console):
     with socket.create_server(("127.0.0.1", 0)) as taken:
         result = console.run("sandbox", "--port", str(taken.getsockname()[1]))
     assert result.returncode == 1
-    assert "make run HTTP_PORT=" in result.stderr
+    assert "put HTTP_PORT=" in result.stderr
     assert len(result.stderr.splitlines()) == 1
 
 

@@ -230,9 +230,7 @@ async def test_requests_are_not_logged(webhook_server, caplog):
 
 
 async def test_port_in_use_is_a_fatal_error_with_a_hint(webhook_server):
-    with pytest.raises(
-        FatalError, match=f"port {webhook_server.port} is taken.*make run HTTP_PORT="
-    ):
+    with pytest.raises(FatalError, match=f"port {webhook_server.port} is taken.*put HTTP_PORT="):
         await start_http_server(webhook_server.app, "127.0.0.1", webhook_server.port)
 
 
