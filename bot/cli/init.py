@@ -12,6 +12,7 @@ from contextlib import suppress
 import click
 
 from bot.app.admin import setup
+from bot.app.admin.checks import list_missing_safeguards
 from bot.app.admin.database_errors import check_folder_is_unused
 from bot.app.admin.engine import select_unchecked_engine
 from bot.cli import questions
@@ -46,6 +47,8 @@ def set_up_cluster(
     if is_new or not settings.cluster_created:
         draft["cluster_created"] = make_clock(settings.test_clock_file)().date().isoformat()
         draft.save()
+    for note in list_missing_safeguards(settings):
+        click.echo(f"Note: {note}", err=True)
 
     bot_link = ""
     if settings.has_bot_token and not no_check:
@@ -101,7 +104,7 @@ def _ensure_database(settings: Settings, *, can_ask: bool, start_anew: bool) -> 
         return False
     check_folder_is_unused(settings.model_copy(update={"cluster_created": None}), engine.name)
     if settings.cluster_created and not start_anew:
-        loss = f"The cluster was set up on {settings.cluster_created}, but {engine.name} is missing"
+        loss = f"The cluster was set up by {settings.cluster_created}, but {engine.name} is missing"
         if not (can_ask and click.confirm(f"\n{loss}. Start anew with an empty cluster?")):
             raise FatalError(f"{loss}: run `restore FILE` with a backup, or `init --start-anew`")
     setup.create_database(settings)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import stat
 from collections.abc import Collection, Mapping
+from contextlib import suppress
 from difflib import get_close_matches
 from pathlib import Path
 
@@ -61,11 +62,12 @@ def _raw_value(binding: Binding) -> str:
 
 
 def check_env_file(path: Path, *, allowed_names: Collection[str], secrets: Collection[str]) -> None:
-    """Validate the names, syntax and permissions of a `.env` file, if it exists.
+    """Validate the names and syntax of a `.env` file, if it exists.
+
+    If it holds one of `secrets` (lower-case names), it is made private where that is possible.
 
     Raises:
-        SettingsError: For an unknown name, a malformed line, a value cut off by an unquoted #, or
-            one of `secrets` (lower-case names) in a file that other users can access.
+        SettingsError: For an unknown name, a malformed line or a value cut off by an unquoted #.
     """
     if not path.is_file():
         return
@@ -75,23 +77,27 @@ def check_env_file(path: Path, *, allowed_names: Collection[str], secrets: Colle
         _check_name(binding, path=path, allowed_names=allowed_names)
         _check_not_truncated(binding, path=path)
         _check_data_dir_is_written_out(binding, path=path)
-        if binding.key and binding.value and binding.key.lower() in secrets:
-            _check_is_private(path, binding.key)
+    if exposes_secrets(path, secrets):
+        with suppress(OSError):  # another owner or a read-only mount: `run` and `check` warn
+            path.chmod(path.stat().st_mode & stat.S_IRWXU)
 
 
-def _check_is_private(path: Path, setting: str) -> None:
-    if path.stat().st_mode & GROUP_AND_WORLD_BITS:
-        raise SettingsError(
-            f'{path.name}: holds {setting} and others can read it; type "chmod 600 {path.name}", '
-            f"or, if the file system has no permissions, use {setting}_FILE"
-        )
+def exposes_secrets(path: Path, secrets: Collection[str]) -> bool:
+    """Return whether a `.env` file holds one of `secrets` and other users can access it."""
+    if read_filled_values(path).keys().isdisjoint(secrets):
+        return False
+    return bool(path.stat().st_mode & GROUP_AND_WORLD_BITS)
 
 
 def _parse(path: Path) -> list[Binding]:
     try:
         with path.open(encoding="utf-8-sig") as stream:
             return [entry for entry in parse_stream(stream) if entry.key is not None or entry.error]
-    except (OSError, UnicodeDecodeError):
+    except OSError as error:
+        raise SettingsError(
+            f"{path.name}: cannot be read ({error.strerror}); make the bot's user its owner"
+        ) from None
+    except UnicodeDecodeError:
         raise SettingsError(f"{path.name}: cannot be read; allowed: text in UTF-8") from None
 
 

@@ -28,7 +28,7 @@ from pydantic_settings import (
 )
 
 from bot.config import validators
-from bot.config.env_file import check_env_file, read_env_file, resolve_secret_files
+from bot.config.env_file import check_env_file, read_filled_values, resolve_secret_files
 from bot.config.errors import SettingsError, program_name
 from bot.config.named_clusters import refuse_named_folder, refuse_removed_settings
 from bot.lib.address import EMAIL, TELEGRAM
@@ -69,12 +69,16 @@ class Settings(BaseSettings):
     A field's docstring has an English and a Russian line, from which `make docs` writes
     `.env.example` and the settings reference.
 
-    An empty value means the default, and the environment overrides `.env`, so `BOT_TOKEN= make run`
-    starts without Telegram whatever `.env` contains.
+    The environment overrides `.env`. An empty value counts as absent in both, because Compose
+    passes on the empty lines of a copied example.
     """
 
     model_config = SettingsConfigDict(
-        frozen=True, extra="ignore", hide_input_in_errors=True, env_file_encoding="utf-8-sig"
+        frozen=True,
+        extra="ignore",
+        hide_input_in_errors=True,
+        env_file_encoding="utf-8-sig",
+        env_ignore_empty=True,
     )
 
     bot_token: validators.BotToken = Field(
@@ -103,8 +107,8 @@ class Settings(BaseSettings):
     """sqlite:///path, or postgresql://… with the extra veche[postgres]. Empty: DATA_DIR/veche.db.
     sqlite:///путь или postgresql://… с дополнением veche[postgres]. Пусто: DATA_DIR/veche.db."""
     cluster_created: date | None = Field(None, description="a date such as 2027-01-31, or nothing")
-    """Written by init. While it is set, a lost database is never replaced with an empty one.
-    Эту дату пишет init. Пока она задана, бот не создаст пустую базу вместо пропавшей."""
+    """The bot writes it. While it is set, a lost database is never replaced with an empty one.
+    Эту дату пишет сам бот. Пока она задана, он не создаст пустую базу вместо пропавшей."""
     secret_key: validators.SecretKey = Field(
         SecretStr(""), description='32 or more characters, such as from "openssl rand -hex 32"'
     )
@@ -197,8 +201,8 @@ class Settings(BaseSettings):
     """The address that the web server listens on: website, webhook, health, sandbox.
     Адрес, который слушает веб-сервер: сайт, вебхук, проверки состояния, песочница."""
     http_port: int = Field(8080, ge=1, le=65535, description="a whole number from 1 to 65535")
-    """The port of the web server.
-    Порт веб-сервера."""
+    """The port of the web server. If it is not set, PORT from the environment is used.
+    Порт веб-сервера. Если не задан, берётся PORT из окружения."""
     messages_per_second: int = Field(
         28, ge=1, le=10_000, description="a whole number from 1 to 10000"
     )
@@ -256,11 +260,12 @@ class Settings(BaseSettings):
         *args: PydanticBaseSettingsSource,
         **sources: PydanticBaseSettingsSource,
     ) -> tuple[PydanticBaseSettingsSource, ...]:
-        """Take the values of `.env` literally, and read secrets from `<NAME>_FILE`."""
+        """Take `.env` literally, fall back on PORT, and read secrets from `<NAME>_FILE`."""
         default_sources = super().settings_customise_sources(settings_cls, *args, **sources)
         for source in default_sources:
             if isinstance(source, DotEnvSettingsSource) and isinstance(source.env_file, Path):
-                source.env_vars = read_env_file(source.env_file)
+                host_port = {"http_port": os.environ.get("PORT", "")}
+                source.env_vars = host_port | read_filled_values(source.env_file)
             if isinstance(source, EnvSettingsSource):
                 source.env_vars = resolve_secret_files(
                     source.env_vars, secrets=secret_field_names()

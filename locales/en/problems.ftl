@@ -52,6 +52,8 @@ problem-no-organiser =
 
 alert-open = { $cluster }: a problem ({ $code })
 alert-over = { $cluster }: the problem is over ({ $code })
+alert-new-cluster = Veche has created an empty cluster
+alert-new-cluster-text = If this is the first start, all is well. Otherwise the bot has not found its data: stop it, check DATA_DIR and DATABASE_URL, and restore a backup if the data are lost.
 alert-since = First seen: { $since }
 
 ## The status page and the organisers’ notices

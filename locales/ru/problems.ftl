@@ -52,6 +52,8 @@ problem-no-organiser =
 
 alert-open = { $cluster }: неполадка ({ $code })
 alert-over = { $cluster }: неполадка устранена ({ $code })
+alert-new-cluster = «Вече» создало пустой кластер
+alert-new-cluster-text = Если это первый запуск, всё в порядке. Если нет, бот не нашёл свои данные: остановите его, проверьте DATA_DIR и DATABASE_URL, а если данные пропали — восстановите резервную копию.
 alert-since = Впервые замечена: { $since }
 
 ## The status page and the organisers’ notices

@@ -185,15 +185,6 @@ def test_public_url_without_a_sign_in_method_is_rejected(console):
     assert len(result.stderr.splitlines()) == 1
 
 
-def test_world_readable_env_file_is_rejected(console):
-    (console.folder / ".env").write_text(f"BOT_TOKEN={TOKEN}\n")
-    (console.folder / ".env").chmod(0o644)
-    result = console.run("check")
-    assert result.returncode == 2
-    assert "chmod 600 .env" in result.stderr
-    assert TOKEN not in result.stderr
-
-
 def test_the_fail_points_are_listed(console):
     lines = console.run("check", "--fail-points").stdout.splitlines()
     rows = json.loads(console.run("check", "--fail-points", "--json").stdout)

@@ -610,7 +610,7 @@ def test_init_generates_the_key_and_a_lost_schema_is_not_replaced(cluster: Clust
     assert "/start " in cluster.run("init", "--no-check", *(f"--set={each}" for each in values))
     assert re.search(r"SECRET_KEY='\w{64}'", (cluster.folder / ".env").read_text())
     cluster.sql("DROP SCHEMA veche_default CASCADE")
-    assert "`veche init` to start anew" in cluster.run("run", exit_code=1)
+    assert "init --start-anew" in cluster.run("run", exit_code=1)
 
 
 def test_data_of_a_deleted_plugin_are_refused(cluster: Cluster, monkeypatch: pytest.MonkeyPatch):

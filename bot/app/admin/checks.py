@@ -26,8 +26,11 @@ from bot.channels.telegram.local_links import is_local_url
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.startup import find_webhook_fault
 from bot.config import data_dir
+from bot.config.cluster_marker import is_marker_kept
+from bot.config.draft import ENV_FILE
+from bot.config.env_file import exposes_secrets
 from bot.config.errors import FatalError, SettingsError
-from bot.config.settings import Settings
+from bot.config.settings import Settings, secret_field_names
 from bot.framework.app_context import AppContext, BotIdentity
 from bot.framework.problems import Problem, without_repeats
 from bot.framework.request import Context
@@ -240,9 +243,26 @@ def _describe_failure(error: DeliveryError) -> str:
     return error.failure.reason or f"no answer: {error.failure.detail}"
 
 
+def list_missing_safeguards(settings: Settings) -> list[str]:
+    """Return English notes on what the bot could not protect by itself: `.env` and the marker."""
+    notes = []
+    if exposes_secrets(ENV_FILE, secret_field_names()):
+        notes.append(
+            "other users can access the secrets in .env, and the bot cannot change that: "
+            'give the file to the bot\'s user and type "chmod 600 .env"'
+        )
+    if settings.has_channel and not is_marker_kept():
+        day = settings.cluster_created or make_clock(settings.test_clock_file)().date()
+        notes.append(
+            "lost data could be replaced with an empty cluster: after the first start, see that "
+            f"CLUSTER_CREATED={day} is set in the same place as BOT_TOKEN or MAIL_URL"
+        )
+    return notes
+
+
 def list_advice(settings: Settings) -> list[str]:
     """Return English notes on a set-up that works but could be safer."""
-    notes = []
+    notes = list_missing_safeguards(settings)
     can_reach_operator = any(to.channel in settings.channels for to in settings.operator_contact)
     if settings.has_channel and not can_reach_operator:
         notes.append(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from bot.app.admin.archives import FILES_DIR, list_backups
-from bot.config.errors import FatalError
+from bot.config.errors import FatalError, program_name
 from bot.config.settings import Settings
 from storage import migrate
 from storage.database import is_unavailable
@@ -59,9 +59,10 @@ def check_folder_is_unused(settings: Settings, database_name: str) -> None:
         )
     if settings.cluster_created:
         raise FatalError(
-            f"{database_name} is missing, but the cluster was set up on "
+            f"{database_name} is missing, but the cluster was set up by "
             f"{settings.cluster_created}: check DATA_DIR and DATABASE_URL; if the data are lost, "
-            "run `veche restore FILE` with a backup, or `veche init` to start anew"
+            f"run `{program_name()} restore FILE` with a backup; to start anew, remove "
+            "CLUSTER_CREATED from the settings or run `init --start-anew`"
         )
 
 

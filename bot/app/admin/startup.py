@@ -55,6 +55,11 @@ async def is_sqlite_data_left_behind(database: Database, settings: Settings) -> 
     return await database.read(lambda store: store.journal.find_last_restore_hash()) is None
 
 
+async def is_new_database(database: Database) -> bool:
+    """Return whether `bootstrap_cluster`, which stores the cluster's name, has never run on it."""
+    return await database.read(lambda store: not store.cluster_settings.get().name)
+
+
 def ensure_organisers(context: Context, addresses: Sequence[Address]) -> str:
     """Load the cluster's description, store any initial values of it, and apply ORGANISERS.
 

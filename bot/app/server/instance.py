@@ -9,21 +9,25 @@ from contextlib import AsyncExitStack, suppress
 from datetime import datetime
 from functools import partial
 
+import structlog
 from starlette.applications import Starlette
 from starlette.routing import BaseRoute
 from starlette.types import Receive, Scope, Send
 
 from bot.app.admin import startup
 from bot.app.admin.backups import BackupWorker
+from bot.app.admin.checks import list_missing_safeguards
 from bot.app.admin.engine import select_engine
 from bot.app.admin.integrity import IntegrityWorker
 from bot.app.admin.organiser_link import describe_use
 from bot.app.composition import App, build_app, build_mailbox_poller, build_web_routes
 from bot.app.server.health import list_problems
+from bot.app.server.new_cluster import report_new_cluster
 from bot.channels.telegram.client import create_configured_client
 from bot.channels.telegram.webhook import RawUpdate, webhook_route
 from bot.channels.web.unavailable import unavailable_page
 from bot.config import data_dir, keys
+from bot.config.cluster_marker import write_marker
 from bot.config.logs import Redactor
 from bot.config.settings import Settings
 from bot.lib.address import TELEGRAM
@@ -33,15 +37,20 @@ from bot.runtime.metrics import Metrics
 from bot.runtime.workers.base import Worker
 from storage.database import DatabaseUnavailableError
 
+log = structlog.get_logger("veche.serve")
+
 
 class Instance:
     """An App with its HTTP routes. It is served once; see `open_instance`."""
 
-    def __init__(self, app: App, routes: Sequence[BaseRoute], first_code: str = "") -> None:
+    def __init__(
+        self, app: App, routes: Sequence[BaseRoute], first_code: str = "", *, is_new: bool = False
+    ) -> None:
         """Create the instance. `first_code` is for the first organiser's link, if one is needed."""
         self.app = app
         app.context.availability.list_problems = partial(list_problems, app)
         self._first_code = first_code
+        self._is_new = is_new
         self.stop = asyncio.Event()
         """The event that ends `serve`. Also set if the token is refused and there is no website."""
         self.is_online = TELEGRAM not in app.context.channels
@@ -76,6 +85,10 @@ class Instance:
             channel_tasks.append(asyncio.create_task(self._start_telegram_or_stop()))
         if app.smtp_client:
             channel_tasks.append(asyncio.create_task(app.smtp_client.monitor()))
+        if self._is_new:
+            for contact in settings.operator_contact:
+                report = report_new_cluster(settings, app.context, contact)
+                channel_tasks.append(asyncio.create_task(report))
         use_polling = has_telegram and not settings.webhook_url
         try:
             await app.serve(self.stop, use_polling=use_polling, extra_workers=workers)
@@ -152,8 +165,15 @@ async def open_instance(
     app = await _open_app(settings, now, metrics, owner_name)
     resources.push_async_callback(app.close)
     routes = await _web_routes(app) if settings.public_url else ()
+    is_new = await startup.is_new_database(app.database)
+    if is_new:
+        log.warning("an empty cluster was created: if you had one, stop and restore its backup")
+    if not settings.cluster_created:
+        write_marker(now().date())
+    for note in list_missing_safeguards(settings):
+        log.warning(note)
     first_code = await _bootstrap_and_print_status(app)
-    return Instance(app, routes, first_code)
+    return Instance(app, routes, first_code, is_new=is_new)
 
 
 async def _open_app(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from pathlib import Path
 
 import pytest
@@ -82,11 +83,11 @@ def test_environment_overrides_the_env_file(monkeypatch):
     assert settings.cluster_name == "Кластер Сибири"
 
 
-def test_empty_value_selects_the_default_over_the_env_file(monkeypatch):
+def test_empty_value_counts_as_absent(monkeypatch):
     write_env(f"BOT_TOKEN={TOKEN}\nHTTP_PORT=\nORGANISERS=\nTIME_ZONE=\n")
     monkeypatch.setenv("BOT_TOKEN", "")
     settings = read_settings()
-    assert not settings.has_bot_token
+    assert settings.has_bot_token
     assert settings.http_port == 8080
     assert settings.organisers == ()
 
@@ -214,12 +215,18 @@ def test_non_utf8_env_file_is_refused():
 
 
 @pytest.mark.parametrize("mode", [0o644, 0o640, 0o604])
-def test_env_file_with_a_token_must_be_private(mode):
-    write_env(f"BOT_TOKEN={TOKEN}\n", mode=mode)
-    message = settings_error()
-    assert "chmod 600 .env" in message
-    assert "BOT_TOKEN_FILE" in message
-    assert TOKEN not in message
+def test_env_file_with_a_token_is_made_private(mode):
+    path = write_env(f"BOT_TOKEN={TOKEN}\n", mode=mode)
+    assert read_settings().has_bot_token
+    assert path.stat().st_mode & 0o777 == 0o600
+
+
+def test_port_of_the_host_is_used_unless_http_port_is_set(monkeypatch):
+    monkeypatch.setenv("PORT", "5000")
+    assert read_settings().http_port == 5000
+    assert read_settings(ENV_EXAMPLE).http_port == 5000
+    write_env("HTTP_PORT=9000\n")
+    assert read_settings().http_port == 9000
 
 
 def test_env_file_without_a_token_may_be_world_readable():
@@ -292,18 +299,18 @@ def test_sandbox_refuses_a_non_loopback_host(monkeypatch):
         sandbox_settings(read_settings())
 
 
-def test_example_file_lists_every_setting_with_its_default():
-    values = dotenv_values(ENV_EXAMPLE)
-    assert list(values) == [name.upper() for name in Settings.model_fields]
-    assert read_settings(ENV_EXAMPLE) == Settings()
+def test_example_file_lists_every_setting_with_its_default_as_a_comment():
+    assert not any(dotenv_values(ENV_EXAMPLE).values())
+    uncommented = write_env(re.sub(r"(?m)^#(?=[A-Z])", "", ENV_EXAMPLE.read_text()))
+    assert set(dotenv_values(uncommented)) == {name.upper() for name in Settings.model_fields}
+    assert read_settings().model_dump() == Settings().model_dump()
 
 
 @pytest.mark.parametrize("name", ["MAIL_URL", "MAILBOX_URL", "PROXY_URL", "WEBHOOK_SECRET"])
-def test_env_file_with_any_secret_must_be_private(name):
-    write_env(f"{name}=swordfish\n", mode=0o644)
-    message = settings_error()
-    assert f"holds {name} and others can read it" in message
-    assert "swordfish" not in message
+def test_env_file_with_any_secret_is_made_private_even_if_that_is_invalid(name):
+    path = write_env(f"{name}=swordfish\n", mode=0o644)
+    assert "swordfish" not in settings_error()
+    assert path.stat().st_mode & 0o777 == 0o600
 
 
 @pytest.mark.parametrize("quote", ["", "'", '"'])

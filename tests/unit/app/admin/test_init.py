@@ -29,6 +29,7 @@ from tests.support.bot_process import free_port
 from tests.support.fake_telegram import TOKEN, Clock
 from tests.support.http_server import serve_asgi
 from tests.support.imap_server import PASSWORD, USER, serve_imap
+from tests.support.paths import ROOT
 from tests.support.smtp_server import serve_smtp
 
 pytestmark = pytest.mark.sqlite_only
@@ -189,6 +190,17 @@ async def test_secret_file_is_named_and_not_copied():
     assert read_settings().bot_token.get_secret_value() == TOKEN
 
 
+@pytest.mark.parametrize("start", ["", "\ufeff", "\ufeffBOT_TOKEN=\n"])
+async def test_copy_of_the_example_is_completed(answer, start):
+    text = start + (ROOT / ".env.example").read_text() + Path(".env").read_text()
+    Path(".env").write_text(text, newline="\r\n")
+    Path(".env").chmod(0o644)
+    result = await answer(TOKEN, ENTER, ENTER)
+    assert "?start=" in result.output
+    assert read_settings().has_bot_token
+    assert read_settings().cluster_created
+
+
 async def test_lost_data_folder_is_not_silently_replaced(answer):
     """O3."""
     await init(BOT_TOKEN=TOKEN)
@@ -196,7 +208,7 @@ async def test_lost_data_folder_is_not_silently_replaced(answer):
     archive = await asyncio.to_thread(create_backup, settings, Path("copy.zip"))
     shutil.rmtree("data")
     problems = await asyncio.to_thread(checks.check_cluster, settings)
-    assert any("`veche init` to start anew" in problem.describe() for problem in problems)
+    assert any("init --start-anew" in problem.describe() for problem in problems)
     for attempt in (init, lambda: answer(ENTER, ENTER, ENTER, ENTER)):
         with pytest.raises(FatalError, match="--start-anew"):
             await attempt()
