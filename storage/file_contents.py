@@ -67,7 +67,7 @@ class FolderContents(FileContents):
                 file.write(content)
                 file.flush()
                 os.fsync(file.fileno())
-            temporary_path.rename(self._folder / digest)
+            temporary_path.replace(self._folder / digest)
         finally:
             temporary_path.unlink(missing_ok=True)  # a partial file would keep a full disk full
 

@@ -21,6 +21,7 @@ import click
 from bot.config.errors import FatalError, SettingsError
 from bot.config.named_clusters import MOVE_ADVICE, refuse_removed_settings
 from bot.lib.garbage import loading_code
+from bot.lib.platform_support import prepare_process
 from bot.lib.version import VERSION
 from bot.runtime.failpoints import FAIL_POINTS
 
@@ -57,6 +58,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     """Run a command and return its exit code: 0 success, 1 failure, 2 bad usage or settings."""
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # click turns both into Abort
     os.umask(0o077)  # files we create are accessible only to their owner
+    prepare_process()
     try:
         _refuse_cluster_option(sys.argv[1:] if arguments is None else arguments)
         return veche.main(arguments, standalone_mode=False) or 0

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import fcntl
 import os
 import shutil
 from collections.abc import Callable, Iterator
@@ -10,6 +9,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from bot.config.errors import FatalError
+from bot.lib.platform_support import lock_file
 
 MIN_FREE_BYTES = 200 * 1024 * 1024
 NETWORK_FILESYSTEMS = frozenset(
@@ -115,7 +115,7 @@ def _open_lock_file(folder: Path) -> int:
 
 def _acquire_lock(lock_fd: int, folder: Path) -> None:
     try:
-        fcntl.flock(lock_fd, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        lock_file(lock_fd)
     except OSError:
         pid = os.read(lock_fd, 20).decode("ascii", "replace").strip() or "unknown"
         raise DataDirLockedError(folder, pid) from None

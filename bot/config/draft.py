@@ -21,6 +21,7 @@ from bot.config.settings import (
     allowed_env_names,
     secret_field_names,
 )
+from bot.lib.platform_support import restore_owner
 
 ENV_FILE = Path(".env")
 UNSAVED_VARIABLES = frozenset({"HTTP_HOST"})
@@ -109,5 +110,6 @@ def _write(path: Path, name: str, value: str) -> None:
     path.touch(mode=0o600)
     before = path.stat()
     set_key(path.resolve(), name, value)
-    if os.geteuid() == 0:  # `set_key` replaces the file, and the bot's user must still read it
-        os.chown(path, before.st_uid, before.st_gid)
+    restore_owner(
+        path, before
+    )  # `set_key` replaces the file, and the bot's user must still read it

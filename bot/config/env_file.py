@@ -13,9 +13,9 @@ from dotenv.parser import Binding, parse_stream
 
 from bot.config.errors import SettingsError
 from bot.config.named_clusters import REMOVED_SETTINGS, refuse_removed_settings
+from bot.lib.platform_support import GROUP_AND_WORLD_BITS
 
-GROUP_AND_WORLD_BITS = 0o077
-WORLD_BITS = 0o007
+WORLD_BITS = GROUP_AND_WORLD_BITS & stat.S_IRWXO
 """The permission bits that a secret's own file must not have.
 
 It may be readable by its group: systemd and others grant access that way.

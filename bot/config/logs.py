@@ -15,6 +15,7 @@ import structlog
 from structlog.typing import Processor
 
 from bot.config.settings import Settings
+from bot.lib.platform_support import HAS_TERMINAL_COLOURS
 from bot.lib.redaction import REDACTED, redact_tokens
 
 _PASSWORD = re.compile(r"\w+://[^:@]*:(.*)@")  # urlsplit rejects some URLs that libpq accepts
@@ -85,8 +86,9 @@ def configure_logging(settings: Settings, *, stream: TextIO = sys.stderr) -> Red
     redactor = Redactor(list_secret_values(settings))
     handler = logging.StreamHandler(stream)
     handler.addFilter(LibraryLogFilter())
+    colours = HAS_TERMINAL_COLOURS and stream.isatty()
     handler.setFormatter(
-        RedactingFormatter(redactor, _output_processors(settings, colours=stream.isatty()))
+        RedactingFormatter(redactor, _output_processors(settings, colours=colours))
     )
     logging.root.handlers = [handler]
     logging.root.setLevel(settings.log_level)

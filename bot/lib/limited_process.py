@@ -11,7 +11,6 @@ import asyncio
 import json
 import math
 import os
-import resource
 import signal
 import subprocess
 import sys
@@ -21,10 +20,17 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
-from multiprocessing.connection import Connection, Pipe
+from multiprocessing.connection import Pipe
 from pathlib import Path
 from threading import Thread, Timer
 from typing import Any
+
+from bot.lib.platform_support import (
+    LIMIT_EXIT_CODES,
+    connect_to_parent,
+    limit_resources,
+    start_child,
+)
 
 MAX_MEMORY_BYTES = 1024**3
 MAX_OUTPUT_BYTES = 64 * 1024**2
@@ -34,14 +40,7 @@ HANG_TIMEOUT_SECONDS = 600
 """The limit of wall time, which only ends a child that hangs without using the processor."""
 IDLE_TIMEOUT_SECONDS = 60
 
-_LIMIT_EXIT_CODES = {-signal.SIGABRT, -signal.SIGKILL, -signal.SIGXCPU, -signal.SIGSEGV}
-_INHERITED_VARIABLES = ("LD_LIBRARY_PATH", "PATH", "LANG", "LC_ALL", "TMPDIR")
-_NICENESS = 5
-"""A lower priority than the bot's, so that replies to users come first.
-
-A child must stay in our session: Linux can share the processor equally between sessions, whatever
-their niceness. Source: sched(7), "The autogroup feature".
-"""
+_INHERITED_VARIABLES = ("LD_LIBRARY_PATH", "PATH", "LANG", "LC_ALL", "TMPDIR", "TEMP", "SYSTEMROOT")
 
 
 class ProcessFailedError(Exception):
@@ -59,15 +58,12 @@ class ChildProcess:
         """Start it. `prints_errors` shows its tracebacks, which may quote the input."""
         self._connection, child_end = Pipe()
         with child_end:
-            self.process = subprocess.Popen(  # noqa: S603 - our own module
+            self.process = start_child(
                 (sys.executable, "-m", __name__),
-                stdin=child_end.fileno(),
-                stdout=subprocess.DEVNULL,
+                child_end,
                 stderr=None if prints_errors else subprocess.DEVNULL,
                 env=_child_environment(),
-                process_group=0,  # Ctrl-C must reach only the bot
             )
-        _lower_priority(self.process.pid)  # from here, so that its start and imports have it too
         Thread(target=self.process.wait, daemon=True).start()  # reap the child when it exits
 
     def call(self, function: Callable[[], bytes], cpu_seconds: int) -> bytes:
@@ -95,7 +91,7 @@ class ChildProcess:
             raise LimitExceededError(error_name)
         if error_name:
             raise ProcessFailedError(error_name)
-        if exit_code in _LIMIT_EXIT_CODES:
+        if exit_code in LIMIT_EXIT_CODES:
             raise LimitExceededError(signal.Signals(-exit_code).name)
         raise ProcessFailedError(exit_code)
 
@@ -148,26 +144,15 @@ def _child_environment() -> dict[str, str]:
 
 
 def _apply_resource_limits(cpu_seconds: int) -> None:
-    """Limit this process to 1 GiB of memory and `cpu_seconds` more; call before each task.
-
-    Also disables core dumps.
-    """
-    _, hard_limit = resource.getrlimit(resource.RLIMIT_CPU)
-    soft_limit = math.ceil(time.process_time()) + cpu_seconds
-    resource.setrlimit(resource.RLIMIT_CPU, (soft_limit, hard_limit))
-    resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-
-
-def _lower_priority(pid: int) -> None:
-    with suppress(ProcessLookupError):  # it has died already, which its first call will report
-        os.setpriority(os.PRIO_PROCESS, pid, max(os.getpriority(os.PRIO_PROCESS, pid), _NICENESS))
+    """Limit this process to 1 GiB of memory and `cpu_seconds` more; call before each task."""
+    total_seconds = math.ceil(time.process_time()) + cpu_seconds
+    limit_resources(cpu_seconds=total_seconds, memory_bytes=MAX_MEMORY_BYTES)
 
 
 def _main() -> None:
     """Answer each call with the name of its exception, or with an empty name and its result."""
     # Stdin itself stays open until we have exited, so the parent then learns the true exit code.
-    connection = Connection(os.dup(sys.stdin.fileno()))
+    connection = connect_to_parent()
     with suppress(EOFError, ConnectionError):  # the bot has ended
         while connection.poll(IDLE_TIMEOUT_SECONDS):
             _apply_resource_limits(MAX_CPU_SECONDS)

@@ -16,6 +16,7 @@ from starlette.responses import PlainTextResponse
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from bot.config.errors import FatalError
+from bot.lib.platform_support import allow_rebinding
 
 SHUTDOWN_TIMEOUT_SECONDS = 1
 START_POLL_SECONDS = 0.01
@@ -112,7 +113,7 @@ def bind_socket(host: str, port: int) -> socket.socket:
     # asyncio disables Nagle's algorithm only if the protocol is named.
     listener = socket.socket(family, socket.SOCK_STREAM, socket.IPPROTO_TCP)
     try:
-        listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        allow_rebinding(listener)
         listener.bind((host.strip("[]"), port))
         listener.listen(1024)
     except OSError as error:

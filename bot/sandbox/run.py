@@ -376,7 +376,7 @@ class Sandbox:
 
 
 def _fsync(path: Path) -> None:
-    with path.open("rb") as file:
+    with path.open("r+b") as file:  # fsync may need the right to write
         os.fsync(file.fileno())
 
 

@@ -196,7 +196,7 @@ def _pack_and_verify(
             "totals": _describe_totals(totals),
         }
         archive.writestr(MANIFEST_NAME, json.dumps(manifest, indent=1))
-    with temp_archive.open("rb") as stream:
+    with temp_archive.open("r+b") as stream:  # fsync may need the right to write
         os.fsync(stream.fileno())
     _extract(temp_archive, snapshot)
     return totals, files

@@ -35,6 +35,7 @@ from bot.framework.app_context import AppContext, BotIdentity
 from bot.framework.problems import Problem, without_repeats
 from bot.framework.request import Context
 from bot.framework.screen import Text
+from bot.lib.platform_support import GROUP_AND_WORLD_BITS
 from bot.runtime.clock import make_clock
 from bot.runtime.delivery.channel import DeliveryError
 from bot.runtime.file_store import open_file_contents
@@ -115,7 +116,7 @@ def find_folder_problems(settings: Settings) -> list[Problem]:
     if not os.access(folder, os.R_OK | os.W_OK | os.X_OK):
         return [Problem(Text.of("problem-folder-unwritable", folder=folder), stops_service=True)]
     problems = []
-    if folder.stat().st_mode & 0o077:
+    if folder.stat().st_mode & GROUP_AND_WORLD_BITS:
         problems.append(Problem(Text.of("problem-folder-public", folder=folder)))
     filesystem = data_dir.filesystem_type(folder)
     if filesystem in data_dir.NETWORK_FILESYSTEMS and not settings.uses_postgres:

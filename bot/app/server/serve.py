@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import resource
-import signal
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
@@ -25,6 +23,7 @@ from bot.config.logs import Redactor, configure_logging
 from bot.config.settings import Settings
 from bot.framework.i18n import load_messages
 from bot.lib.garbage import loading_code
+from bot.lib.platform_support import handle_hangup, raise_open_file_limit
 from bot.lib.threads import wait_for_first
 from bot.runtime.clock import SteadyClock, make_clock
 from bot.runtime.http_server import start_http_server
@@ -47,7 +46,7 @@ def run(settings: Settings) -> int:
         FatalError: If the port or the database cannot be used at the start, or the cluster fails.
     """
     redactor = configure_logging(settings)
-    _raise_open_file_limit()
+    raise_open_file_limit(MAX_OPEN_FILES)
     with loading_code():
         load_features(settings.plugins)
         load_messages()
@@ -59,19 +58,12 @@ def run(settings: Settings) -> int:
     return 0
 
 
-def _raise_open_file_limit() -> None:
-    soft_limit, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
-    if 0 < soft_limit < hard_limit:
-        limit = max(soft_limit, min(hard_limit, MAX_OPEN_FILES))
-        resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard_limit))
-
-
 async def _run(settings: Settings, redactor: Redactor) -> None:
     stop = create_stop_event()
     loop = asyncio.get_running_loop()
     # By default SIGHUP would end the process in a way that systemd does not restart.
-    loop.add_signal_handler(
-        signal.SIGHUP, log.warning, "SIGHUP is ignored: restart the bot to apply new settings"
+    handle_hangup(
+        loop, lambda: log.warning("SIGHUP is ignored: restart the bot to apply new settings")
     )
     loop.set_default_executor(ThreadPoolExecutor(THREADS))
     now = make_clock(settings.test_clock_file)
