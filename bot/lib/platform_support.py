@@ -1,7 +1,7 @@
 """Everything that differs between Linux, macOS and Windows.
 
 Only Linux is supported as a server. The other two run the demo and a trial, without the
-protections that they lack: see "Other systems" in docs/limits.en.md.
+protections that they lack: see docs/limits.en.md.
 """
 
 from __future__ import annotations

@@ -29,3 +29,16 @@ def misbehave(content: bytes) -> object:
     if content == b"wait":
         signal.pause()
     return "x" * int(content)
+
+
+def refuse_memory_limit() -> bytes:
+    """Refuse that limit from now on, as macOS does. Return the limit of processor time."""
+    set_limit = resource.setrlimit
+
+    def set_other_limit(kind: int, limits: tuple[int, int]) -> None:
+        if kind == resource.RLIMIT_AS:
+            raise ValueError("current limit exceeds maximum limit")
+        set_limit(kind, limits)
+
+    resource.setrlimit = set_other_limit
+    return b"%d" % resource.getrlimit(resource.RLIMIT_CPU)[0]
