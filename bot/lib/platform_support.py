@@ -43,7 +43,7 @@ def prepare_process() -> None:
         for extension, media_type in _WEB_MEDIA_TYPES.items():
             mimetypes.add_type(media_type, extension)
         # Python from python.org has no root certificates on macOS, and a new Windows has few.
-        if ssl.get_default_verify_paths().cafile is None:
+        if ssl.get_default_verify_paths().cafile is None and "SSL_CERT_DIR" not in os.environ:
             os.environ.setdefault("SSL_CERT_FILE", certifi.where())
 
 
