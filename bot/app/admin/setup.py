@@ -10,7 +10,7 @@ import socket
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
-import httpx
+import aiohttp
 
 from bot.app.admin import startup
 from bot.app.admin.checks import probe_email, read_database
@@ -28,6 +28,7 @@ from bot.config.validators import host_name
 from bot.features.people.staff import links
 from bot.framework.request import Context
 from bot.lib.address import TELEGRAM, Address
+from bot.lib.http_client import send_request
 from bot.runtime.clock import make_clock
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from storage.store import Store
@@ -84,9 +85,8 @@ async def try_public_url(settings: Settings) -> str:
         ) from None
     addresses = ", ".join(sorted({str(address[0]) for *_, address in records}))
     try:
-        async with httpx.AsyncClient(timeout=HTTPS_TIMEOUT_SECONDS, trust_env=False) as client:
-            await client.head(settings.public_url)
-    except httpx.HTTPError:
+        await send_request("HEAD", settings.public_url, HTTPS_TIMEOUT_SECONDS)
+    except (aiohttp.ClientError, OSError):
         state = "It does not answer yet: that takes the reverse proxy, and open ports 80 and 443."
     else:
         state = "A web server answers there."

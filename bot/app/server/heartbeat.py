@@ -5,13 +5,12 @@ from __future__ import annotations
 import asyncio
 import time
 from collections.abc import Awaitable, Callable
-from functools import cache
 
-import httpx
 import structlog
 
 from bot.app.server.health import ProblemSource, can_serve
-from bot.lib.threads import run_in_thread, wait_for_first
+from bot.lib.http_client import is_success, send_request
+from bot.lib.threads import wait_for_first
 from bot.runtime.workers.base import Worker
 
 INTERVAL_SECONDS = 60.0
@@ -19,8 +18,6 @@ TIMEOUT_SECONDS = 10.0
 """The limit for a whole request, from looking up the host to the answer's headers."""
 
 log = structlog.get_logger("veche.heartbeat")
-
-_load_certificates = cache(httpx.create_ssl_context)
 
 
 class Heartbeat(Worker):
@@ -47,11 +44,7 @@ class Heartbeat(Worker):
         if now < self._next_fetch_at or not can_serve(self._list_problems()):
             return
         self._next_fetch_at = now + INTERVAL_SECONDS
-        certificates = await run_in_thread(_load_certificates)
-        async with httpx.AsyncClient(
-            verify=certificates, trust_env=False, follow_redirects=False, timeout=TIMEOUT_SECONDS
-        ) as client:
-            failure = await _fetch(client, self._url)
+        failure = await _fetch(self._url)
         if failure == self._last_failure:
             return
         self._last_failure = failure
@@ -61,14 +54,14 @@ class Heartbeat(Worker):
             log.info("HEARTBEAT_URL is fetched again")
 
 
-async def _fetch(client: httpx.AsyncClient, url: str) -> str:
+async def _fetch(url: str) -> str:
     """Send a GET request without reading the answer's body; return why it failed, or ""."""
     try:
-        async with asyncio.timeout(TIMEOUT_SECONDS), client.stream("GET", url) as response:
-            if response.is_success:
-                return ""
-            return f"status {response.status_code}"
-    except (TimeoutError, httpx.TimeoutException):
+        response = await send_request("GET", url, TIMEOUT_SECONDS)
+    except TimeoutError:
         return "no answer in time"
     except Exception as error:  # noqa: BLE001 - its message or traceback could quote the address
         return type(error).__name__
+    if is_success(response):
+        return ""
+    return f"status {response.status}"

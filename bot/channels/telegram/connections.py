@@ -11,18 +11,17 @@ import io
 import re
 import ssl
 from dataclasses import dataclass
-from functools import cache
 from types import SimpleNamespace
 from typing import Any
 from urllib.parse import unquote, unquote_to_bytes, urlencode, urlsplit
 
 import aiohttp
 import aiohttp_socks
-import httpx
 from telegram.error import NetworkError
 from telegram.request import BaseRequest, RequestData
 
 from bot.channels.telegram.failures import NotSentError
+from bot.lib.http_client import load_certificates
 
 KEEPALIVE_SECONDS = 5.0
 """How long an idle connection is kept. A call on one that has died unnoticed is "maybe sent"."""
@@ -77,7 +76,7 @@ class ConnectionPool:
         """Prepare the pool. `proxy_url` is "" for none; proxies in the environment are ignored."""
         self._max_connections = max_connections
         self._proxy = urlsplit(proxy_url)
-        self._ssl_context = _ssl_context()
+        self._ssl_context = load_certificates()
         self._session: aiohttp.ClientSession | None = None
         """Created by the first request, because it needs a running event loop."""
         self.is_closed = False
@@ -228,9 +227,3 @@ def _describe(error: Exception) -> str:
     if isinstance(error, (_ConnectionFailedError, *_SOCKS_ERRORS)):
         return str(error)
     return type(error).__name__
-
-
-@cache
-def _ssl_context() -> ssl.SSLContext:
-    """Trust what our other requests trust: SSL_CERT_FILE, SSL_CERT_DIR, or else certifi."""
-    return httpx.create_ssl_context()

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-import json
 
-import httpx
+import aiohttp
 
+from bot.lib.http_client import is_success, send_request
 from bot.sandbox.telegram import api_objects
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import PendingUpdate, Webhook
@@ -23,17 +23,12 @@ class WebhookSender:
         self._telegram = telegram
         self._wake = asyncio.Event()
         self._busy_senders: set[int] = set()
-        self._client = httpx.AsyncClient(
-            timeout=RESPONSE_TIMEOUT_SECONDS,
-            limits=httpx.Limits(max_connections=None, max_keepalive_connections=0),
-            trust_env=False,
-        )
 
     async def run(self) -> None:
         """Deliver updates whenever a webhook is set, until cancelled."""
         self._telegram.update_listeners.append(self._wake.set)
         try:
-            async with self._client, asyncio.TaskGroup() as tasks:
+            async with asyncio.TaskGroup() as tasks:
                 while True:
                     self._start_deliveries(tasks)
                     await self._wake.wait()
@@ -72,26 +67,26 @@ class WebhookSender:
 
     async def _post(self, webhook: Webhook, pending: PendingUpdate) -> float | None:
         """Post an update once; return None on success, else the Retry-After seconds or 0."""
-        headers = {"Content-Type": "application/json"}
+        headers = {}
         if webhook.secret:
             headers["X-Telegram-Bot-Api-Secret-Token"] = webhook.secret
         update = api_objects.update_json(pending)
         try:
-            response = await self._client.post(
-                webhook.url, content=json.dumps(update), headers=headers
+            response = await send_request(
+                "POST", webhook.url, RESPONSE_TIMEOUT_SECONDS, json=update, headers=headers
             )
-        except httpx.TimeoutException:
+        except TimeoutError:
             self._record_error(webhook, "Read timeout expired")
             return 0.0
-        except httpx.ConnectError:
+        except aiohttp.ClientConnectorError:
             self._record_error(webhook, "Connection refused")
             return 0.0
-        except httpx.HTTPError:
+        except aiohttp.ClientError:
             self._record_error(webhook, "Connection failed")
             return 0.0
-        if response.is_success:
+        if is_success(response):
             return None
-        status = f"{response.status_code} {response.reason_phrase}"
+        status = f"{response.status} {response.reason}"
         self._record_error(webhook, f"Wrong response from the webhook: {status}")
         retry_after = response.headers.get("Retry-After", "")
         return float(retry_after) if retry_after.isdigit() else 0.0

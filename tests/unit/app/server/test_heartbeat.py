@@ -82,7 +82,7 @@ async def test_it_is_fetched_once_in_an_interval_and_only_while_ready(
         ("{}/broken-hunter2", HANG_TIMEOUT_SECONDS, "status 500"),
         ("{}/moved-hunter2", HANG_TIMEOUT_SECONDS, "status 302"),
         ("{}/silent-hunter2", 0.2, "no answer in time"),
-        ("http://127.0.0.1:9/hunter2", HANG_TIMEOUT_SECONDS, "ConnectError"),
+        ("http://127.0.0.1:9/hunter2", HANG_TIMEOUT_SECONDS, "ClientConnectorError"),
     ],
 )
 async def test_failure_is_logged_once_without_the_address(

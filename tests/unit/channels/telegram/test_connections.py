@@ -73,9 +73,9 @@ def tls(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[ssl.SSLCont
     monkeypatch.setenv("SSL_CERT_FILE", str(certificate))
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(certificate)
-    connections._ssl_context.cache_clear()
+    connections.load_certificates.cache_clear()
     yield context
-    connections._ssl_context.cache_clear()
+    connections.load_certificates.cache_clear()
 
 
 @pytest.mark.parametrize("scheme", ["http", "https", "socks5"])
