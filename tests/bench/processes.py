@@ -21,7 +21,6 @@ from tests.support.paths import ROOT
 VECHE = (sys.executable, "-m", "bot")
 BASELINES = {
     "python-telegram-bot": (sys.executable, "-m", "tests.bench.baseline_ptb"),
-    "aiogram": (sys.executable, "-m", "tests.bench.baseline_aiogram"),
 }
 BARE_BROADCAST = (sys.executable, "-m", "tests.bench.baseline_ptb_broadcast")
 LOG_TAIL_BYTES = 3000

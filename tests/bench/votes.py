@@ -25,7 +25,7 @@ from tests.support.postgres_server import run_postgres
 from tests.support.smtp_server import SENDER, serve_smtp
 from tests.support.standby import copy_to_postgres
 
-THROUGHPUT_GOALS = {"python-telegram-bot": 0.75, "aiogram": None}
+THROUGHPUT_GOALS = {"python-telegram-bot": 0.75}
 """The lowest share of each baseline's rate."""
 BURSTS, VOTES_PER_BURST = 4, 250
 SETTLE_SECONDS = 1.5

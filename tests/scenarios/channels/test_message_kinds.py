@@ -7,10 +7,10 @@ import re
 from typing import Any
 
 import pytest
-from aiogram.types import Message
+from telegram import Chat, Message, User
 
 from bot.channels.telegram.other_content import SERVICE_FIELDS
-from tests.support.bot_api_samples import MESSAGE_FIELDS, make_sample
+from tests.support.bot_api_schema import list_fields, make_sample
 from tests.support.labels import has_text, ru
 from tests.support.steps.announcements import ANNA, BORIS, set_up_audience
 from tests.support.steps.application_form import fill_application_until
@@ -33,9 +33,28 @@ UNLABELLED_SERVICE_FIELDS = {
     "new_chat_photo",
     "new_chat_title",
     "pinned_message",
-    "user_shared",
 }
 """The service messages whose description in the Bot API does not call them so."""
+MESSAGE_FIELDS = list_fields(Message.__init__)
+OTHER_SERVICE_FIELDS = {
+    "community_chat_added",
+    "community_chat_joined",
+    "community_chat_removed",
+    "user_shared",
+}
+"""The service messages that are too new or too old for python-telegram-bot."""
+OTHER_SAMPLES = {
+    "ephemeral_message_id": 7,
+    "receiver_user": make_sample(User),
+    "rich_message": {"blocks": [{"type": "paragraph", "text": "sample"}]},
+    "forward_date": 7,
+    "forward_from": make_sample(User),
+    "forward_from_chat": make_sample(Chat),
+    "forward_from_message_id": 7,
+    "forward_sender_name": "sample",
+    "forward_signature": "sample",
+}
+"""The remaining fields of Bot API 10.3 that it lacks."""
 HANDLED = "SELECT max(update_id) FROM handled_updates"
 CONTACT = {"phone_number": "+79130001122", "first_name": "Вера", "last_name": "Лунина"}
 PHOTO = [{"file_id": "p", "file_unique_id": "p", "width": 9, "height": 9}]
@@ -88,16 +107,16 @@ async def open_meeting_form(world: World) -> None:
 
 
 def test_only_what_the_bot_api_calls_a_service_message_is_ignored() -> None:
-    descriptions = re.findall(r'\n    (\w+): [^"]+"""(.+)"""', inspect.getsource(Message))
-    labelled = {name for name, text in descriptions if "service message" in text.lower()}
-    assert labelled | UNLABELLED_SERVICE_FIELDS == SERVICE_FIELDS
+    descriptions = re.findall(r"\n    (\w+) \((.*(?:\n+     .*)*)", inspect.getdoc(Message))
+    labelled = {name for name, text in descriptions if re.search(r"(?i)service\s+message", text)}
+    assert labelled | UNLABELLED_SERVICE_FIELDS | OTHER_SERVICE_FIELDS == SERVICE_FIELDS
 
 
 @pytest.mark.parametrize("is_in_form", [False, True])
 async def test_every_field_of_a_message_gets_an_answer(cluster: World, is_in_form: bool) -> None:
     samples = {name: make_sample(field.annotation) for name, field in MESSAGE_FIELDS.items()}
     samples["hologram"] = {"depth": 3}
-    assert "rich_message" in samples
+    samples |= OTHER_SAMPLES | {name: {} for name in OTHER_SERVICE_FIELDS}
     person = ORGANISER if is_in_form else ANNA
     if is_in_form:
         await cluster.says(ORGANISER, "/poll")  # this form takes no files

@@ -1,4 +1,4 @@
-"""aiogram, whose models are generated from the Bot API's documentation, reads the demo's calls.
+"""The demo's calls, and the answers to them, fit python-telegram-bot's copy of the schema.
 
 The fake Telegram is our own work, so it could share a mistake with the bot.
 """
@@ -6,44 +6,36 @@ The fake Telegram is our own work, so it could share a mistake with the bot.
 from __future__ import annotations
 
 import json
+from contextlib import suppress
 
 import pytest
-from aiogram import methods
-from aiogram.methods.base import Response
-from pydantic import BaseModel
+from telegram import Bot
 
+from tests.support.bot_api_schema import check_fields, check_value, read_annotations
 from tests.support.demo import list_demo_calls
 from tests.support.recorded_calls import RecordedCall
 
-TEXT_PARAMS = {"text", "caption"}
+TEXT_PARAMS = {"text", "caption", "callback_query_id"}
+ANSWER_FIELDS = {"ok", "result", "description", "error_code", "parameters"}
 CHAT = {"id": 1, "type": "private"}
 
 
 def validate(call: RecordedCall) -> None:
     """Raise ValueError if the call or its answer has a wrong, missing or unknown field."""
-    model = getattr(methods, call.method[0].upper() + call.method[1:])
+    method = getattr(Bot, call.method)
     params = dict(call.params)
     for name, value in call.params.items():
-        if name not in TEXT_PARAMS and value.startswith(("{", "[")):
-            params[name] = json.loads(value)
+        if name not in TEXT_PARAMS:
+            with suppress(json.JSONDecodeError):
+                params[name] = json.loads(value)
     for name in call.file_fields:
         if f"attach://{name}" not in call.params.get("media", ""):
             params[name] = "an upload"
-    refuse_unknown_fields(model.model_validate(params))
-    refuse_unknown_fields(Response[model.__returning__].model_validate(call.answer))
-    if unknown := call.answer.keys() - Response.model_fields.keys():
+    check_fields(method, params, call.method)
+    if call.answer["ok"]:
+        check_value(read_annotations(method)["return"], call.answer["result"], "result")
+    if unknown := call.answer.keys() - ANSWER_FIELDS:
         raise ValueError(f"an answer has no {unknown}")
-
-
-def refuse_unknown_fields(value: object) -> None:
-    if isinstance(value, BaseModel):
-        if value.model_extra:
-            raise ValueError(f"{type(value).__name__} has no {list(value.model_extra)}")
-        for name in value.model_fields_set:
-            refuse_unknown_fields(getattr(value, name))
-    elif isinstance(value, list):
-        for item in value:
-            refuse_unknown_fields(item)
 
 
 async def test_every_call_of_the_demo_and_its_answer_fit_the_bot_api() -> None:
@@ -62,6 +54,8 @@ async def test_every_call_of_the_demo_and_its_answer_fit_the_bot_api() -> None:
         ({"reply_markup": '{"inline_keyboard": [[{"text": "a", "colour": 1}]]}'}, {}, "colour"),
         ({}, {"chat": CHAT | {"nickname": "a"}}, "nickname"),
         ({}, {"entities": [{"type": "bold", "offset": 0}]}, "length"),
+        ({}, {"date": "1"}, "date"),
+        ({}, {"forward_origin": {"type": "user", "date": 1}}, "sender_user"),
     ],
 )
 def test_planted_mistake_is_found(params: dict, result: dict, field: str) -> None:

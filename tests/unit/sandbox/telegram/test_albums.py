@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 
 import pytest
-from aiogram import types
+from telegram import Message
 
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Person, Upload
+from tests.support.bot_api_schema import parse
 
 CallApi = Callable[..., Json]
 CallExpectingError = Callable[..., str]
@@ -26,7 +27,7 @@ def test_album_creates_one_message_per_item(
     media = make_media(telegram, "photo", 2)
     media[0] |= {"caption": "<b>План</b>", "parse_mode": "HTML"}
     sent = call_api("sendMediaGroup", chat_id=anna.id, media=media)
-    first, second = [types.Message.model_validate(message) for message in sent]
+    first, second = [parse(Message, message) for message in sent]
     assert first.media_group_id == second.media_group_id
     assert first.message_id != second.message_id
     assert (first.caption, second.caption) == ("План", None)

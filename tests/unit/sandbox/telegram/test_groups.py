@@ -6,9 +6,9 @@ from collections.abc import Callable
 
 import pytest
 import telegram as ptb
-from aiogram import types
 
 from bot.sandbox.telegram.models import Json, Person
+from tests.support.bot_api_schema import parse
 from tests.support.extended_telegram import ExtendedTelegram
 from tests.support.fake_telegram import Clock
 from tests.support.presses import press_label
@@ -20,12 +20,10 @@ BUTTONS = {"inline_keyboard": [[{"text": "Буду", "callback_data": "yes"}]]}
 
 
 def take_updates(telegram: ExtendedTelegram) -> list[ptb.Update]:
-    """Acknowledge the pending updates and return them; both libraries must know every field."""
+    """Acknowledge the pending updates and return them; the schema must have every field."""
     bodies = telegram.call("getUpdates", {}).body["result"]
     telegram.data.updates.clear()
-    for body in bodies:
-        assert not types.Update.model_validate(body).event.model_extra
-    return [ptb.Update.de_json(body, None) for body in bodies]
+    return [parse(ptb.Update, body) for body in bodies]
 
 
 def test_group_link_adds_the_bot_once_and_sends_the_code_each_time(

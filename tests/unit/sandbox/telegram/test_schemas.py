@@ -1,17 +1,15 @@
-"""Both aiogram and python-telegram-bot can parse the fake's responses and updates."""
+"""The fake's responses and updates fit python-telegram-bot's copy of the schema."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any
 
 import pytest
 import telegram as ptb
-from aiogram import types
-from pydantic import TypeAdapter
 
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Person, Upload
+from tests.support.bot_api_schema import parse
 from tests.support.presses import press_label
 from tests.support.scripted_bot import make_png
 
@@ -22,32 +20,20 @@ BUTTONS = {
 }
 
 
-def parse_with_aiogram(model: Any, body: Any) -> Any:
-    return TypeAdapter(model).validate_python(body)
-
-
 def get_updates(telegram: FakeTelegram) -> list[Json]:
     return telegram.call("getUpdates", {}).body["result"]
 
 
 def last_update(telegram: FakeTelegram) -> ptb.Update:
-    """Parse the latest update with both libraries."""
-    body = get_updates(telegram)[-1]
-    parse_with_aiogram(types.Update, body)
-    parsed = ptb.Update.de_json(body, None)
-    assert not parsed.api_kwargs
-    return parsed
+    return parse(ptb.Update, get_updates(telegram)[-1])
 
 
 def test_message_with_entities_and_buttons_parses(telegram: FakeTelegram, anna: Person) -> None:
     params = {"chat_id": anna.id, "text": "<b>Да</b>?", "parse_mode": "HTML"}
     body = telegram.call("sendMessage", params | {"reply_markup": BUTTONS}).body["result"]
-    message = parse_with_aiogram(types.Message, body)
-    assert message.html_text == "<b>Да</b>?"
-    parsed = ptb.Message.de_json(body, None)
+    parsed = parse(ptb.Message, body)
     assert parsed.text_html == "<b>Да</b>?"
     assert parsed.reply_markup.inline_keyboard[0][1].url == "https://ya.ru/"
-    assert not parsed.api_kwargs
 
 
 @pytest.mark.parametrize("as_upload", [True, False])
@@ -61,9 +47,8 @@ def test_photo_and_document_messages_parse(
         if not as_upload:
             file_id = (body["photo"][-1] if name == "photo" else body["document"])["file_id"]
             body = telegram.call(method, params | {name: file_id}).body["result"]
-        message = parse_with_aiogram(types.Message, body)
+        message = parse(ptb.Message, body)
         assert message.caption == "Карта"
-        assert not ptb.Message.de_json(body, None).api_kwargs
     assert (message.document.file_name, message.document.mime_type) == ("карта.png", "image/png")
 
 
@@ -75,31 +60,29 @@ def test_photo_sizes_are_listed_smallest_first(telegram: FakeTelegram, anna: Per
 
 
 @pytest.mark.parametrize(
-    ("method", "params", "model", "ptb_model"),
+    ("method", "params", "model"),
     [
-        ("getMe", {}, types.User, ptb.User),
-        ("getWebhookInfo", {}, types.WebhookInfo, ptb.WebhookInfo),
-        ("getChat", {"chat_id": 500_000_001}, types.ChatFullInfo, ptb.ChatFullInfo),
+        ("getMe", {}, ptb.User),
+        ("getWebhookInfo", {}, ptb.WebhookInfo),
+        ("getChat", {"chat_id": 500_000_001}, ptb.ChatFullInfo),
     ],
 )
 def test_bot_and_chat_information_parses(
-    telegram: FakeTelegram, anna: Person, method: str, params: Json, model: type, ptb_model: Any
+    telegram: FakeTelegram, anna: Person, method: str, params: Json, model: type
 ) -> None:
     body = telegram.call(method, params).body["result"]
-    parse_with_aiogram(model, body)
-    assert not ptb_model.de_json(body, None).api_kwargs
+    parse(model, body)
 
 
 def test_command_file_and_boolean_results_parse(telegram: FakeTelegram, anna: Person) -> None:
     commands = [{"command": "menu", "description": "Меню"}]
     assert telegram.call("setMyCommands", {"commands": commands}).body["result"] is True
     body = telegram.call("getMyCommands", {}).body["result"]
-    assert parse_with_aiogram(list[types.BotCommand], body)[0].command == "menu"
+    assert parse(ptb.BotCommand, body[0]).command == "menu"
     message = telegram.send_file(anna.id, "скан.pdf", b"%PDF", mime="application/pdf")
     file_id = message.content["document"]["file_id"]
     body = telegram.call("getFile", {"file_id": file_id}).body["result"]
-    assert parse_with_aiogram(types.File, body).file_size == 4
-    assert not ptb.File.de_json(body, None).api_kwargs
+    assert parse(ptb.File, body).file_size == 4
 
 
 ACTIONS: dict[str, Callable[[FakeTelegram, int], object]] = {
@@ -147,4 +130,4 @@ def test_group_updates_parse(telegram: FakeTelegram, anna: Person) -> None:
     telegram.say(anna.id, "/menu", chat_id=group.id, reply_to=first.message_id)
     assert last_update(telegram).message.reply_to_message.text == "/menu"
     body = telegram.call("getChat", {"chat_id": group.id}).body["result"]
-    assert parse_with_aiogram(types.ChatFullInfo, body).title == "Кластер"
+    assert parse(ptb.ChatFullInfo, body).title == "Кластер"
