@@ -15,7 +15,7 @@
 #   make docs          regenerate .env.example and the references of settings, commands and the framework
 #   make docs-site     build the documentation's site in build/site; a dead link fails it
 #   make screenshots   take docs/pictures anew; CONTRIBUTING.md says what it needs
-#   make lock          upgrade the locked dependencies; needs uv
+#   make lock          upgrade the locked dependencies, or one with UPGRADE='-P pydantic'; needs uv
 #
 # PYTHON=/path/to/python3 selects the interpreter for a new .venv.
 
@@ -29,7 +29,7 @@ SHELL := /bin/sh
 unexport PYTHONDONTWRITEBYTECODE
 
 IN_VENV := .venv/bin/python -m
-PYTHON_CHECK := import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 11))
+VERSION_CHECK := import sys; sys.exit(not (3, 11) <= sys.version_info[:2] <= (3, 14))
 INSTALL := $(IN_VENV) pip install --quiet --require-hashes --no-deps --no-input --retries 2 \
 	--disable-pip-version-check
 # Fixture snapshots are cached per worker, so all tests of a file go to the same worker.
@@ -52,7 +52,7 @@ quick: .venv/.test
 	@$(PYTEST) --area='$(AREA)' $(FAST_TESTS) $(ARGS)
 
 test: .venv/.test
-	@$(PYTEST) $(or $(ARGS),-m essential $(FAST_TESTS))
+	@$(PYTEST) $(ARGS)
 	@echo 'To run the other scenarios too, use "make test-all".'
 
 test-all: .venv/.test
@@ -163,7 +163,7 @@ define install
 			'try again.' >&2; \
 		exit 1; \
 	fi; \
-	if test -e build/installing || ! .venv/bin/python -c 'import pip' 2>/dev/null; then \
+	if test -e build/installing || ! .venv/bin/python -c 'import pip; $(VERSION_CHECK)' 2>/dev/null; then \
 		$(find_python); \
 		echo "Creating .venv with $$python ..."; \
 		echo $$$$ > build/installing; \
@@ -172,8 +172,9 @@ define install
 	echo $$$$ > build/installing; \
 	echo 'Installing $(1); this takes about a minute ...'; \
 	if ! PIP_USER=0 $(INSTALL) --requirement $(1) > build/install.log 2>&1; then \
-		echo 'The packages could not be installed: check the network, then try again' \
-			'(see build/install.log; set PIP_INDEX_URL to use a mirror).' >&2; \
+		tail -n 5 build/install.log >&2; \
+		echo 'The packages could not be installed: build/install.log says why. If the package index' \
+			'is unreachable, set PIP_INDEX_URL to a mirror.' >&2; \
 		exit 1; \
 	fi; \
 	touch $(2) && rm -f build/installing
@@ -183,9 +184,9 @@ endef
 # ensurepip until python3-venv is installed.
 define find_python
 	python= ; venv_package= ; \
-	for name in $(or $(PYTHON),python3.13 python3.12 python3.11 python3); do \
-		if "$$name" -c '$(PYTHON_CHECK)' 2>/dev/null; then python=$$name; break; fi; \
-		if "$$name" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then \
+	for name in $(or $(PYTHON),python3.14 python3.13 python3.12 python3.11 python3); do \
+		if "$$name" -c 'import venv, ensurepip; $(VERSION_CHECK)' 2>/dev/null; then python=$$name; break; fi; \
+		if "$$name" -c '$(VERSION_CHECK)' 2>/dev/null; then \
 			venv_package=$$("$$name" -c 'import sys; print("python%d.%d-venv" % sys.version_info[:2])'); \
 		fi; \
 	done; \
@@ -193,21 +194,24 @@ define find_python
 		echo "This Python lacks the venv module: run \"sudo apt install $$venv_package\"," \
 			'then try again.' >&2; exit 1; \
 	elif test -z "$$python"; then \
-		echo 'Veche needs Python 3.11 or newer: run "sudo apt install python3 python3-venv", or select' \
-			'an interpreter with "make run PYTHON=/path/to/python3".' >&2; exit 1; \
+		echo "Veche needs Python 3.11 to 3.14, and $(or $(PYTHON),python3) is" \
+			"$$("$$name" -c 'import sys; print(sys.version.split()[0])' 2>/dev/null || echo missing):" \
+			'select one with "make PYTHON=/path/to/python3", or use "uv run veche", which fetches one.' >&2; exit 1; \
 	fi
 endef
 
 # All lock files get the same versions and contain no index URL. requirements-postgres.lock has only
 # the driver, which the image installs beside requirements.lock, and requirements-docs.lock only the
 # tools of `make docs-site`.
-LOCK := uv pip compile --quiet --upgrade --universal --python-version 3.11 --generate-hashes \
+UPGRADE := --upgrade
+LOCK := uv pip compile --quiet $(UPGRADE) --universal --python-version 3.11 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --no-header --no-annotate
 
 lock:
 	@command -v uv > /dev/null || { echo 'make lock needs uv: run "pipx install uv".' >&2; exit 1; }
-	@$(LOCK) pyproject.toml --extra postgres --group dev --output-file requirements-dev.lock
-	@$(LOCK) pyproject.toml --group test --constraint requirements-dev.lock \
+	@$(LOCK) pyproject.toml --extra postgres --extra test --group dev \
+		--output-file requirements-dev.lock
+	@$(LOCK) pyproject.toml --extra test --constraint requirements-dev.lock \
 		--output-file requirements-test.lock
 	@$(LOCK) pyproject.toml --constraint requirements-dev.lock --output-file requirements.lock
 	@echo 'psycopg[binary]' | $(LOCK) - --constraint requirements-dev.lock \

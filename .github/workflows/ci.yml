@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        python: ["3.11", "3.13"]
+        python: ["3.11", "3.14"]
         target: [check, test-all, test-postgres-essential, test-system]
     runs-on: ubuntu-latest
     container: python:${{ matrix.python }}-bookworm # .ci/run installs Debian packages

@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        python: ["3.11", "3.13"]
+        python: ["3.11", "3.12", "3.13", "3.14"]
     runs-on: ubuntu-latest
     container: python:${{ matrix.python }}-bookworm # .ci/run installs Debian packages
     timeout-minutes: 360
