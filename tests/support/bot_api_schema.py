@@ -89,7 +89,8 @@ def check_fields(function: Callable, values: dict[str, Any], path: str) -> None:
 
 def make_sample(annotation: Any) -> Any:
     """Return the smallest JSON value of a type: objects have only their required fields."""
-    variant = _list_variants(annotation)[0]
+    variants = _list_variants(annotation)
+    variant = int if int in variants else variants[0]  # not every string is a chat's id
     if _is_array(variant):
         return [make_sample(get_args(variant)[0])]
     if _is_object(variant):
