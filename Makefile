@@ -132,7 +132,7 @@ docs-site: .venv/.docs
 audit: .venv/.dev
 	@mkdir -p build && rm -f build/audit.json
 	@if $(IN_VENV) pip_audit --progress-spinner off --timeout 15 --disable-pip --require-hashes \
-		--requirement requirements-dev.lock --format json --output build/audit.json \
+		--requirement requirements-dev.txt --format json --output build/audit.json \
 		> build/audit.log 2>&1; then \
 		grep -q '"vulns"' build/audit.json && exit 0; \
 	elif test -s build/audit.json; then \
@@ -142,17 +142,17 @@ audit: .venv/.dev
 		'(see build/audit.log).'
 
 # Each lock file includes the one above it, so one environment serves them all.
-.venv/.run: requirements.lock
-	$(call install,requirements.lock,.venv/.run)
+.venv/.run: requirements.txt
+	$(call install,requirements.txt,.venv/.run)
 
-.venv/.test: requirements-test.lock requirements.lock
-	$(call install,requirements-test.lock,.venv/.run .venv/.test)
+.venv/.test: requirements-test.txt requirements.txt
+	$(call install,requirements-test.txt,.venv/.run .venv/.test)
 
-.venv/.dev: requirements-dev.lock requirements-test.lock requirements.lock
-	$(call install,requirements-dev.lock,.venv/.run .venv/.test .venv/.dev)
+.venv/.dev: requirements-dev.txt requirements-test.txt requirements.txt
+	$(call install,requirements-dev.txt,.venv/.run .venv/.test .venv/.dev)
 
-.venv/.docs: requirements-docs.lock
-	$(call install,requirements-docs.lock,.venv/.docs)
+.venv/.docs: requirements-docs.txt
+	$(call install,requirements-docs.txt,.venv/.docs)
 
 # $(1) is the lock file, $(2) the stamp files to create on success. build/installing holds the PID
 # of the installer. If that process is gone, the installation was interrupted and starts over.
@@ -200,8 +200,8 @@ define find_python
 	fi
 endef
 
-# All lock files get the same versions and contain no index URL. requirements-postgres.lock has only
-# the driver, which the image installs beside requirements.lock, and requirements-docs.lock only the
+# All lock files get the same versions and contain no index URL. requirements-postgres.txt has only
+# the driver, which the image installs beside requirements.txt, and requirements-docs.txt only the
 # tools of `make docs-site`.
 UPGRADE := --upgrade
 LOCK := uv pip compile --quiet $(UPGRADE) --universal --python-version 3.11 --generate-hashes \
@@ -210,10 +210,10 @@ LOCK := uv pip compile --quiet $(UPGRADE) --universal --python-version 3.11 --ge
 lock:
 	@command -v uv > /dev/null || { echo 'make lock needs uv: run "pipx install uv".' >&2; exit 1; }
 	@$(LOCK) pyproject.toml --extra postgres --extra test --group dev \
-		--output-file requirements-dev.lock
-	@$(LOCK) pyproject.toml --extra test --constraint requirements-dev.lock \
-		--output-file requirements-test.lock
-	@$(LOCK) pyproject.toml --constraint requirements-dev.lock --output-file requirements.lock
-	@echo 'psycopg[binary]' | $(LOCK) - --constraint requirements-dev.lock \
-		--output-file requirements-postgres.lock
-	@$(LOCK) --group docs --constraint requirements-dev.lock --output-file requirements-docs.lock
+		--output-file requirements-dev.txt
+	@$(LOCK) pyproject.toml --extra test --constraint requirements-dev.txt \
+		--output-file requirements-test.txt
+	@$(LOCK) pyproject.toml --constraint requirements-dev.txt --output-file requirements.txt
+	@echo 'psycopg[binary]' | $(LOCK) - --constraint requirements-dev.txt \
+		--output-file requirements-postgres.txt
+	@$(LOCK) --group docs --constraint requirements-dev.txt --output-file requirements-docs.txt

@@ -6,10 +6,10 @@ ARG BASE_IMAGE=docker.io/library/python:3.14-slim-trixie
 
 FROM ${BASE_IMAGE} AS build
 WORKDIR /src
-COPY requirements.lock requirements-postgres.lock ./
+COPY requirements.txt requirements-postgres.txt ./
 RUN python3 -m venv /opt/veche \
     && /opt/veche/bin/pip install --no-cache-dir --no-deps --require-hashes \
-        -r requirements.lock -r requirements-postgres.lock
+        -r requirements.txt -r requirements-postgres.txt
 COPY . .
 RUN /opt/veche/bin/pip install --no-cache-dir --no-deps .
 

@@ -30,7 +30,7 @@ jobs:
         run: |
           make wheel
           "$PYTHON" -m venv "$RUNNER_TEMP/veche"
-          "$RUNNER_TEMP/veche/bin/pip" install --require-hashes -r requirements.lock
+          "$RUNNER_TEMP/veche/bin/pip" install --require-hashes -r requirements.txt
           "$RUNNER_TEMP/veche/bin/pip" install --no-deps dist/*.whl
 
       - name: Set up a cluster, and open the demo
