@@ -1,7 +1,7 @@
 # Build from the project's root: docker build --file deploy/Dockerfile --tag veche .
 # buildah and podman need --format docker, or they leave out the health check.
 
-# Any Debian-like image with Python 3.11 or newer and its venv module.
+# Any Debian-like image with Python 3.11 to 3.14 and its venv module.
 ARG BASE_IMAGE=docker.io/library/python:3.14-slim-trixie
 
 FROM ${BASE_IMAGE} AS build

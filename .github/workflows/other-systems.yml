@@ -29,7 +29,7 @@ jobs:
 
       - name: Install the locked packages, without a compiler
         run: |
-          python -m pip install --only-binary=:all: --require-hashes -r requirements.lock
+          python -m pip install --only-binary=:all: --require-hashes -r requirements.txt
 
       - name: Open the demo, and download the dossier as the secretary
         run: |

@@ -32,8 +32,8 @@ ENV_EXAMPLE = """\
 # Скопируйте этот файл в .env, впишите BOT_TOKEN и запустите бота. Остальное — по желанию.
 # To change a default, remove the # before the name.
 # Чтобы изменить значение по умолчанию, уберите # перед именем.
-# Put a value with a # in quotes.
-# Значение со знаком # берите в кавычки.
+# Put a value with # or $ in single quotes.
+# Значение со знаком # или $ берите в одинарные кавычки.
 # More / подробнее: docs/settings.md, docs/settings.ru.md. `make docs` generates .env.example.
 
 {main}
