@@ -379,6 +379,7 @@ def save_wording(context: Context, edited: Ballot) -> Ballot:
         _remark_on_result(context, old, Text("card-wording-corrected"))
     old = replace(old, correction=_extend_correction(old, edited.correction))
     context.store.ballots.save_correction(old.id, old.correction)
+    redraw_business(context, old.meeting_id)  # a correction outdates unsigned minutes
     if edited.milestone_id != old.milestone_id:
         old = replace(old, milestone_id=edited.milestone_id)
         context.store.ballots.update(old)
