@@ -11,8 +11,12 @@ from bot.framework.request import Context
 
 def redraw_business(context: Context, meeting_id: int) -> None:
     """Redraw the pages of a meeting, its minutes, items and ballots: each tells of the others."""
-    records: list[Record] = [Subject("meeting", meeting_id)]
-    records += context.store.agenda.list_for(meeting_id)
+    meeting = context.store.meetings.get(meeting_id)
+    # In a hall, even an invitation that nobody pressed has become the meeting's page by now.
+    context.redraw_cards(
+        Subject("meeting", meeting_id), only_pages=meeting.is_remote, keeps_marks=True
+    )
+    records: list[Record] = [*context.store.agenda.list_for(meeting_id)]
     records += context.store.ballots.list_for_meeting(meeting_id)
     for record in records:
         context.redraw_cards(record, only_pages=True, keeps_marks=True)

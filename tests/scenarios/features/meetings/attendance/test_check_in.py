@@ -29,7 +29,7 @@ from tests.support.steps.accounts import emailed_code, open_world_with_mail
 from tests.support.steps.attendance import LINK, call_meeting, load_seats, open_list, scan_qr_code
 from tests.support.steps.callbacks import press
 from tests.support.steps.live_cards import advance_time
-from tests.support.steps.minutes import issue_minutes, read_minutes
+from tests.support.steps.minutes import issue_minutes, read_minutes, sign_minutes
 from tests.support.steps.people import (
     add_by_name,
     as_organiser,
@@ -256,3 +256,17 @@ async def test_the_menu_stops_asking_whoever_has_been_checked_in(cluster: World)
     await advance_time(cluster, minutes=1)
 
     assert HERE not in cluster.labels(IMPLANT)
+
+
+async def test_an_unanswered_invitation_follows_the_meeting_to_its_minutes(cluster: World) -> None:
+    meeting = await call_meeting(cluster, starts_at=cluster.clock.now() + timedelta(hours=2))
+    await advance_time(cluster, hours=2)
+    await assembly.check_in(cluster, meeting)
+    await issue_minutes(cluster, meeting)
+    await advance_time(cluster, minutes=1)
+    assert cluster.find_messages(IMPLANT, "minutes-state-unsigned")
+
+    await sign_minutes(cluster, meeting, PARK)
+    await advance_time(cluster, minutes=1)
+
+    assert not cluster.find_messages(IMPLANT, "minutes-state-unsigned")
