@@ -263,12 +263,17 @@ def correction_screen(state: MinutesState, edition: Edition, content: Content) -
     """Offer the two ways to a new edition."""
     meeting_id = edition.meeting_id
     replace_words = Button(Text("minutes-fix-typo"), FixMinutesTypo(meeting_id))
+    who_came = None
+    if not state.meeting.is_remote:
+        show_list = callbacks.ShowAttendance(meeting_id)
+        who_came = Button(Text("attendance-who-came-question"), show_list)
     return screen(
         Heading(Text("minutes-correct"), summary=title(edition, content.day)),
         Text("minutes-fix-typo-hint"),
         Text("minutes-reissue-hint"),
         buttons=[
             replace_words,
+            who_came,
             issue_button(state),
             open_button(meeting_id, "form-back").as_back(),
         ],

@@ -174,7 +174,7 @@ attendance-toast = { $number ->
     } — { $status }
 attendance-line-guest = { $name }, guest
 attendance-others = Observers and guests
-attendance-no-match = <b>Nobody on the list has that name.</b> Type one name at a time. An organiser adds a guest under “More…”.
+attendance-no-match = <b>Nothing matches.</b> Type one name at a time, as the list spells it. An organiser adds a guest under “More…”.
 attendance-add-guest = Add a guest
 attendance-without-vote = Without a vote: { $observers ->
         [0] {""}

@@ -190,7 +190,7 @@ attendance-toast = { $number ->
     } — { $status }
 attendance-line-guest = { $name }, гость
 attendance-others = Наблюдатели и гости
-attendance-no-match = <b>В списке такого нет.</b> Пишите по одному имени. Гостя организатор добавляет через «Ещё…».
+attendance-no-match = <b>Ничего не нашлось.</b> Пишите по одному имени, как в списке. Гостя организатор добавляет через «Ещё…».
 attendance-add-guest = Добавить гостя
 attendance-without-vote = Без голоса: { $observers ->
         [0] {""}

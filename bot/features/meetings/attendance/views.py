@@ -445,4 +445,5 @@ def seat_screen(request: Request, meeting: Meeting, seat: Seat) -> Screen:
         options,
         buttons=[*_attendee_buttons(request, meeting, seat), _back_to_list(meeting)],
         source=ShowSeat(meeting.id, invitee),
+        text_input=TextInput(callbacks.ShowAttendance(meeting.id)),  # the next name at the door
     )

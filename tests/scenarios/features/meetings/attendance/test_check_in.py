@@ -20,6 +20,7 @@ from bot.features.meetings.attendance.callbacks import (
     SetPresence,
 )
 from bot.features.meetings.hall.callbacks import PutToVote
+from bot.features.minutes.callbacks import CorrectMinutes
 from bot.features.people.models import OrganisationStatus
 from bot.framework.forms.engine import Form
 from tests.support.labels import ru
@@ -270,3 +271,14 @@ async def test_an_unanswered_invitation_follows_the_meeting_to_its_minutes(clust
     await advance_time(cluster, minutes=1)
 
     assert not cluster.find_messages(IMPLANT, "minutes-state-unsigned")
+
+
+async def test_correcting_minutes_leads_to_the_list_which_takes_name_after_name(cluster) -> None:
+    meeting = await assembly.add_meeting(cluster)
+    await assembly.check_in(cluster, meeting)
+    await issue_minutes(cluster, meeting)
+    await press(cluster, ORGANISER, CorrectMinutes(meeting.id))
+    await cluster.presses_keys(ORGANISER, "attendance-who-came-question")
+
+    for name in ("Обь-Имплант", "Человек 501"):
+        assert ru("attendance-set-question") in await cluster.says(ORGANISER, name)
