@@ -248,7 +248,7 @@ class VotingPart:
 
         option_column = Column(translate("minutes-doc-column-option"), 95)
         result_column = Column(translate("minutes-doc-column-chosen"), 38, is_centred=True)
-        if ballot.is_election:
+        if ballot.has_candidates:
             option_column = Column(translate("minutes-doc-column-candidate"), 95)
             result_column = Column(translate("minutes-doc-column-elected"), 38, is_centred=True)
         return Table(
