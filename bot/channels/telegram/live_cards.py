@@ -81,9 +81,12 @@ class LiveCardUpdater(SleepingWorker):
         This is for the demo and the tests, which step the workers by hand. A server calls `run`.
         """
         is_full_pass = True
-        while is_full_pass:
-            await self._run_once()
-            is_full_pass = len(self._refresh_tasks) >= MAX_CARDS_PER_PASS
+        try:
+            while is_full_pass:
+                await self._run_once()
+                is_full_pass = len(self._refresh_tasks) >= MAX_CARDS_PER_PASS
+                await self._shut_down()
+        finally:  # if the demo's filling is interrupted, no redrawing may outlive its database
             await self._shut_down()
 
     async def register_card(self, card: NewCard, html: str, message_ids: tuple[int, ...]) -> None:

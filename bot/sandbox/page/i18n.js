@@ -34,7 +34,7 @@ const MESSAGES = {
   guide_tabs: ["Стать можно любым человеком из списка: имя открывает его чат, а глобус — сайт.", "You can be anybody in the list of people: the name opens their chat, and the globe the website."],
   guide_drawer: ["Справа вверху — пульт: перевести часы, заблокировать бота, устроить сбой, начать заново.", "The controls at the top right move the clock, block the bot, cause faults and start over."],
   setting: ["Готовим демонстрацию…", "Preparing the demo…"],
-  setting_text: ["Участники вступают в кластер и голосуют. Обычно это занимает меньше минуты.", "Participants are joining the cluster and voting. This usually takes less than a minute."],
+  setting_text: ["Участники вступают в кластер и голосуют. Обычно это занимает минуту-две.", "Participants are joining the cluster and voting. This usually takes a minute or two."],
   skip: ["К полю сообщения", "To the message field"],
   people: ["Люди", "People"],
   search: ["Поиск", "Search"],
