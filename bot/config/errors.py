@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import sys
 
 
@@ -21,4 +22,8 @@ def program_name() -> str:
     """Return what to type before a command. A clone that was not installed has no `veche`."""
     if sys.modules["__main__"].__package__ == "bot":
         return f"{sys.executable} -m bot"
+    if os.environ.get("VECHE_START_COMMAND", "").startswith("docker compose"):
+        return "docker compose run --rm veche"
+    if "UV" in os.environ:  # uv sets it for the programs that it runs
+        return "uv run veche"
     return "veche"

@@ -255,8 +255,8 @@ def list_missing_safeguards(settings: Settings) -> list[str]:
     if settings.has_channel and not is_marker_kept():
         day = settings.cluster_created or make_clock(settings.test_clock_file)().date()
         notes.append(
-            "lost data could be replaced with an empty cluster: after the first start, see that "
-            f"CLUSTER_CREATED={day} is set in the same place as BOT_TOKEN or MAIL_URL"
+            "lost data could be replaced with an empty cluster: after the first start, put "
+            f"CLUSTER_CREATED={day} beside BOT_TOKEN or MAIL_URL, in .env or the host's variables"
         )
     return notes
 

@@ -62,7 +62,7 @@ def check_folder_is_unused(settings: Settings, database_name: str) -> None:
             f"{database_name} is missing, but the cluster was set up by "
             f"{settings.cluster_created}: check DATA_DIR and DATABASE_URL; if the data are lost, "
             f"run `{program_name()} restore FILE` with a backup; to start anew, remove "
-            "CLUSTER_CREATED from the settings or run `init --start-anew`"
+            f"CLUSTER_CREATED from the settings or run `{program_name()} init --start-anew`"
         )
 
 
