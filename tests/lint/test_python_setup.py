@@ -19,7 +19,7 @@ SUPPORTED = f"Python 3.{MINORS[0]} to 3.{MINORS[-1]}"
 
 def test_pip_make_and_the_nightly_run_agree_on_the_versions():
     assert PROJECT["requires-python"] == f">=3.{MINORS[0]},<3.{MINORS[-1] + 1}"
-    for name in ("Makefile", "bot/__main__.py"):
+    for name in ("Makefile", "bot/lib/version.py"):
         text = (ROOT / name).read_text("utf-8")
         assert f"(3, {MINORS[0]}) <= sys.version_info[:2] <= (3, {MINORS[-1]})" in text
         assert SUPPORTED in text
@@ -31,6 +31,7 @@ def test_pip_make_and_the_nightly_run_agree_on_the_versions():
 def test_another_version_is_told_which_ones_work(minor):
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(sys, "version_info", (3, minor, 0))
+        patch.delitem(sys.modules, "bot.lib.version", raising=False)
         with pytest.raises(SystemExit, match=SUPPORTED):
             runpy.run_path(str(ROOT / "bot/__main__.py"))
 
