@@ -37,7 +37,7 @@ def test_another_version_is_told_which_ones_work(minor):
 
 
 def collect(*arguments: str) -> set[str]:
-    command = [sys.executable, "-m", "pytest", "--collect-only", "--quiet", *arguments]
+    command = [sys.executable, "-m", "pytest", "--collect-only", "--verbosity=-1", *arguments]
     result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True)
     return {line for line in result.stdout.splitlines() if "::" in line}
 
