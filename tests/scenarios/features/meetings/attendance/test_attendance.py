@@ -158,7 +158,8 @@ async def test_latecomer_whom_staff_check_in_gets_the_ballot(
     await world.says(ORGANISER, "кардио")
     await world.presses(ORGANISER, ru("attendance-set-in_person"))
     assert "Утвердить план работы" in world.screen(CARDIO)
-    assert "Утвердить план работы" not in world.screen(CERAMICS)
+    assert ru("ballot-choice-for") in world.labels(CARDIO)
+    assert ru("ballot-choice-for") not in world.labels(CERAMICS)
 
 
 @pytest.mark.parametrize(
