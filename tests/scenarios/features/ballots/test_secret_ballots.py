@@ -245,7 +245,7 @@ async def test_a_lost_reply_and_a_redelivered_update_say_that_the_vote_counted(
     repeated = await cluster.app.update_receiver._dispatcher.handle(update)
     cluster.clock.tick(minutes=1)
     await cluster.settle()
-    assert "» принят</b>" in repeated.rendered.html
+    assert "✓ Принят голос" in repeated.rendered.html
     assert repeated.secret_receipt is None
     assert ru("ballot-secret-counted") in cluster.screen(VOTER_2)
     for text in (repeated.rendered.html, cluster.screen(VOTER_2)):
