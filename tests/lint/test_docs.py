@@ -80,6 +80,13 @@ def heading_anchors(text: str) -> set[str]:
 # User guides
 
 
+@pytest.mark.parametrize("language", ["ru", "en"])
+def test_members_guide_is_short_and_has_pictures(language):
+    guide = read(DOCS / f"members.{language}.md")
+    assert len(guide.split()) <= 600
+    assert "](pictures/" in guide
+
+
 def test_no_picture_is_missing_or_unused():
     referenced = {
         name for path in DOCUMENTS for name in re.findall(r"pictures/([\w.-]+)\)", read(path))
