@@ -247,6 +247,8 @@ def amend_correction(
         message = views.with_old_start(context, meeting, message, told_start, old_place)
         if old_place:
             changes = [change for change in changes if change.field != forms.PLACE]
+            news = word_correction(context, meeting, changes)
+            message = views.open_with_new_place(meeting, message, news)
         besides_start = [change for change in changes if change.field != forms.START]
         others = describe_net_changes(context, meeting, besides_start)
         message = message.append(ChatOnly(*others))

@@ -314,11 +314,17 @@ def with_old_start(
         old = Text.of("meeting-time-and-place", when=old, place=old_place)
         meta = [each for each in meta if each.icon is not Icon.PLACE]
         place = Linkified(str(meeting.place))
-        new_place = by_channel(chat=Text.of("meeting-new-place", place=place), elsewhere=place)
-        meta.append(Meta(Icon.PLACE, new_place, Text("email-where")))
+        meta.append(Meta(Icon.PLACE, by_channel(elsewhere=place), Text("email-where")))
     meta.append(_time_meta(period(context, meeting), in_chat=Text.of("meeting-was-at", when=old)))
     meta.sort(key=lambda each: each.icon is Icon.VIDEO)  # the link comes last
     return message.amend_heading(meta=meta)
+
+
+def open_with_new_place(meeting: Meeting, message: Screen, news: Text | None) -> Screen:
+    """Replace a correction's first line in a chat with `news` and, under it, the place."""
+    place = Text.of("meeting-new-place", place=Linkified(str(meeting.place)))
+    opening = ChatOnly(lines(Text.of("record-news", news=news), place))
+    return replace(message, blocks=(opening, *message.blocks[1:]))
 
 
 def amend_correction(meeting: Meeting, message: Screen, *, is_asking: bool) -> Screen:

@@ -67,11 +67,16 @@ def _open_with(heading: RenderedBlock, above: Sequence[Paragraph]) -> list[Parag
     if heading.is_excerpt:
         return [replace(news, html=bold(news.html)) for news in opening[:1]] + opening[1:]
     facts = _join_lines(_list_facts(heading), heading.text)
-    if len(opening) == 1 and len(html_to_plain_text(opening[0].html)) <= _MAX_NEWS_CHARS:
+    if len(opening) == 1 and _is_short_news(opening[0].html):
         html = f"{bold(opening.pop().html)}\n{heading.html}\n\n{facts}".rstrip("\n")
     else:
         html = _join_lines(bold(heading.html), facts)
     return [*opening, Paragraph(html)]
+
+
+def _is_short_news(html: str) -> bool:
+    """Whether news leaves room for the title under it. A second bold line does not."""
+    return len(html_to_plain_text(html)) <= _MAX_NEWS_CHARS and "\n<b>" not in html
 
 
 def _list_facts(heading: RenderedBlock) -> str:

@@ -134,10 +134,10 @@ async def test_new_hall_does_not_read_as_the_old_one(cluster: World) -> None:
     await edit_meeting(cluster, ru("label-meeting_place"), "Министерство")
     await wait(cluster, minutes=10)
     assert cluster.screen(FIRST).splitlines()[:6] == [
-        "Собрание перенесено на вторник, 17 марта, 10:00 · Новое место",
-        TITLE,
-        "",
+        "Собрание перенесено на вторник, 17 марта, 10:00",
         "Новое место: Министерство",
+        "",
+        TITLE,
         f"Было: понедельник, 16 марта, 10:00; {PLACE}",
         "Онлайн: meet.example.org/assembly",
     ]

@@ -268,7 +268,7 @@ async def test_a_new_place_or_hour_is_told_and_keeps_rsvps(cluster: World) -> No
     await edit_meeting(cluster, ru("label-meeting_start"), "16 марта 11:00")
     await wait(cluster, minutes=10)
     [message] = texts(cluster, FIRST, "Собрание перенесено")
-    assert message.splitlines()[0].endswith("16 марта, 11:00 · Новое место")
+    assert message.splitlines()[0].endswith("16 марта, 11:00")
     assert "Новое место: Зал 2" in message
     assert ru("rsvp-receipt-coming") in message
     assert TITLE not in await cluster.says(FIRST, "/desk")
