@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import Meeting
+from bot.features.assembly.views import sentences
 from bot.features.decisions.typed import has_stray_resolution
 from bot.features.decisions.views import record_vote_button
 from bot.features.minutes import forms, messages, notices, officers, signers, signing, typos, views
@@ -46,7 +47,12 @@ def _with_answers(notice: Screen) -> Screen:
 
 
 def _review_edition(
-    request: Request, state: MinutesState, content: Content, answers: Answers, *, is_news: bool
+    request: Request,
+    state: MinutesState,
+    content: Content,
+    answers: Answers,
+    *facts: Text,
+    is_news: bool,
 ) -> Review:
     """Return what every review of a new edition has: the card, the signer and the audience."""
     if state.edition:
@@ -79,7 +85,7 @@ def _review_edition(
         audience, warnings = _describe_roll(request, content)
     return Review(
         question,
-        summary=lines(signature, audience, permanence),
+        summary=lines(sentences(signature, *facts), sentences(audience, permanence)),
         cards=partial(_choose_card, signer_id),
         warnings=warnings,
     )
@@ -96,7 +102,6 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
     """Quote the signer's card, and name the gaps that the signer would notice."""
     state = load_state(request, minutes)
     content = collect_as_answered(request, state, answers)
-    review = _review_edition(request, state, content, answers, is_news=state.is_news(content))
 
     secretary = officers.with_typed_name(content.secretary, answers)
     facts = []
@@ -105,7 +110,9 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
     warnings = _list_gaps(content)
     for ballot in request.store.ballots.list_for_meeting(minutes.id):
         if ballot.is_prepared:
-            warnings.append(Text.of("minutes-will-omit-motion", question=show_wording(ballot)))
+            number = request.store.agenda.get(ballot.agenda_item_id).number
+            question = show_wording(ballot)
+            warnings.append(Text.of("minutes-will-omit-motion", number=number, question=question))
     buttons = []
     if record_vote := record_vote_button(request, request.store.agenda.list_for(minutes.id)):
         buttons.append(record_vote.in_row(2))
@@ -130,9 +137,10 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
     }
     if answers[forms.CHAIR] == answers[forms.SIGNER]:
         quoted_keys.add(forms.CHAIR)
+    is_news = state.is_news(content)
+    review = _review_edition(request, state, content, answers, *facts, is_news=is_news)
     return replace(
         review,
-        summary=lines(review.summary, *facts),
         quoted_keys=quoted_keys,
         edits=(
             {forms.CHAIR: Text("label-minutes_chair"), forms.SIGNER: Text("label-minutes_signer")},

@@ -91,7 +91,9 @@ async def test_other_resolutions_stay_as_typed(
 async def test_issuer_is_warned_if_the_votes_were_never_entered(world: World, meeting: Meeting):
     await world.presses_keys(ORGANISER, "typed-record-vote")
 
-    assert has_text(await review_minutes(world, meeting), "minutes-will-omit-motion", question=PLAN)
+    assert has_text(
+        await review_minutes(world, meeting), "minutes-will-omit-motion", number=1, question=PLAN
+    )
 
 
 async def test_unsigned_minutes_can_still_get_the_vote(world: World, meeting: Meeting):
