@@ -33,6 +33,8 @@ from bot.framework.screen import (
 )
 from bot.lib.parsing.text import shorten_line
 
+_MAX_LISTED_NUMBERS = 3
+"""More numbered answers than this are given as a range, such as "1–7"."""
 FIRST_EDIT_ROW = 3
 _MAX_LISTED_CHARS = 45
 """How much of an answer the list of answers shows."""
@@ -142,6 +144,9 @@ def _list_answers(card: Card) -> Text | None:
     if not card.answers:
         return None
     unbroken = [answer.replace(" ", "\N{NO-BREAK SPACE}") for answer in card.answers]
+    count = sum(answer.isdecimal() for answer in unbroken)
+    if count > _MAX_LISTED_NUMBERS and unbroken[:count] == list(map(str, range(1, count + 1))):
+        unbroken[:count] = [f"1–{count}"]
     return Text.of("review-answers", answers=joined(*unbroken))
 
 

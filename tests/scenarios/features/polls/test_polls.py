@@ -546,3 +546,19 @@ async def test_a_very_long_list_is_told_how_many_options_fit(cluster: World) -> 
     cluster.clock.tick(minutes=1)
     await cluster.says(ORGANISER, "\n".join(options[:20]))
     assert ru("poll-names-shown") in cluster.labels(ORGANISER)
+
+
+@pytest.mark.parametrize(
+    ("options", "listed"),
+    [
+        ([f"В большом зале технопарка, на этаже № {floor}" for floor in range(1, 8)], "1–7"),
+        (["1", "2", "3", "5"], "1 · 2 · 3 · 5"),
+    ],
+)
+async def test_a_review_gives_consecutive_numbers_as_a_range(
+    cluster: World, options: list[str], listed: str
+):
+    await press(cluster, ORGANISER, NewOpinionPoll())
+    await cluster.says(ORGANISER, "\n".join(["На каком этаже?", *options]))
+    review = await cluster.presses(ORGANISER, ru("poll-names-shown"))
+    assert f"Кнопки ответа: {listed}\n" in review
