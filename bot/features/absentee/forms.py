@@ -110,7 +110,7 @@ def _unless_at_meeting(question: Question) -> Question:
 
 
 def _find_unusable_choices(context: Context, draft: Draft) -> UnusableChoices:
-    """Rule out what the body that will vote does not allow. The subject, if any, is the vote."""
+    """Rule out what the body or the sent notice forbids. The subject, if any, is the vote."""
     store = context.store
     body_id = ASSEMBLY_ID
     base = _read_base(draft.answers)
@@ -124,7 +124,22 @@ def _find_unusable_choices(context: Context, draft: Draft) -> UnusableChoices:
     body = store.bodies.find(body_id)
     if body is None:  # it was deleted, and its picker will ask again
         return {}
-    return ballot_forms.list_too_weak_choices(body.terms, draft.answers, base)
+    too_weak = ballot_forms.list_too_weak_choices(body.terms, draft.answers, base)
+    return {**too_weak, **_find_unusable_deadlines(context, draft)}
+
+
+def _find_unusable_deadlines(context: Context, draft: Draft) -> UnusableChoices:
+    """Rule out an earlier deadline once a vote is sent, and the usual one, which may be earlier."""
+    vote = context.store.meetings.find(draft.subject)
+    if vote is None or not vote.called_at:
+        return {}
+    refusal = Refusal("absentee-only-later", at=vote.ends_at)
+    unusable = {(DEADLINE, USUAL): refusal}
+    answer = draft.answers.get(DEADLINE, USUAL)
+    is_typed = answer not in {USUAL, draft.initial_answers.get(DEADLINE)}
+    if is_typed and datetime.fromisoformat(answer) < vote.ends_at:
+        unusable[DEADLINE, answer] = refusal
+    return unusable
 
 
 _BALLOT_QUESTIONS = (*ballot_forms.CONTENT_QUESTIONS, ballot_forms.REMOTE_PROCEDURE_QUESTION)

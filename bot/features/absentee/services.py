@@ -181,14 +181,11 @@ def save_edit(request: Request, old: AbsenteeVote, answers: Answers) -> None:
     """Save the edit form of a vote. An unsent vote opens if its time has come.
 
     Raises:
-        QuestionNeededError: If the deadline is too soon, or moves earlier after the notice.
+        QuestionNeededError: If an unsent vote's deadline is too soon. The form checks a sent one's.
     """
     vote = apply_answers(request, old, answers)
     if not old.called_at:
         _check_length(request, vote)
-    elif vote.ends_at < old.ends_at:
-        reason = Refusal("absentee-only-later", at=old.ends_at)
-        raise QuestionNeededError(reason, {forms.DEADLINE: None})
     request.store.meetings.update(vote)
     follow_moved_meeting(request, old, vote)
     if len(old.ballots) == 1:

@@ -566,7 +566,7 @@ async def test_deadline_only_moves_later_and_voters_are_told(cluster: World):
     vote = await send_vote(cluster)
     await cluster.presses(ORGANISER, ru("record-edit"))
     await answer(cluster, ru("label-absentee_open_until"), "6 марта 18:00")
-    assert "только продлить" in await cluster.presses(ORGANISER, ru("record-save"))
+    assert "только продлить" in cluster.screen(ORGANISER)
 
     await cluster.says(ORGANISER, "12 марта 18:00")
     await cluster.presses(ORGANISER, ru("record-save"))

@@ -7,7 +7,7 @@ import pytest
 from bot.sandbox.demo.cluster import requisites_text, start_and_consent
 from tests.support import users
 from tests.support.labels import ru
-from tests.support.steps import meetings
+from tests.support.steps import absentee, meetings
 from tests.support.web_client import WebClient, telegram_user_browser
 from tests.support.world import World
 
@@ -244,3 +244,14 @@ async def test_only_home_reminds_of_a_draft(world: World, page: WebClient):
     assert "Остался черновик" not in await other_browser.opens("/announcements")
     await other_browser.opens("/forms/meeting")
     assert other_browser.input_form.fields["meeting_title"] == "Общее собрание"
+
+
+async def test_page_refuses_to_shorten_an_open_ballot(world: World) -> None:
+    await meetings.set_up_members(world)
+    vote = await absentee.send_vote(world)
+    deadlines = await world.rows("SELECT ends_at FROM meetings")
+    page = await open_form(world, f"/absentee-votes/{vote.id}", ru("record-edit"))
+    assert ru("form-field-required") in await page.fills(absentee_open_until="")
+    assert "Участникам объявлен срок" in await page.fills(absentee_open_until="2026-03-06T18:00")
+    assert await world.rows("SELECT ends_at FROM meetings") == deadlines
+    assert "20 марта" in await page.fills(absentee_open_until="2026-03-20T18:00")
