@@ -11,6 +11,7 @@ question-amendment = <b>What is the amendment?</b>
 hall-title = The item’s subject is “{ $title }”.
 hall-is-prepared = Draft motion
 hall-is-open = Put to the vote
+hall-by-name = Open ballot: it shows who voted how
 hall-option = • { $option }
 hall-use-title = Use the item’s subject
 hall-prepared = The draft is saved. It can be put to the vote at the meeting.

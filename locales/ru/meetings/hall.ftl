@@ -11,6 +11,7 @@ question-amendment = <b>Какую поправку предлагают?</b>
 hall-title = Тема вопроса — «{ $title }».
 hall-is-prepared = Проект решения
 hall-is-open = На голосовании
+hall-by-name = Открытое голосование: видно, кто как голосовал
 hall-option = • { $option }
 hall-use-title = Взять тему вопроса
 hall-prepared = Проект сохранён. На собрании его можно будет поставить на голосование.

@@ -15,11 +15,13 @@ from bot.features.assembly.models import (
     BUILT_IN_CHOICES,
     FOR,
     Ballot,
+    Procedure,
     RollEntry,
     Stage,
 )
 from bot.features.assembly.operations.votes import is_taking_votes
 from bot.features.ballots import status_and_terms
+from bot.features.ballots.forms import PROCEDURE
 from bot.features.ballots.links import reading_buttons
 from bot.features.ballots.sending_to_phones import was_sent
 from bot.features.ballots.verdict_and_bars import result_blocks
@@ -40,6 +42,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.chat_layout.pages import MAX_HALL_ITEMS_PER_PAGE
 from bot.framework.chat_layout.sizes import label_width, max_label_width
 from bot.framework.forms.questions import in_user_language
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
 from bot.framework.screen import (
     Block,
@@ -61,6 +64,11 @@ MAX_NAMED_OPTIONS = 6
 
 _PRESSED = "pressed"
 """The group of those who voted themselves. It never says how."""
+_PROCEDURES = {
+    Procedure.OPEN: Text("hall-by-name"),
+    Procedure.SECRET: Text("ballot-meta-secret"),
+    Procedure.PAPER: Text("ballot-meta-paper"),
+}
 _MOTION_ROWS = {FOR: 2, AGAINST: 2, ABSTAIN: 3, SILENT: 3}
 _CHOICE_ROWS = {AGAINST_ALL: 3, ABSTAIN: 3}
 
@@ -98,7 +106,7 @@ def _steps_screen(request: Request, hall: Hall, *, is_on_phones: bool) -> Screen
     notes += [Text.of("hall-option", option=show_title(option)) for option in ballot.options]
     blocks: list[Block] = [
         Heading(show_question(ballot.question), summary=_describe_turnout(hall)),
-        lines(*notes),
+        lines(_PROCEDURES[ballot.procedure], *notes),
         Closing(lines(*views.list_hints(hall))),
     ]
     if ballot.verdict:
@@ -134,8 +142,11 @@ def _list_hands_after_phones(hall: Hall) -> list[Button]:
 def _arrange_steps(hall: Hall, actions: Sequence[Button]) -> list[Button]:
     """Give each action a row. Those that open the ballot share one, as do those that edit it."""
     ballot = hall.ballot
+    secrecy = []
     if not ballot.opened_at:
         actions = [*reading_buttons(ballot), *actions]
+        ask = EditRecord.at(ballot, PROCEDURE)
+        secrecy.append(Button(Text("label-ballot_procedure"), ask, row=len(actions) + 3))
     opening_row = len(actions) + 1
     buttons = []
     for row, action in enumerate(actions, 1):
@@ -143,7 +154,7 @@ def _arrange_steps(hall: Hall, actions: Sequence[Button]) -> list[Button]:
         buttons.append(action.in_row(opening_row if can_open and not ballot.opened_at else row))
     for button in [*views.list_amend_buttons(hall), views.closing_button(hall)]:
         buttons.append(button.in_row(opening_row + 1))
-    return buttons
+    return [*buttons, *secrecy]
 
 
 def _back_button(parent: Callback) -> Button:

@@ -87,6 +87,20 @@ async def test_unanimously_counts_those_present_sends_nothing_and_stays_on_the_i
     assert count_messages(world) == before
 
 
+async def test_a_motion_from_the_floor_is_made_secret_by_a_named_button(world, meeting):
+    assert ru("hall-by-name") in await move(world, "Ввести взносы")
+    assert world.labels(ORGANISER)[-2] == ru("label-ballot_procedure")
+    await world.presses_keys(
+        ORGANISER, "label-ballot_procedure", "ballot-secret-by-phone", "record-save"
+    )
+    assert ru("ballot-meta-secret") in await world.presses(ORGANISER, "Вести голосование")
+    assert world.labels(ORGANISER)[-2] == ru("label-ballot_procedure")
+
+    await world.presses_keys(ORGANISER, "hall-vote")
+    assert (await assembly.load_ballot(world, 1)).is_secret
+    assert ru("label-ballot_procedure") not in world.labels(ORGANISER)
+
+
 async def test_a_subject_that_is_no_resolution_is_not_offered_as_the_motion(world, meeting):
     assert "О взносах" in await world.presses(
         ORGANISER, ru("item-next"), ru("item-add-vote"), ru("ballot-kind-motion")
