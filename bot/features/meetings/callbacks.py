@@ -14,7 +14,7 @@ class ShowNextMeeting(Callback, tag="mtgnext"):
 
 
 class CallAfterMessage(Callback, tag="mtgtypednew"):
-    pass
+    inbox_item_id: int
 
 
 class ChangeAfterMessage(Callback, tag="mtgtypededit"):

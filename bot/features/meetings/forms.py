@@ -69,6 +69,8 @@ CHAIR = "meeting_chair"
 SECRETARY = "meeting_secretary"
 GUESTS = "meeting_guests"
 COVERING_TEXT = "meeting_covering_text"
+TYPED_MESSAGE = "typed_message"
+"""The entry of a draft with the message that led to it. It is only quoted, and never submitted."""
 
 _URL_WITHOUT_SCHEME = re.compile(r"(?<!\S)(?:[\w-]+\.)+[^\W\d_]{2,}(?=[/?:]\S|/?$)")
 _SAME_TIME = re.compile(rf",? (?:{SAME_TIME})", re.IGNORECASE)
@@ -247,9 +249,12 @@ def _echo(request: Request, draft: Draft) -> Value:
     keys = [question.key for question in MEETING_FORM.questions]
     earlier_keys = keys[: keys.index(draft.step)]
     answers = {key: draft.answers[key] for key in earlier_keys if key in draft.answers}
+    echoed: list[Value] = []
+    if message := draft.answers.get(TYPED_MESSAGE):
+        echoed.append(Text.of("typed-to-copy", text=Linkified(message)))
     if not earlier_keys:
-        return Text("record-name-meeting")
-    echoed: list[Value] = [list_body_names(request)[picked_body_id(answers, BODY)]]
+        return lines(*echoed, Text("record-name-meeting"))
+    echoed.append(list_body_names(request)[picked_body_id(answers, BODY)])
     if START in answers:
         echoed.append(_echo_start(request, draft.answers))
     if FORMAT in answers:

@@ -5,27 +5,36 @@ It depends on the person's meetings alone, never on the words (product rule 9).
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.features.assembly import callbacks
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.inbox.callbacks import SendToOrganisers
+from bot.features.inbox.handlers import check_own_message
+from bot.features.inbox.models import InboxItem
 from bot.features.meetings import forms, lists, services
 from bot.features.meetings.attendance.labels import RSVP_LABELS
 from bot.features.meetings.attendance.rules import takes_rsvps
 from bot.features.meetings.callbacks import CallAfterMessage, ChangeAfterMessage
 from bot.framework.dates import local_day
-from bot.framework.forms.services import open_form_with_defaults
+from bot.framework.forms.services import (
+    get_resumable_draft,
+    open_form_with_defaults,
+    save_and_show_step,
+)
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Closing, Marker, Screen, Text, screen
+from bot.lib.parsing.rich_text import html_to_text_with_urls
 
 routes = Routes(Permission.READ)
 
 
 @routes.part(SendToOrganisers)
-def point_to_meetings(request: Request) -> Screen:
+def point_to_meetings(request: Request, inbox_item_id: int) -> Screen:
     if request.actor.is_organiser:
-        return _for_staff(request)
+        return _for_staff(request, inbox_item_id)
     for meeting in services.list_visible_upcoming(request):
         for seat in list_seats(request, meeting, request.list_own_ids()):
             if seat.rsvp and takes_rsvps(meeting, request.now):
@@ -36,19 +45,28 @@ def point_to_meetings(request: Request) -> Screen:
     return screen()
 
 
-def _for_staff(request: Request) -> Screen:
-    buttons = [Button(Text("shortcut-meeting"), CallAfterMessage())]
+def _for_staff(request: Request, inbox_item_id: int) -> Screen:
+    buttons = [Button(Text("shortcut-meeting"), CallAfterMessage(inbox_item_id))]
     if services.list_upcoming(request):
         buttons.append(Button(Text("typed-change-meeting"), ChangeAfterMessage()))
     return screen(Closing(Text("typed-calls-no-meeting")), buttons=buttons)
 
 
 @routes.button(
-    CallAfterMessage, only_opens=True, permission=Permission.MANAGE, refresh=lists.upcoming_screen
+    CallAfterMessage,
+    only_opens=True,
+    permission=Permission.MANAGE,
+    refresh=lists.upcoming_screen,
+    authorise=check_own_message,
 )
-def start_calling(request: Request) -> Screen:
-    """Open the form under the organiser's message, and say that nothing was taken from it."""
-    step = open_form_with_defaults(request, forms.MEETING_FORM)
+def start_calling(request: Request, inbox_item: InboxItem) -> Screen:
+    """Open the form, which quotes the message for copying. An earlier draft is offered instead."""
+    opened = open_form_with_defaults(request, forms.MEETING_FORM)
+    draft = get_resumable_draft(request, forms.MEETING_FORM.name, 0)
+    if draft.has_changes:
+        return opened
+    answers = {**draft.answers, forms.TYPED_MESSAGE: html_to_text_with_urls(inbox_item.html)}
+    step = save_and_show_step(request, replace(draft, answers=answers, initial_answers=answers))
     return step.append(Closing(Text("typed-how-to-call")))
 
 

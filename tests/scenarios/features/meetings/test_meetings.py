@@ -583,6 +583,24 @@ async def test_organisers_typed_text_leads_to_calling_or_changing_a_meeting(clus
     assert ru("record-edit") in cluster.labels(ORGANISER)
 
 
-async def test_form_says_that_it_took_nothing_from_the_typed_text(cluster: World) -> None:
-    await cluster.says(ORGANISER, "Собираемся в четверг в три, об уставе")
-    assert ru("typed-how-to-call") in await cluster.presses_keys(ORGANISER, "shortcut-meeting")
+async def test_typed_text_stays_at_hand_in_the_form_and_answers_nothing(cluster: World) -> None:
+    typed = "Созови собрание в четверг <об уставе>"
+    await cluster.says(ORGANISER, typed)
+    assert typed in await cluster.presses_keys(ORGANISER, "shortcut-meeting")
+    assert ru("typed-how-to-call") in cluster.screen(ORGANISER)
+    await cluster.presses(ORGANISER, "Совет · 2")
+    assert typed in await cluster.says(ORGANISER, TITLE)
+
+    await cluster.says(ORGANISER, "20 марта 15:00")
+    await cluster.presses_keys(ORGANISER, "meeting-mode-hall", "meeting-say-later")
+    review = await cluster.says(ORGANISER, "Устав")
+    assert TITLE in review
+    assert typed not in review
+
+
+async def test_typed_text_does_not_replace_the_draft_of_a_meeting(cluster: World) -> None:
+    await cluster.says(ORGANISER, "Собираемся в четверг")
+    await cluster.presses_keys(ORGANISER, "shortcut-meeting")
+    await cluster.presses(ORGANISER, "Совет · 2")
+    await cluster.says(ORGANISER, TITLE, "/menu", "И ещё в пятницу")
+    assert ru("form-draft-found") in await cluster.presses_keys(ORGANISER, "shortcut-meeting")
