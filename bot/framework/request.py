@@ -66,6 +66,8 @@ class Notification:
     """The chat message to edit instead of sending a new one."""
     is_deletion: bool = False
     """Whether to delete that message instead, and edit it only if Telegram forbids that."""
+    is_for_owner: bool = False
+    """Whether it is worded for the one who must act. An edit's review quotes it separately."""
 
     def to_message(self, body: str, *, is_automatic: bool) -> NewMessage:
         """Return the outbox row for this notification, given its rendered screen as JSON.

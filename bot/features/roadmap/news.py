@@ -243,7 +243,10 @@ def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
         message = build_message(news, reader)
         items = [item for _event, item in news[:MAX_FOLLOWED_ITEMS]]
         key = " ".join([ref, fingerprint(items), *(str(item.id) for item in items)])
-        notifications.append(Notification(person, message, kind, key, about=about))
+        is_for_owner = reader is Reader.OWNER
+        notifications.append(
+            Notification(person, message, kind, key, about=about, is_for_owner=is_for_owner)
+        )
     context.notify_each(notifications)
 
 

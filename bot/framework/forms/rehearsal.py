@@ -17,6 +17,7 @@ from bot.framework.email_preview import EmailPreview, rolled_back, run_with_jobs
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine
 from bot.framework.forms.engine import Draft
+from bot.framework.forms.questions import YES
 from bot.framework.records.copies import UPDATE_POSTS_JOB
 from bot.framework.rendering import Viewport
 from bot.framework.request import Notification, Request
@@ -75,7 +76,14 @@ def every_notice(rehearsal: Rehearsal) -> list[Screen]:
     return list(screens.values())
 
 
-def rehearse(request: Request, route: FormRoute, draft: Draft, choose: CardChooser) -> Outgoing:
+def rehearse(
+    request: Request,
+    route: FormRoute,
+    draft: Draft,
+    choose: CardChooser,
+    *,
+    is_silent: bool = False,
+) -> Outgoing:
     """Return the cards and group posts of a complete draft, and change nothing.
 
     There are none if submitting would be refused or ask another question, which the user learns
@@ -85,8 +93,10 @@ def rehearse(request: Request, route: FormRoute, draft: Draft, choose: CardChoos
         return Outgoing()
     notifications: list[Notification] = []
     collecting = replace(request, rehearsed=notifications, receipt_ids=[])
-    submission = replace(draft, answers=engine.answers_to_submit(route.form, draft.answers))
-    submit = partial(route.submit, collecting, submission)
+    answers = engine.answers_to_submit(route.form, draft.answers)
+    if is_silent:
+        answers[engine.SILENT_KEY] = YES
+    submit = partial(route.submit, collecting, replace(draft, answers=answers))
     send = partial(run_with_jobs, collecting, route.email_preview or EmailPreview(), submit)
     groups = {chat.id: chat.title for chat in request.store.group_chats.list_all()}
     try:

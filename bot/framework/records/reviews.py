@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import chain
 from typing import Any
 
 from bot.framework.forms import engine, pickers, text_keys, views
@@ -34,12 +35,18 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
     old = pickers.answers_in_words(request, form, current, draft.subject)
     new = pickers.answers_in_words(request, form, draft.answers, draft.subject)
 
-    messages = _quote_messages(request, draft, Subject.of(record))
+    subject = Subject.of(record)
+    in_any_case = []
+    if record_type.messages.offer_to_tell_more(request, record, changed):
+        in_any_case = _quote_messages(request, draft, subject, is_silent=True)
+    messages = [
+        each for each in _quote_messages(request, draft, subject) if each not in in_any_case
+    ]
     changes = [_describe_change(each, old, new, is_quoted=bool(messages)) for each in questions]
     prompt, buttons = _ask_whether_to_tell(request, record, draft, questions, changed)
     if prompt and messages:
         [telling] = (each for each in buttons if type(each.callback) is SubmitForm)
-        messages.insert(0, Text.of("record-if-told", button=telling.label))
+        messages.insert(0, [Text.of("record-if-told", button=telling.label)])
     warnings = record_type.editing.warn_of_edit(request, record, {**current, **changed})
 
     buttons += [preview.not_in_chat() for preview in list_previews(request, draft)]
@@ -47,7 +54,7 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
     return screen(
         Text.of("record-edit-sure", title=record_type.title(record)),
         *changes,
-        *messages,
+        *chain(*in_any_case, *messages),
         Closing(*list_notes(applicable, new), *warnings, prompt),
         buttons=[
             *buttons,
@@ -97,8 +104,10 @@ def _ask_whether_to_tell(
     return ask(TellingChoice(Text(key)))
 
 
-def _quote_messages(request: Request, draft: Draft, subject: Subject) -> list[Block | None]:
-    """Quote each kind of message that saving and telling would send, and say who gets it."""
+def _quote_messages(
+    request: Request, draft: Draft, subject: Subject, *, is_silent: bool = False
+) -> list[list[Block]]:
+    """Return the blocks of each kind of message that saving would send: who gets it, and what."""
     captions = []
 
     def choose(rehearsal: Rehearsal) -> list[Screen]:
@@ -111,11 +120,12 @@ def _quote_messages(request: Request, draft: Draft, subject: Subject) -> list[Bl
             screens += commonest_notice(replace(rehearsal, notifications=group))
         return screens
 
-    outgoing = rehearse(request, request.app.forms[draft.form], draft, choose)
-    blocks: list[Block | None] = []
+    outgoing = rehearse(request, request.app.forms[draft.form], draft, choose, is_silent=is_silent)
+    messages: list[list[Block]] = []
     for caption, card in zip(captions, outgoing.cards, strict=False):
-        blocks += [caption, *quote_card(card)]
-    return [*blocks, *outgoing.group_posts]
+        messages.append([caption, *quote_card(card)])
+    messages.extend([post] for post in outgoing.group_posts)
+    return messages
 
 
 def _name_recipients(request: Request, messages: Sequence[Notification]) -> list[Value]:
@@ -135,11 +145,12 @@ def _group_new_messages(rehearsal: Rehearsal) -> list[list[Notification]]:
 
     Nobody is listed twice for a kind: a rehearsal queues nothing, so its jobs may repeat a message.
     """
-    by_kind: dict[str, dict[int, Notification]] = defaultdict(dict)
+    by_kind: dict[tuple[str, bool], dict[int, Notification]] = defaultdict(dict)
     for notification in rehearsal.notifications:
         person_id = notification.recipient.person_id
         if not notification.replaces_message_id:
-            by_kind[notification.kind.name].setdefault(person_id, notification)
+            kind = (notification.kind.name, notification.is_for_owner)
+            by_kind[kind].setdefault(person_id, notification)
     return [list(by_person.values()) for by_person in by_kind.values()]
 
 

@@ -6,7 +6,7 @@ import re
 from itertools import chain
 
 from bot.framework.callbacks import Callback
-from bot.framework.forms.callbacks import SubmitForm
+from bot.framework.forms.callbacks import SubmitForm, SubmitSilently
 from bot.framework.i18n import html_to_plain_text
 from bot.framework.records.declaration import RecordType
 from bot.framework.rendered import RenderedScreen
@@ -28,7 +28,7 @@ class Reviewing(Client):
     last_message_id = 0
 
     async def send(self, callback: Callback) -> str:
-        if type(callback) is SubmitForm:
+        if type(callback) in {SubmitForm, SubmitSilently}:
             self.review = as_words(self.text)
             [(last_id,)] = await self.world.rows("SELECT COALESCE(max(id), 0) FROM outbox")
             self.last_message_id = last_id

@@ -120,13 +120,20 @@ async def withdraw_question(author: Reviewing) -> None:
     await submit(CancelRecord(vote.ballots[0].id, "ballot"), author, record_reason="План не готов")
 
 
-async def assign(author: Reviewing) -> int:
-    return await create("action_item", author, action_for="organisation", action_organisation=1)
+async def assign(author: Reviewing, **answers: object) -> int:
+    return await create(
+        "action_item", author, action_for="organisation", action_organisation=1, **answers
+    )
 
 
 async def reassign(author: Reviewing) -> None:
     item_id = await assign(author)
     await author.edit(TYPES["action_item"], item_id, typed(action_organisation=2), tell=True)
+
+
+async def move_milestone(author: Reviewing, *, tell: bool = True) -> None:
+    item_id = await assign(author, action_phase=1)
+    await author.edit(TYPES["action_item"], item_id, typed(action_due="2026-06-22"), tell=tell)
 
 
 async def reach_milestones(author: Reviewing, count: int = 1) -> None:
@@ -196,6 +203,8 @@ CASES = [
     ("group new date", move_meeting),
     ("group result", cancel_meeting),
     ("roadmap news", assign),
+    ("roadmap news", move_milestone),
+    ("roadmap news", partial(move_milestone, tell=False)),
     ("roadmap news", reach_milestones),
     ("group card", reach_milestones),
     ("group news", partial(reach_milestones, count=2)),
@@ -284,6 +293,21 @@ async def test_few_recipients_are_named(world: World, channel) -> None:
     assert as_words(f"{NAMES[0]} {name_of(1)}") in author.review
     assert as_words(f"{NAMES[1]} {name_of(2)}") in author.review
     assert as_words(TITLE) not in author.review
+
+
+@pytest.mark.parametrize("channel", [InChat, OnPage])
+async def test_owner_of_moved_milestone_has_own_card_before_the_choice(
+    world: World, channel
+) -> None:
+    author = await channel.connect(world, ORGANISER)
+
+    await move_milestone(author)
+
+    condition = as_words(ru("record-if-told", button=ru("action-tell-all")))
+    in_any_case, if_all_are_told = author.review.split(condition)
+    heading = as_words(ru("news-milestone-moved", count=1))
+    assert as_words(f"{NAMES[0]} {name_of(1)}") in in_any_case
+    assert in_any_case.count(heading) == if_all_are_told.count(heading) == 1
 
 
 async def test_group_is_not_counted_as_a_person(world: World) -> None:
