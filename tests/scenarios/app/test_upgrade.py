@@ -60,6 +60,7 @@ pytestmark = every_release
 
 MAX_RECORD_ID = 200
 """No type has more records in a saved cluster."""
+COMING_MEETING = "Второе общее собрание"
 QUEUED_TEXT = "Объявление, которое ждёт в очереди."
 
 
@@ -98,6 +99,24 @@ async def test_open_work_is_finished_and_everything_verifies(upgraded: World):
     assert set(waiting_jobs).isdisjoint(still_waiting)
     assert await world.rows("SELECT id FROM outbox WHERE kind = 'weekly note' AND state = 'sent'")
     await assert_intact(world)
+    await assert_nothing_failed(world)
+
+
+async def test_coming_meeting_is_answered_on_its_old_invitation_and_reminded_of(upgraded: World):
+    world = upgraded
+    invitation_id = world.find_message_with_button(CHAIR, ru("rsvp-online"))
+    await deliver_queue(world)
+
+    await world.presses(CHAIR, ru("rsvp-online"))
+    [card] = [each for each in world.messages(CHAIR) if each["message_id"] == invitation_id]
+    assert COMING_MEETING in card["text"]
+    assert ru("rsvp-receipt-online") in card["text"]
+
+    world.clock.tick(days=6, hours=4)  # the afternoon before
+    await deliver_queue(world)
+    about_it = [each["text"] for each in world.messages(CHAIR) if COMING_MEETING in each["text"]]
+    [reminder] = [text for text in about_it if "Ждём вас" in text]
+    assert ru("rsvp-receipt-online") in reminder
     await assert_nothing_failed(world)
 
 
