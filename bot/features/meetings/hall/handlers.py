@@ -503,7 +503,9 @@ def warn_of_closing(request: Request, ballot: Ballot) -> Confirmation | None:
     if hall.hands:
         heading = Heading(Text("hall-unmarked-question"), summary=show_wording(ballot))
         names = lines(*(entry.name for entry in waiting))
-        return Confirmation([heading, names], Text("hall-close"), is_destructive=False)
+        return Confirmation(
+            [heading, names], Text("hall-close"), is_destructive=hall.has_too_few_votes
+        )
     if ballot.procedure is not Procedure.SECRET:
         return None
     warning = Text("hall-close-sure")

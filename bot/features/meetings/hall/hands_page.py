@@ -141,7 +141,7 @@ def _list_next_steps(request: Request, hall: Hall, mark: str) -> list[Button]:
         label = views.name_marks(hall.ballot)[mark]
         return views.list_marking_steps(request, hall, mark, label)
     actions = [*views.list_actions(request, hall), *views.list_amend_buttons(hall)]
-    return views.with_primary_first([*actions, views.closing_button(hall)])
+    return views.with_primary_first(hall, [*actions, views.closing_button(hall)])
 
 
 def _shows_needed(hall: Hall) -> bool:

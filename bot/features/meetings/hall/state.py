@@ -46,6 +46,11 @@ class Hall:
         return len(self.present) >= max(self.quorum, 1)
 
     @property
+    def has_too_few_votes(self) -> bool:
+        """Whether fewer than a quorum have a vote so far, so that a count would be premature."""
+        return len(self.box.votes) < self.quorum
+
+    @property
     def may_be_unanimous(self) -> bool:
         """Whether one press can enter everybody who is present as for the motion."""
         return self.ballot.is_for_or_against and self.has_table

@@ -94,7 +94,7 @@ def mark_options(ballot: Ballot, labels: Mapping[str, Text], chosen_mark: str) -
 def closing_button(hall: Hall) -> Button:
     """Return "Close and count" if there are votes to count, or else the way to its words.
 
-    Counting is the primary step, except where "The others: For" counts.
+    Counting is the primary step once a quorum has voted, except where "The others: For" counts.
     """
     ballot = hall.ballot
     if not ballot.opened_at:
@@ -103,7 +103,7 @@ def closing_button(hall: Hall) -> Button:
         if not hall.box.votes:
             return card_button(ballot)
         close = Button(Text("hall-close"), CloseInHall(ballot.id))
-        if hall.awaits_hands_for:
+        if hall.awaits_hands_for or hall.has_too_few_votes:
             return close
         return close.as_primary()
     if ballot.is_open:  # on paper, and not counted yet
@@ -181,8 +181,8 @@ def list_marking_steps(request: Request, hall: Hall, mark: str, label: Text) -> 
     if ballot.opened_at:
         steps = [*list_actions(request, hall), closing_button(hall)]
     if mark == FOR:  # whoever is left unmarked here did not vote, so the count leads
-        return with_primary_first([*steps, *fillers])
-    return with_primary_first([*fillers, *steps])
+        return with_primary_first(hall, [*steps, *fillers])
+    return with_primary_first(hall, [*fillers, *steps])
 
 
 def list_others_for_buttons(hall: Hall) -> list[Button]:
@@ -201,9 +201,14 @@ def _others_button(hall: Hall, label: Text, mark: str) -> Button:
     return Button(label, EnterOtherHands(hall.ballot.id, checksum, mark))
 
 
-def with_primary_first(buttons: Sequence[Button]) -> list[Button]:
-    """Move the primary button to the front. If there is none, the first becomes it."""
+def with_primary_first(hall: Hall, buttons: Sequence[Button]) -> list[Button]:
+    """Move the primary button to the front. If there is none, the first becomes it.
+
+    A count with too few votes never does.
+    """
     ordered = sorted(buttons, key=lambda button: button.kind is not ButtonKind.PRIMARY)
+    if hall.has_too_few_votes and ordered and isinstance(ordered[0].callback, CloseInHall):
+        return ordered
     return [*map(Button.as_primary, ordered[:1]), *ordered[1:]]
 
 

@@ -594,6 +594,36 @@ async def test_clearing_brings_back_one_marked_as_away_but_checks_nobody_in(worl
     assert NAMES[7] not in shown
 
 
+def read_count_style(world: World) -> str | None:
+    rows = world.messages(ORGANISER)[-1]["buttons"]
+    [count] = [button for row in rows for button in row if button["text"] == COUNT]
+    return count.get("style")
+
+
+@pytest.mark.parametrize(("voted", "style"), [(3, None), (4, "primary")])
+async def test_a_secret_count_is_blue_only_once_a_quorum_has_voted(world, meeting, voted, style):
+    ballot = await assembly.add_ballot(world, meeting, procedure=Procedure.SECRET)
+    for number in PRESENT[:voted]:
+        await assembly.cast_vote(world, ballot, VOTER_BASE + number, "for")
+    await open_hands(world, ballot)
+    assert read_count_style(world) == style
+    await world.presses(ORGANISER, COUNT)
+    assert read_count_style(world) == "danger"
+
+    page = await telegram_user_browser(world, ORGANISER)
+    assert COUNT in await page.opens("/ballots/1/hands")
+    assert ("button primary" in page.html) == bool(style)
+
+
+@pytest.mark.parametrize(("voted", "style"), [(3, "danger"), (4, "primary")])
+async def test_counting_fewer_hands_than_a_quorum_is_confirmed_in_red(world, meeting, voted, style):
+    ballot = await assembly.add_ballot(world, meeting)
+    await assembly.enter_hands(world, ballot, dict.fromkeys(PRESENT[:voted], "for"))
+    await open_hands(world, ballot)
+    await world.presses(ORGANISER, COUNT)
+    assert read_count_style(world) == style
+
+
 async def test_an_early_count_names_the_unmarked_and_asks(world, meeting):
     await put_choice_to_vote(world, meeting, "Орлова", "Ким")
     shown = await world.presses(ORGANISER, MARK_HANDS, SELECT_ALL, "Ким")
