@@ -200,8 +200,12 @@ def save_and_show_step(request: Request, draft: Draft, *, refusal: Refusal | Non
     """
     if unusable := _find_unusable_answer(request, draft):
         key, refusal = unusable
-        draft = replace(draft, answers=engine.merge(draft.answers, {key: None}))
-        draft = engine.jump_to_question(load_route(request, draft).form, draft, key)
+        form = load_route(request, draft).form
+        restored = None
+        if form.is_edit and draft.answers[key] != draft.initial_answers.get(key):
+            restored = draft.initial_answers.get(key)  # so that "Back" keeps the record's value
+        draft = replace(draft, answers=engine.merge(draft.answers, {key: restored}))
+        draft = engine.jump_to_question(form, draft, key)
     interrupted_another = save_draft(request, draft)
     response = show_step(request, draft, refusal=refusal)
     if interrupted_another:

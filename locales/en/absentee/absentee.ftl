@@ -45,7 +45,7 @@ question-absentee_text = { question-ballot_motion } Number several motions, and 
 absentee-too-many-questions = One vote can have at most { $most } questions. Send the others separately.
 question-absentee_open_until = <b>When does voting close?</b>
 
-    Type a date and time or, for example, “in 2 weeks at 18:00”. Later the deadline can only be extended.
+    Type a date and time or, for example, “in 2 weeks at 18:00”. Once announced, the deadline can only be extended.
 field-absentee_open_until = <b>When does voting close?</b> Unless you change this, it moves with the opening. Once voting has begun, it can only be extended.
 label-absentee_open_until = Deadline
 absentee-deadline-usual = The usual period

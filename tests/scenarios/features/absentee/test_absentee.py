@@ -568,6 +568,7 @@ async def test_deadline_only_moves_later_and_voters_are_told(cluster: World):
     await answer(cluster, ru("label-absentee_open_until"), "6 марта 18:00")
     assert "только продлить" in cluster.screen(ORGANISER)
 
+    await cluster.presses_keys(ORGANISER, "form-back", "label-absentee_open_until")
     await cluster.says(ORGANISER, "12 марта 18:00")
     await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster, minutes=11)
