@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 from zoneinfo import ZoneInfo
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
-from bot.features.assembly.models import Meeting
+from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.views import sentences
 from bot.features.decisions.typed import has_stray_resolution
 from bot.features.decisions.views import record_vote_button
@@ -107,12 +108,8 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
     facts = []
     if secretary and secretary.name:
         facts.append(Text.of("minutes-secretary-is", name=secretary.name))
-    warnings = _list_gaps(content)
-    for ballot in request.store.ballots.list_for_meeting(minutes.id):
-        if ballot.is_prepared:
-            number = request.store.agenda.get(ballot.agenda_item_id).number
-            question = show_wording(ballot)
-            warnings.append(Text.of("minutes-will-omit-motion", number=number, question=question))
+    ballots = request.store.ballots.list_for_meeting(minutes.id)
+    warnings = _list_gaps(content) + _list_omissions(content, ballots)
     buttons = []
     if record_vote := record_vote_button(request, request.store.agenda.list_for(minutes.id)):
         buttons.append(record_vote.in_row(2))
@@ -173,10 +170,7 @@ def _list_gaps(content: Content) -> list[Text]:
     if content.chair is None:
         warnings.append(Text("minutes-no-chair"))
 
-    skipped = []
     for section in content.sections:
-        if not section.was_considered:
-            skipped.append(str(section.item.number))
         if has_stray_resolution(section.item):
             warnings.append(Text.of("minutes-stray-resolution", number=section.item.number))
         for resolution in section.resolutions:
@@ -185,6 +179,27 @@ def _list_gaps(content: Content) -> list[Text]:
             elif count := count_unfilled_seats(section.get_result(resolution.ballot_id), section):
                 warning = Text.of("minutes-will-leave-seats", clause=resolution.clause, count=count)
                 warnings.append(warning)
+    return warnings
+
+
+def _list_omissions(content: Content, ballots: Sequence[Ballot]) -> list[Text]:
+    """Warn of the motions without votes, and of the other items that were not considered."""
+    prepared = [ballot for ballot in ballots if ballot.is_prepared]
+    warnings = []
+    skipped = []
+    for section in content.sections:
+        item = section.item
+        motions = [ballot for ballot in prepared if ballot.agenda_item_id == item.id]
+        for motion in motions:
+            warning = Text.of(
+                "minutes-will-omit-motion",
+                number=item.number,
+                question=show_wording(motion),
+                considered=int(section.was_considered),
+            )
+            warnings.append(warning)
+        if not (section.was_considered or motions):
+            skipped.append(str(item.number))
     if skipped:
         warnings.append(Text.of("minutes-skipped", numbers=", ".join(skipped), count=len(skipped)))
     return warnings

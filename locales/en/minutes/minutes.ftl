@@ -188,7 +188,10 @@ minutes-issued = The minutes are issued.
 minutes-nothing-decided = nothing was decided, and no minutes are needed
 minutes-changed-meanwhile = While the form was open, the minutes were issued or a result changed. Check them again.
 minutes-will-resolve = ⚠️ <b>Clause { $clause } will be recorded as adopted without a vote.</b>
-minutes-will-omit-motion = ⚠️ <b>Item { $number }: no votes were entered, so this will not be a decision:</b> { $question }
+minutes-will-omit-motion = ⚠️ <b>{ $considered ->
+        [0] Item { $number } will be recorded as not considered. No votes
+       *[other] Item { $number }: no votes
+    } were entered, so this will not be a decision:</b> { $question }
 minutes-stray-resolution = ⚠️ The notes of item { $number } say that something was decided, but it will not be a decision. To make it one, open the item, press “Edit” and move those words to “Resolved”.
 minutes-will-not-resolve = ⚠️ There is no quorum, so nothing typed under “Resolved” will be a decision. If more came, first press “Who has come?”.
 

@@ -11,9 +11,10 @@ from bot.features.meetings.hall.callbacks import EnterOtherHands
 from bot.framework.forms.callbacks import ResumeForm
 from tests.support.labels import has_text, ru
 from tests.support.records.clients import ChatClient, Client, PageClient
-from tests.support.samples.minutes import CHAIR, add_members, hold_meeting
+from tests.support.samples.minutes import CHAIR, add_members, hold_meeting, vote_by_hands
 from tests.support.snapshots import cached_step
 from tests.support.steps.agenda import list_items, open_item
+from tests.support.steps.assembly import add_ballot
 from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import issue_minutes, load_content, review_minutes, sign_minutes
 from tests.support.users import ORGANISER
@@ -92,8 +93,24 @@ async def test_issuer_is_warned_if_the_votes_were_never_entered(world: World, me
     await world.presses_keys(ORGANISER, "typed-record-vote")
 
     assert has_text(
-        await review_minutes(world, meeting), "minutes-will-omit-motion", number=1, question=PLAN
+        await review_minutes(world, meeting),
+        "minutes-will-omit-motion",
+        number=1,
+        question=PLAN,
+        considered=1,
     )
+
+
+async def test_skipped_item_with_a_motion_has_one_warning(world: World):
+    await add_members(world)
+    meeting = await hold_meeting(world, "О логотипе", "О плане работы", "Разное")
+    await vote_by_hands(world, meeting, "Утвердить логотип", "+++++++")
+    await add_ballot(world, meeting, PLAN, item=2, is_open=False)
+
+    review = await review_minutes(world, meeting)
+
+    assert has_text(review, "minutes-will-omit-motion", number=2, question=PLAN, considered=0)
+    assert has_text(review, "minutes-skipped", numbers="3", count=1)
 
 
 async def test_unsigned_minutes_can_still_get_the_vote(world: World, meeting: Meeting):
