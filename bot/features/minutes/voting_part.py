@@ -64,9 +64,8 @@ class VotingPart:
         """Whether its table says of each option if it won."""
         ballot = self.ballot
         is_round_for_seats = bool(self.result.earlier_winners)
-        return (
-            ballot.is_election or is_round_for_seats or (ballot.has_selection and ballot.seats > 0)
-        )
+        has_seats = ballot.seats > 0 and (ballot.has_candidates or ballot.has_selection)
+        return has_seats or is_round_for_seats
 
     def list_blocks(self) -> list[Block]:
         blocks: list[Block] = []
@@ -152,7 +151,7 @@ class VotingPart:
 
     def _says_it_was_open(self) -> bool:
         """Return False for a motion, and for a choice whose absentee minutes say so at the top."""
-        if self.ballot.is_election:
+        if self.ballot.has_candidates:
             return True
         if self.ballot.is_for_or_against:
             return False
@@ -310,7 +309,7 @@ class VotingPart:
             return translate("minutes-doc-by-schulze")
         if ballot.terms.threshold is Threshold.PLURALITY:
             return translate("minutes-doc-by-most-votes", count=self.outcome.needed)
-        if ballot.is_election and not ballot.is_for_or_against:
+        if ballot.has_candidates and not ballot.is_for_or_against:
             return translate("minutes-doc-needed-to-elect", count=self.outcome.needed)
         return translate(
             "minutes-doc-needed",

@@ -63,6 +63,31 @@ async def test_absentee_election_has_a_title(
     assert f"1.\t{english}." in text_lines(await samples.render(cluster, vote, Language.EN))
 
 
+async def test_people_are_elected_as_candidates(cluster: World) -> None:
+    meeting = await hold_meeting(cluster)
+    options = steps.options("Орлова", "Ким")
+    await vote_by_hands(
+        cluster,
+        meeting,
+        "Ревизор",
+        "ABBBBBB",
+        kind=BallotKind.CHOICE,
+        options=options,
+        elects_people=True,
+    )
+    await issue_minutes(cluster, meeting)
+
+    russian = "\n".join(await read_minutes(cluster, meeting))
+    assert "открыто по вопросу: «Ревизор». Мест — 1, кандидатов — 2" in russian
+    assert "\nКандидат\n" in russian
+    assert "Для избрания требуется не менее 4 голосов." in russian
+    assert "По вопросу «Ревизор» избрать: Ким." in russian
+    assert "вариант" not in russian.lower()
+    english = "\n".join(text_lines(await samples.render(cluster, meeting, Language.EN)))
+    assert "\nCandidate\n" in english
+    assert "Election requires at least 4 votes." in english
+
+
 async def test_appendix_has_most_votes_first(cluster: World) -> None:
     meeting = await hold_meeting(cluster)
     options = steps.options("Академпарк", "Экспоцентр")
