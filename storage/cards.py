@@ -165,7 +165,7 @@ class CardRepository(Repository):
         self._sql.change("mark_inbox_cards_stale", organisation_id=organisation_id, now=now)
 
     def set_remark(
-        self, subject: Subject, kinds: Collection[str], remark: str, now: datetime
+        self, subject: Subject, kinds: Collection[str], remark: str, outdated: str, now: datetime
     ) -> None:
         """See `Context.remark_on_cards`."""
         self._sql.change(
@@ -173,6 +173,7 @@ class CardRepository(Repository):
             **_about(subject),
             now=now,
             remark=f"{remark} ",
+            outdated=f"{outdated} ",
             kinds=json.dumps(list(kinds)),
         )
 

@@ -191,14 +191,17 @@ class Context:
             Subject.of(record), organisation_ids, self.now
         )
 
-    def remark_on_cards(self, record: Record, remark: Text) -> None:
+    def remark_on_cards(
+        self, record: Record, remark: Text, *, instead_of: Text | None = None
+    ) -> None:
         """Put a line above the sent results or minutes, and take off their buttons that act.
 
-        It joins the earlier remarks, and can have no variables. The message with a secret vote's
-        code gets it as a button, since its text is not stored.
+        It joins the earlier remarks, except `instead_of`, and can have no variables. The message
+        with a secret vote's code gets it as a button, since its text is not stored.
         """
         kinds = [name for name, kind in MessageKind.DECLARED.items() if kind.keeps_words]
-        self.store.cards.set_remark(Subject.of(record), kinds, remark.key, self.now)
+        outdated = instead_of or remark
+        self.store.cards.set_remark(Subject.of(record), kinds, remark.key, outdated.key, self.now)
 
     def notify(
         self,

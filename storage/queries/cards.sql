@@ -84,7 +84,7 @@ WHERE person_id = :person_id AND message_id < :message_id AND subject_type = :su
 
 -- name: set_card_remarks!
 -- Add a remark to the messages of these kinds about a record, and to those with a secret vote's code.
-UPDATE cards SET remark = replace(remark, :remark, '') || :remark, due_at = :now, version = version + 1
+UPDATE cards SET remark = replace(replace(remark, :outdated, ''), :remark, '') || :remark, due_at = :now, version = version + 1
 WHERE subject_type = :subject_type AND subject_id = :subject_id AND (
     (page = '' AND outbox_id IS NULL)
     OR (SELECT o.kind FROM outbox o WHERE o.id = cards.outbox_id) IN (SELECT value FROM json_each(:kinds))

@@ -147,9 +147,11 @@ def _prepare_notices(
     return build_notice
 
 
-def remark_on_notices(context: Context, edition: Edition, remark: Text) -> None:
+def remark_on_notices(
+    context: Context, edition: Edition, remark: Text, *, instead_of: Text
+) -> None:
     """Put a remark on the messages about the minutes, and redraw the pages that show them."""
-    context.remark_on_cards(Subject("minutes", edition.meeting_id), remark)
+    context.remark_on_cards(Subject("minutes", edition.meeting_id), remark, instead_of=instead_of)
     context.redraw_cards(Subject("minutes", edition.meeting_id), only_pages=True)
 
 
@@ -169,7 +171,9 @@ def send_issue(
             message it replaces.
     """
     subject = Subject("minutes", edition.meeting_id)
-    remark_on_notices(context, edition, Text("card-minutes-replaced"))
+    remark_on_notices(
+        context, edition, Text("card-minutes-replaced"), instead_of=Text("card-minutes-signed")
+    )
     earlier = context.store.copies.list_current(subject)
     unsent = [copy for copy in earlier if copy.kind == ISSUED.name and copy.state == "ready"]
     context.store.outbox.cancel([copy.id for copy in unsent], context.now)

@@ -138,7 +138,9 @@ def _save_signature(
     register.register_typed(context, edition.meeting_id, content)
     register.register_corrections(context, content)
     register.cite_decisions(context, edition.meeting_id, content)
-    notices.remark_on_notices(context, edition, Text("card-minutes-signed"))
+    notices.remark_on_notices(
+        context, edition, Text("card-minutes-signed"), instead_of=Text("card-minutes-replaced")
+    )
     for item in context.store.action_items.list_for_meeting(edition.meeting_id):
         context.redraw_cards(item)  # the chair and the secretary can no longer edit it
 

@@ -22,6 +22,7 @@ from bot.framework.records.callbacks import RemindByHand
 from bot.framework.records.models import Subject
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from tests.support.labels import ru, ticked
+from tests.support.samples import minutes as samples
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.absentee import reach_deadline, send_vote
@@ -29,7 +30,7 @@ from tests.support.steps.announcements import correct_announcement, send_announc
 from tests.support.steps.callbacks import press
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.meetings import call_meeting, edit_meeting
-from tests.support.steps.minutes import issue_minutes, open_minutes, person_id
+from tests.support.steps.minutes import issue_minutes, open_minutes, person_id, sign_minutes
 from tests.support.steps.people import as_organiser
 from tests.support.steps.polls import edit_poll, send_date_poll, send_poll
 from tests.support.steps.roadmap import HEAD, create_roadmap
@@ -380,6 +381,25 @@ async def test_a_result_and_its_minutes_keep_every_remark(cluster):
     await advance_time(cluster, seconds=5)
     for key in ("card-wording-corrected", "card-result-cancelled", "card-minutes-void"):
         assert ru(key).removeprefix("⚠️ ") in str(cluster.messages(BEN))
+
+
+async def test_replaced_minutes_have_one_remark_about_the_latest_edition(world):
+    async def list_remarks():
+        await advance_time(world, seconds=5)
+        chat = str(world.messages(samples.CHAIR))
+        keys = ("card-minutes-replaced", "card-minutes-signed")
+        return [key for key in keys if ru(key).removeprefix("⚠️ ") in chat]
+
+    await samples.add_members(world)
+    meeting = await samples.hold_meeting(world)
+    await issue_minutes(world, meeting)
+    await sign_minutes(world, meeting, samples.CHAIR)
+    await samples.take_notes(world, meeting, 1, decided="Собраться в марте")
+
+    await issue_minutes(world, meeting)
+    assert await list_remarks() == ["card-minutes-replaced"]
+    await sign_minutes(world, meeting, samples.CHAIR)
+    assert await list_remarks() == ["card-minutes-signed"]
 
 
 async def test_an_organisations_card_follows_a_new_telephone(cluster):
