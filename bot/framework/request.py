@@ -68,6 +68,8 @@ class Notification:
     """Whether to delete that message instead, and edit it only if Telegram forbids that."""
     is_for_owner: bool = False
     """Whether it is worded for the one who must act. An edit's review quotes it separately."""
+    rehearsed_at: datetime | None = None
+    """When a rehearsed message would be queued: later than the review, if a job sends it."""
 
     def to_message(self, body: str, *, is_automatic: bool) -> NewMessage:
         """Return the outbox row for this notification, given its rendered screen as JSON.
@@ -236,7 +238,7 @@ class Context:
     def notify_each(self, notifications: Iterable[Notification]) -> None:
         """Queue messages in order with one statement, rendering a screen once per language."""
         if self.rehearsed is not None:
-            self.rehearsed.extend(notifications)
+            self.rehearsed.extend(replace(each, rehearsed_at=self.now) for each in notifications)
             return
         bodies: dict[tuple[int, str], str] = {}
         messages = []

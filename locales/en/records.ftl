@@ -39,11 +39,14 @@ record-change = <b>{ $label }</b>
 record-goes = { $count ->
         [one] { $count } person
        *[other] { $count } people
-    } will get this message:
+    } will get this message { $delayed ->
+        [0] at once
+       *[other] within 10 minutes
+    }:
 record-correction-goes = The correction goes to { $count ->
         [one] { $count } person
        *[other] { $count } people
-    }, { $minutes ->
+    }, { $delayed ->
         [0] at once
        *[other] in 10 minutes
     }:

@@ -40,12 +40,15 @@ record-goes = Это сообщение { $count ->
         [one] получит { $count } человек
         [few] получат { $count } человека
        *[other] получат { $count } человек
+    }, { $delayed ->
+        [0] сразу
+       *[other] в течение 10 минут
     }:
 record-correction-goes = Сообщение о правке { $count ->
         [one] получит { $count } человек
         [few] получат { $count } человека
        *[other] получат { $count } человек
-    }, { $minutes ->
+    }, { $delayed ->
         [0] сразу
        *[other] через 10 минут
     }:

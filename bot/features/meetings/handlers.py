@@ -62,21 +62,22 @@ from bot.framework.screen import (
 from bot.lib.reports.ical import CALENDAR_DOWNLOAD
 
 
-def _warn_of_short_notice(context: Context, meeting: Meeting) -> Text | None:
+def _warn_of_short_notice(context: Context, meeting: Meeting) -> list[Text]:
     required = context.store.bodies.get(meeting.body_id).notice_days
     days = (meeting.starts_at.astimezone(context.app.zone).date() - context.today).days
     if days >= required:
-        return None
-    return Text.of("meeting-short-notice", days=max(days, 0), required=required)
+        return []
+    return [Text.of("meeting-short-notice", days=max(days, 0), required=required)]
 
 
-def _describe_move(context: Context, old: Meeting, new: Meeting) -> Text | None:
-    """Check the notice of a meeting that is brought forward, while that can still be undone."""
-    if context.now < new.starts_at and local_day(context, new.starts_at) < local_day(
-        context, old.starts_at
-    ):
-        return _warn_of_short_notice(context, new)
-    return None
+def _warn_of_edit(request: Request, old: Meeting, answers: Answers) -> list[Text]:
+    """Say what an edit erases, and check the notice of a meeting that is brought forward."""
+    warnings = services.warn_of_edit(request, old, answers)
+    new = forms.from_answers(answers, old)
+    is_brought_forward = local_day(request, new.starts_at) < local_day(request, old.starts_at)
+    if is_brought_forward and new.starts_at > request.now:
+        return _warn_of_short_notice(request, new) + warnings
+    return warnings
 
 
 def _list_search_entries(request: Request) -> Iterator[SearchEntry]:
@@ -99,8 +100,7 @@ MEETING = RecordType[Meeting](
         related_answers=forms.related_answers,
         editable=services.list_editable_keys,
         save=services.save_edit,
-        warn_of_edit=services.warn_of_edit,
-        describe_effect=_describe_move,
+        warn_of_edit=_warn_of_edit,
     ),
     removal=Removal(
         delete=services.delete,
@@ -235,9 +235,7 @@ def describe_calling(request: Request, answers: Answers) -> Review:
     audience = describe_audience(request, addressed, len(member_ids), request.now)
     voter_count = len(request.store.bodies.list_voter_ids(body.id))
     quorum = quorum_needed(body.terms.quorum, voter_count)
-    warnings = warn_of_unreached(request, member_ids)
-    if warning := _warn_of_short_notice(request, meeting):
-        warnings.insert(0, warning)
+    warnings = _warn_of_short_notice(request, meeting) + warn_of_unreached(request, member_ids)
     if poll := _find_poll_to_end(request, answers):
         warnings.append(Text.of("meeting-ends-poll", question=poll.question))
     quoted_keys = answers.keys() - {forms.FILES, forms.GUESTS}

@@ -127,6 +127,7 @@ ACTION_ITEM = RecordType[ActionItem](
         to_answers=forms.to_answers,
         editable=_list_editable,
         save=services.save_edit,
+        describe_effect=news.describe_telling,
     ),
     removal=Removal(
         delete=services.delete,

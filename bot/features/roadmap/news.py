@@ -100,6 +100,7 @@ ROADMAP = Subject("roadmap", 0)
 
 _CAUSED_BY_TIME = {Event.SOON, Event.REMINDER, Event.OVERDUE}
 """These are no echo of an edit, so the last editor hears of them too."""
+_CAUSED_BY_PEOPLE = set(Event) - _CAUSED_BY_TIME
 
 
 def list_owner_ids(context: Context, item: ActionItem) -> list[int]:
@@ -180,12 +181,21 @@ def find_telling_time(context: Context, item: ActionItem) -> datetime | None:
     return sending_time.find_for_job(context, JOB, choose_job_key(item))
 
 
+def describe_telling(context: Context, _old: ActionItem, item: ActionItem) -> Text | None:
+    """Say when the news of a saved edit will go, if there is any for somebody else."""
+    at = sending_time.find_for_job(context, JOB, choose_job_key(item))
+    has_news = item.is_move_public or _collect_news(context, [item], (), _CAUSED_BY_PEOPLE, ())
+    if at and has_news:
+        return Text.of("record-changes-told-at", time=dates.clock_time(context, at))
+    return None
+
+
 def tell_changes(context: Context, job_key: str) -> None:
     """Send each person one message with what people have done to the items of this job."""
     context.store.jobs.cancel(JOB, job_key, context.now)
     candidates = context.store.action_items.list_to_tell()
     items = [item for item in candidates if choose_job_key(item) == job_key]
-    _tell(context, items, events=set(Event) - _CAUSED_BY_TIME)
+    _tell(context, items, events=_CAUSED_BY_PEOPLE)
     for item in items:
         _mark_notified(context, item, rules.stage_after_change(item, _news_day(context, item)))
 

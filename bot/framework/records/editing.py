@@ -239,7 +239,7 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
         response = response.prepend(effect)
     if not keys_to_tell:
         return response.prepend(Text("record-saved"))
-    receipt = Text.of("record-saved-to-tell", minutes=minutes_until_told(request, subject))
+    receipt = Text.of("record-saved-to-tell", minutes=_minutes_until_told(request, subject))
     return _with_whom_to_call(request, saved, response).prepend(receipt)
 
 
@@ -264,7 +264,7 @@ def _schedule_correction(context: Context, record: Record, old_times: set[dateti
     context.store.jobs.schedule(TELL_CHANGES_JOB, Subject.of(record).key, tell_at)
 
 
-def minutes_until_told(context: Context, subject: Subject) -> int:
+def _minutes_until_told(context: Context, subject: Subject) -> int:
     """Return how long the message about a record's edits still waits; 0 if it goes at once."""
     tell_at = sending_time.find_for_job(context, TELL_CHANGES_JOB, subject.key) or context.now
     return round((tell_at - context.now) / timedelta(minutes=1))

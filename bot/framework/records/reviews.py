@@ -16,7 +16,7 @@ from bot.framework.forms.reviews import Review, list_notes, quote_card
 from bot.framework.forms.services import list_previews
 from bot.framework.records import copies, editing, history
 from bot.framework.records.declaration import CancelText, RecordType, TellingChoice, type_of
-from bot.framework.records.models import Record, Subject
+from bot.framework.records.models import Record
 from bot.framework.request import Notification, Request
 from bot.framework.screen import Block, Button, Closing, Screen, Text, Value, joined, lines, screen
 from bot.lib.parsing.rich_text import strip_html
@@ -35,13 +35,10 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
     old = pickers.answers_in_words(request, form, current, draft.subject)
     new = pickers.answers_in_words(request, form, draft.answers, draft.subject)
 
-    subject = Subject.of(record)
     in_any_case = []
     if record_type.messages.offer_to_tell_more(request, record, changed):
-        in_any_case = _quote_messages(request, draft, subject, is_silent=True)
-    messages = [
-        each for each in _quote_messages(request, draft, subject) if each not in in_any_case
-    ]
+        in_any_case = _quote_messages(request, draft, is_silent=True)
+    messages = [each for each in _quote_messages(request, draft) if each not in in_any_case]
     changes = [_describe_change(each, old, new, is_quoted=bool(messages)) for each in questions]
     prompt, buttons = _ask_whether_to_tell(request, record, draft, questions, changed)
     if prompt and messages:
@@ -105,17 +102,17 @@ def _ask_whether_to_tell(
 
 
 def _quote_messages(
-    request: Request, draft: Draft, subject: Subject, *, is_silent: bool = False
+    request: Request, draft: Draft, *, is_silent: bool = False
 ) -> list[list[Block]]:
     """Return the blocks of each kind of message that saving would send: who gets it, and what."""
     captions = []
 
     def choose(rehearsal: Rehearsal) -> list[Screen]:
         screens = []
-        minutes = editing.minutes_until_told(rehearsal.request, subject)
         for group in _group_new_messages(rehearsal):
             key = "record-correction-goes" if group[0].kind is copies.CHANGED else "record-goes"
-            caption = Text.of(key, count=len(group), minutes=minutes)
+            is_delayed = group[0].rehearsed_at != request.now
+            caption = Text.of(key, count=len(group), delayed=int(is_delayed))
             captions.append(lines(caption, *_name_recipients(rehearsal.request, group)))
             screens += commonest_notice(replace(rehearsal, notifications=group))
         return screens

@@ -337,15 +337,25 @@ async def test_owner_who_got_a_milestone_at_dawn_is_not_reminded_that_morning(cl
     assert "Устав" in cluster.screen(OWNER)
 
 
+@pytest.mark.parametrize("choice", ["action-tell-owner", "action-tell-all"])
+async def test_secretary_sees_when_a_moved_milestone_is_told(cluster: World, choice: str):
+    await wait_until(cluster, FRIDAY_NIGHT)
+    await add_item(cluster, "Устав", OWNER_NAME, "20.04.2026", PHASE)
+    await cluster.presses_keys(ORGANISER, "record-edit", "label-action_due")
+    assert "в течение 10 минут" in await cluster.says(ORGANISER, "27.04.2026")
+    receipt = await cluster.presses_keys(ORGANISER, choice)
+    assert ru("record-changes-told-at", time="22:10") in receipt
+    assert await wait_until(cluster, "2026-03-13 22:10")
+
+
 async def test_secretary_sees_when_a_move_is_told_and_that_its_notice_is_short(cluster: World):
     await call_meeting(cluster, when="30.03.2026 10:00")
     await wait_until(cluster, FRIDAY_NIGHT)
     await open_meeting(cluster, ORGANISER, ru("record-edit"), ru("label-meeting_start"))
     review = await cluster.says(ORGANISER, "16.03.2026 10:00")
     assert "через 10 минут" in review
-    assert ru("meeting-short-notice", days=3, required=14) in await cluster.presses(
-        ORGANISER, ru("record-save")
-    )
+    assert ru("meeting-short-notice", days=3, required=14) in review
+    await cluster.presses(ORGANISER, ru("record-save"))
     assert ru("record-changes-told-at", time="22:10") in await open_meeting(cluster)
     assert await wait_until(cluster, "2026-03-13 22:10")
     assert not has_text(await open_meeting(cluster), "record-changes-told-at", time=...)

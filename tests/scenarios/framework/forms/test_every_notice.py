@@ -315,4 +315,5 @@ async def test_group_is_not_counted_as_a_person(world: World) -> None:
 
     await move_meeting(author)
 
-    assert as_words(ru("record-goes", count=1)) not in author.review
+    for delayed in (0, 1):
+        assert as_words(ru("record-goes", count=1, delayed=delayed)) not in author.review
