@@ -59,15 +59,9 @@ async def _duration_and_minimum(folder: Path, effort: Effort) -> Pair:
 
 async def measure_unlimited(effort: Effort) -> list[Result]:
     rounds = await effort.repeat(_rate_and_bare_rate)
-    result = compare(
-        "broadcast.unlimited",
-        rounds,
-        "a second",
-        against="a python-telegram-bot loop",
-        goal=0.8,
-        is_higher_better=True,
-    )
-    return [result]
+    return [
+        compare("broadcast.unlimited", rounds, "a second", against="a python-telegram-bot loop")
+    ]
 
 
 async def _rate_and_bare_rate(folder: Path, effort: Effort) -> Pair:

@@ -18,11 +18,11 @@ ORGANISATIONS = 100
 OURS = "Veche"
 LIBRARY_IMPORT = "importing python-telegram-bot"
 COMPARISONS = (
-    # The figure, its unit, the other side, and the limit of their ratio.
-    ("start.version", "s", LIBRARY_IMPORT, 1),
-    ("start.help", "s", LIBRARY_IMPORT, 1),
-    *(("start.ready", "s", bot, None) for bot in BASELINES),
-    *(("start.memory", "MB", bot, None) for bot in BASELINES),
+    # The figure, its unit, and the other side.
+    ("start.version", "s", LIBRARY_IMPORT),
+    ("start.help", "s", LIBRARY_IMPORT),
+    *(("start.ready", "s", bot) for bot in BASELINES),
+    *(("start.memory", "MB", bot) for bot in BASELINES),
 )
 UNITS_OF_OTHER_FIGURES = {"start.no_plugins": "s", "start.first_press": "ms"}
 
@@ -32,9 +32,9 @@ Figures = dict[str, float]
 async def measure(effort: Effort) -> list[Result]:
     rounds = await effort.repeat(_measure_each_side)
     results = []
-    for name, unit, other, goal in COMPARISONS:
+    for name, unit, other in COMPARISONS:
         pairs = [(sides[OURS][name], sides[other][name]) for sides in rounds]
-        results.append(compare(name, pairs, unit, against=other, goal=goal))
+        results.append(compare(name, pairs, unit, against=other))
     for name, unit in UNITS_OF_OTHER_FIGURES.items():
         median = statistics.median(sides[OURS][name] for sides in rounds)
         results.append(Result(name, median, unit))

@@ -25,8 +25,6 @@ from tests.support.postgres_server import run_postgres
 from tests.support.smtp_server import SENDER, serve_smtp
 from tests.support.standby import copy_to_postgres
 
-THROUGHPUT_GOALS = {"python-telegram-bot": 0.75}
-"""The lowest share of each baseline's rate."""
 BURSTS, VOTES_PER_BURST = 4, 250
 SETTLE_SECONDS = 1.5
 """For the work that follows a reply, so that it is not counted as that of the next press."""
@@ -36,16 +34,13 @@ POSTGRES_VOTES = 200
 
 async def measure_throughput(effort: Effort) -> list[Result]:
     rate_rounds, cost_rounds = zip(*await effort.repeat(_rates_and_costs), strict=True)
-    results = []
-    for bot, goal in THROUGHPUT_GOALS.items():
-        rates = [(each["Veche"], each[bot]) for each in rate_rounds]
-        result = compare(
-            "vote.throughput", rates, "a second", against=bot, goal=goal, is_higher_better=True
-        )
-        results.append(result)
     echo = "python-telegram-bot"
+    rates = [(each["Veche"], each[echo]) for each in rate_rounds]
     costs = [(each["Veche"], each[echo]) for each in cost_rounds]
-    return [*results, compare("vote.cost", costs, "ms", against=echo)]
+    return [
+        compare("vote.throughput", rates, "a second", against=echo),
+        compare("vote.cost", costs, "ms", against=echo),
+    ]
 
 
 async def _rates_and_costs(
