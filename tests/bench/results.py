@@ -32,7 +32,6 @@ class Result:
     """The name of the baseline that was measured in the same run."""
     baseline: float | None = None
     """The baseline's value, in the same unit."""
-    is_higher_better: bool = False
 
     @property
     def ratio(self) -> float | None:
@@ -47,7 +46,7 @@ class Result:
         if self.goal is None:
             return True
         figure = self.value if self.ratio is None else self.ratio
-        return figure >= self.goal if self.is_higher_better else figure <= self.goal
+        return figure <= self.goal
 
 
 def compare(
@@ -57,11 +56,10 @@ def compare(
     *,
     against: str,
     goal: float | None = None,
-    is_higher_better: bool = False,
 ) -> Result:
     """Return the median of the rounds beside the baseline's; `goal` is the limit of their ratio."""
     value, baseline = medians(rounds)
-    return Result(name, value, unit, goal, against, baseline, is_higher_better)
+    return Result(name, value, unit, goal, against, baseline)
 
 
 def medians(pairs: Sequence[Pair]) -> Pair:
@@ -95,9 +93,8 @@ def format_row(result: Result) -> str:
 def _format_goal(result: Result) -> str:
     if result.goal is None:
         return "none"
-    sign = "≥" if result.is_higher_better else "≤"
     unit = result.unit if result.baseline is None else "×"
-    return f"{sign} {result.goal:g} {unit}".strip()
+    return f"≤ {result.goal:g} {unit}".strip()
 
 
 def _format_amount(value: float, unit: str) -> str:

@@ -11,18 +11,14 @@ RESULTS = (
     compare("growth", [(9, 2), (6, 4), (5, 9)], "ms", against="a small one", goal=1.2),
     compare("memory", [(1234, 617)], "MB", against="another bot"),
     Result("kill", 2.061, "s", goal=5),
-    compare("rate", [(40, 100)], "a second", against="an echo", goal=0.5, is_higher_better=True),
-    compare("rate", [(50, 100)], "a second", against="an echo", goal=0.5, is_higher_better=True),
 )
 
 
 def test_table_compares_medians_shows_both_sides_and_marks_misses() -> None:
-    assert format_table(RESULTS).splitlines()[-5:] == [
+    assert format_table(RESULTS).splitlines()[-3:] == [
         "| `growth` | ≤ 1.2 × | **not met:** 6 ms, 1.50 × a small one (4 ms) |",
         "| `memory` | none | 1230 MB, 2.00 × another bot (617 MB) |",
         "| `kill` | ≤ 5 s | 2.06 s |",
-        "| `rate` | ≥ 0.5 × | **not met:** 40 a second, 0.40 × an echo (100 a second) |",
-        "| `rate` | ≥ 0.5 × | 50 a second, 0.50 × an echo (100 a second) |",
     ]
 
 
