@@ -118,6 +118,8 @@ class FakeTelegram(UserActions, UserViews):
         has_empty_result = "result" in response.body and not response.body["result"]
         if method.lower() == "getupdates" and has_empty_result:
             return
+        if method == "getMe" and self.log and self.log[-1].method == method:
+            return  # an idle bot would fill the log
         values = call.values | {name: f"<{upload.name}>" for name, upload in call.files.items()}
         redacted = {name: value.replace(self.token, "<token>") for name, value in values.items()}
         description = response.body.get("description", "")

@@ -33,7 +33,7 @@ class Fault:
     With "slow" and "lost" the call is executed; with "drop" and "unreachable" it is not.
     """
     method: str = ""
-    """If empty, every method except getUpdates matches."""
+    """If empty, every method matches except getUpdates and getMe, which an idle bot calls too."""
     chat_id: int | None = None
     text: str = ""
     """A substring that the text or caption must contain."""
@@ -49,7 +49,7 @@ class Fault:
         if self.method:
             method_matches = method == self.method.lower()
         else:
-            method_matches = method != "getupdates"
+            method_matches = method not in {"getupdates", "getme"}
         chat_matches = self.chat_id is None or params.text("chat_id") == str(self.chat_id)
         text_matches = self.text in params.text("text") + params.text("caption")
         return method_matches and chat_matches and text_matches

@@ -56,13 +56,14 @@ def test_fault_affects_only_matching_calls(
     assert [send(telegram, ivan, "это важно") for _ in range(3)] == [500, 500, 200]
 
 
-def test_fault_affects_polling_only_when_it_names_the_method(
-    telegram: FakeTelegram, anna: Person
+@pytest.mark.parametrize("method", ["getUpdates", "getMe"])
+def test_fault_affects_an_idle_bot_only_when_it_names_the_method(
+    telegram: FakeTelegram, method: str
 ) -> None:
     telegram.faults.add(Fault("500"))
-    assert telegram.call("getUpdates", {}).status == 200
-    telegram.faults.add(Fault("500", method="getUpdates"))
-    assert telegram.call("getUpdates", {}).status == 500
+    assert telegram.call(method, {}).status == 200
+    telegram.faults.add(Fault("500", method=method))
+    assert telegram.call(method, {}).status == 500
 
 
 def test_lost_response_sends_the_message_and_dropped_call_does_not(
@@ -129,11 +130,12 @@ def test_log_redacts_the_token(telegram: FakeTelegram, anna: Person) -> None:
     assert call.params["text"] == "мой токен <token>"
 
 
-def test_log_has_the_last_500_calls_without_empty_polls(
+def test_log_has_the_last_500_calls_and_an_idle_bot_does_not_fill_it(
     telegram: FakeTelegram, anna: Person, call_api: CallApi
 ) -> None:
     for _ in range(510):
         send(telegram, anna)
-    call_api("getUpdates")
+    for method in ("getUpdates", "getMe") * 3:
+        call_api(method)
     assert len(telegram.log) == 500
-    assert telegram.log[-1].method == "sendMessage"
+    assert [call.method for call in telegram.log][-2:] == ["sendMessage", "getMe"]
