@@ -20,6 +20,7 @@ PRODUCT_TIMEOUTS = (
     "bot.channels.telegram.live_cards.SHUTDOWN_TIMEOUT_SECONDS",
     "bot.channels.telegram.replies.UPLOAD_STATUS_DELAY_SECONDS",
     "bot.channels.telegram.client.DOWNLOAD_TIMEOUT_SECONDS",
+    "bot.channels.telegram.client.POLL_GRACE_SECONDS",
     "bot.channels.telegram.request.CONNECT_TIMEOUT_SECONDS",
     "bot.channels.telegram.request.READ_TIMEOUT_SECONDS",
     "bot.channels.telegram.request.UPLOAD_TIMEOUT_SECONDS",

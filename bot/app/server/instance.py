@@ -24,6 +24,7 @@ from bot.app.composition import App, build_app, build_mailbox_poller, build_web_
 from bot.app.server.health import list_problems
 from bot.app.server.new_cluster import report_new_cluster
 from bot.channels.telegram.client import create_configured_client
+from bot.channels.telegram.startup import keep_connections_warm
 from bot.channels.telegram.webhook import RawUpdate, webhook_route
 from bot.channels.web.unavailable import unavailable_page
 from bot.config import data_dir, keys
@@ -83,6 +84,8 @@ class Instance:
         channel_tasks = []
         if has_telegram:
             channel_tasks.append(asyncio.create_task(self._start_telegram_or_stop()))
+            warming = keep_connections_warm(app.telegram_sender, self.stop)
+            channel_tasks.append(asyncio.create_task(warming))
         if app.smtp_client:
             channel_tasks.append(asyncio.create_task(app.smtp_client.monitor()))
         if self._is_new:

@@ -23,8 +23,12 @@ from telegram.request import BaseRequest, RequestData
 from bot.channels.telegram.failures import NotSentError
 from bot.lib.http_client import load_certificates
 
-KEEPALIVE_SECONDS = 5.0
-"""How long an idle connection is kept. A call on one that has died unnoticed is "maybe sent"."""
+KEEPALIVE_SECONDS = 20.0
+"""How long an idle connection may be reused. Some routers silently forget one after 30 seconds.
+
+A call on a forgotten connection hangs until its time-out. That is longer than this, so all the
+connections that died with it have expired by then, and the next attempt gets a sound one.
+"""
 _SOCKS_SCHEMES = ("socks5", "socks5h")
 _SOCKS_ERRORS = (aiohttp_socks.ProxyError, aiohttp_socks.ProxyConnectionError)
 _UNSAFE_IN_FILE_NAME = re.compile(r'["\x00-\x1f\x7f]')

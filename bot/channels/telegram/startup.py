@@ -1,4 +1,4 @@
-"""Bot API calls at start-up: token check, webhook, command menu and profile."""
+"""Bot API calls at start-up: token check, webhook, command menu, profile and warm connections."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from telegram import BotCommandScopeAllPrivateChats, MenuButtonCommands, Webhook
 from telegram.constants import BotDescriptionLimit
 
 from bot.channels.telegram.client import BotApiClient
+from bot.channels.telegram.connections import KEEPALIVE_SECONDS
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.updates import ALLOWED_UPDATES, UpdateReceiver
 from bot.config.errors import FatalError
@@ -27,6 +28,9 @@ CONNECT_RETRY_SECONDS = 5.0
 PROFILE_RETRY_SECONDS = 60.0
 WEBHOOK_CHECK_SECONDS = 30.0
 RENAME_CHECK_SECONDS = 10.0
+WARM_CONNECTIONS = 3
+"""A reply makes two calls at once, and background work may be making another."""
+WARM_INTERVAL_SECONDS = KEEPALIVE_SECONDS - 5
 DEFAULT_MENU_SCOPE = BotCommandScopeAllPrivateChats()
 UNAUTHORISED_HINT = (
     "BOT_TOKEN: Telegram refuses it; take the right one from BotFather (/mybots, API Token). "
@@ -221,6 +225,18 @@ class BotProfile:
                         description.set, language_code=language_code, **{description.field: text}
                     )
                 )
+
+
+async def keep_connections_warm(sender: TelegramSender, stop: asyncio.Event) -> None:
+    """Keep connections open until `stop`, since a new one costs a reply two more round trips.
+
+    Simultaneous calls take a connection each. Their failures are ignored, because polling or the
+    check of the webhook reports an outage.
+    """
+    while not stop.is_set():
+        calls = [sender.call_api(BotApiClient.get_me) for _ in range(WARM_CONNECTIONS)]
+        await asyncio.gather(*calls, return_exceptions=True)
+        await wait_for_event(stop, WARM_INTERVAL_SECONDS)
 
 
 def find_webhook_fault(info: WebhookInfo, webhook_url: str) -> str:

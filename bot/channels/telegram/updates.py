@@ -37,7 +37,8 @@ from bot.runtime.workers.base import STUCK_AFTER_SECONDS
 from storage.database import DatabaseUnavailableError
 
 ALLOWED_UPDATES = ("message", "edited_message", "channel_post", "callback_query", "my_chat_member")
-POLL_SECONDS = 25
+POLL_SECONDS = 20
+"""A poll is silent this long, and some routers forget a connection after 30 silent seconds."""
 RETRY_DELAY_SECONDS = 3.0
 MAX_BACKOFF_SECONDS = 60.0
 SHUTDOWN_TIMEOUT_SECONDS = 3.0

@@ -34,6 +34,21 @@ async def test_hanging_start_up_does_not_block_shutdown(
         await serving
 
 
+async def test_connections_are_warmed_before_the_start_up_calls_end(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def hang(*_: object) -> None:
+        await asyncio.Event().wait()
+
+    async def warm(_sender: object, stop: asyncio.Event) -> None:
+        stop.set()
+
+    monkeypatch.setattr(TelegramStartup, "connect_with_retries", hang)
+    monkeypatch.setattr("bot.app.server.instance.keep_connections_warm", warm)
+    async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
+        await Instance(world.app, []).serve()
+
+
 async def test_a_refused_token_ends_the_process(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
