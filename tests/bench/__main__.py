@@ -24,6 +24,7 @@ from tests.bench import (
     documents,
     groups,
     hostile,
+    line,
     pages,
     recovery,
     startup,
@@ -37,6 +38,8 @@ from tests.support.paths import ROOT
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 BENCHMARKS = {
+    "line.reply": line.measure_reply,
+    "line.crowd": line.measure_crowd,
     "start": startup.measure,
     "vote.throughput": votes.measure_throughput,
     "vote.growth": votes.measure_growth,
