@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Protocol, TypeVar
 
 T = TypeVar("T")
@@ -40,3 +41,12 @@ def require_target(target: T | None) -> T:
     if target is None:
         raise Refusal("button-expired")
     return target
+
+
+def is_refused(check: Callable[[], object]) -> bool:
+    """Return whether a check raises Refusal. It must change nothing."""
+    try:
+        check()
+    except Refusal:
+        return True
+    return False

@@ -11,7 +11,7 @@ from bot.framework.forms import callbacks, views
 from bot.framework.forms.engine import TYPED_DAY_KEY, Draft, Form, ParseContext, Question
 from bot.framework.request import Request
 from bot.framework.screen import Button, Capitalised, Screen, Text, screen
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, is_refused
 
 _HOURS_BY_ROW = {2: (9, 10, 11, 12), 3: (14, 15, 16, 17)}
 
@@ -48,8 +48,5 @@ def hour_screen(
 
 
 def _is_accepted(request: Request, draft: Draft, question: Question, answer: str) -> bool:
-    try:
-        question.parse(answer, ParseContext(draft.answers, request.local_now))
-    except Refusal:
-        return False
-    return True
+    context = ParseContext(draft.answers, request.local_now)
+    return not is_refused(lambda: question.parse(answer, context))

@@ -19,7 +19,7 @@ from bot.framework.policies import authorise_form
 from bot.framework.request import Request
 from bot.framework.screen import Button, Closing, Screen, Text
 from bot.lib.parsing.datetimes import HourNeededError
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, is_refused
 
 _TRANSITIONS = {
     "form-back": engine.step_back,
@@ -578,11 +578,7 @@ def find_open_draft(request: Request) -> Draft | None:
 
 
 def _is_authorised(request: Request, draft: Draft) -> bool:
-    try:
-        authorise_form(request, draft.form, draft.subject)
-    except Refusal:
-        return False
-    return True
+    return not is_refused(lambda: authorise_form(request, draft.form, draft.subject))
 
 
 def find_unfinished_draft(request: Request) -> Draft | None:

@@ -10,7 +10,7 @@ from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Action, Record, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Screen
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, is_refused
 
 
 def load(context: Context, subject: Subject) -> Any:  # noqa: ANN401 - any declared type
@@ -34,20 +34,12 @@ def check_may_remove(request: Request, subject: Subject) -> None:
 
 
 def may_edit(request: Request, record: Record) -> bool:
-    try:
-        check_may_edit(request, Subject.of(record))
-    except Refusal:
-        return False
-    return True
+    return not is_refused(lambda: check_may_edit(request, Subject.of(record)))
 
 
 def may_see_history(request: Request, record: Record) -> bool:
     """Return whether `check_may_see_history` lets the user through."""
-    try:
-        check_may_see_history(request, Subject.of(record))
-    except Refusal:
-        return False
-    return True
+    return not is_refused(lambda: check_may_see_history(request, Subject.of(record)))
 
 
 def check_may_see_history(request: Request, subject: Subject) -> None:
