@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 
@@ -268,11 +268,7 @@ class Router:
         message = free_messages.to_free_message(email)
         if response := self._handle_confidential_message(request, message):
             return response
-        try:
-            with request.savepoint():
-                return inbox.receive(request, message)
-        except Refusal as refusal:
-            return _refusal_screen(refusal)
+        return _run_or_explain(request, lambda: inbox.receive(request, message))
 
     def _to_message(
         self, request: Request, event: InboundEvent, draft: Draft | None
@@ -352,11 +348,7 @@ class Router:
         handle = self._app.features.text_handlers.get(type(callback))
         if handle is None:
             return None
-        try:
-            with request.savepoint():
-                return handle(request, callback, message)
-        except Refusal as refusal:
-            return _refusal_screen(refusal)
+        return _run_or_explain(request, lambda: handle(request, callback, message))
 
     def _authorised_callbacks(self, request: Request, buttons: Iterable[str]) -> Iterable[Callback]:
         """Yield the callbacks of those encoded buttons that the user may press."""
@@ -409,13 +401,12 @@ def _queue_downloads(request: Request, event: InboundEvent, message: FreeMessage
 
 def _add_part(request: Request, event: InboundEvent, message: FreeMessage) -> Screen | None:
     """Add to an album or a long paste. The answer to its first part stands, unless this fails."""
-    try:
-        with request.savepoint():
-            _queue_downloads(request, event, message)
-            inbox.add_part(request, message)
-    except Refusal as refusal:
-        return _refusal_screen(refusal)
-    return None
+
+    def add() -> None:
+        _queue_downloads(request, event, message)
+        inbox.add_part(request, message)
+
+    return _run_or_explain(request, add)
 
 
 def _refuse_form_input(
@@ -452,14 +443,23 @@ def _first_response(request: Request, responses: Iterator[Screen | None]) -> Scr
     `responses` must be lazy, so that each handler is called here, within the savepoint, and only if
     those before it have declined. A Refusal rolls them all back and is returned as a screen.
     """
+
+    def find() -> Screen | None:
+        for response in responses:
+            if response is not None:
+                return response
+        return None
+
+    return _run_or_explain(request, find)
+
+
+def _run_or_explain(request: Request, handle: Callable[[], Screen | None]) -> Screen | None:
+    """Return a handler's screen. If it refuses, undo its work and return the reason."""
     try:
         with request.savepoint():
-            for response in responses:
-                if response is not None:
-                    return response
+            return handle()
     except Refusal as refusal:
         return _refusal_screen(refusal)
-    return None
 
 
 def _refusal_screen(refusal: Refusal) -> Screen:
