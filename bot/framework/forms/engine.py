@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 from bot.framework.screen import Button, Text, Value
@@ -344,6 +345,11 @@ class Form:
         """What users call it: `custom_title`, or else the message `form-name-<name>`."""
         return self.custom_title or Text(f"form-name-{self.name}")
 
+    @cached_property
+    def questions_by_key(self) -> dict[str, Question]:
+        """Its `questions` by their keys."""
+        return {question.key: question for question in self.questions}
+
     @property
     def defaults(self) -> dict[str, str]:
         """The `Question.default` of each question that has one, by key."""
@@ -497,10 +503,7 @@ def applicable_questions(form: Form, answers: Mapping[str, str]) -> tuple[Questi
 
 def current_question(form: Form, draft: Draft) -> Question | None:
     """Return the question of the draft's step, or None at the review."""
-    for question in form.questions:
-        if question.key == draft.step:
-            return question
-    return None
+    return form.questions_by_key.get(draft.step)
 
 
 def apply_answer(form: Form, draft: Draft, text: str, *, now: datetime) -> Draft:

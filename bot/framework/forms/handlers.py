@@ -128,8 +128,8 @@ def edit_answer(request: Request, callback: callbacks.EditAnswer) -> Screen:
     draft = _get_draft(request, callback)
     form = services.load_route(request, draft).form
     draft = engine.jump_to_question(form, draft, callback.question_key)
-    question = engine.current_question(form, draft)
-    if question and question.widget is Widget.SWITCH:
+    question = form.questions_by_key[draft.step]
+    if question.widget is Widget.SWITCH:
         flipped = NO if draft.answers.get(question.key) == YES else YES
         draft = replace(draft, answers={**draft.answers, question.key: flipped})
         draft = engine.advance(form, draft)

@@ -371,7 +371,7 @@ def _search_next_pickers(
     """Offer what fits a name that was typed one step early, as at "Who is responsible?"."""
     if text in question.choices or not any(map(str.isalnum, text)):
         return None
-    questions = {each.key: each for each in form.questions}
+    questions = form.questions_by_key
     for choice, key in question.choice_pickers.items():
         chosen = replace(draft, answers={**draft.answers, question.key: choice})
         if ids := pickers.find_options(pickers.list_offered(request, questions[key], chosen), text):

@@ -118,7 +118,7 @@ def initial_answers(record_type: RecordType[Any], request: Request, record_id: i
     record = record_type.get(request, record_id)
     editable = record_type.list_editable(request, record)
     questions = record_type.editing.form.questions
-    unknown_keys = editable.keys() - {question.key for question in questions}
+    unknown_keys = editable.keys() - record_type.editing.form.questions_by_key.keys()
     if unknown_keys:
         raise KeyError(
             f"`to_answers` of {record_type.name} gives {unknown_keys}; its form does not"
@@ -162,8 +162,7 @@ def ask_again(
         initial_answers=engine.merge(draft.initial_answers, updates),
     )
 
-    questions = {question.key: question for question in form.questions}
-    question = questions[key]
+    question = form.questions_by_key[key]
     label = Text(text_keys.label_key(key))
     yours = history.display(question, pickers.in_words(request, question, answer))
     if is_still_editable:

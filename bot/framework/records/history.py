@@ -89,7 +89,7 @@ def history_screen(request: Request, subject: Subject) -> Screen:
 def _changes_table(
     request: Request, record_type: RecordType[Any], record: Record | None, changes: Sequence[Change]
 ) -> Table[Change]:
-    questions = {question.key: question for question in record_type.editing.form.questions}
+    questions = record_type.editing.form.questions_by_key
     describe_part = None
     if record is not None:
         describe_part = record_type.editing.describe_parts(request, record)

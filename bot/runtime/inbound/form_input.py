@@ -281,8 +281,7 @@ def _apply_file_and_caption(
     if continued:
         return _continue_text(request, form, updated_draft, continued, event.caption)
     updated_draft = engine.jump_to_question(form, updated_draft, draft.step)
-    question = engine.current_question(form, updated_draft)
-    if question is not None and question.input_kind is InputKind.FORMATTED:
+    if form.questions_by_key[draft.step].input_kind is InputKind.FORMATTED:
         return handle_answer(request, updated_draft, event.caption)
     return handle_answer(request, updated_draft, html_to_text_with_urls(event.caption))
 

@@ -183,4 +183,4 @@ def _is_staff_answer(request: Request, event: InboundEvent, draft: Draft | None)
     route = request.app.forms.get(draft.form)
     if route is None:
         return False
-    return any(question.key == ANSWER_TEXT for question in route.form.questions)
+    return ANSWER_TEXT in route.form.questions_by_key
