@@ -415,17 +415,15 @@ def new_draft(
     form: Form,
     *,
     subject_id: int = 0,
-    answers: Mapping[str, str] | None = None,
-    initial: Mapping[str, str] | None = None,
+    answers: Mapping[str, str] = {},
+    initial: Mapping[str, str] = {},
 ) -> Draft:
     """Return an unsaved draft at its first unanswered question, or at the review if complete.
 
     `answers` count as the user's input. `initial` values come from existing data and do not count
-    as changes; they prefill the draft if there are no `answers`.
+    as changes; they prefill the questions that `answers` leave open.
     """
-    if initial is None:
-        initial = {}
-    prefilled = answers or initial
+    prefilled = {**initial, **answers}
     draft = Draft(
         form=form.name,
         subject=subject_id,
@@ -646,6 +644,14 @@ def answers_to_submit(form: Form, answers: Mapping[str, str]) -> dict[str, str]:
     keys = [*_applicable_keys(form, answers), PRESET_KEY]
     keys += [question.key for question in form.questions if question.is_always_submitted]
     return {key: answers[key] for key in keys if key in answers}
+
+
+def to_submission(form: Form, draft: Draft, *, is_silent: bool = False) -> Draft:
+    """Return the draft as the form's submit handler gets it. For `is_silent`, see SILENT_KEY."""
+    answers = answers_to_submit(form, draft.answers)
+    if is_silent:
+        answers[SILENT_KEY] = "yes"
+    return replace(draft, answers=answers)
 
 
 def is_complete(form: Form, draft: Draft) -> bool:

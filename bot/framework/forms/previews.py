@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import partial
 
 from bot.framework.email_preview import show_email
@@ -21,7 +20,7 @@ def preview_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
         raise Refusal("button-expired")
     if obstacle := services.check_complete_draft(request, route, draft):
         return obstacle
-    submission = replace(draft, answers=engine.answers_to_submit(route.form, draft.answers))
+    submission = engine.to_submission(route.form, draft)
     back = Button(Text("form-back"), ResumeForm(draft.subject, draft.form)).as_back()
     buttons = [services.submit_button(request, draft), back]
     if route.form.is_edit:  # its "Save" would not say that this email goes

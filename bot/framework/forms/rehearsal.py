@@ -17,7 +17,6 @@ from bot.framework.email_preview import EmailPreview, rolled_back, run_with_jobs
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine
 from bot.framework.forms.engine import Draft
-from bot.framework.forms.questions import YES
 from bot.framework.records.copies import UPDATE_POSTS_JOB
 from bot.framework.rendering import Viewport
 from bot.framework.request import Notification, Request
@@ -93,10 +92,8 @@ def rehearse(
         return Outgoing()
     notifications: list[Notification] = []
     collecting = replace(request, rehearsed=notifications, receipt_ids=[])
-    answers = engine.answers_to_submit(route.form, draft.answers)
-    if is_silent:
-        answers[engine.SILENT_KEY] = YES
-    submit = partial(route.submit, collecting, replace(draft, answers=answers))
+    submission = engine.to_submission(route.form, draft, is_silent=is_silent)
+    submit = partial(route.submit, collecting, submission)
     send = partial(run_with_jobs, collecting, route.email_preview or EmailPreview(), submit)
     groups = {chat.id: chat.title for chat in request.store.group_chats.list_all()}
     try:

@@ -12,7 +12,6 @@ from bot.framework.feature import FormRoute
 from bot.framework.forms import engine, hour_step, pickers, reviews, text_keys, views
 from bot.framework.forms.callbacks import ResumeForm, SubmitForm, SubmitSilently
 from bot.framework.forms.engine import Draft, Form, Question, Widget
-from bot.framework.forms.questions import YES
 from bot.framework.forms.rehearsal import Outgoing, rehearse
 from bot.framework.i18n import match_label, refusal_text
 from bot.framework.policies import authorise_form
@@ -64,7 +63,7 @@ def open_form_with_defaults(
     given = dict(answers or {})
     if engine.HIDDEN_KEY in given:
         given[engine.HIDDEN_KEY] += f" {initial.get(engine.HIDDEN_KEY, '')}"
-    draft = engine.new_draft(form, subject_id=subject, answers=initial | given, initial=initial)
+    draft = engine.new_draft(form, subject_id=subject, answers=given, initial=initial)
     saved = request.store.drafts.find(request.actor.id, form.name, subject)
     if saved and saved.has_changes and not answers:
         return views.saved_draft_screen(form, fit_to_form(request, saved)).marked(
@@ -92,7 +91,6 @@ def prepare_draft(request: Request, form_name: str, subject: int, answers: engin
     """
     route = _with_questions(request, authorise_form(request, form_name, subject), subject)
     initial = _initial_answers(request, route, subject)
-    answers = {**initial, **answers}
     draft = engine.new_draft(route.form, subject_id=subject, answers=answers, initial=initial)
     draft = replace(draft, version=_initial_version(request))
     request.store.drafts.save(request.actor.id, draft, request.now, is_open=False)
@@ -479,10 +477,7 @@ def submit_draft(
     """
     if obstacle := check_complete_draft(request, route, draft):
         return obstacle
-    answers = engine.answers_to_submit(route.form, draft.answers)
-    if is_silent:
-        answers[engine.SILENT_KEY] = YES
-    submission = replace(draft, answers=answers)
+    submission = engine.to_submission(route.form, draft, is_silent=is_silent)
     if digest := draft.answers.get(engine.WARNED_KEY):
         request = replace(request, agreed_digest=int(digest))
     try:
@@ -514,7 +509,7 @@ def check_complete_draft(request: Request, route: FormRoute, draft: Draft) -> Sc
         return save_and_show_step(request, draft)
     # The checks of an edit may save the draft again, so they need all of its answers.
     if not route.form.is_edit:
-        draft = replace(draft, answers=engine.answers_to_submit(route.form, draft.answers))
+        draft = engine.to_submission(route.form, draft)
     return _run_checks(request, draft, route.checks)
 
 
