@@ -8,7 +8,7 @@ from functools import partial
 
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import FormRoute
-from bot.framework.forms import callbacks, engine, pickers, previews, reviews, services
+from bot.framework.forms import callbacks, engine, pickers, previews, reviews, services, views
 from bot.framework.forms.engine import Draft, Question, Widget
 from bot.framework.forms.questions import NO, YES
 from bot.framework.permissions import Permission
@@ -41,10 +41,9 @@ def choose_answer(request: Request, callback: callbacks.ChooseAnswer) -> Screen:
     question = engine.current_question(services.load_route(request, draft).form, draft)
     if question is None or question.accepts_files:
         raise Refusal("form-out-of-date")
-    suggestions = question.suggest(draft.answers).answers
-    for index, (_label, suggested_answer) in enumerate(suggestions):
-        if callback.value == f"#{index}":
-            return services.handle_answer(request, draft, suggested_answer)
+    if suggestion := views.index_suggestions(question, draft).get(callback.value):
+        _label, answer = suggestion
+        return services.handle_answer(request, draft, answer)
     return services.handle_answer(request, draft, callback.value)
 
 

@@ -201,7 +201,7 @@ def _question_buttons(
     form: Form, draft: Draft, question: Question, refusal: Refusal | None
 ) -> list[Button]:
     buttons = list_suggestion(draft, refusal)
-    for suggestion_id, label in suggestion_labels(question, draft):
+    for suggestion_id, (label, _answer) in index_suggestions(question, draft).items():
         buttons.append(_answer_button(draft, label, suggestion_id))
     for choice in question.list_choices(draft.answers):
         if question.offers(choice, draft.answers):
@@ -215,10 +215,10 @@ def _answer_button(draft: Draft, label: Text, value: str) -> Button:
     return Button(label, callbacks.ChooseAnswer(draft.version, value)).as_option()
 
 
-def suggestion_labels(question: Question, draft: Draft) -> list[tuple[str, Text]]:
-    """Return (id, label) for each of the question's suggested answers; ids are "#0", "#1", …."""
-    answers = question.suggest(draft.answers).answers
-    return [(f"#{index}", label) for index, (label, _) in enumerate(answers)]
+def index_suggestions(question: Question, draft: Draft) -> dict[str, tuple[Text, str]]:
+    """Return the (label, answer) of each suggestion by its id in a button: "#0", "#1", …."""
+    suggestions = question.suggest(draft.answers).answers
+    return {f"#{index}": suggestion for index, suggestion in enumerate(suggestions)}
 
 
 def _list_navigation(form: Form, draft: Draft, question: Question) -> list[Button]:
