@@ -237,9 +237,9 @@ def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draf
 
     question = engine.current_question(form, draft)
     input_kind = question.input_kind if question else InputKind.TEXT
-    if input_kind is InputKind.MESSAGE and isinstance(event, TextMessage | FileMessage):
-        return _apply_message_answer(request, event, question, draft)
     match event:
+        case TextMessage() | FileMessage() if question and input_kind is InputKind.MESSAGE:
+            return _apply_message_answer(request, event, question, draft)
         case TextMessage() if input_kind is InputKind.FORMATTED:
             return handle_answer(request, draft, event.html)
         case TextMessage() if input_kind is not InputKind.FILE:
@@ -297,12 +297,11 @@ def _find_attachment_question(form: Form, draft: Draft) -> Question | None:
 
 
 def _apply_message_answer(
-    request: Request, event: TextMessage | FileMessage, question: Question | None, draft: Draft
+    request: Request, event: TextMessage | FileMessage, question: Question, draft: Draft
 ) -> Screen:
     """Use a formatted message as the answer."""
     if isinstance(event, FileMessage):
-        if question and question.file_extensions:
-            check_file(event, question.file_extensions)
+        check_file(event, question.file_extensions)
         queue_download(request, event, owner_id=None)
     return handle_answer(request, draft, to_free_message(event).content.to_json())
 
