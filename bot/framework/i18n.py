@@ -200,11 +200,13 @@ class Translator:
                 return value.html
             case Linkified():
                 return html.escape(value.text, quote=False)
-            case Status():
+            case None:
+                return ""
+            case Status() | Choice():
                 return self._format_value(value.text, language)
             case ByChannel():
                 wording = value.chat if self.is_for_chat else value.elsewhere
-                return "" if wording is None else self._format_value(wording, language)
+                return self._format_value(wording, language)
             case ShortDate(day, "d MMMM" | "d MMMM y") if self.today:
                 return self._format_date(day, language)
             case ShortTime() if self.is_for_chat:
@@ -212,10 +214,6 @@ class Translator:
             case Capitalised():
                 line = str(self._format_value(value.text, language))
                 return _FIRST_LETTER.sub(lambda match: match[1] + match[2].upper(), line)
-            case Choice(text=None):
-                return ""
-            case Choice():
-                return self._format_value(value.text, language)
             case ShortDate(pattern="d MMMM" | "d MMMM y") if self.has_full_dates:
                 return format_long_date(value.day, language)
             case ShortTime() if self.has_full_dates:

@@ -120,9 +120,7 @@ class Renderer:
             self.translator.with_full_dates(), self.codec, language, is_available, self.stamp
         )
         for_email = _PageRendering(parts, FIRST_PAGE).render(_as_email(screen.for_page()))
-        subject = ""
-        if screen.email_subject:
-            subject = self.translator.to_html(screen.email_subject, language)
+        subject = self.translator.to_html(screen.email_subject, language)
         return replace(
             for_chat,
             blocks=for_email.blocks,

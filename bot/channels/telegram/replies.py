@@ -334,7 +334,7 @@ class ReplySender:
         return (await self.sender.send_file(chat_id, reply.rendered, name=name, content=content),)
 
     async def _send_text(self, chat_id: int, reply: Reply, note: Text | None) -> tuple[int, ...]:
-        preface = self.translator.to_html(note, reply.language) if note else ""
+        preface = self.translator.to_html(note, reply.language)
         if reply.contact_keyboard is not None:
             return await self.sender.send_with_contact_keyboard(
                 chat_id, reply.rendered, reply.contact_keyboard, preface=preface

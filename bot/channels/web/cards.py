@@ -232,8 +232,6 @@ def _load_parent_title(request: Request, rendered: RenderedScreen) -> str:
             parent_screen = Router(request.app).refresh_screen(request, back.data)
             if parent_screen and parent_screen.heading:
                 title = parent_screen.heading.text
-    if title is None:
-        return ""
     return html_to_plain_text(request.app.renderer.translator.to_html(title, request.language))
 
 
