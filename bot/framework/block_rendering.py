@@ -23,7 +23,6 @@ from bot.framework.rendered import (
     Style,
 )
 from bot.framework.screen import (
-    Attachments,
     Avatar,
     Block,
     Button,
@@ -69,11 +68,10 @@ class BlockRenderer:
 
     def frame(self, screen: Screen) -> RenderedScreen:
         """Translate everything of a screen but its blocks."""
-        files = [block.references for block in screen.flat_blocks if isinstance(block, Attachments)]
         return RenderedScreen(
             html="",
             alert=self.plain_text(screen.alert),
-            document=" ".join(files),
+            document=" ".join(screen.attached_files),
             live=self.encode(screen.live),
             actions=self._actions(screen),
             source=self.encode(screen.source),

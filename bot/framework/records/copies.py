@@ -361,7 +361,9 @@ def _update(
     if plan.to_resend and context.store.changes.list_to_tell(subject):
         # Added files wait for the correction, which updates the copies again.
         plan.to_resend = [
-            copy for copy in plan.to_resend if not _lacks_files(copy, _list_files(screens[copy.id]))
+            copy
+            for copy in plan.to_resend
+            if not _lacks_files(copy, screens[copy.id].attached_files)
         ]
     if answers:
         for copy in plan.to_resend:
@@ -476,7 +478,7 @@ def _queue_again(
             resent[identity] = replace(screens[copy.id], is_resent=True)
         new_screen = resent[identity]
         old_files = set(parse(copy.body).files)
-        new_files = _list_files(new_screen)
+        new_files = set(new_screen.attached_files)
         # A strict subset: a file that was replaced with another needs no warning.
         if not copy.is_group and new_files < old_files:
             removed_files[copy.id] = old_files - new_files
@@ -502,14 +504,6 @@ def remove_incomplete(context: Context, record: Record, notices: Sequence[Copy])
     incomplete = [copy for copy in notices if _lacks_files(copy, files) and not copy.is_being_sent]
     _remove(context, Subject.of(record), incomplete, Text("record-placeholder-replaced"))
     return {copy.person_id for copy in incomplete}
-
-
-def _list_files(message: Screen) -> set[str]:
-    references: set[str] = set()
-    for block in message.flat_blocks:
-        if isinstance(block, Attachments):
-            references.update(block.references.split())
-    return references
 
 
 def _parse(body: str) -> RenderedScreen:

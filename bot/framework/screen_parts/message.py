@@ -8,6 +8,7 @@ from typing import Any
 
 from bot.framework.callbacks import Callback
 from bot.framework.screen_parts.blocks import (
+    Attachments,
     Block,
     Callout,
     Group,
@@ -283,6 +284,15 @@ class Screen:
             if button.kind is ButtonKind.PRIMARY:
                 return button
         return None
+
+    @property
+    def attached_files(self) -> list[str]:
+        """The references of the files in all its `Attachments`."""
+        references = []
+        for block in self.flat_blocks:
+            if isinstance(block, Attachments):
+                references += block.references.split()
+        return references
 
     @property
     def file(self) -> TextFile | LazyFile | None:
