@@ -79,8 +79,12 @@ After that its card still takes answers and has the call list.
 
 def is_awaited_from(context: Context, person_id: int, record: Record) -> bool:
     """Return whether an organisation for which a person is listed has yet to answer."""
+    return bool(_list_awaited(context, person_id, record))
+
+
+def _list_awaited(context: Context, person_id: int, record: Record) -> list[Response]:
     awaited = context.store.responses.list_awaited_from(person_id)
-    return any(response.subject == Subject.of(record) for response in awaited)
+    return [response for response in awaited if response.subject == Subject.of(record)]
 
 
 def _is_still_entered(context: Context, person_id: int, subject: Subject) -> bool:
@@ -93,8 +97,7 @@ def _is_not_entered(context: Context, person_id: int, subject: Subject) -> bool:
 
 def _current_reminder(context: Context, person_id: int, subject: Subject) -> Screen | bool:
     """Drop the reminder of somebody who has answered; after half an answer, name the rest."""
-    all_awaited = context.store.responses.list_awaited_from(person_id)
-    awaited = [response for response in all_awaited if response.subject == subject]
+    awaited = _list_awaited(context, person_id, subject)
     if not awaited:
         return False
     describe_remainder = type_of(context, subject).responding.describe_remainder
@@ -108,12 +111,12 @@ def _current_reminder(context: Context, person_id: int, subject: Subject) -> Scr
 
 def _redraw_reminder(request: Request, record: Record) -> Screen | None:
     """Return the reminder in the record's present words or, once it is answered, the notice."""
-    for response in request.store.responses.list_awaited_from(request.actor.id):
-        if response.subject == Subject.of(record):
-            remainder = type_of(request, record).responding.describe_remainder(request, [response])
-            reminder = build_reminder(request, record, response.due_at, remainder)
-            return copies.fit_to_readers(request, record, reminder)(request.actor.id)
-    return copies.redraw_notice(request, record)
+    awaited = _list_awaited(request, request.actor.id, record)
+    if not awaited:
+        return copies.redraw_notice(request, record)
+    remainder = type_of(request, record).responding.describe_remainder(request, awaited[:1])
+    reminder = build_reminder(request, record, awaited[0].due_at, remainder)
+    return copies.fit_to_readers(request, record, reminder)(request.actor.id)
 
 
 REMINDER = MessageKind(
@@ -233,10 +236,9 @@ def make_way_for_reply(
     Raises:
         Refusal: If the organisation itself has answered since the reply was sent.
     """
-    for response in list_for(request, record):
-        is_from_organisation = response.organisation_id == acting_for.organisation_id
-        if is_from_organisation and response.is_own_after(sent_at):
-            raise Refusal("filing-answered-since", name=acting_for.name)
+    response = request.store.responses.find(Subject.of(record), acting_for.organisation_id)
+    if response and response.is_own_after(sent_at):
+        raise Refusal("filing-answered-since", name=acting_for.name)
     request.store.responses.clear(Subject.of(record), [acting_for.organisation_id])
 
 
@@ -343,15 +345,14 @@ def _send_reminders(
     subject = missing[0].subject
     record = access.load(context, subject)
     reminder = build_reminder(context, record, missing[0].due_at)
-    guest_ids = copies.list_guest_ids(context, record)
-    guest_reminder = copies.for_guest(context, reminder)
+    reminder_for = copies.fit_to_readers(context, record, reminder)
     audience = Audience([response.organisation_id for response in missing])
 
     notifications = []
     for addressee in context.store.copies.list_addressees(audience):
         if addressee.person_id == context.actor_id:
             continue
-        message = guest_reminder if addressee.person_id in guest_ids else reminder
+        message = reminder_for(addressee.person_id)
         notifications.append(
             Notification(
                 addressee,
