@@ -8,6 +8,7 @@ import re
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
+from itertools import chain
 from typing import Any, TypeGuard
 
 import structlog
@@ -299,6 +300,7 @@ def _decode_callback_query(update_id: int, query: CallbackQuery) -> IncomingUpda
 
 
 def _read_keyboard(message: Message) -> tuple[tuple[str, ...], ...]:
+    """Return the buttons' data by row. That of a link is "None", which names no callback."""
     rows = message.reply_markup.inline_keyboard if message.reply_markup else ()
     return tuple(tuple(str(button.callback_data) for button in row) for row in rows)
 
@@ -421,19 +423,8 @@ def _replied_to(message: Message) -> RepliedTo | None:
         text = message.quote.text
     else:
         text = original.text or original.caption or ""
-    buttons = _list_callback_data(original)
+    buttons = tuple(chain(*_read_keyboard(original)))
     return RepliedTo(original.message_id, _replace_surrogates(text), buttons, bool(message.quote))
-
-
-def _list_callback_data(message: Message) -> tuple[str, ...]:
-    if message.reply_markup is None:
-        return ()
-    data = []
-    for row in message.reply_markup.inline_keyboard:
-        for button in row:
-            if isinstance(button.callback_data, str):
-                data.append(button.callback_data)
-    return tuple(data)
 
 
 def _file_event(message: Message) -> FileMessage | None:
