@@ -40,7 +40,7 @@ def list_paragraphs() -> list[model.Block]:
     """Return every style, and every combination of options in the styles that differ in XML."""
     blocks: list[model.Block] = [model.paragraph(*SPANS, style=style) for style in model.Style]
     styles = (model.Style.LIST, model.Style.COVER_FOOT)
-    for number, options in enumerate(product(styles, YES_AND_NO, YES_AND_NO, YES_AND_NO)):
+    for number, options in enumerate(product(styles, YES_AND_NO, YES_AND_NO)):
         blocks.append(model.Paragraph((TEXT,), *options, bookmark=f"place{number}"))
     return blocks
 

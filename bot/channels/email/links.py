@@ -29,9 +29,7 @@ class LinkBuilder:
 
     @property
     def stop_url(self) -> str:
-        """The page that stops the mail; "" if the address is nobody's."""
-        if self.recipient is None:
-            return ""
+        """The page that stops the mail to the recipient, who must be known."""
         return self._url(NO_SUBJECT, STOP_PATH)
 
     def to_url(self, callback_data: str) -> str:

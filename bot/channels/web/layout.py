@@ -55,7 +55,9 @@ def arrange_body(card: Card) -> Body:
     blocks = card.rendered.body
     aside_positions = [position for position, block in enumerate(blocks) if block.is_aside]
     split = min(aside_positions, default=len(blocks))
-    after_aside = group_blocks([block for block in blocks[split:] if not block.is_aside], card)
+    after_aside = group_blocks(
+        [block for block in blocks[split:] if not block.is_aside], card.sections
+    )
     placed_data = {button.data for button in card.rendered.actions if button.is_in_block}
     for section in card.sections:
         if section.section_data not in placed_data:
@@ -63,23 +65,23 @@ def arrange_body(card: Card) -> Body:
     aside = []
     for section in card.sections:
         aside += group_blocks([block for block in section.rendered.body if block.is_aside])
-    aside += group_blocks([block for block in blocks if block.is_aside], card)
+    aside += group_blocks([block for block in blocks if block.is_aside], card.sections)
     return Body(
-        before_aside=group_blocks(blocks[:split], card),
+        before_aside=group_blocks(blocks[:split], card.sections),
         aside=aside,
         after_aside=after_aside,
     )
 
 
-def group_blocks(blocks: Sequence[RenderedBlock], card: Card | None = None) -> list[Group]:
+def group_blocks(blocks: Sequence[RenderedBlock], sections: Sequence[Card] = ()) -> list[Group]:
     """Put each block under the caption before it, and texts that follow each other together.
 
-    The sections among the blocks are taken from `card`. One that it lacks is left out.
+    The sections among the blocks are taken from `sections`. One that is not there is left out.
     """
     groups: list[Group] = []
     for block in blocks:
         if block.kind == "section":
-            groups += _list_section_groups(block, card)
+            groups += _list_section_groups(block, sections)
         elif block.kind == "heading":
             groups.append(Group(caption=block))
         elif block.kind == "facts" and not block.rows:
@@ -93,11 +95,9 @@ def group_blocks(blocks: Sequence[RenderedBlock], card: Card | None = None) -> l
     return groups
 
 
-def _list_section_groups(block: RenderedBlock, card: Card | None) -> list[Group]:
-    if card is None:
-        return []
+def _list_section_groups(block: RenderedBlock, sections: Sequence[Card]) -> list[Group]:
     targets = [button.data for button in block.buttons]
-    return [Group(section=section) for section in card.sections if section.section_data in targets]
+    return [Group(section=section) for section in sections if section.section_data in targets]
 
 
 def _belongs_to(group: Group, block: RenderedBlock) -> bool:

@@ -113,7 +113,7 @@ class Marker:
     shape: Literal["circle", "square", "diamond", "left", "right"]
     """The last two are triangles that point that way."""
     fill: str
-    outline: str | None = None
+    outline: str
     size: float = 2.2
     """Its width and height."""
 

@@ -133,9 +133,8 @@ def _paint_marker(canvas: ImageDraw, marker: Marker) -> None:
     }
     points = _scale_points(corners[marker.shape])
     canvas.polygon(points, marker.fill)
-    if marker.outline:
-        # A wide outline of `polygon` would take a mask as large as the whole picture.
-        canvas.line([*points, *points[:2]], marker.outline, _OUTLINE_PIXELS, "curve")
+    # A wide outline of `polygon` would take a mask as large as the whole picture.
+    canvas.line([*points, *points[:2]], marker.outline, _OUTLINE_PIXELS, "curve")
 
 
 def _scale_box(box: Box) -> list[int]:

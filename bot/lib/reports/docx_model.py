@@ -104,8 +104,6 @@ Span = str | Strong | Quiet | Added | Removed
 class Paragraph:
     spans: tuple[Span, ...]
     style: Style = Style.TEXT
-    is_numbered: bool = True
-    """Whether it has the automatic number that a list or agenda item style gives it."""
     keep_with_next: bool = False
     """Whether it stays on the same page as the next block."""
     starts_page: bool = False
@@ -268,10 +266,8 @@ class SignedCopy:
     text: str
 
 
-def paragraph(
-    *spans: Span, style: Style = Style.TEXT, is_numbered: bool = True, keep_with_next: bool = False
-) -> Paragraph:
-    return Paragraph(spans, style, is_numbered, keep_with_next)
+def paragraph(*spans: Span, style: Style = Style.TEXT, keep_with_next: bool = False) -> Paragraph:
+    return Paragraph(spans, style, keep_with_next)
 
 
 def table(columns: Sequence[Column], rows: Sequence[Sequence[str]]) -> Table:

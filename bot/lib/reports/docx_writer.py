@@ -162,8 +162,6 @@ def _add_paragraph(file: DocxFile, block: Paragraph) -> None:
     if block.starts_page:
         docx_paragraph.paragraph_format.page_break_before = True
         docx_paragraph.paragraph_format.space_before = Pt(0)
-    if not block.is_numbered:
-        _unnumber(docx_paragraph)
     if block.bookmark:
         _add_bookmark(docx_paragraph, block.bookmark)
     for span in block.spans:
@@ -298,12 +296,6 @@ def _fill_last_table(file: DocxFile, rows: list[list[str]]) -> None:
         row.insert(0, properties)
         template.addprevious(row)
     template.getparent().remove(template)
-
-
-def _unnumber(docx_paragraph: DocxParagraph) -> None:
-    """Turn off the style's numbering in the XML; python-docx has no API for it."""
-    numbering = docx_paragraph.paragraph_format.element.pPr.get_or_add_numPr()
-    SubElement(numbering, qn("w:numId"), {qn("w:val"): "0"})
 
 
 def _save(file: DocxFile) -> bytes:

@@ -44,18 +44,17 @@ _NUMBERED_ITEM = re.compile(r"^(\d+)\. (.*(?:\n(?!\d+\. ).+)*)", re.MULTILINE)
 class InstantClock:
     """A clock for the rate limiter on which sleeping takes no real time."""
 
-    def __init__(self, now: Now | None = None) -> None:
-        """If `now` is given, the clock also advances with it, but never goes back."""
+    def __init__(self, now: Now) -> None:
+        """Create a clock that also advances with `now`, but never goes back."""
         self._seconds = 0.0
         self._now = now
-        self._last_timestamp = now().timestamp() if now else 0.0
+        self._last_timestamp = now().timestamp()
 
     def clock(self) -> float:
         """Return the simulated time in seconds."""
-        if self._now:
-            timestamp = self._now().timestamp()
-            self._seconds += max(0.0, timestamp - self._last_timestamp)
-            self._last_timestamp = timestamp
+        timestamp = self._now().timestamp()
+        self._seconds += max(0.0, timestamp - self._last_timestamp)
+        self._last_timestamp = timestamp
         return self._seconds
 
     async def sleep(self, seconds: float) -> None:

@@ -85,7 +85,7 @@ def test_shape_is_painted_where_it_is(shape):
         Label("За краем", 160, 5),
         Rectangle(Box(0, 0, 50, 10), GREEN, is_bar=True),
         Rectangle(Box(0, 0, 12, 10), WHITE),
-        Marker(Point(12, 5), "circle", GREEN),
+        Marker(Point(12, 5), "circle", GREEN, GREEN),
         Line([Point(0, 0), Point(0, 11)], GREEN),
     ],
 )
