@@ -123,8 +123,7 @@ def correction_news(
 def list_answers(
     context: Context, announcement: Announcement
 ) -> list[tuple[Audience, GivenAnswer]]:
-    asked = responses.list_for(context, announcement)
-    readers = Audience([response.organisation_id for response in asked if response.answered_at])
+    readers = Audience(list(responses.load_answered(context, announcement)))
     return [(readers, views.CONFIRMED)]
 
 
@@ -163,7 +162,7 @@ def list_asked_ids(_context: Context, announcement: Announcement) -> tuple[int, 
 
 def is_acknowledged(context: Context, announcement: Announcement) -> bool:
     """Return whether any organisation has confirmed reading it. Then it cannot be deleted."""
-    return any(response.answered_at for response in responses.list_for(context, announcement))
+    return bool(responses.load_answered(context, announcement))
 
 
 def list_filing_options(_context: Context, announcement: Announcement) -> dict[int, Text]:

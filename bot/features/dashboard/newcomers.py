@@ -44,9 +44,9 @@ def list_news(context: Context, organisation_id: int) -> list[Block]:
     if meeting := _find_next_meeting(context, body_ids):
         when = Capitalised(weekday_and_time(context, meeting.starts_at))
         in_chat: Value = when
-        for response in responses.list_for(context, meeting):
-            if response.organisation_id == organisation_id and response.due_at > context.now:
-                in_chat = _answer_by(response.due_at)
+        response = responses.find_response(context, meeting, organisation_id)
+        if response and response.due_at > context.now:
+            in_chat = _answer_by(response.due_at)
         detail = by_channel(chat=in_chat, elsewhere=joined(when, meeting.place))
         row = Row(meeting.title, [detail], callbacks.ShowMeeting(meeting.id))
         blocks += _to_blocks(Marker.MEETING, Text("newcomer-meeting"), [row])

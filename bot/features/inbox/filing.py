@@ -27,15 +27,15 @@ def _filing_of(context: Context, record: Record) -> Filing[Any]:
 def _read_answer(context: Context, record: Record, organisation_id: int) -> dict[str, Any]:
     """Return an organisation's present answer to a request, in types that JSON keeps."""
     chosen = sorted(_filing_of(context, record).list_chosen(context, record, organisation_id))
-    for response in responses.list_for(context, record):
-        if response.organisation_id == organisation_id and response.answered_at:
-            return {
-                "chosen": chosen,
-                "at": response.answered_at.isoformat(),
-                "by": response.answered_by,
-                "is_entered": response.is_entered,
-            }
-    return {"chosen": chosen}
+    response = responses.find_response(context, record, organisation_id)
+    if response is None or response.answered_at is None:
+        return {"chosen": chosen}
+    return {
+        "chosen": chosen,
+        "at": response.answered_at.isoformat(),
+        "by": response.answered_by,
+        "is_entered": response.is_entered,
+    }
 
 
 class _Undo(NamedTuple):
@@ -137,6 +137,6 @@ def _restore(
             subject, organisation_id, answer["by"], at, is_entered=answer["is_entered"]
         )
     restore = _filing_of(request, record).restore
-    for response in responses.list_for(request, record):
-        if restore and response.organisation_id == organisation_id:
-            restore(request, record, response, answer["chosen"])
+    response = responses.find_response(request, record, organisation_id)
+    if restore and response:
+        restore(request, record, response, answer["chosen"])

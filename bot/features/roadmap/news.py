@@ -376,8 +376,7 @@ def _for_assignees(context: Context, item: ActionItem, event: Event) -> dict[int
     """
     if not item.is_for_everybody or event is Event.CANCELLED:
         return dict.fromkeys(_list_assignee_ids(context, item), event)
-    asked = responses.list_for(context, item)
-    reported_ids = {response.organisation_id for response in asked if response.answered_at}
+    reported_ids = responses.load_answered(context, item).keys()
     owner_ids = list_owner_ids(context, item)
     owing_ids = [owner_id for owner_id in owner_ids if owner_id not in reported_ids]
     if event is Event.DONE:

@@ -170,6 +170,19 @@ def list_for(context: Context, record: Record) -> list[Response]:
     return context.store.responses.list_for(Subject.of(record))
 
 
+def load_answered(context: Context, record: Record) -> dict[int, Response]:
+    """Return the responses of those who have answered, by organisation id."""
+    return {each.organisation_id: each for each in list_for(context, record) if each.answered_at}
+
+
+def find_response(context: Context, record: Record, organisation_id: int) -> Response | None:
+    """Return an organisation's response, given or awaited; None if it was not asked."""
+    for response in list_for(context, record):
+        if response.organisation_id == organisation_id:
+            return response
+    return None
+
+
 def mark_answered(
     request: Request, record: Record, acting_for: ActingFor, answer: Text | None = None
 ) -> bool:

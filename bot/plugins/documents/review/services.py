@@ -13,7 +13,7 @@ from bot.framework.forms.questions import list_participants
 from bot.framework.messages import MessageKind
 from bot.framework.records import access, copies, editing, responses
 from bot.framework.records.filing import Filing, Reply
-from bot.framework.records.models import CORRECTION_WINDOW, Audience, Response, Subject
+from bot.framework.records.models import CORRECTION_WINDOW, Audience, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Button,
@@ -203,7 +203,7 @@ def is_answered(context: Context, review: Review) -> bool:
     """Return whether any organisation has commented, or said that it has no comments."""
     if review.commenter_ids:
         return True
-    return any(response.answered_at for response in responses.list_for(context, review))
+    return bool(responses.load_answered(context, review))
 
 
 def remove(request: Request, review: Review, reason: str | None = None) -> None:
@@ -217,17 +217,9 @@ def remove(request: Request, review: Review, reason: str | None = None) -> None:
     request.store.use(DocumentRepository).mark_unread(review.document_id, review.edition + 1)
 
 
-def find_response(context: Context, review: Review, organisation_id: int) -> Response | None:
-    for response in responses.list_for(context, review):
-        if response.organisation_id == organisation_id:
-            return response
-    return None
-
-
 def split_responses(context: Context, review: Review) -> tuple[list[str], list[str]]:
     """Return the names of the participants that have no comments, and of the silent ones."""
-    all_responses = responses.list_for(context, review)
-    answered_ids = {response.organisation_id for response in all_responses if response.answered_at}
+    answered_ids = responses.load_answered(context, review).keys()
     agreeing = []
     silent = []
     for organisation_id, name in list_participants(context).items():
@@ -392,7 +384,7 @@ def _file_as_comment(
     request: Request, review: Review, acting_for: ActingFor, reply: Reply
 ) -> Subject:
     """Copy a reply into a comment, unless the organisation itself has since said "no comments"."""
-    response = find_response(request, review, acting_for.organisation_id)
+    response = responses.find_response(request, review, acting_for.organisation_id)
     has_answered_since = response is not None and response.is_own_after(reply.sent_at)
     if has_answered_since and acting_for.organisation_id not in review.commenter_ids:
         raise Refusal("filing-answered-since")

@@ -19,8 +19,8 @@ from bot.framework.forms.engine import (
 from bot.framework.forms.questions import NO, YES
 from bot.framework.forms.subjects import unpack_ids
 from bot.framework.i18n import Language
-from bot.framework.records import access
-from bot.framework.records.models import Response, Subject, type_name
+from bot.framework.records import access, responses
+from bot.framework.records.models import Subject, type_name
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text, lines
 from bot.lib.parsing.text_folding import fold_case
@@ -109,7 +109,7 @@ def _build_form(request: Request, subject: int) -> Form:
     form = replace(
         ANSWER_FORM,
         questions=tuple(questions),
-        is_edit=organisation_id in load_answered(request, figure_request),
+        is_edit=organisation_id in responses.load_answered(request, figure_request),
     )
     if is_own:
         summary = lines(
@@ -146,19 +146,13 @@ def _describe_deadline(context: Context, figure_request: FigureRequest) -> Text:
 ANSWER_FORM = Form("figure_answer", (), build_for=_build_form)
 
 
-def load_answered(context: Context, figure_request: FigureRequest) -> dict[int, Response]:
-    """Return the responses of those who have answered, by organisation id."""
-    all_responses = context.store.responses.list_for(Subject.of(figure_request))
-    return {each.organisation_id: each for each in all_responses if each.answered_at}
-
-
 def initial_answers(
     request: Request, figure_request: FigureRequest, organisation_id: int
 ) -> Answers:
     """Return the present values. Until the organisation has answered, a missing one is asked."""
     repository = request.store.use(RegisterColumnRepository)
     values = repository.load_values_of_organisations([organisation_id])
-    is_correction = organisation_id in load_answered(request, figure_request)
+    is_correction = organisation_id in responses.load_answered(request, figure_request)
     answers = {}
     for asked in figure_request.asked_columns:
         value = values.get(asked.cell_of(organisation_id))

@@ -46,7 +46,6 @@ from bot.plugins.figures.columns.models import CellKey, CellValue, ColumnKind, P
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.columns.rules import add_up
 from bot.plugins.figures.requests import views
-from bot.plugins.figures.requests.answer_form import load_answered
 from bot.plugins.figures.requests.callbacks import (
     AskForFigures,
     GiveFigures,
@@ -188,7 +187,7 @@ def _staff_blocks(
     request: Request, figure_request: FigureRequest, all_responses: Sequence[Response]
 ) -> list[Block]:
     """Return the totals of the answers, and who answered what."""
-    given = load_answered(request, figure_request)
+    given = responses.load_answered(request, figure_request)
     if not given and figure_request.has_earlier_answers:
         hint = Text("figures-asked-again-hint")
         return [Callout("neutral", Text("figures-asked-again"), text=hint)]
@@ -211,7 +210,7 @@ def _staff_blocks(
 
 
 def answers_screen(request: Request, figure_request: FigureRequest) -> Screen:
-    given = load_answered(request, figure_request)
+    given = responses.load_answered(request, figure_request)
     known = request.store.use(RegisterColumnRepository).load_values_of_organisations(given)
     back = Button(Text("form-back"), ShowFigureRequest(figure_request.id))
     return screen(

@@ -17,7 +17,6 @@ from bot.plugins.figures.columns.models import Cell, CellKey, CellValue, Printin
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.columns.rules import least_open
 from bot.plugins.figures.columns.services import set_values
-from bot.plugins.figures.requests.answer_form import load_answered
 from bot.plugins.figures.requests.forms import list_voter_ids
 from bot.plugins.figures.requests.models import FigureRequest
 from bot.plugins.figures.requests.policies import list_asked_ids
@@ -57,7 +56,7 @@ def save(
     is_past = edited.due_at <= request.now
     if is_past and old.is_for_everybody and edited.is_for_everybody:
         asked_ids = list_asked_ids(request, old)  # those who joined later would be late at once
-    answered_ids = list(load_answered(request, old))
+    answered_ids = list(responses.load_answered(request, old))
     asked_ids = {*asked_ids, *answered_ids}
     if not asked_ids:
         raise Refusal("figures-nobody-to-ask")
@@ -120,7 +119,7 @@ def follow_column(context: Context, column_id: int) -> None:
 
 
 def _has_own_answer(context: Context, figure_request: FigureRequest, organisation_id: int) -> bool:
-    response = load_answered(context, figure_request).get(organisation_id)
+    response = responses.load_answered(context, figure_request).get(organisation_id)
     return response is not None and not response.is_entered
 
 
