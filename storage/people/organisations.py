@@ -115,6 +115,10 @@ class OrganisationRepository(Repository):
         """Return the present participants by name."""
         return [organisation for organisation in self.list_all() if organisation.is_participant]
 
+    def list_voter_ids(self) -> list[int]:
+        """Return the participants that have a vote, by name."""
+        return [organisation.id for organisation in self.list_all() if organisation.votes]
+
     def list_merged(self) -> list[Organisation]:
         """Return the organisations that were merged into others."""
         return self._sql.list_of("list_merged_organisations", organisation_from_row)

@@ -56,3 +56,16 @@ def list_unable_to_vote(context: Context, organisation_ids: Collection[int]) -> 
         if organisation.id in organisation_ids and organisation.id not in able_ids:
             names.append(organisation.name)
     return names
+
+
+def list_contact_only_ids(context: Context, organisation_ids: Collection[int]) -> set[int]:
+    """Return the people who are listed for these organisations, but may answer for none of them."""
+    listings_by_organisation = context.store.listings.list_by_organisation()
+    listed_ids = set()
+    representative_ids = set()
+    for organisation_id in organisation_ids:
+        for listing in listings_by_organisation.get(organisation_id, ()):
+            listed_ids.add(listing.person_id)
+            if not listing.is_contact:
+                representative_ids.add(listing.person_id)
+    return listed_ids - representative_ids

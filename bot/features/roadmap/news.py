@@ -114,7 +114,7 @@ def list_owner_ids(context: Context, item: ActionItem) -> list[int]:
         return [item.organisation_id]
     if item.body_id:
         return context.store.bodies.list_voter_ids(item.body_id)
-    return _list_voter_ids(context)
+    return context.store.organisations.list_voter_ids()
 
 
 def list_asked_ids(context: Context, item: ActionItem) -> list[int]:
@@ -122,11 +122,6 @@ def list_asked_ids(context: Context, item: ActionItem) -> list[int]:
     if item.is_for_observer:
         return []
     return list_owner_ids(context, item)
-
-
-def _list_voter_ids(context: Context) -> list[int]:
-    organisations = context.store.organisations.list_all()
-    return [organisation.id for organisation in organisations if organisation.votes]
 
 
 def _list_assignee_ids(context: Context, item: ActionItem) -> set[int]:
@@ -327,7 +322,7 @@ def _list_public_ids(context: Context, event: Event) -> set[int]:
     """Return the staff and the participants' people. Observers do not hear what is only near."""
     organisation_ids = list(list_participants(context))
     if event is Event.SOON:
-        organisation_ids = _list_voter_ids(context)
+        organisation_ids = context.store.organisations.list_voter_ids()
     return {*_list_people_ids(context, organisation_ids), *context.store.organisers.list_ids()}
 
 

@@ -48,7 +48,7 @@ def recommend_annexes(_request: Request) -> Screen:
 @routes.page(callbacks.ShowDossier, path="/dossier")
 def show_dossier(request: Request) -> Screen:
     participants = request.store.organisations.list_participants()
-    column_states = columns.load_states(request, participants)
+    column_states = columns.load_states(request)
     gaps = list_gaps(request, participants, column_states)
     page = screen(
         NotInChat(Heading(Text("menu-documents"))),
@@ -69,14 +69,13 @@ def show_dossier(request: Request) -> Screen:
 
 @routes.page(callbacks.ShowDossierColumns)
 def show_columns(request: Request) -> Screen:
-    participants = request.store.organisations.list_participants()
-    return views.columns_screen(columns.load_states(request, participants))
+    return views.columns_screen(columns.load_states(request))
 
 
 @routes.page(callbacks.ShowDossierGap)
 def show_gap(request: Request, gap: GapKind) -> Screen:
     participants = request.store.organisations.list_participants()
-    gaps = list_gaps(request, participants, columns.load_states(request, participants))
+    gaps = list_gaps(request, participants, columns.load_states(request))
     gaps_by_kind = {each.kind: each for each in gaps}
     return replace(views.gap_screen(gap, gaps_by_kind.get(gap)), is_checklist=True)
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import date, datetime, time
 from typing import TypeVar
 
+from bot.features.people.reachability import list_contact_only_ids
 from bot.framework.acting import ActingFor
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import list_participants
@@ -136,14 +137,6 @@ def audience(context: Context, review: Review) -> Audience:
     The representatives of the asked organisations get it with the buttons. Their contacts and the
     drafter's people are only informed.
     """
-    listings_by_organisation = context.store.listings.list_by_organisation()
-    listed_ids = set()
-    representative_ids = set()
-    for organisation_id in review.asked_ids:
-        for listing in listings_by_organisation.get(organisation_id, ()):
-            listed_ids.add(listing.person_id)
-            if not listing.is_contact:
-                representative_ids.add(listing.person_id)
     drafter_person_ids = []
     if review.drafter_id is not None:
         addressees = context.store.copies.list_addressees(Audience([review.drafter_id]))
@@ -151,7 +144,7 @@ def audience(context: Context, review: Review) -> Audience:
     return Audience(
         review.asked_ids,
         person_ids=drafter_person_ids,
-        informed_ids=listed_ids - representative_ids,
+        informed_ids=list_contact_only_ids(context, review.asked_ids),
     )
 
 

@@ -31,7 +31,6 @@ from bot.plugins.figures.columns.models import Cell, ColumnKind, Printing
 from bot.plugins.figures.columns.printed import load_printed_columns
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.columns.rules import is_additive
-from bot.plugins.figures.requests.forms import list_voter_ids
 
 
 @dataclass(frozen=True)
@@ -220,7 +219,7 @@ def _load_comparisons(
         if cell.value is not None:
             cells[key.column_id].setdefault(key.year, {})[key.organisation_id] = cell
 
-    voter_ids = set(list_voter_ids(context))
+    voter_ids = set(store.organisations.list_voter_ids())
     dossier_ids = {}
     for printed in load_printed_columns(context, voter_ids):
         if printed.total is not None:

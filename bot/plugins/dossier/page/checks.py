@@ -62,7 +62,7 @@ def list_gaps(
         **_find_missing_details(request, participants),
         **_find_link_gaps(request, participants),
         **_find_road_map_gaps(request),
-        **columns.find_gaps(request, participants, column_states),
+        **columns.find_gaps(request, column_states),
     }
     return [Gap(kind, items[kind]) for kind in GapKind if items.get(kind)]
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from bot.features.people.models import MIN_VALUES_IN_PRINTED_TOTAL, Organisation
+from bot.features.people.models import MIN_VALUES_IN_PRINTED_TOTAL
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
 from bot.framework.screen import Button, Text
@@ -59,14 +59,10 @@ class ColumnState:
         return len(printings) - printings.count(self.column.printing)
 
 
-def _voter_ids(participants: Sequence[Organisation]) -> set[int]:
-    return {participant.id for participant in participants if participant.votes}
-
-
-def load_states(request: Request, participants: Sequence[Organisation]) -> list[ColumnState]:
+def load_states(request: Request) -> list[ColumnState]:
     """Return all columns, in the order of the register."""
     columns = request.store.use(RegisterColumnRepository).list_all()
-    voter_ids = _voter_ids(participants)
+    voter_ids = set(request.store.organisations.list_voter_ids())
     cells_by_column = load_printed_cells(request, columns, voter_ids)
     states = []
     for column in columns:
@@ -76,11 +72,9 @@ def load_states(request: Request, participants: Sequence[Organisation]) -> list[
     return states
 
 
-def find_gaps(
-    request: Request, participants: Sequence[Organisation], states: Sequence[ColumnState]
-) -> dict[GapKind, list[GapItem]]:
+def find_gaps(request: Request, states: Sequence[ColumnState]) -> dict[GapKind, list[GapItem]]:
     """Return the columns that get no total, and those that lack some voter's value."""
-    voter_ids = _voter_ids(participants)
+    voter_ids = set(request.store.organisations.list_voter_ids())
     are_enough_for_total = len(voter_ids) >= MIN_VALUES_IN_PRINTED_TOTAL
     running = request.store.use(FigureRequestRepository).list_running(request.now)
     without_total = _list_unprinted_totals(request, states)

@@ -60,7 +60,7 @@ async def seed_figure_request(scene: Scene) -> None:
             forms.TEXT: texts[driver.language],
         }
         figure_request = forms.from_answers(request, answers)
-        request_id = services.add(request, figure_request, forms.list_voter_ids(request))
+        request_id = services.add(request, figure_request, store.organisations.list_voter_ids())
         created(request, FIGURE_REQUEST, request_id)
         return request_id
 

@@ -204,12 +204,8 @@ def _read_year(context: Context, answers: Answers, old: FigureRequest | None) ->
     return context.today.year - 1
 
 
-def list_voter_ids(context: Context) -> list[int]:
-    return [each.id for each in context.store.organisations.list_all() if each.votes]
-
-
 def list_chosen_ids(context: Context, answers: Answers) -> list[int]:
     """Return the organisations that these answers would ask."""
     if answers[AUDIENCE] == EVERYBODY:
-        return list_voter_ids(context)
+        return context.store.organisations.list_voter_ids()
     return picked_ids(answers[ORGANISATIONS])

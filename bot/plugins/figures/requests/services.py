@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
+from bot.features.people.reachability import list_contact_only_ids
 from bot.framework.acting import ActingFor
 from bot.framework.records import copies, responses
 from bot.framework.records.models import MAX_DAILY_CORRECTIONS, Audience, Subject
@@ -17,7 +18,6 @@ from bot.plugins.figures.columns.models import Cell, CellKey, CellValue, Printin
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.columns.rules import least_open
 from bot.plugins.figures.columns.services import set_values
-from bot.plugins.figures.requests.forms import list_voter_ids
 from bot.plugins.figures.requests.models import FigureRequest
 from bot.plugins.figures.requests.policies import list_asked_ids
 from bot.plugins.figures.requests.repository import FigureRequestRepository
@@ -27,17 +27,8 @@ MEMBERS_JOB = "update figure request members"
 
 def audience(context: Context, figure_request: FigureRequest) -> Audience:
     """Return the asked organisations. Their contacts get the notice without its "Answer"."""
-    asked_ids = set(list_asked_ids(context, figure_request))
-    contact_ids = set()
-    representative_ids = set()
-    for listing in context.store.listings.list_of_participants():
-        if listing.organisation_id not in asked_ids:
-            continue
-        if listing.is_contact:
-            contact_ids.add(listing.person_id)
-        else:
-            representative_ids.add(listing.person_id)
-    return Audience(sorted(asked_ids), informed_ids=contact_ids - representative_ids)
+    asked_ids = sorted(list_asked_ids(context, figure_request))
+    return Audience(asked_ids, informed_ids=list_contact_only_ids(context, asked_ids))
 
 
 def add(request: Request, figure_request: FigureRequest, asked_ids: Collection[int]) -> int:
@@ -95,7 +86,9 @@ def update_members(job: JobContext) -> None:
     if figure_request is None or not figure_request.is_running(job.now):
         return
     if figure_request.is_for_everybody:
-        responses.update_asked(job, figure_request, list_voter_ids(job), figure_request.due_at)
+        responses.update_asked(
+            job, figure_request, job.store.organisations.list_voter_ids(), figure_request.due_at
+        )
     look_again_at = copies.catch_up(job, figure_request)
     if look_again_at:
         job.store.jobs.schedule(MEMBERS_JOB, job.key, look_again_at)
