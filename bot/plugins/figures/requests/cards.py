@@ -9,7 +9,6 @@ from bot.features.people import callbacks
 from bot.features.people.models import Organisation
 from bot.framework import dates
 from bot.framework.callbacks import LongJob
-from bot.framework.feature import Overview
 from bot.framework.records import responses
 from bot.framework.records.cards import card
 from bot.framework.records.models import Response
@@ -351,23 +350,3 @@ def organisation_part(request: Request, organisation_id: int) -> Screen:
         Text("figures-on-card-hint"),
         buttons=[link.as_rare()],  # in a chat it takes no place from the card's own buttons
     )
-
-
-def build_overview(request: Request) -> Overview:
-    """Show staff, on the start page, how many have answered each running request."""
-    if not request.actor.is_organiser:
-        return Overview()
-    repository = request.store.use(FigureRequestRepository)
-    running = repository.list_running(request.now)
-    if not running:
-        return Overview()
-    turnouts = repository.count_answers([each.id for each in running])
-    figures = []
-    for figure_request in running:
-        turnout = turnouts.get(figure_request.id, Turnout())
-        done = turnout.answered_count
-        total = turnout.asked_count
-        unit = Text.of("overview-answered", count=done, total=total)
-        link = ShowFigureRequest(figure_request.id)
-        figures.append(Figure(title(figure_request), done, unit, done=done, total=total, link=link))
-    return Overview(running=figures)

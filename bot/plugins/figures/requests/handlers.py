@@ -201,7 +201,6 @@ routes.job(
 
 _HOOKS = Feature(
     on_members_changed=(services.schedule_member_updates,),
-    overviews=(cards.build_overview,),
 )
 
 FEATURE = routes.feature(FIGURE_REQUEST, hooks=_HOOKS)
