@@ -150,14 +150,15 @@ def show_announcements(request: Request) -> Screen:
         hint = Text("announcements-none-hint")
         write = write_button()
 
-    blocks: list[Block] = [
-        Heading(Text("menu-messages")),
-        Table(headlines, lambda headline: views.list_row(request, headline)),
-    ]
-    if not headlines:
-        blocks.append(Callout("neutral", Text("announcements-none"), text=hint))
+    table = Table(headlines, lambda headline: views.list_row(request, headline))
+    none_yet = Callout("neutral", Text("announcements-none"), text=hint)
     buttons = [write, *list_tabs(request, callbacks.ShowAnnouncements()), menu_button()]
-    return screen(*blocks, buttons=buttons, source=callbacks.ShowAnnouncements())
+    return screen(
+        Heading(Text("menu-messages")),
+        table.or_if_empty(none_yet),
+        buttons=buttons,
+        source=callbacks.ShowAnnouncements(),
+    )
 
 
 @routes.page(callbacks.ShowAnnouncement, path="/announcements/{}", allows_email_link=True)

@@ -69,9 +69,7 @@ def show_chats(request: Request) -> Screen:
     buttons = [Button(Text("group-connect"), url=link).as_primary()]
     buttons.append(menu_button())
     chats = request.store.group_chats.list_all()
-    no_chats = None
-    if not chats:
-        no_chats = Callout("neutral", Text("group-chats-none"), text=Text("group-chats-none-hint"))
+    no_chats = Callout("neutral", Text("group-chats-none"), text=Text("group-chats-none-hint"))
     links = []
     link_rows = []
     for body in bodies.values():
@@ -81,8 +79,7 @@ def show_chats(request: Request) -> Screen:
             link_rows.append(Row(body_name(body), link=links[-1].callback))
     return screen(
         Heading(Text("group-chats"), summary=Text("group-chats-how")),
-        no_chats,
-        Table(chats, lambda chat: _to_row(chat, bodies)),
+        Table(chats, lambda chat: _to_row(chat, bodies)).or_if_empty(no_chats),
         NotInChat(Aside(Callout("neutral", Text("group-links"), buttons=links))),
         ChatOnly(Aside(Table(link_rows, lambda row: row, caption=Text("group-links-caption")))),
         buttons=buttons,

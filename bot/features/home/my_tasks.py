@@ -151,9 +151,7 @@ def no_tasks_callout() -> Callout:
 def tasks_screen(request: Request) -> Screen:
     """List the user's tasks by priority and then deadline."""
     tasks = sort_tasks(list_tasks(request))
-    content: Block = no_tasks_callout()
-    if tasks:
-        content = _tasks_table(request, tasks)
+    content = _tasks_table(request, tasks).or_if_empty(no_tasks_callout())
     count = Text.of("task-count", count=len(tasks))
     page = screen(
         Heading(by_channel(chat=count, elsewhere=Text("task-heading"))),

@@ -12,7 +12,6 @@ from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
-    Block,
     Button,
     Callout,
     Capitalised,
@@ -137,9 +136,7 @@ def show_activity(request: Request) -> Screen:
         return Row(text, [by], lead=_choose_icon(entry), group=day)
 
     entries = request.store.activity.list_all()
-    log: Block = Table(entries, to_row)
-    if not entries:
-        log = Callout("neutral", Text("activity-none"))
+    log = Table(entries, to_row).or_if_empty(Callout("neutral", Text("activity-none")))
     return screen(
         Heading(Text("activity-log"), summary=by_channel(elsewhere=Text("activity-log-body"))),
         log,

@@ -18,6 +18,7 @@ from bot.framework.screen_parts.values import (
 )
 
 T = TypeVar("T")
+Placeholder = TypeVar("Placeholder")
 
 
 @dataclass(frozen=True)
@@ -140,3 +141,7 @@ class Table(Generic[T]):
     """The day that a timeline marks."""
     in_chat: Table[T] | None = None
     """What a chat shows instead, since it has little room: the most urgent first, or fewer rows."""
+
+    def or_if_empty(self, placeholder: Placeholder) -> Table[T] | Placeholder:
+        """Return the table or, if it has no items, the block that says so."""
+        return self if self.items else placeholder

@@ -463,9 +463,8 @@ def show_needs(request: Request) -> Screen:
 @routes.page(callbacks.ShowProjects, path="/projects", found_as=("projects", 30))
 def show_projects(request: Request) -> Screen:
     projects = request.store.use(ProjectRepository).list_all()
-    listing: Block = Callout("neutral", Text("projects-none"), text=Text("projects-how"))
-    if projects:
-        listing = views.project_table(projects)
+    none_yet = Callout("neutral", Text("projects-none"), text=Text("projects-how"))
+    listing = views.project_table(projects).or_if_empty(none_yet)
     new = None
     if _may_create(request, min_participants=1):
         new = Button(Text("project-new"), callbacks.NewProject())
@@ -486,7 +485,7 @@ def show_project(request: Request, project: Project) -> Screen:
     blocks: list[Block] = [
         views.describe_project(project),
         Heading(Text("project-roadmap"), link=add),
-        item_table(request, milestones) if milestones else Text("project-no-milestones"),
+        item_table(request, milestones).or_if_empty(Text("project-no-milestones")),
         views.project_aside(request, project),
     ]
 

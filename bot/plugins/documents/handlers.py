@@ -207,9 +207,8 @@ def show_documents(request: Request) -> Screen:
     def to_row(document: Document) -> Row:
         return views.document_row(request, document, readable_versions[document.id])
 
-    listing: Block = Callout("neutral", Text("documents-none"), text=Text("documents-about"))
-    if documents:
-        listing = Table(documents, to_row, search=Text("documents-search"))
+    none_yet = Callout("neutral", Text("documents-none"), text=Text("documents-about"))
+    listing = Table(documents, to_row, search=Text("documents-search")).or_if_empty(none_yet)
     buttons = []
     if is_staff:
         buttons.append(Button(Text("document-new"), callbacks.NewDocument()).as_primary())
@@ -251,10 +250,8 @@ def show_document(request: Request, document: Document) -> Screen:
         upload = Button(Text("version-new"), callbacks.NewVersion(document.id))
 
     blocks.append(Heading(Text("document-versions"), link=upload))
-    if versions:
-        blocks.append(Table(versions, partial(views.version_row, request)))
-    else:
-        blocks.append(Text("document-no-versions"))
+    table = Table(versions, partial(views.version_row, request))
+    blocks.append(table.or_if_empty(Text("document-no-versions")))
     if steps:
         blocks.append(Aside(_steps_callout(uncancelled[0], steps)))
     # In a chat, the likeliest step comes before "Upload a version", and the others after it.

@@ -143,10 +143,9 @@ def show_not_joined(request: Request) -> Screen:
         title = Text.of("not-joined-unreachable", count=len(unreachable_ids))
         advice = Text("not-joined-unreachable-body")
         blocks.append(Callout("warning", title, text=advice, buttons=[invite]))
-    if listings:
-        blocks.append(Table(listings, to_row, _COLUMNS, search=Text("directory-search-people")))
-    else:
-        blocks.append(Callout("good", Text("not-joined-done"), text=Text("not-joined-done-body")))
+    table = Table(listings, to_row, _COLUMNS, search=Text("directory-search-people"))
+    all_joined = Callout("good", Text("not-joined-done"), text=Text("not-joined-done-body"))
+    blocks.append(table.or_if_empty(all_joined))
     buttons.append(Button(BACK_TO_REGISTER, callbacks.ShowDirectory()).as_back())
     return screen(*blocks, buttons=buttons, source=callbacks.ShowNotJoined())
 

@@ -101,11 +101,8 @@ def list_blocks(
     gaps: Sequence[Gap], stored: ClusterProfile, columns: Sequence[ColumnState]
 ) -> list[Block]:
     """Return the gaps, and beside them the texts and the columns."""
-    blocks: list[Block] = [_COMPLETE]
-    if gaps:
-        blocks = [Table(gaps, _gap_row, caption=Text("dossier-lacks"))]
-    blocks.append(Aside(*_list_texts(stored), _column_table(columns)))
-    return blocks
+    table = Table(gaps, _gap_row, caption=Text("dossier-lacks"))
+    return [table.or_if_empty(_COMPLETE), Aside(*_list_texts(stored), _column_table(columns))]
 
 
 def _title(gap: Gap) -> Text:

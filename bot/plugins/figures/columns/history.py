@@ -88,10 +88,9 @@ def show_value_history(request: Request, organisation: Organisation) -> Screen:
 
     blocks: list[Block] = [Heading(Text("value-history"), summary=organisation.name)]
     blocks += _list_years(request, organisation, columns)
-    if entries:
-        blocks.append(Table(entries, to_row, caption=Text("value-history-changes")))
-    else:
-        blocks.append(Callout("neutral", Text("history-none"), text=Text("history-none-hint")))
+    table = Table(entries, to_row, caption=Text("value-history-changes"))
+    unchanged = Callout("neutral", Text("history-none"), text=Text("history-none-hint"))
+    blocks.append(table.or_if_empty(unchanged))
     back = Button(Text("form-back"), ShowOrganisation(organisation.id)).as_back()
     return screen(*blocks, buttons=[back], source=ShowValueHistory(organisation.id))
 
