@@ -60,6 +60,7 @@ from bot.framework.screen_parts.values import (
     Value,
     by_channel,
     date_with_weekday,
+    describe_rest,
     joined,
     lines,
 )
@@ -119,6 +120,7 @@ __all__ = [
     "Value",
     "by_channel",
     "date_with_weekday",
+    "describe_rest",
     "flatten_blocks",
     "joined",
     "lines",

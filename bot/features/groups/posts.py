@@ -54,6 +54,7 @@ from bot.framework.screen import (
     Screen,
     Text,
     Value,
+    describe_rest,
     screen,
 )
 from bot.lib.vocabulary.meetings import OF_ACCESS, PASSCODE
@@ -135,9 +136,7 @@ def _numbered(titles: Sequence[str | Text]) -> Text | None:
 
 def _describe_rest(items: Sequence[object]) -> Text | None:
     """Say how many items follow the first MAX_LINES, if any do."""
-    if len(items) <= MAX_LINES:
-        return None
-    return Text.of("group-more", count=len(items) - MAX_LINES)
+    return describe_rest("group-more", len(items), shown=MAX_LINES)
 
 
 def _turnout(context: Context, record: Record, key: str) -> Text:

@@ -23,6 +23,7 @@ from bot.framework.screen import (
     Screen,
     Text,
     by_channel,
+    describe_rest,
     lines,
     screen,
 )
@@ -125,7 +126,7 @@ def _member_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
     if meeting := _find_running_meeting(request):
         return meeting.append_buttons(show_tasks, *others)
     urgent = dashboard_sections.find_urgent(request)
-    blocks: Sequence[Block]
+    blocks: Sequence[Block | None]
     if urgent and urgent.primary_button:
         blocks = [Quoted(*urgent.blocks)]
         buttons = [urgent.primary_button.in_row(_TASKS_ROW), show_tasks]
@@ -138,12 +139,10 @@ def _member_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
     return screen(_heading(request), *blocks, buttons=buttons + others)
 
 
-def _preview_tasks(request: Request, tasks: Sequence[Task]) -> list[Text]:
+def _preview_tasks(request: Request, tasks: Sequence[Task]) -> list[Text | None]:
     """Name the first tasks, and count the rest."""
     previews = [_preview(my_tasks.chat_row(request, task)) for task in tasks[:MAX_PREVIEWS]]
-    if len(tasks) > MAX_PREVIEWS:
-        previews.append(Text.of("task-more", count=len(tasks) - MAX_PREVIEWS))
-    return previews
+    return [*previews, describe_rest("task-more", len(tasks), shown=MAX_PREVIEWS)]
 
 
 def _preview_events(request: Request) -> list[Text]:

@@ -17,7 +17,6 @@ from bot.framework.forms.services import list_resumable_drafts
 from bot.framework.forms.views import delete_draft_button, resume_draft_button
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
-    Block,
     Callout,
     Capitalised,
     Heading,
@@ -30,6 +29,7 @@ from bot.framework.screen import (
     Text,
     Value,
     by_channel,
+    describe_rest,
     joined,
     screen,
 )
@@ -58,10 +58,8 @@ def sort_tasks(tasks: Sequence[Task]) -> list[Task]:
 def tasks_notice(context: Context, title: Text, tasks: Sequence[Task]) -> Screen:
     """List the most urgent tasks, and count the rest."""
     listed = sort_tasks(tasks)[:MAX_TASKS_IN_NOTICE]
-    blocks: list[Block] = [Heading(title), _tasks_table(context, listed)]
-    if len(tasks) > len(listed):
-        blocks.append(Text.of("task-more", count=len(tasks) - len(listed)))
-    return screen(*blocks)
+    rest = describe_rest("task-more", len(tasks), shown=len(listed))
+    return screen(Heading(title), _tasks_table(context, listed), rest)
 
 
 def _tasks_table(context: Context, tasks: Sequence[Task]) -> Table[Task]:

@@ -25,7 +25,17 @@ from bot.framework.records.corrections import build_correction
 from bot.framework.records.declaration import RecordType, type_of
 from bot.framework.records.models import Change, Record, Subject
 from bot.framework.request import Notification, Request
-from bot.framework.screen import Block, Folded, Heading, Row, Screen, Table, Text, by_channel
+from bot.framework.screen import (
+    Block,
+    Folded,
+    Heading,
+    Row,
+    Screen,
+    Table,
+    Text,
+    by_channel,
+    describe_rest,
+)
 from bot.lib.refusal import Refusal
 
 MAX_SHOWN_MOVES = 5
@@ -65,10 +75,11 @@ def describe_change(request: Request, zone: ZoneInfo) -> Confirmation | None:
     blocks: list[Block | None] = [
         Heading(Text.of("cluster-zone-sure", zone=name)),
         Text("cluster-zone-effect"),
-        Folded(Table(moves[:MAX_SHOWN_MOVES], to_row)),
+        Folded(
+            Table(moves[:MAX_SHOWN_MOVES], to_row),
+            describe_rest("cluster-zone-more", len(moves), shown=MAX_SHOWN_MOVES),
+        ),
     ]
-    if len(moves) > MAX_SHOWN_MOVES:
-        blocks.append(Folded(Text.of("cluster-zone-more", count=len(moves) - MAX_SHOWN_MOVES)))
     if any(move.new_times is move.old_times for move in moves):
         blocks.append(Text("cluster-zone-unmoved"))
     blocks.append(Text("cluster-zone-past"))

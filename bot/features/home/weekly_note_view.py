@@ -31,6 +31,7 @@ from bot.framework.screen import (
     Table,
     Text,
     by_channel,
+    describe_rest,
     joined,
     lines,
     screen,
@@ -101,7 +102,7 @@ def _all_tasks_button() -> Button:
 
 def _list_chat_blocks(
     request: Request, tasks: Sequence[Task], events: Sequence[Event]
-) -> list[Block]:
+) -> list[Block | None]:
     """Return the top of "My tasks", then the events. Further ones are named in the fold."""
     rows = []
     for task in _choose(tasks, _kind_of_task, CHAT_ROWS):
@@ -109,17 +110,15 @@ def _list_chat_blocks(
         if task.has_confidential_detail:
             row = replace(row, details=())
         rows.append(replace(row, link=row.link or callbacks.ShowTasks(), buttons=()))
-    unlisted_count = len(tasks) - len(rows)
+    rest = describe_rest("task-more", len(tasks), shown=len(rows))
     for day, event in _choose(events, _kind_of_event, CHAT_ROWS):
         row = my_tasks.event_chat_row(request, day, event)
         rows.append(replace(row, group=Text("home-coming")))
-    blocks: list[Block] = [
+    return [
         Table(rows[:CHAT_ROWS], lambda row: row),
         Folded(Table(rows[CHAT_ROWS:], lambda row: replace(row, link=None))),
+        rest,
     ]
-    if unlisted_count:
-        blocks.append(Text.of("task-more", count=unlisted_count))
-    return blocks
 
 
 def _build_table(

@@ -8,7 +8,7 @@ from datetime import datetime
 from bot.framework import dates, sending_time
 from bot.framework.phones import phone_text
 from bot.framework.request import Context
-from bot.framework.screen import Text, Value, joined, lines
+from bot.framework.screen import Text, Value, describe_rest, joined, lines
 
 MAX_NAMES = 12
 
@@ -42,8 +42,7 @@ def warn_of_missed(context: Context, organisation_ids: Collection[int]) -> list[
     for contact in contacts[:MAX_NAMES]:
         phone = phone_text(contact.phone) if contact.phone else None
         named.append(joined(contact.organisation, phone))
-    if more := len(contacts[MAX_NAMES:]):
-        named.append(Text.of("pending-more", count=more))
+    named.append(describe_rest("pending-more", len(contacts), shown=MAX_NAMES))
     return [Text.of("review-unreached", count=len(contacts), names=lines(*named))]
 
 

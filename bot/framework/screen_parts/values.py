@@ -262,6 +262,16 @@ def joined(*values: Value) -> Text | None:
     return line
 
 
+def describe_rest(key: str, total: int, *, shown: int) -> Text | None:
+    """Return "and 3 more" for a list that was cut short; None if all of it is shown.
+
+    The message `key` gets the number of the items left out as `$count`.
+    """
+    if total <= shown:
+        return None
+    return Text.of(key, count=total - shown)
+
+
 def _list_as_texts(values: Sequence[Value]) -> list[Text]:
     return [Text.of("as-is", text=value) for value in values if value not in (None, "")]
 

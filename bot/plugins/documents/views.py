@@ -22,6 +22,7 @@ from bot.framework.screen import (
     StatusTone,
     Text,
     by_channel,
+    describe_rest,
     joined,
     screen,
 )
@@ -167,7 +168,7 @@ def version_notice(_context: Context, version: DocumentVersion) -> Screen:
     return notice.reworded_for_email(Heading(title, summary=opening, meta=[drafter]))
 
 
-def describe_changes(changes: VersionChanges) -> list[Text]:
+def describe_changes(changes: VersionChanges) -> list[Text | None]:
     """Count the changes, and show the first ones."""
     comparison = changes.comparison
     if not comparison.paragraphs:
@@ -180,13 +181,8 @@ def describe_changes(changes: VersionChanges) -> list[Text]:
         removed=comparison.words_removed,
         paragraphs=total,
     )
-    texts = [counts]
-    shown_paragraphs = comparison.paragraphs[:MAX_CHANGES_ON_CARD]
-    for paragraph in shown_paragraphs:
-        texts.append(_change_text(paragraph))
-    if total > len(shown_paragraphs):
-        texts.append(Text.of("version-more-changes", count=total - len(shown_paragraphs)))
-    return texts
+    shown = [_change_text(paragraph) for paragraph in comparison.paragraphs[:MAX_CHANGES_ON_CARD]]
+    return [counts, *shown, describe_rest("version-more-changes", total, shown=len(shown))]
 
 
 def _change_text(paragraph: ChangedParagraph) -> Text:

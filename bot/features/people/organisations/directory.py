@@ -44,6 +44,7 @@ from bot.framework.screen import (
     Table,
     Text,
     TextInput,
+    describe_rest,
     joined,
     screen,
 )
@@ -178,9 +179,7 @@ def search_register(
     found = find_by_words(strip_html(message.content.html), visible)
     if message.content.file or not (found and message.content.html):
         return None
-    rest = None
-    if len(found) > views.MAX_FOUND:
-        rest = Text.of("pending-more", count=len(found) - views.MAX_FOUND)
+    rest = describe_rest("pending-more", len(found), shown=views.MAX_FOUND)
     return screen(
         Heading(Text.of("directory-found", count=len(found))),
         Table(found[: views.MAX_FOUND], directory_views.name_row),
