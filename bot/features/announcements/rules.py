@@ -75,8 +75,4 @@ def find_changed_line(html: str, *, other_html: str) -> str:
 
 def first_words(html: str, limit: int) -> str:
     """Return a text on one line and without formatting, cut between words if it is too long."""
-    text = " ".join(strip_html(html).split())
-    if len(text) <= limit:
-        return text
-    whole_words = text[:limit].rsplit(" ", 1)[0]
-    return whole_words.rstrip(",.:;—") + "…"
+    return shorten_line(strip_html(html), limit)

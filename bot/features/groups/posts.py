@@ -57,6 +57,7 @@ from bot.framework.screen import (
     describe_rest,
     screen,
 )
+from bot.lib.parsing.text import shorten
 from bot.lib.vocabulary.meetings import OF_ACCESS, PASSCODE
 
 CARD = MessageKind("group card", is_bulk=True)
@@ -116,9 +117,7 @@ def _open_button(context: Context, record: Record, label: str = "group-open") ->
 def _public(words: str) -> str:
     """Return typed words without links, addresses, telephone numbers and passcodes, shortened."""
     words = _PRIVATE.sub("…", words)
-    if len(words) <= MAX_LINE_CHARS:
-        return words
-    return f"{words[:MAX_LINE_CHARS]}…"
+    return shorten(words, MAX_LINE_CHARS)
 
 
 def _with_public_options(record: WithOptions) -> WithOptions:

@@ -26,6 +26,7 @@ from bot.framework.request import Context, JobContext, Request
 from bot.framework.screen import Screen, Text, screen
 from bot.lib.address import EMAIL, TELEGRAM
 from bot.lib.parsing.rich_text import RichText, reveal_links, sanitise_html, strip_html
+from bot.lib.parsing.text import shorten
 from bot.lib.refusal import Refusal
 
 NOTIFY_JOB = "notify of inbox item"
@@ -271,14 +272,14 @@ def receive(request: Request, message: FreeMessage) -> Screen | None:
 def _new_reply(request: Request, quote: Quote, quoted_item: InboxItem | None) -> InboxItem:
     """Return an unsaved item with the subject or the words of the notice that it replies to."""
     subject = None
-    quoted = views.shorten(quote.text, views.MAX_QUOTE_CHARS)
+    quoted = shorten(quote.text, views.MAX_QUOTE_CHARS)
     if quoted_item is not None:
         subject = quoted_item.subject
     elif views.find_subject_link(request, quote.subject) is not None:
         subject = quote.subject
         quoted = ""  # the link to the subject's card tells staff what the message is about
     if quote.is_excerpt:
-        quoted = views.shorten(quote.text, MAX_TEXT_CHARS)
+        quoted = shorten(quote.text, MAX_TEXT_CHARS)
     return replace(new_item(request, request.actor.id, subject), quoted=quoted)
 
 
@@ -308,7 +309,7 @@ def _receive_email(
         refused_files = (*refused_files, *email.file_names)
         reason_key = "inbox-text-only"
         content = RichText(content.html)
-    names = views.shorten(", ".join(refused_files), views.MAX_QUOTE_CHARS)
+    names = shorten(", ".join(refused_files), views.MAX_QUOTE_CHARS)
     if refused_files:
         note = request.app.in_default_language(Text.of("email-files-refused", names=names))
         content = replace(content, html=f"{content.html}\n\n{escape(note, quote=False)}")

@@ -55,6 +55,7 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.text import shorten
 
 MAX_TITLE_CHARS = 80
 MAX_QUOTE_CHARS = 300
@@ -98,12 +99,6 @@ def find_subject_link(context: Context, subject: Subject | None) -> SubjectLink 
 
 def write_button(topic: Topic = Topic.GENERAL, record_id: int = 0) -> Button:
     return Button(Text("inbox-write"), callbacks.WriteToOrganisers(record_id, topic))
-
-
-def shorten(text: str, limit: int) -> str:
-    if len(text) <= limit:
-        return text
-    return f"{text[:limit].rstrip()}…"
 
 
 def title(message: InboxItem | InboxAnswer) -> str | Text:

@@ -103,7 +103,7 @@ def _list_people(context: Context) -> dict[int, str]:
 def _list_people_with_organisations(context: Context) -> dict[int, str]:
     """Add their organisations to the names, so that typing one finds its people."""
     labels = _list_people(context)
-    names = {each.id: each.name for each in context.store.organisations.list_participants()}
+    names = questions.list_participants(context)
     for listing in context.store.listings.list_of_participants():
         if listing.person_id in labels:
             labels[listing.person_id] += f", {names[listing.organisation_id]}"

@@ -99,6 +99,13 @@ def shorten_line(text: str, limit: int) -> str:
     return whole_words.rstrip(",.:;—") + "…"
 
 
+def shorten(text: str, limit: int) -> str:
+    """Return the first `limit` characters of a text, and an ellipsis if it has more."""
+    if len(text) <= limit:
+        return text
+    return f"{text[:limit].rstrip()}…"
+
+
 def has_letters(text: str) -> bool:
     return any(character.isalpha() for character in text)
 

@@ -11,7 +11,7 @@ from bot.framework.forms.rehearsal import commonest_notice, render_card
 from bot.framework.forms.reviews import Review, quote_card
 from bot.framework.request import Request
 from bot.framework.screen import Block, Text, lines
-from bot.plugins.documents import forms, services, views
+from bot.plugins.documents import forms, views
 from bot.plugins.documents.models import Document, DocumentVersion
 from bot.plugins.documents.repository import DocumentRepository
 from bot.plugins.documents.review.services import list_asked_ids
@@ -20,7 +20,7 @@ from bot.plugins.documents.review.services import list_asked_ids
 def _describe_sending(request: Request, file: str, ids: Collection[int]) -> Text | None:
     return lines(
         describe_audience(request, Text("version-audience"), len(ids), request.now),
-        Text.of("version-with-file", name=services.file_name(request, file)),
+        Text.of("version-with-file", name=request.store.files.get_name(file)),
     )
 
 

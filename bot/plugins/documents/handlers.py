@@ -18,7 +18,7 @@ from bot.framework.dates import until_day
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import BallotSubject, Feature, MenuSection, merge_features
 from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft
-from bot.framework.forms.questions import YES, yes_or_no
+from bot.framework.forms.questions import YES, to_picked_id, yes_or_no
 from bot.framework.menu import list_tabs
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
@@ -90,7 +90,7 @@ def _list_editable(request: Request, version: DocumentVersion) -> Collection[str
 
 
 def _document_to_answers(document: Document) -> Answers:
-    return {forms.TITLE: document.title, forms.DRAFTER: str(document.drafter_id or "")}
+    return {forms.TITLE: document.title, forms.DRAFTER: to_picked_id(document.drafter_id)}
 
 
 def _version_to_answers(version: DocumentVersion) -> Answers:

@@ -30,11 +30,6 @@ def get_version(context: Context, version_id: int | None) -> DocumentVersion:
     return version
 
 
-def file_name(context: Context, reference: str) -> str:
-    """Return the name of a stored file, or "" if there is no such file."""
-    return "".join(file.name for file in context.store.files.list_by_reference([reference]))
-
-
 def _remove_part(request: Request, part: Record, whole: Record, reason: str | None) -> None:
     """Remove a version together with its document, or a review together with its version.
 
@@ -215,7 +210,9 @@ def check_ballot_may_open(context: Context, ballot: Ballot) -> None:
     question = ballot_question(context, version)
     # The stored question of a ballot that waits to open may name the file too.
     with_file = Text.of(
-        "version-ballot-with-file", question=question, name=file_name(context, version.file)
+        "version-ballot-with-file",
+        question=question,
+        name=context.store.files.get_name(version.file),
     )
     wordings = (question.split(), context.app.in_default_language(with_file).split())
     if ballot.question.split() not in wordings:

@@ -6,6 +6,7 @@ from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, BallotKind, Diss
 from bot.features.decisions.wording import as_sentence, decision_source, signed_words
 from bot.features.minutes.phrases import one_line
 from bot.framework.screen import TableDate
+from bot.lib.parsing.text import filled_lines
 from bot.lib.reports.docx_model import (
     Alignment,
     Cell,
@@ -118,7 +119,7 @@ def _words_cell(meeting: ReportedMeeting, reported: ReportedDecision, translate:
         source = decision_source(reported.repeal)
         lines.append(Strong(translate("proceedings-repealed", source=source)))
     words = translate("as-is", text=signed_words(decision))
-    lines += [line for line in words.splitlines() if line.strip()]
+    lines += filled_lines(words)
 
     notes = []
     if decision.ballot is None and meeting.minutes:

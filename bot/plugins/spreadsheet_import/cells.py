@@ -21,6 +21,7 @@ from bot.lib.parsing.text import (
     name_parser,
     normalise_text,
     paragraph_parser,
+    shorten,
     visible_length,
 )
 from bot.lib.parsing.text_folding import fold_case
@@ -81,9 +82,7 @@ _NOT_IN_A_NAME = re.compile(r"[@«]|\d[\d ()-]{4}")
 def excerpt(text: str, limit: int = _MAX_QUOTED_CHARS) -> str:
     """Return the start of a cell as one line, for quoting it."""
     line = normalise_text(text[: 2 * limit])
-    if len(line) <= limit:
-        return line
-    return f"{line[:limit].rstrip()}…"
+    return shorten(line, limit)
 
 
 def list_choice_spellings(texts: Translator) -> Spellings:

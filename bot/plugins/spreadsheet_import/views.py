@@ -10,7 +10,12 @@ from typing import TypeVar
 from bot.features.home.callbacks import ShowTasks
 from bot.features.people import callbacks
 from bot.features.people.labels import BACK_TO_REGISTER
-from bot.features.people.organisations.views import avatar, describe_likely_match, describe_votes
+from bot.features.people.organisations.views import (
+    avatar,
+    describe_likely_match,
+    describe_votes,
+    inn_text,
+)
 from bot.features.people.sheet_labels import cell_text, heading
 from bot.framework.callbacks import LongJob
 from bot.framework.phones import phone_text
@@ -430,9 +435,7 @@ def _question_row(pending: Import, question: AddressQuestion) -> Row:
 
 def _organisation_row(plan: OrganisationPlan) -> Row:
     organisation = plan.organisation
-    inn = None
-    if organisation.details.inn:
-        inn = Text.of("import-inn", inn=organisation.details.inn)
+    inn = inn_text(organisation)
     status = None
     if plan.stored is None:
         status = cell_text("status", organisation.status)

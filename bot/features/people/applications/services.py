@@ -226,7 +226,7 @@ def admit(
     person_id = application.person_id
     organisation = store.organisations.get(organisation_id)
     colleagues = store.listings.list_for(organisation_id)
-    if all(listing.person_id != person_id for listing in colleagues):
+    if find_listing(colleagues, person_id) is None:
         details = forms.to_listing(application.answers)
         if not store.listings.has_been_listed(person_id):
             store.people.rename(person_id, details.name)

@@ -10,7 +10,7 @@ from bot.features.people import callbacks
 from bot.features.people.labels import STATUS_LABELS
 from bot.features.people.listings import views as listing_views
 from bot.features.people.listings.forms import PHONE
-from bot.features.people.listings.rules import find_listing
+from bot.features.people.listings.rules import find_listing, find_main
 from bot.features.people.merge_choice import merge_choice_screen
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations import forms, rules, services, views
@@ -100,9 +100,9 @@ def _warn_of_edit(_request: Request, organisation: Organisation, answers: Answer
 def _list_related_pages(request: Request, organisation_id: int) -> list[Button]:
     """Lead to the telephones, which belong to an organisation's people and not to its form."""
     buttons = []
-    for listing in request.store.listings.list_for(organisation_id):
-        if listing.is_main and may_manage_people(request, request.actor.id, organisation_id):
-            buttons.append(Button(Text("organisation-edit-phone"), EditRecord.at(listing, PHONE)))
+    main = find_main(request.store.listings.list_for(organisation_id))
+    if main and may_manage_people(request, request.actor.id, organisation_id):
+        buttons.append(Button(Text("organisation-edit-phone"), EditRecord.at(main, PHONE)))
     buttons.append(Button(Text("organisation-edit-people"), callbacks.ShowPeople(organisation_id)))
     return buttons
 
@@ -155,7 +155,7 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
         buttons.append(
             Button(Text("organisation-people-button"), show, count=len(people)).chat_only()
         )
-        if add := _find_add_button(request, organisation, people):
+        if add := _find_add_button(request, organisation):
             buttons.append(add.as_rare())
     change_status = None
     if is_staff:
@@ -206,15 +206,12 @@ def _people_blocks(
     is_staff = request.actor.is_organiser
     if not (is_staff or find_listing(people, request.actor.id)):
         return listing_views.main_representative_blocks(people)
-    add = _find_add_button(request, organisation, people)
+    add = _find_add_button(request, organisation)
     return listing_views.people_blocks(people, request.today, add, is_staff=is_staff)
 
 
-def _find_add_button(
-    request: Request, organisation: Organisation, people: Sequence[Listing]
-) -> Button | None:
-    own_listing = find_listing(people, request.actor.id)
-    if request.actor.is_organiser or (own_listing and own_listing.is_main):
+def _find_add_button(request: Request, organisation: Organisation) -> Button | None:
+    if may_manage_people(request, request.actor.id, organisation.id):
         return Button(Text("listing-add"), callbacks.NewListing(organisation.id))
     return None
 

@@ -29,8 +29,7 @@ def list_represented(request: Request, figure_request: FigureRequest) -> list[Or
 def _may_read(request: Request, figure_request: FigureRequest) -> bool:
     if request.actor.is_organiser:
         return True
-    asked_ids = list_asked_ids(request, figure_request)
-    return any(organisation.id in asked_ids for organisation in request.list_own_organisations())
+    return not set(request.list_own_ids()).isdisjoint(list_asked_ids(request, figure_request))
 
 
 POLICY = Policy(

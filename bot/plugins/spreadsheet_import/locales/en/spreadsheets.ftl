@@ -99,7 +99,6 @@ import-completed = To be completed
 import-unchanged = Left as they are
 import-skipped = Left out
 import-organisation = { $name }, { $inn }, { $status }
-import-inn = INN { $inn }
 import-person = + { $details }, { $phone }, { $role }
 import-filled = + { $column }: { $value }
 import-filled-person = + { $column } ({ $name }): { $value }

@@ -103,7 +103,6 @@ import-completed = Дополнятся
 import-unchanged = Остаются как есть
 import-skipped = Пропущено
 import-organisation = { $name }, { $inn }, { $status }
-import-inn = ИНН { $inn }
 import-person = + { $details }, { $phone }, { $role }
 import-filled = + { $column }: { $value }
 import-filled-person = + { $column } ({ $name }): { $value }
