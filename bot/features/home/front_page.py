@@ -135,7 +135,7 @@ def _sign_in_callout(app: AppContext) -> Callout:
     return Callout("neutral", Text("front-member"), text=text, buttons=[button])
 
 
-def _totals(figures: PublicFigures, of_records: list[Figure]) -> Figures | None:
+def _totals(figures: PublicFigures, of_records: list[Figure]) -> Figures:
     """Return the counts that are not zero."""
     participants = sum(figures.participants_by_role.values())
     reached = figures.reached_milestones
@@ -147,10 +147,7 @@ def _totals(figures: PublicFigures, of_records: list[Figure]) -> Figures | None:
         Figure(Text("front-decided"), figures.decisions, decisions_unit),
         Figure(Text("front-reached"), reached, reached_unit),
     ]
-    items = [figure for figure in all_items if figure.number]
-    if not items:
-        return None
-    return Figures(items)
+    return Figures([figure for figure in all_items if figure.number])
 
 
 def _role_blocks(counts_by_role: Mapping[str | None, int]) -> list[Block]:

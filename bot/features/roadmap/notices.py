@@ -18,7 +18,6 @@ from bot.features.roadmap.rules import Event
 from bot.features.roadmap.views import (
     assignee_in_sentence,
     assignee_on_paper,
-    phase_text,
     report_excerpt,
 )
 from bot.framework.records.callbacks import EditRecord
@@ -289,9 +288,7 @@ def _describe_several(context: Context, news: News) -> list[Block]:
 
 
 def _to_row(context: Context, event: Event, item: ActionItem) -> Row:
-    details: list[Value] = []
-    if item.project_id:
-        details.append(phase_text(item))
+    details: list[Value] = [views.project_text(item)]
     if not _is_reopened_in_public(event, item):
         details.append(_details(event, item))
     if event is Event.DONE:

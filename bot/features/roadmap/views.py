@@ -223,7 +223,7 @@ def report_table(context: Context, reports: Sequence[Report]) -> Table[Report]:
     def to_row(report: Report) -> Row:
         return Row(
             report_title(report),
-            [report_excerpt(report) or None],
+            [report_excerpt(report)],
             callbacks.ShowReport(report.id),
             lead=Avatar(report.organisation, is_organisation=True),
             status=short_day(context, local_day(context, report.at)),

@@ -113,7 +113,7 @@ def document_row(context: Context, document: Document, versions: Sequence[Docume
 def version_row(context: Context, version: DocumentVersion) -> Row:
     return Row(
         Text.of("version-number", edition=version.edition),
-        [by_channel(elsewhere=version.note or None)],
+        [by_channel(elsewhere=version.note)],
         callbacks.ShowVersion(version.id),
         lead=local_day(context, version.uploaded_at),
         status=status_badge(version.status),
@@ -124,7 +124,7 @@ def version_heading(context: Context, version: DocumentVersion) -> Heading:
     day = short_day(context, local_day(context, version.uploaded_at))
     return Heading(
         version_title(version),
-        summary=version.note or None,
+        summary=version.note,
         status=status_badge(version.status),
         meta=[
             Meta(Icon.CALENDAR, Text.of("version-uploaded", day=day)),
@@ -160,7 +160,7 @@ def version_notice(_context: Context, version: DocumentVersion) -> Screen:
     if version.edition == 1:
         link = link.not_in_chat()
     notice = screen(
-        Heading(title, summary=version.note or None, meta=sender_meta(version)),
+        Heading(title, summary=version.note, meta=sender_meta(version)),
         buttons=[link],
     ).marked(Marker.DOCUMENT)
     drafter = Meta(Icon.PERSON, version.drafter, Text("email-drafter"))

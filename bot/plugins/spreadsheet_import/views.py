@@ -192,7 +192,7 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
         Figure(Text("import-count-unchanged"), plan.unchanged_count),
         Figure(Text("import-count-skipped"), len(skipped)),
     ]
-    blocks: list[Block] = [Heading(Text("import-preview"), summary=summary)]
+    blocks: list[Block | None] = [Heading(Text("import-preview"), summary=summary)]
     samples = None
     if pending.file or split_table(join_messages(pending.messages)):  # plain lines have no columns
         meanings, samples = _describe_layout(parsed, column_views.describe_sources(plan.columns))
@@ -200,8 +200,7 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     blocks += [_drop_zeros(figures), *_describe_new_votes(plan)]
     if warnings := _list_warnings(plan):
         blocks.append(Callout("warning", Text("import-warnings"), text=lines(*warnings)))
-    if callout := column_views.new_columns_callout(plan.columns, import_without):
-        blocks.append(callout)
+    blocks.append(column_views.new_columns_callout(plan.columns, import_without))
     questions = Group(
         _questions_table(
             plan.doubtful_rows, partial(_doubtful_row, pending), Text("import-doubtful")

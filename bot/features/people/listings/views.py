@@ -103,8 +103,7 @@ def people_blocks(
         ]
         if listing.power and listing.power.is_expired(today):
             details.append(describe_power(listing.power, today))
-        if warning:
-            details.append(warning)
+        details.append(warning)
         return Row(title(listing), details, callbacks.ShowListing(listing.id), lead=avatar(listing))
 
     link = None

@@ -78,7 +78,7 @@ def heading(context: Context, review: Review) -> Heading:
     return Heading(
         by_channel(chat=title(review), elsewhere=version_title(review)),
         eyebrow=Text("record-name-review"),
-        summary=review.note or None,
+        summary=review.note,
         status=status,
         meta=[
             Meta(Icon.CLOCK, Capitalised(until_day(context, review.due))),
@@ -101,7 +101,7 @@ def progress(answered_count: int, silent_count: int) -> Figures:
 def notice(_context: Context, review: Review) -> Screen:
     deadline = Meta(Icon.CLOCK, Text.of("review-due", due=review.due))
     meta = [deadline, *sender_meta(review)]
-    heading = Heading(title(review), summary=review.note or None, meta=meta)
+    heading = Heading(title(review), summary=review.note, meta=meta)
     blocks: list[Block] = [heading]
     if review.is_open:
         blocks.append(question([write_button(review), no_comments_button(review)]))
@@ -192,7 +192,7 @@ def answer_callout(comment: Comment) -> Callout:
     if comment.conclusion is None:
         return Callout("neutral", label)
     tone = _TONES.get(comment.conclusion, "neutral")
-    return Callout(tone, label, text=comment.explanation or None)
+    return Callout(tone, label, text=comment.explanation)
 
 
 def answer_options(comment: Comment) -> Options:

@@ -153,8 +153,7 @@ def gap_screen(kind: GapKind, gap: Gap | None) -> Screen:
         return screen(heading, buttons=[back], source=source)
 
     def to_row(item: GapItem) -> Row:
-        details = [item.note] if item.note else []
-        return _row_with_buttons(item.name or _title(gap), details, item.buttons)
+        return _row_with_buttons(item.name or _title(gap), [item.note], item.buttons)
 
     table = Table(gap.items, to_row)
     if len(gap.items) >= _MIN_SEARCHED_ITEMS:
@@ -225,10 +224,8 @@ def _explain(state: ColumnState) -> Text | None:
 
 
 def _describe_column(state: ColumnState) -> Row:
-    details: list[Value] = [Capitalised(_PRINTING_LABELS[state.column.printing])]
-    if explanation := _explain(state):
-        details.append(explanation)
-    return Row(state.column.name, details)
+    printing = Capitalised(_PRINTING_LABELS[state.column.printing])
+    return Row(state.column.name, [printing, _explain(state)])
 
 
 def _column_row(state: ColumnState) -> Row:

@@ -199,13 +199,11 @@ def _staff_blocks(
     for asked in figure_request.asked_columns:
         if asked.column.kind is not ColumnKind.TEXT:
             figures.append(_total_figure(asked, list(given), known, len(all_responses)))
-    blocks: list[Block] = [
+    return [
+        Figures(figures),
         NotInChat(_answers_table(request, figure_request, given, known)),
         ChatOnly(Section(Text("figures-answers"), ShowFigureAnswers(figure_request.id))),
     ]
-    if not figures:
-        return blocks
-    return [Figures(figures), *blocks]
 
 
 def answers_screen(request: Request, figure_request: FigureRequest) -> Screen:
