@@ -79,6 +79,11 @@ class OrganisationDetails:
     """The whole per cent of its output that participants use. Other members never see it."""
     address: str | None = None
 
+    @property
+    def distinct_full_name(self) -> str | None:
+        """The full name, unless it only repeats the short one."""
+        return self.full_name if self.full_name != self.short_name else None
+
 
 @dataclass(frozen=True)
 class Organisation:

@@ -56,7 +56,7 @@ ORGANISATION_POLICY = Policy(
 )
 
 
-def _may_read_listing(request: Request, listing: Listing) -> bool:
+def may_read_listing(request: Request, listing: Listing) -> bool:
     own_ids = request.list_own_ids()
     return request.actor.is_organiser or listing.organisation_id in own_ids
 
@@ -72,7 +72,7 @@ def _may_edit_listing(request: Request, listing: Listing) -> bool:
 LISTING_POLICY = Policy(
     any_object={Permission.MANAGE},
     only_if={
-        Permission.READ: Condition(_may_read_listing, "organisation-none"),
+        Permission.READ: Condition(may_read_listing, "organisation-none"),
         Permission.REPRESENT: Condition(_may_edit_listing, "listing-not-yours"),
         Permission.MANAGE_PEOPLE: Condition(_may_manage_listing, "listing-not-yours"),
     },

@@ -79,7 +79,7 @@ def consent_required_screen(app: AppContext) -> Screen:
     Consent is not requested again: only the earlier request's buttons hold the /start code.
     """
     blocks = [Text("start-before-writing"), Text("start-consent-above")]
-    if app.operator_name and app.operator_address:
+    if app.cluster.get().is_described:
         blocks.append(
             Text.of(
                 "start-write-to-operator", operator=app.operator_name, address=app.operator_address

@@ -104,7 +104,7 @@ def _read_inn(text: str, context: ParseContext) -> _Updates:
     """Take an INN, or company details that have one. Other words answer nothing."""
     if _is_number(text):
         return {INN: parse_inn(text)}
-    if not _has_inn(text):
+    if not has_inn(text):
         raise Refusal("application-inn-absent")
     updates = _read_details(text, context)
     if INN not in updates:
@@ -112,7 +112,7 @@ def _read_inn(text: str, context: ParseContext) -> _Updates:
     return updates
 
 
-def _has_inn(text: str) -> bool:
+def has_inn(text: str) -> bool:
     """Return whether a text has an INN, valid or not."""
     found = requisites.extract_requisites(text)
     return bool(found.inns or found.wrong_inn)

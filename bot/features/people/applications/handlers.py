@@ -54,7 +54,6 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.address import EMAIL
-from bot.lib.parsing.requisites import extract_requisites
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
 
@@ -187,8 +186,7 @@ def start_from_message(request: Request, message: FreeMessage) -> Screen | None:
     text = strip_html(message.content.html)
     if not _may_apply(request):
         return None
-    found = extract_requisites(text)
-    if not (found.inns or found.wrong_inn):
+    if not forms.has_inn(text):
         return None
     opened = open_form_with_defaults(request, forms.APPLICATION_FORM)
     draft = find_open_draft(request)

@@ -13,7 +13,7 @@ from bot.features.people.merge_choice import merge_choice_screen
 from bot.features.people.models import Listing, ListingDetails, ListingRole, Organisation, Person
 from bot.features.people.organisations.directory import show_directory
 from bot.features.people.organisations.handlers import show_by_id, show_organisation
-from bot.features.people.policies import LISTING_POLICY, may_manage_people
+from bot.features.people.policies import LISTING_POLICY, may_manage_people, may_read_listing
 from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.email_preview import preview_button
@@ -316,8 +316,7 @@ def _show_listed(request: Request, listing_id: int) -> Screen:
     listing = request.store.listings.get(listing_id)
     gets_email = bool(listing.email) and EMAIL in request.app.channels
     done = Text.of("listing-added", name=views.title(listing), gets_email=str(gets_email))
-    own_ids = request.list_own_ids()
-    if request.actor.is_organiser or listing.organisation_id in own_ids:
+    if may_read_listing(request, listing):
         return show_listing(request, listing).prepend(done)
     return screen(done)
 

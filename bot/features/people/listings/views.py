@@ -44,6 +44,11 @@ def title(person: Listing | Organiser | KnownPerson) -> str | Text:
     return person_name(person.name or person.email)
 
 
+def email_beside_title(person: Listing | Organiser) -> str | None:
+    """Return the address, unless `title` already shows it for want of a name."""
+    return person.email if person.name else None
+
+
 def describe_power(power: PowerOfAttorney, today: date) -> Value:
     parts: dict[str, Text | str] = {"number": "", "issued": "", "until": ""}
     if power.number:
@@ -87,7 +92,7 @@ def people_blocks(
         return [Callout("warning", Text("organisation-has-nobody"), text=advice, buttons=buttons)]
 
     def to_row(listing: Listing) -> Row:
-        email = listing.email if listing.name else None  # otherwise it is the title
+        email = email_beside_title(listing)
         contacts = joined(describe_phone(listing), email)
         warning = None
         if is_staff:

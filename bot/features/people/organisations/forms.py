@@ -168,8 +168,7 @@ STATUS_FORM = Form(
 def to_answers(organisation: Organisation) -> Answers:
     """Return the form's answers. A full name that only repeats the short one is left empty."""
     values = asdict(organisation.details)
-    if values["full_name"] == organisation.name:
-        values["full_name"] = None
+    values["full_name"] = organisation.details.distinct_full_name
     return {PREFIX + field: value or "" for field, value in values.items()}
 
 

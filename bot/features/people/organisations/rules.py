@@ -144,13 +144,21 @@ def is_same(one: OrganisationDetails, other: OrganisationDetails) -> bool:
     The INN decides if both have one, or else the OGRN. Otherwise a name must be the same, apart
     from case, punctuation and spaces, and the two must not state different legal forms.
     """
+    has_same_number = compare_numbers(one, other)
+    if has_same_number is not None:
+        return has_same_number
+    _own_form, own_names = _describe_names(one.short_name, one.full_name)
+    _other_form, other_names = _describe_names(other.short_name, other.full_name)
+    return not (have_different_forms(one, other) or own_names.isdisjoint(other_names))
+
+
+def compare_numbers(one: OrganisationDetails, other: OrganisationDetails) -> bool | None:
+    """Return whether the INNs are equal, or else the OGRNs; None if neither can be compared."""
     if one.inn and other.inn:
         return one.inn == other.inn
     if one.ogrn and other.ogrn:
         return one.ogrn == other.ogrn
-    _own_form, own_names = _describe_names(one.short_name, one.full_name)
-    _other_form, other_names = _describe_names(other.short_name, other.full_name)
-    return not (have_different_forms(one, other) or own_names.isdisjoint(other_names))
+    return None
 
 
 def have_different_forms(one: OrganisationDetails, other: OrganisationDetails) -> bool:

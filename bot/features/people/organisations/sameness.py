@@ -265,7 +265,7 @@ class OrganisationIndex:
         matches = []
         for organisation_id, reasons in self._collect_reasons(details, people).items():
             organisation = self.by_id[organisation_id]
-            if _have_different_numbers(details, organisation.details):
+            if rules.compare_numbers(details, organisation.details) is False:
                 continue
             match = Match(organisation, _tidy(reasons, details, organisation.details))
             if match.is_probable:
@@ -329,12 +329,6 @@ class OrganisationIndex:
                 if has_its_ogrn or not rules.is_same(without_numbers, survivor.details):
                     return Match(survivor, {Reason.FORMER_NAME: merged.name})
         return None
-
-
-def _have_different_numbers(one: OrganisationDetails, other: OrganisationDetails) -> bool:
-    if one.inn and other.inn:
-        return one.inn != other.inn
-    return bool(one.ogrn and other.ogrn and one.ogrn != other.ogrn)
 
 
 def _compare_names(one: OrganisationDetails, other: OrganisationDetails) -> dict[Reason, str]:

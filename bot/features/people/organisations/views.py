@@ -155,11 +155,10 @@ def background(
 ) -> Folded:
     """Return what opens the fold of a chat's card."""
     details = organisation.details
-    full_name = details.full_name if details.full_name != details.short_name else None
     text = lines(
         describe_numbers(inn=details.inn, kpp=details.kpp),
         describe_numbers(ogrn=details.ogrn),
-        full_name,
+        details.distinct_full_name,
         details.address,
         joined(role_text(organisation), _CARD_BADGES[organisation.status]),
         *bodies,
@@ -192,13 +191,13 @@ def _share(label: Text, done: int, total: int) -> Figure:
 
 def requisites_blocks(organisation: Organisation) -> list[Block]:
     details = organisation.details
-    facts: dict[str, Value] = {}
-    if details.full_name != details.short_name:
-        facts["organisation-official-name"] = details.full_name
-    facts["label-organisation_inn"] = details.inn
-    facts["label-organisation_kpp"] = details.kpp
-    facts["label-organisation_ogrn"] = details.ogrn
-    facts["label-organisation_address"] = details.address
+    facts = {
+        "organisation-official-name": details.distinct_full_name,
+        "label-organisation_inn": details.inn,
+        "label-organisation_kpp": details.kpp,
+        "label-organisation_ogrn": details.ogrn,
+        "label-organisation_address": details.address,
+    }
     if not any(facts.values()):
         return []
     return [Heading(Text("organisation-requisites")), Facts(facts)]

@@ -9,7 +9,7 @@ from bot.features.home.views import menu_button, person_name
 from bot.features.people import callbacks
 from bot.features.people.listings import forms as listing_forms
 from bot.features.people.listings.services import find_or_add_person, find_other_holder
-from bot.features.people.listings.views import title
+from bot.features.people.listings.views import email_beside_title, title
 from bot.features.people.models import Organiser, Person
 from bot.features.people.staff import links, services
 from bot.framework.confirmation import Confirmation
@@ -76,7 +76,7 @@ KNOWN_FORM = Form(
 
 def _describe(organiser: Organiser) -> Text:
     key = "staff-person" if organiser.has_signed_in else "staff-person-not-signed-in"
-    email = organiser.email if organiser.name else None
+    email = email_beside_title(organiser)
     return Text.of(key, name=title(organiser), email=email or "none")
 
 
@@ -126,7 +126,7 @@ def _name_row(organiser: Organiser) -> Row:
 
 
 def _staff_row(organiser: Organiser, buttons: Sequence[Button]) -> Row:
-    email = organiser.email if organiser.name else None  # otherwise it is the title
+    email = email_beside_title(organiser)
     status = None
     if not organiser.has_signed_in:
         status = Status(Text("staff-not-signed-in"), "warning")
