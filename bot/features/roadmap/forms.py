@@ -342,7 +342,7 @@ def to_answers(item: ActionItem) -> Answers:
 
 
 def read_done_on(answers: Answers) -> date | None:
-    return date.fromisoformat(answers[DONE_ON]) if DONE_ON in answers else None
+    return questions.optional_date(answers.get(DONE_ON))
 
 
 def from_answers(context: Context, answers: Answers, old: ActionItem | None = None) -> ActionItem:

@@ -240,6 +240,11 @@ def to_picked_id(record_id: int | None) -> str:
     return str(record_id or "")
 
 
+def optional_date(answer: str | None) -> date | None:
+    """Return the day in the answer to a question for a date; None if there is no answer."""
+    return date.fromisoformat(answer) if answer else None
+
+
 def picked_id(answer: str | None) -> int | None:
     """Return the id in the answer of a picker of one; None if it was skipped or not asked."""
     return int(answer) if answer else None

@@ -64,10 +64,6 @@ def _parse_date(text: str, context: ParseContext) -> str:
     return parse_document_date(text, context.today).isoformat()
 
 
-def _read_optional_date(answer: str) -> date | None:
-    return date.fromisoformat(answer) if answer else None
-
-
 def _optional_date(key: str) -> Question:
     return Question(
         key,
@@ -181,8 +177,8 @@ def project_to_answers(project: Project) -> Answers:
 
 def project_from_answers(answers: Answers, project_id: int = 0) -> Project:
     """Return a project without names; ask for its end again if that is before its start."""
-    starts_on = _read_optional_date(answers["project_start"])
-    ends_on = _read_optional_date(answers[END])
+    starts_on = questions.optional_date(answers["project_start"])
+    ends_on = questions.optional_date(answers[END])
     if starts_on and ends_on and ends_on < starts_on:
         reason = Refusal("project-ends-too-early", start=starts_on, end=ends_on)
         raise QuestionNeededError(reason, {END: None})

@@ -9,6 +9,7 @@ from functools import partial
 from zoneinfo import ZoneInfo
 
 from bot.features.assembly.policies import limiting_guest_id
+from bot.features.bodies.forms import list_body_names
 from bot.features.decisions.wording import decision_text
 from bot.framework.forms.questions import in_user_language
 from bot.framework.permissions import Permission
@@ -47,7 +48,7 @@ def _list_records(request: Request) -> Iterator[Entry]:
         repository = request.store.use(SearchRepository)
         guest_id = limiting_guest_id(request)
         yield from _to_entries(Kind.DECISION, repository.list_decisions(guest_id), zone)
-        minutes = repository.list_minutes(_list_body_names(request), guest_id)
+        minutes = repository.list_minutes(list_body_names(request), guest_id)
         yield from _to_entries(Kind.MINUTES, minutes, zone)
     for name, record_type in request.app.features.record_types.items():
         searching = record_type.searching
@@ -67,11 +68,6 @@ def _to_entries(kind: str, records: Iterable[SearchEntry], zone: ZoneInfo) -> It
         yield Entry(
             kind, record.id, record.title, text, day, record.number, record.void, record.names
         )
-
-
-def _list_body_names(request: Request) -> dict[int, str]:
-    assembly_name = request.app.renderer.translator.for_language(request.language)("body-assembly")
-    return {body.id: body.name or assembly_name for body in request.store.bodies.list_all()}
 
 
 def _with_decision_loaders(request: Request, hits: Sequence[Hit]) -> list[Hit]:

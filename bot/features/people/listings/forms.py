@@ -171,8 +171,8 @@ def from_answers(answers: Answers) -> ListingDetails:
     if _has_power(answers):
         power = PowerOfAttorney(
             number=values.get(POWER_NUMBER),
-            issued=_to_date(values.get(POWER_DATE)),
-            valid_until=_to_date(values.get(POWER_UNTIL)),
+            issued=questions.optional_date(values.get(POWER_DATE)),
+            valid_until=questions.optional_date(values.get(POWER_UNTIL)),
             scan=values.get(POWER_SCAN),
         )
     return ListingDetails(
@@ -182,7 +182,3 @@ def from_answers(answers: Answers) -> ListingDetails:
         phone=values.get(PHONE),
         power=power,
     )
-
-
-def _to_date(answer: str | None) -> date | None:
-    return date.fromisoformat(answer) if answer else None
