@@ -18,7 +18,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.absentee import shorten
-from bot.features.assembly.operations.roll import build_roll
+from bot.features.assembly.operations.roll import build_roll, get_meeting_terms
 from bot.features.assembly.views import body_name, sentences
 from bot.features.ballots import election_form, forms
 from bot.features.ballots.election_form import CANDIDATES
@@ -160,9 +160,9 @@ def _offer_options(draft: Draft) -> list[Button]:
 
 def _describe_rules(context: Context, meeting: Meeting, ballot: Ballot) -> Text | None:
     """State the legal force that papers will print, the quorum, the majority and the milestone."""
-    terms = apply_body_terms(ballot, context.store.bodies.get(meeting.body_id).terms)
+    terms = apply_body_terms(ballot, get_meeting_terms(context, meeting))
     eligible = len(list_voter_ids(context, meeting, ballot))
-    needed = quorum_needed(meeting.quorum or terms.quorum, eligible)
+    needed = quorum_needed(terms.quorum, eligible)
     rules = [] if ballot.is_procedural else [_LEGAL_FORCES[terms.legal_force]]
     if not always_states_rules(meeting, ballot):
         rules.append(Text.of("ballot-quorum", needed=needed, eligible=eligible))

@@ -22,7 +22,7 @@ from bot.features.assembly.models import (
     Seat,
 )
 from bot.features.assembly.operations.ballots import count, decision_date, list_earlier_rounds
-from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.operations.roll import get_meeting_terms, list_seats
 from bot.features.minutes.clauses import add_resolutions
 from bot.features.minutes.models import (
     FORMAT,
@@ -107,7 +107,7 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
         secretary=secretary,
         signer_name=signer_name,
         counters=counters,
-        quorum=quorum_needed(meeting.quorum or body.terms.quorum, voter_count),
+        quorum=quorum_needed(get_meeting_terms(context, meeting).quorum, voter_count),
         attendance=tuple(_to_attendance(seat, people) for seat in seats),
         guests=people.list_guests(guest_ids),
         sections=_list_sections(context, meeting, results),

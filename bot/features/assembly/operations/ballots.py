@@ -23,7 +23,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import integrity, times
 from bot.features.assembly.operations.cards import redraw_business
-from bot.features.assembly.operations.roll import build_roll
+from bot.features.assembly.operations.roll import build_roll, get_meeting_terms
 from bot.features.roadmap.lifecycle import close as close_milestone
 from bot.framework.feature import BallotSubject
 from bot.framework.records import copies
@@ -66,9 +66,7 @@ def find_subject(context: Context, ballot: Ballot) -> BallotSubject | None:
 
 def get_body_terms(context: Context, ballot: Ballot) -> VotingTerms:
     """Return the present rules of a saved ballot's body, with the quorum of its meeting."""
-    meeting = context.store.meetings.get(ballot.meeting_id)
-    terms = context.store.bodies.get(meeting.body_id).terms
-    return replace(terms, quorum=meeting.quorum or terms.quorum)
+    return get_meeting_terms(context, context.store.meetings.get(ballot.meeting_id))
 
 
 def must_be_edited(context: Context, ballot: Ballot) -> bool:

@@ -20,7 +20,7 @@ from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Ballot, BallotBox, Meeting, Outcome
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.operations.ballots import list_earlier_rounds
-from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.operations.roll import get_meeting_terms, list_voting_seats
 from bot.features.assembly.views import join_texts
 from bot.framework.confirmation import Confirmation, require_agreement
 from bot.framework.records.callbacks import RemoveRecord
@@ -149,8 +149,8 @@ def _count(request: Request, ballot_id: int, facts: _Facts) -> _Count:
 def _has_quorum(request: Request, meeting: Meeting) -> bool | None:
     if not any(item.decided for item in request.store.agenda.list_for(meeting.id)):
         return None
-    voters = [seat.is_present for seat in list_seats(request, meeting) if seat.votes]
-    rule = meeting.quorum or request.store.bodies.get(meeting.body_id).terms.quorum
+    voters = [seat.is_present for seat in list_voting_seats(request, meeting)]
+    rule = get_meeting_terms(request, meeting).quorum
     return sum(voters) >= max(quorum_needed(rule, len(voters)), 1)
 
 

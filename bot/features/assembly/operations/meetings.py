@@ -11,7 +11,12 @@ from bot.features.assembly.models import Body, Meeting, Member, Seat, Stage
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.past_members import list_members_at
-from bot.features.assembly.operations.roll import list_invited_ids, list_seats, to_seats
+from bot.features.assembly.operations.roll import (
+    get_meeting_terms,
+    list_invited_ids,
+    list_seats,
+    to_seats,
+)
 from bot.features.roadmap.template import allow_time_to_sign, follow_held_meeting
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
@@ -28,7 +33,7 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     store = context.store
     seats = _list_final_seats(context, meeting)
     store.seats.replace_all(meeting.id, seats)
-    quorum = meeting.quorum or store.bodies.get(meeting.body_id).terms.quorum
+    quorum = get_meeting_terms(context, meeting).quorum
     meeting = replace(meeting, closed_at=context.now, quorum=quorum)
     store.meetings.update(meeting)
     context.audit("meeting closed", meeting=meeting.id)

@@ -1,11 +1,11 @@
-"""Who is invited to a meeting, and who votes in a ballot."""
+"""Who is invited to a meeting, who votes in a ballot, and by which rules."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from bot.features.assembly.models import Ballot, Meeting, Member, RollEntry, Seat
+from bot.features.assembly.models import Ballot, Meeting, Member, RollEntry, Seat, VotingTerms
 from bot.features.assembly.operations.past_members import list_members_at
 from bot.framework.request import Context
 from bot.lib.parsing.text_folding import pad_numbers
@@ -28,8 +28,19 @@ def list_seats(
     return to_seats(members, stored_seats)
 
 
+def list_voting_seats(context: Context, meeting: Meeting) -> list[Seat]:
+    """Return the seats that count towards the quorum."""
+    return [seat for seat in list_seats(context, meeting) if seat.votes]
+
+
 def list_invited_ids(context: Context, meeting: Meeting) -> list[int]:
     return [seat.organisation_id for seat in list_seats(context, meeting)]
+
+
+def get_meeting_terms(context: Context, meeting: Meeting) -> VotingTerms:
+    """Return the present rules of a meeting's body, with its own quorum once that is fixed."""
+    terms = context.store.bodies.get(meeting.body_id).terms
+    return replace(terms, quorum=meeting.quorum or terms.quorum)
 
 
 def has_reached_end(context: Context, meeting: Meeting) -> bool:
@@ -63,9 +74,7 @@ def build_roll(context: Context, meeting: Meeting, ballot: Ballot) -> list[RollE
 
     listings_by_organisation = context.store.listings.list_by_organisation()
     roll = []
-    for seat in list_seats(context, meeting):
-        if not seat.votes:
-            continue
+    for seat in list_voting_seats(context, meeting):
         listings = listings_by_organisation.get(seat.organisation_id, ())
         representative_ids = [listing.person_id for listing in listings if not listing.is_contact]
         entry = RollEntry(

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting, Rsvp, Seat, Stage
-from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.operations.roll import list_seats, list_voting_seats
 from bot.features.assembly.policies import runs_meeting
 from bot.features.meetings.attendance import guests, rules, views
 from bot.features.meetings.attendance.callbacks import (
@@ -153,7 +153,7 @@ def turnout(request: Request, meeting: Meeting) -> Group:
     quorum = count_quorum(request, meeting)
     voters = []
     if quorum.stage is Stage.BEFORE and runs_meeting(request, meeting):
-        voters = [seat for seat in list_seats(request, meeting) if seat.votes]
+        voters = list_voting_seats(request, meeting)
     answers = [seat.rsvp for seat in voters]
     figures = []
     if refused_count := answers.count(Rsvp.NOT_COMING):

@@ -7,7 +7,12 @@ from dataclasses import dataclass
 
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Guest, Meeting, Rsvp, Seat, Stage
-from bot.features.assembly.operations.roll import has_reached_end, list_seats
+from bot.features.assembly.operations.roll import (
+    get_meeting_terms,
+    has_reached_end,
+    list_seats,
+    list_voting_seats,
+)
 from bot.features.meetings.attendance import rules
 from bot.features.people.listings.rules import find_listing
 from bot.features.people.models import Listing
@@ -39,7 +44,7 @@ def count_quorum(context: Context, meeting: Meeting) -> Quorum:
     promised_online = 0
     if has_reached_end(context, meeting) and not meeting.closed_at:
         # The query counts the present members, who may no longer be the meeting's.
-        seats = [seat for seat in list_seats(context, meeting) if seat.votes]
+        seats = list_voting_seats(context, meeting)
         eligible = len(seats)
         counts = {
             Stage.RUNNING: sum(seat.is_in_hall for seat in seats),
@@ -54,7 +59,7 @@ def count_quorum(context: Context, meeting: Meeting) -> Quorum:
             Stage.RUNNING: voters.in_hall,
             Stage.AFTER: voters.present,
         }
-    rule = meeting.quorum or context.store.bodies.get(meeting.body_id).terms.quorum
+    rule = get_meeting_terms(context, meeting).quorum
     needed = max(quorum_needed(rule, eligible), 1)
     stage = meeting.stage(context.now)
     return Quorum(counts[stage], eligible, needed, stage, promised_online)
