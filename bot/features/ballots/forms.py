@@ -9,7 +9,7 @@ from dataclasses import replace
 from itertools import count
 
 from bot.features.assembly.ballot_words import LEGAL_FORM_QUESTION
-from bot.features.assembly.counting.choices import MAX_OPTIONS
+from bot.features.assembly.counting.choices import MAX_OPTIONS, count_allowed_marks
 from bot.features.assembly.counting.majorities import allows_most_votes
 from bot.features.assembly.models import (
     Ballot,
@@ -789,10 +789,7 @@ def _with_content(context: Context, answers: Answers, ballot: Ballot) -> Ballot:
         options = _build_options(ballot.options, answers[OPTIONS].splitlines())
         seats = _read_seats(answers[SEATS])
 
-    if kind is BallotKind.RANKING or not seats:
-        max_marks = len(options)
-    else:
-        max_marks = min(seats, len(options))
+    max_marks = count_allowed_marks(kind, seats, len(options))
     return replace(
         ballot,
         question=question,

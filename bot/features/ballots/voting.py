@@ -9,8 +9,8 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     show_question,
 )
-from bot.features.assembly.counting.choices import check_choice
-from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, Meeting, Vote
+from bot.features.assembly.counting.choices import check_choice, join_marks
+from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, Vote
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.assembly.views import lines
@@ -146,9 +146,7 @@ def choose(
     if choice.isupper():  # letters that mark options, rather than a built-in choice
         if len(choice) > ballot.max_marks:
             alert = Text.of("ballot-too-many-marks", most=ballot.max_marks)
-        choice = choice[: ballot.max_marks]
-        if ballot.kind is not BallotKind.RANKING:
-            choice = "".join(sorted(choice))
+        choice = join_marks(ballot, choice[: ballot.max_marks])
     has_marks = choice not in {"", NO_MARKS}
     if has_marks:
         check_choice(ballot, choice)

@@ -24,8 +24,6 @@ def selected_keys(ballot: Ballot, choice: str) -> tuple[str, ...]:
 def choice_from_keys(ballot: Ballot, keys: Iterable[str]) -> str:
     """Return the choice that names these keys; the reverse of `selected_keys`.
 
-    Except in a ranking, the marks are sorted, so that their order reveals nothing.
-
     Raises:
         ValueError: If a key is not in `Ballot.keys`.
     """
@@ -33,9 +31,26 @@ def choice_from_keys(ballot: Ballot, keys: Iterable[str]) -> str:
     letters = [ascii_uppercase[ballot.keys.index(key)] for key in keys]
     if len(keys) == 1 and keys[0] in BUILT_IN_CHOICES:
         return keys[0]
-    if ballot.kind is not BallotKind.RANKING:
-        letters.sort()
-    return "".join(letters)
+    return join_marks(ballot, letters)
+
+
+def join_marks(ballot: Ballot, letters: Iterable[str]) -> str:
+    """Return them as a choice. Except in a ranking they are sorted, which hides their order."""
+    if ballot.kind is BallotKind.RANKING:
+        return "".join(letters)
+    return "".join(sorted(letters))
+
+
+def split_marks(choice: str) -> list[str]:
+    """Return the letters of a choice, or the built-in choice that it is."""
+    return [choice] if choice in BUILT_IN_CHOICES else list(choice)
+
+
+def count_allowed_marks(kind: BallotKind, seats: int, option_count: int) -> int:
+    """Return how many options a vote may name: one for each seat, or all if it orders them."""
+    if kind is BallotKind.RANKING or not seats:
+        return option_count
+    return min(seats, option_count)
 
 
 def check_choice(ballot: Ballot, choice: str) -> None:
@@ -46,7 +61,7 @@ def check_choice(ballot: Ballot, choice: str) -> None:
         raise Refusal("ballot-nothing-marked")
     offered_letters = set(ascii_uppercase[: len(ballot.options)])
     has_unknown_or_repeated_letter = len(set(choice) & offered_letters) < len(choice)
-    is_in_order = ballot.kind is BallotKind.RANKING or list(choice) == sorted(choice)
+    is_in_order = choice == join_marks(ballot, choice)
     if ballot.is_for_or_against or has_unknown_or_repeated_letter or not is_in_order:
         raise Refusal("ballot-no-such-choice")
     if len(choice) > ballot.max_marks:

@@ -6,6 +6,7 @@ from dataclasses import replace
 from fractions import Fraction
 from math import ceil
 
+from bot.features.assembly.counting.choices import count_allowed_marks
 from bot.features.assembly.models import (
     Ballot,
     BallotKind,
@@ -103,7 +104,5 @@ def fit_to_body(ballot: Ballot, body_terms: VotingTerms) -> Ballot:
     """Return a new ballot as a choice by the body's majority, if it `asks_for_too_little`."""
     if not asks_for_too_little(ballot, body_terms):
         return ballot
-    max_marks = len(ballot.options)
-    if ballot.seats:
-        max_marks = min(max_marks, ballot.seats)
+    max_marks = count_allowed_marks(BallotKind.CHOICE, ballot.seats, len(ballot.options))
     return replace(ballot, kind=BallotKind.CHOICE, max_marks=max_marks, terms=VotingTerms())

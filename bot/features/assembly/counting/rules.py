@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
-from bot.features.assembly.counting.choices import selected_keys
+from bot.features.assembly.counting.choices import count_allowed_marks, selected_keys
 from bot.features.assembly.counting.majorities import quorum_needed, votes_needed
 from bot.features.assembly.counting.models import RollCounts, VoteTotals
 from bot.features.assembly.counting.schulze import count_preferences, schulze_order
@@ -224,10 +224,7 @@ def next_round(ballot: Ballot, outcome: Outcome) -> Ballot:
     if remaining_keys:
         options = tuple(option for option in options if option.key in remaining_keys)
         seats = min(seats - len(outcome.winners), len(options))
-        if ballot.kind is BallotKind.RANKING or not seats:
-            max_marks = min(max_marks, len(options))
-        else:
-            max_marks = min(max_marks, seats)
+        max_marks = min(max_marks, count_allowed_marks(ballot.kind, seats, len(options)))
     return Ballot(
         question=ballot.words_to_reuse,
         kind=ballot.kind,

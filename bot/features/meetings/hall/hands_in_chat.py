@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question, show_title
+from bot.features.assembly.counting.choices import split_marks
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.models import (
     ABSTAIN,
@@ -328,7 +329,7 @@ def _list_groups(hall: Hall, entry: RollEntry) -> list[str]:
     if hall.has_pressed(entry):
         return [_PRESSED]
     if choice := hall.get_choice(entry):
-        return [choice] if choice in BUILT_IN_CHOICES else list(choice)
+        return split_marks(choice)
     if not entry.is_present:
         return [ABSENT]
     if hall.ballot.verdict or hall.is_silent(entry):

@@ -7,14 +7,13 @@ from collections import Counter
 from collections.abc import Iterable
 from zlib import crc32
 
-from bot.features.assembly.counting.choices import choice_from_keys
+from bot.features.assembly.counting.choices import choice_from_keys, join_marks, split_marks
 from bot.features.assembly.models import (
     ABSTAIN,
     AGAINST,
     BUILT_IN_CHOICES,
     FOR,
     Ballot,
-    BallotKind,
     PaperCount,
     RollEntry,
 )
@@ -67,9 +66,7 @@ def mark_or_first(ballot: Ballot, mark: str) -> str:
 
 def has_mark(choice: str | None, mark: str) -> bool:
     """Return whether a vote's choice is this mark, or has this option among its letters."""
-    if choice is None or choice in BUILT_IN_CHOICES:
-        return choice == mark
-    return mark in set(choice)
+    return choice is not None and mark in split_marks(choice)
 
 
 def adds_up(ballot: Ballot, mark: str) -> bool:
@@ -102,9 +99,7 @@ def apply_mark(ballot: Ballot, choice: str | None, mark: str, *, is_ticked: bool
         letters += mark
     else:
         letters = letters.replace(mark, "")
-    if ballot.kind is not BallotKind.RANKING:
-        letters = "".join(sorted(letters))
-    return letters or None
+    return join_marks(ballot, letters) or None
 
 
 def attendance_checksum(voters: Iterable[RollEntry]) -> int:
@@ -176,8 +171,7 @@ def format_totals(ballot: Ballot, count: PaperCount) -> str:
         return " ".join(str(count.totals.get(choice, 0)) for choice in numbers)
     lines = []
     for choice, papers in count.totals.items():
-        marks = [choice] if choice in BUILT_IN_CHOICES else list(choice)
-        order = " ".join(numbers[mark] for mark in marks)
+        order = " ".join(numbers[mark] for mark in split_marks(choice))
         lines.append(f"{order} = {papers}")
     return "\n".join(lines)
 
