@@ -16,7 +16,7 @@ from bot.features.assembly.ballot_words import (
     show_stored_title,
     show_wording,
 )
-from bot.features.assembly.models import Ballot, Meeting, Stage
+from bot.features.assembly.models import Ballot, Meeting, Stage, filter_open
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.policies import may_see
 from bot.features.assembly.views import join_texts
@@ -94,10 +94,8 @@ def _list_open(request: Request) -> list[Meeting | Ballot]:
     """Return the open ballots of halls, and then the running absentee votes."""
     running = request.store.absentee_votes.list_running()
     remote_ids = {vote.id for vote in running}
-    unfinished = request.store.ballots.list_unfinished()
-    in_halls = [
-        ballot for ballot in unfinished if ballot.is_open and ballot.meeting_id not in remote_ids
-    ]
+    open_ballots = filter_open(request.store.ballots.list_unfinished())
+    in_halls = [ballot for ballot in open_ballots if ballot.meeting_id not in remote_ids]
     return [*in_halls, *running]
 
 

@@ -13,7 +13,15 @@ from bot.features.assembly.ballot_words import (
 )
 from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.counting.rules import list_evenly_split, may_have_next_round
-from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, Outcome, Stage, Verdict
+from bot.features.assembly.models import (
+    AbsenteeVote,
+    Ballot,
+    Meeting,
+    Outcome,
+    Stage,
+    Verdict,
+    filter_standing,
+)
 from bot.features.assembly.views import body_name, covering_text, join_texts, lines
 from bot.features.ballots import question_heading, status_and_terms, verdict_and_bars
 from bot.features.ballots.links import (
@@ -62,7 +70,7 @@ MAX_FULL_RESULTS = 2
 
 def list_standing(vote: AbsenteeVote) -> list[Ballot]:
     """Return the ballots that have not been cancelled."""
-    return [ballot for ballot in vote.ballots if not ballot.cancel_reason]
+    return filter_standing(vote.ballots)
 
 
 def _list_shown(vote: AbsenteeVote) -> Sequence[Ballot]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from enum import StrEnum
@@ -656,6 +656,15 @@ class Ballot:
     @property
     def option_titles(self) -> list[str]:
         return [option.title for option in self.options]
+
+
+def filter_open(ballots: Iterable[Ballot]) -> list[Ballot]:
+    return [ballot for ballot in ballots if ballot.is_open]
+
+
+def filter_standing(ballots: Iterable[Ballot]) -> list[Ballot]:
+    """Return those that have not been cancelled."""
+    return [ballot for ballot in ballots if not ballot.cancel_reason]
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.features.assembly.models import Ballot, Meeting
+from bot.features.assembly.models import Ballot, Meeting, filter_open
 from bot.features.assembly.operations import ballots, meetings
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.views import show_meeting
@@ -25,11 +25,10 @@ def cancel_open_ballots(context: Context) -> None:
             meetings.cancel_meeting(context, vote, reason)
             responses.stop_asking(context, vote)
             _announce(context, vote, vote, vote.title, reason)
-    for ballot in store.ballots.list_unfinished():
-        if ballot.is_open:
-            ballots.cancel_ballot(context, ballot, reason)
-            meeting = store.meetings.get(ballot.meeting_id)
-            _announce(context, meeting, ballot, shorten(ballot.question), reason)
+    for ballot in filter_open(store.ballots.list_unfinished()):
+        ballots.cancel_ballot(context, ballot, reason)
+        meeting = store.meetings.get(ballot.meeting_id)
+        _announce(context, meeting, ballot, shorten(ballot.question), reason)
 
 
 def _announce(

@@ -10,7 +10,14 @@ from bot.features.assembly.ballot_words import (
     show_question,
 )
 from bot.features.assembly.counting.choices import check_choice, join_marks
-from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, Vote
+from bot.features.assembly.models import (
+    AbsenteeVote,
+    Ballot,
+    Meeting,
+    Vote,
+    filter_open,
+    filter_standing,
+)
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.assembly.views import lines
@@ -394,9 +401,7 @@ def _list_entered_votes(
     job: JobContext, meeting_id: int, organisation_id: int
 ) -> list[tuple[Ballot, Vote]]:
     entries = []
-    for ballot in job.store.ballots.list_for_meeting(meeting_id):
-        if ballot.cancel_reason:
-            continue
+    for ballot in filter_standing(job.store.ballots.list_for_meeting(meeting_id)):
         vote = job.store.votes.load_box(ballot).votes.get(organisation_id)
         if vote and not vote.source.is_pressed:
             entries.append((ballot, vote))
@@ -478,8 +483,7 @@ def take_back_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> S
 
 
 def _list_all_voter_ids(request: Request, absentee_vote: AbsenteeVote) -> set[int]:
-    questions = request.store.ballots.list_for_meeting(absentee_vote.id)
-    open_ballots = [ballot for ballot in questions if ballot.is_open]
+    open_ballots = filter_open(request.store.ballots.list_for_meeting(absentee_vote.id))
     if not open_ballots:
         raise Refusal("ballot-is-not-open")
     voter_ids: set[int] = set()

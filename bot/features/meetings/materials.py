@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bot.features.assembly.models import AgendaItem, Meeting
+from bot.features.assembly.models import AgendaItem, Meeting, filter_standing
 from bot.features.assembly.operations.ballots import find_subject
 from bot.framework.records.models import StoredFile
 from bot.framework.request import Request
@@ -34,11 +34,11 @@ def list_materials(request: Request, meeting: Meeting) -> list[Material]:
     for reference in meeting.files.split():
         references.append((reference, None))
     if request.actor.link_subject is None:
-        ballots = request.store.ballots.list_for_meeting(meeting.id)
+        ballots = filter_standing(request.store.ballots.list_for_meeting(meeting.id))
         for item in items:
             item_references = item.files.split()
             for ballot in ballots:
-                if ballot.agenda_item_id != item.id or ballot.cancel_reason:
+                if ballot.agenda_item_id != item.id:
                     continue
                 if subject := find_subject(request, ballot):
                     item_references += subject.list_files(request, ballot)

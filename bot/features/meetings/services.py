@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from textwrap import shorten
 
-from bot.features.assembly.models import OVERRUN, Guest, Meeting, Rsvp, Stage
+from bot.features.assembly.models import OVERRUN, Guest, Meeting, Rsvp, Stage, filter_standing
 from bot.features.assembly.operations import meetings
 from bot.features.assembly.operations.hall_numbers import fix_numbers
 from bot.features.assembly.operations.roll import list_invited_ids, list_seats
@@ -393,9 +393,8 @@ def cancel(request: Request, meeting: Meeting, reason: str) -> None:
 
     A cancelled meeting cannot be edited, so nobody could delete the files later.
     """
-    for ballot in reversed(request.store.ballots.list_for_meeting(meeting.id)):
-        if not ballot.cancel_reason:
-            editing.cancel_record(request, ballot, reason)
+    for ballot in reversed(filter_standing(request.store.ballots.list_for_meeting(meeting.id))):
+        editing.cancel_record(request, ballot, reason)
     for item in request.store.agenda.list_for(meeting.id):
         if item.files:
             request.store.agenda.update(replace(item, files=""))

@@ -20,6 +20,7 @@ from bot.features.assembly.models import (
     Dissent,
     Meeting,
     Seat,
+    filter_standing,
 )
 from bot.features.assembly.operations.ballots import count, decision_date, list_earlier_rounds
 from bot.features.assembly.operations.roll import get_meeting_terms, list_seats
@@ -258,10 +259,9 @@ def _to_result(context: Context, ballot: Ballot, box: BallotBox) -> Result:
 
     earlier_rounds = list_earlier_rounds(context, ballot)
     earlier_winners = []
-    for earlier in earlier_rounds:
-        if not earlier.cancel_reason:
-            winners = winning_options(earlier, count(context, earlier))
-            earlier_winners += [option.title for option in winners]
+    for earlier in filter_standing(earlier_rounds):
+        winners = winning_options(earlier, count(context, earlier))
+        earlier_winners += [option.title for option in winners]
 
     return Result(
         replace(ballot, final_at=None, file_sha256=sha256),

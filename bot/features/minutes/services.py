@@ -97,9 +97,8 @@ def issue(
     """
     state = load_state(request, meeting)
     check_may_issue(request, state)
-    for ballot in state.ballots:
-        if ballot.verdict and not ballot.cancel_reason:
-            ballots.check_is_intact(request, ballot)
+    for ballot in ballots.list_counted(state.ballots):
+        ballots.check_is_intact(request, ballot)
     meeting = close_meeting(request, meeting)
     content = replace(collect(request, meeting, state.content), counters=counters)
     if not content.secretary:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from bot.features.assembly.models import Ballot, Meeting
+from bot.features.assembly.models import Ballot, Meeting, filter_standing
 from bot.framework.records import copies, responses
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
@@ -23,8 +23,7 @@ def shorten(question: str, limit: int = MAX_TITLE_CHARS) -> str:
 
 def make_title(context: Context, ballots: Sequence[Ballot]) -> str:
     """Name an absentee vote after its first question, in the cluster's language."""
-    standing = [ballot for ballot in ballots if not ballot.cancel_reason]
-    first, *others = standing or ballots
+    first, *others = filter_standing(ballots) or ballots
     title = shorten(first.question)
     if not others:
         return title

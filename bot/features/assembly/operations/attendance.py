@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from bot.features.assembly.models import Ballot, Meeting, MeetingFormat, Seat
+from bot.features.assembly.models import Ballot, Meeting, MeetingFormat, Seat, filter_open
 from bot.features.assembly.operations import ballots, integrity
 from bot.features.assembly.operations.cards import redraw_attendance
 from bot.features.assembly.operations.hall_numbers import fix_numbers
@@ -34,10 +34,9 @@ def check_in(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
     if not arrived_ids:
         return
     _audit(context, "checked in", meeting, arrived_ids)
-    for ballot in context.store.ballots.list_for_meeting(meeting.id):
-        if ballot.is_open:
-            context.store.votes.set_presence(ballot.id, arrived_ids, is_present=True)
-            ballots.recount(context, ballot)
+    for ballot in filter_open(context.store.ballots.list_for_meeting(meeting.id)):
+        context.store.votes.set_presence(ballot.id, arrived_ids, is_present=True)
+        ballots.recount(context, ballot)
 
 
 def list_missed(context: Context, meeting: Meeting, seat: Seat) -> list[Ballot]:

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import TypeVar
 from zoneinfo import ZoneInfo
 
-from bot.features.assembly.models import Body, Meeting, Member, Seat, Stage
+from bot.features.assembly.models import Body, Meeting, Member, Seat, Stage, filter_standing
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.past_members import list_members_at
@@ -133,9 +133,8 @@ def cancel_meeting(context: Context, meeting: MeetingT, reason: str) -> MeetingT
     """Cancel a meeting with all its ballots; raise Refusal if it has a final result."""
     if has_final_result(context, meeting):
         raise Refusal("ballot-is-final")
-    for ballot in context.store.ballots.list_for_meeting(meeting.id):
-        if not ballot.cancel_reason:
-            ballots.cancel_ballot(context, ballot, reason)
+    for ballot in filter_standing(context.store.ballots.list_for_meeting(meeting.id)):
+        ballots.cancel_ballot(context, ballot, reason)
     context.remark_on_cards(Subject("minutes", meeting.id), Text("card-minutes-void"))
     meeting = replace(meeting, cancel_reason=reason)
     context.store.meetings.update(meeting)

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question, show_wording
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage, filter_open
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.operations.ballots import count, list_counted
 from bot.features.assembly.policies import runs_meeting
@@ -90,7 +90,7 @@ def current_item_part(request: Request, meeting: Meeting) -> Screen:
             return screen(buttons=[Button(Text("item-run"), show_item)])
         return screen()
 
-    open_ballots = [ballot for ballot in services.list_ballots(request, item) if ballot.is_open]
+    open_ballots = filter_open(services.list_ballots(request, item))
     if is_runner:
         buttons = [Button(Text("item-run"), show_item).as_primary()]
         buttons.append(item_buttons.finish_button(meeting))

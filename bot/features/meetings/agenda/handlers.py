@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import AgendaItem, Meeting, Stage
+from bot.features.assembly.models import AgendaItem, Meeting, Stage, filter_open
 from bot.features.assembly.operations.agenda import find_current, make_current
 from bot.features.assembly.operations.cards import redraw_minutes
 from bot.features.assembly.operations.meetings import close_meeting
@@ -78,10 +78,10 @@ def show_item(request: Request, agenda_item: AgendaItem) -> Screen:
     if meeting.is_remote:
         return access.show_card(request, meeting)
     if is_on_web(request) and runs_meeting(request, meeting):
-        for ballot in reversed(services.list_ballots(request, agenda_item)):
-            if ballot.is_open:
-                hands = callbacks.ShowHands(ballot.id)
-                return request.app.routes[type(hands)].handler(request, hands)
+        open_ballots = filter_open(services.list_ballots(request, agenda_item))
+        if open_ballots:
+            hands = callbacks.ShowHands(open_ballots[-1].id)
+            return request.app.routes[type(hands)].handler(request, hands)
     return cards.item_screen(request, agenda_item)
 
 

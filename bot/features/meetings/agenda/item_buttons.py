@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.rules import is_unsettled, needs_next_round
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting, filter_open
 from bot.features.assembly.operations.ballots import count
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.ballots.links import next_round_button
@@ -77,7 +77,7 @@ def _pending_ballot_button(context: Context, ballots: Sequence[Ballot]) -> Butto
     That is an open ballot, else the latest prepared amendment or next round, else the first
     prepared motion, else the next round of a choice that ended in a run-off or a tie.
     """
-    open_ballots = [ballot for ballot in ballots if ballot.is_open]
+    open_ballots = filter_open(ballots)
     if open_ballots:
         return Button(Text("item-to-vote"), callbacks.ShowHands(open_ballots[-1].id))
 

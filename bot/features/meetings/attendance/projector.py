@@ -6,7 +6,7 @@ import hmac
 from dataclasses import replace
 
 from bot.features.assembly.ballot_words import show_question, show_titles
-from bot.features.assembly.models import Ballot, Meeting, Stage
+from bot.features.assembly.models import Ballot, Meeting, Stage, filter_open
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.views import speaker_meta
@@ -83,7 +83,7 @@ def projector_screen(context: Context, meeting: Meeting) -> Screen:
     items = {item.id: item for item in context.store.agenda.list_for(meeting.id)}
     item = find_current(list(items.values()), meeting)
     all_ballots = context.store.ballots.list_for_meeting(meeting.id)
-    open_ballots = [ballot for ballot in all_ballots if ballot.is_open]
+    open_ballots = filter_open(all_ballots)
     counted = ballots.list_counted(all_ballots)
 
     heading = Heading(meeting.title)
