@@ -35,8 +35,7 @@ class Appendices:
         content = self.content
         translate = self.phrases.translate
         appendices: dict[str, list[Block]] = {}
-        took_part = any(attendance.took_part for attendance in content.attendance)
-        has_list = took_part and not content.is_turnout_withheld
+        has_list = content.attending and not content.is_turnout_withheld
         if has_list and self._is_single_open_question():
             title = translate("minutes-doc-list-and-votes")
             appendices[title] = [self._voter_table(), *self._absent()]
@@ -70,8 +69,7 @@ class Appendices:
         )
 
     def _attendance_table(self) -> Table:
-        came = [attendance for attendance in self.content.attendance if attendance.took_part]
-        came.sort(key=lambda attendance: not attendance.votes)  # observers last
+        came = sorted(self.content.attending, key=lambda each: not each.votes)  # observers last
         rows = []
         for number, attendance in enumerate(came, 1):
             person = self._describe_attendee(attendance)

@@ -258,8 +258,8 @@ class MinutesDocument:
         if content.is_turnout_withheld:
             return [gap, paragraph(self._translate("minutes-doc-turnout-withheld"))]
 
-        came = [attendance for attendance in content.attendance if attendance.took_part]
-        ways = [attendance.is_online for attendance in came if attendance.votes]
+        came = content.attending
+        ways = [attendance.is_online for attendance in content.attending_voters]
         # A number would imply that all the others were in the hall.
         online_count = 0 if None in ways else ways.count(True)
         key = "minutes-doc-turnout-remote" if content.is_remote else "minutes-doc-turnout"

@@ -113,8 +113,8 @@ def notice_buttons(
 def list_entered(content: Content) -> dict[int, Text]:
     """Return, by organisation id, the paragraph that says what others entered for it."""
     lines: dict[int, list[Text]] = {}
-    for attendance in content.attendance:
-        if attendance.took_part and attendance.is_entered:
+    for attendance in content.attending:
+        if attendance.is_entered:
             name = attendance.attendee.name if attendance.attendee else None
             lines[attendance.organisation_id] = [Text.of("minutes-entered-presence", name=name)]
     standing = [result for result in content.results if not result.ballot.cancel_reason]

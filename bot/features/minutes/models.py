@@ -262,9 +262,18 @@ class Content:
         return [each for each in self.attendance if each.votes]
 
     @property
+    def attending(self) -> list[Attendance]:
+        """Those that took part, with a vote or without."""
+        return [each for each in self.attendance if each.took_part]
+
+    @property
+    def attending_voters(self) -> list[Attendance]:
+        return [each for each in self.attending if each.votes]
+
+    @property
     def voter_count(self) -> int:
         """How many of the voters took part."""
-        return sum(each.took_part for each in self.voters)
+        return len(self.attending_voters)
 
     @property
     def is_turnout_withheld(self) -> bool:
@@ -304,7 +313,7 @@ def _list_corrections(results: list[Result]) -> dict[int, str | None]:
 
 
 def _participant_ids(content: Content) -> set[int]:
-    return {each.organisation_id for each in content.attendance if each.took_part}
+    return {each.organisation_id for each in content.attending}
 
 
 def _without_corrections(results: list[Result]) -> dict[int, Result]:

@@ -40,7 +40,7 @@ def list_listings(context: Context, organisation_ids: Collection[int]) -> dict[i
 
 def list_representatives(context: Context, content: Content) -> list[tuple[Listing, str]]:
     """Return (listing, organisation's name) of those who now act for a voter that took part."""
-    names = {voter.organisation_id: voter.name for voter in content.voters if voter.took_part}
+    names = {voter.organisation_id: voter.name for voter in content.attending_voters}
     listings = list_listings(context, names)
     representatives = []
     for organisation_id, name in names.items():

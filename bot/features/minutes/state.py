@@ -169,7 +169,7 @@ def _has_other_attendance(context: Context, meeting: Meeting, content: Content) 
     if meeting.is_remote:
         return False
     seats = context.store.seats.list_for(meeting.id)
-    minuted = {each.organisation_id: each.has_left for each in content.attendance if each.took_part}
+    minuted = {each.organisation_id: each.has_left for each in content.attending}
     return minuted != {seat.organisation_id: seat.has_left for seat in seats if seat.is_present}
 
 

@@ -128,7 +128,7 @@ def describe_attendance(content: Content) -> list[Block]:
         return []
     turnout = Text.of("minutes-took-part", count=content.voter_count, of=len(content.voters))
     blocks: list[Block] = [NotInChat(turnout)]  # a chat has it under the title
-    if names := "; ".join(voter.name for voter in content.voters if voter.took_part):
+    if names := "; ".join(voter.name for voter in content.attending_voters):
         in_chat = Text.of("minutes-who-took-part", names=names, remote=int(content.is_remote))
         quoted = Text.of("minutes-present-names", names=names)
         blocks.append(Folded(by_channel(chat=in_chat, elsewhere=quoted)))

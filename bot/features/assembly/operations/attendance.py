@@ -9,7 +9,7 @@ from bot.features.assembly.models import Ballot, Meeting, MeetingFormat, Seat, f
 from bot.features.assembly.operations import ballots, integrity
 from bot.features.assembly.operations.cards import redraw_attendance
 from bot.features.assembly.operations.hall_numbers import fix_numbers
-from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.operations.roll import list_in_hall_ids
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
 
@@ -23,8 +23,7 @@ def check_in(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
     A latecomer takes part in the ballots that are open, and changes none that is counted.
     """
     ids = {seat.organisation_id for seat in seats}
-    seats_before = list_seats(context, meeting, ids)
-    in_hall_ids = {seat.organisation_id for seat in seats_before if seat.is_in_hall}
+    in_hall_ids = list_in_hall_ids(context, meeting.id, ids)
     seats = [replace(seat, is_present=True, has_left=False) for seat in seats]
     if meeting.format is not MeetingFormat.BOTH:
         seats = [replace(seat, is_online=meeting.format is MeetingFormat.ONLINE) for seat in seats]

@@ -37,6 +37,14 @@ def list_invited_ids(context: Context, meeting: Meeting) -> list[int]:
     return [seat.organisation_id for seat in list_seats(context, meeting)]
 
 
+def list_in_hall_ids(
+    context: Context, meeting_id: int, only_ids: Collection[int] | None = None
+) -> set[int]:
+    """Return the organisations that have checked in and have not left."""
+    seats = context.store.seats.list_for(meeting_id, only_ids)
+    return {seat.organisation_id for seat in seats if seat.is_in_hall}
+
+
 def get_meeting_terms(context: Context, meeting: Meeting) -> VotingTerms:
     """Return the present rules of a meeting's body, with its own quorum once that is fixed."""
     terms = context.store.bodies.get(meeting.body_id).terms

@@ -249,7 +249,7 @@ def _list_expected(request: Request, meeting: Meeting, who: Arrivals) -> list[in
     rows: list[Seat | Guest] = [*list_seats(request, meeting)]
     if who is Arrivals.PROMISED:
         rows += request.store.meetings.list_guests(meeting.id)
-        rows = [row for row in rows if row.rsvp in rules.PROMISES]
+        rows = rules.filter_promised(rows)
     return sorted(map(invitee_key, rows))
 
 
@@ -281,7 +281,7 @@ def default_ticks(request: Request, meeting: Meeting) -> Answers:
     rules.check_takes_attendance(meeting, request.now)
     seats = list_seats(request, meeting)
     rows: list[Seat | Guest] = [*seats, *request.store.meetings.list_guests(meeting.id)]
-    present = [row for row in rows if row.is_present]
+    present = rules.filter_present(rows)
     promised = rules.filter_promised(rows) if rules.awaits_entry(meeting, seats) else []
     return {
         forms.TICKS: forms.to_ticks([*present, *promised]),
@@ -320,7 +320,7 @@ def _show_after_entry(request: Request, meeting: Meeting, seats_before: Sequence
     """Go on to the agenda, and say for whom no attendee could be assumed."""
     if rules.is_correction(meeting, seats_before):
         return show_attendance(request, meeting).prepend(Text("attendance-saved"))
-    present = [seat for seat in list_seats(request, meeting) if seat.is_present]
+    present = rules.filter_present(list_seats(request, meeting))
     unnamed = _list_unnamed(present)
     lines = [Text.of("attendance-entered", count=len(present))]
     if unnamed:

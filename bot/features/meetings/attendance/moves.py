@@ -77,8 +77,8 @@ def list_outdated_check_ins(
     if meeting.stage(context.now) is not Stage.BEFORE or old.began_at or is_on_record(context, old):
         return [], []
     return (
-        [seat for seat in context.store.seats.list_for(old.id) if seat.is_present],
-        [guest for guest in context.store.meetings.list_guests(old.id) if guest.is_present],
+        rules.filter_present(context.store.seats.list_for(old.id)),
+        rules.filter_present(context.store.meetings.list_guests(old.id)),
     )
 
 

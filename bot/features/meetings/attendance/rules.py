@@ -30,6 +30,10 @@ def filter_promised(invitees: Sequence[InviteeT]) -> list[InviteeT]:
     return [invitee for invitee in invitees if invitee.rsvp in PROMISES]
 
 
+def filter_present(invitees: Sequence[InviteeT]) -> list[InviteeT]:
+    return [invitee for invitee in invitees if invitee.is_present]
+
+
 def list_modes(meeting: Meeting) -> tuple[Presence, ...]:
     """Return the ways to attend, the usual one first."""
     return _MODES[meeting.format or MeetingFormat.HALL]

@@ -22,6 +22,7 @@ from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.agenda import make_current
 from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.corrections import changes_ballot, changing_facts
+from bot.features.assembly.operations.roll import list_in_hall_ids
 from bot.features.ballots import forms, hall_form
 from bot.features.ballots.hall_form import BALLOT_FORM
 from bot.features.ballots.new_body import add_new_body
@@ -424,8 +425,7 @@ def _clear_marks(request: Request, ballot: Ballot, voters: list[int]) -> Ballot:
     ballot = votes.enter_hands(request, ballot, dict.fromkeys(voters))
     if ballot.verdict:
         return ballot
-    seats = request.store.seats.list_for(ballot.meeting_id)
-    in_hall_ids = {seat.organisation_id for seat in seats if seat.is_in_hall}
+    in_hall_ids = list_in_hall_ids(request, ballot.meeting_id)
     return votes.mark_not_voting(request, ballot, in_hall_ids.intersection(voters))
 
 

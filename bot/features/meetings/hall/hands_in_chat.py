@@ -20,6 +20,7 @@ from bot.features.assembly.models import (
     RollEntry,
     Stage,
 )
+from bot.features.assembly.operations.roll import list_in_hall_ids
 from bot.features.assembly.operations.votes import is_taking_votes
 from bot.features.ballots import status_and_terms
 from bot.features.ballots.forms import PROCEDURE
@@ -317,8 +318,7 @@ def _list_entries(request: Request, hall: Hall, found: Sequence[int]) -> list[Ro
     """Return those who were found, or else those present. One marked as away keeps its number."""
     listed_ids = set(found)
     if not found:
-        seats = request.store.seats.list_for(hall.meeting.id)
-        listed_ids = {seat.organisation_id for seat in seats if seat.is_in_hall}
+        listed_ids = list_in_hall_ids(request, hall.meeting.id)
         listed_ids |= {entry.organisation_id for entry in hall.present}
         listed_ids |= hall.selected_ids
     return [entry for entry in hall.box.voters if entry.organisation_id in listed_ids]

@@ -10,7 +10,7 @@ from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import Ballot, Meeting, Rsvp, Seat, Stage
 from bot.features.assembly.operations import votes
 from bot.features.assembly.operations.absentee import shorten
-from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.operations.roll import list_in_hall_ids, list_seats
 from bot.features.ballots.voters import list_own_voters
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, Task
 from bot.framework.permissions import Permission
@@ -39,8 +39,7 @@ def _list_meeting_tasks(request: Request, meeting: Meeting) -> list[Task]:
 
 
 def list_vote_tasks(request: Request, meeting: Meeting) -> list[Task]:
-    seats = list_seats(request, meeting, request.list_acting_ids())
-    in_hall_ids = {seat.organisation_id for seat in seats if seat.is_in_hall}
+    in_hall_ids = list_in_hall_ids(request, meeting.id, request.list_acting_ids())
     if not in_hall_ids:
         return []
     tasks = []
