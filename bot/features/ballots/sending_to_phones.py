@@ -11,6 +11,7 @@ from bot.features.assembly.operations.votes import is_taking_votes
 from bot.features.ballots import question_heading
 from bot.features.ballots.links import details_button
 from bot.features.ballots.options_panel import takes_one_press
+from bot.features.people.listings.rules import filter_representatives
 from bot.framework.messages import MessageKind, Sound
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
@@ -72,7 +73,7 @@ def send_ballot(
     for entry in box.awaited_in_hall:
         if only_ids is None or entry.organisation_id in only_ids:
             listings = listings_by_organisation.get(entry.organisation_id, ())
-            recipients += [listing for listing in listings if not listing.is_contact]
+            recipients += filter_representatives(listings)
     context.notify_all(recipients, voting_notice(context, ballot), kind=HALL_BALLOT, about=ballot)
 
 

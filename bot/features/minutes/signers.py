@@ -9,6 +9,7 @@ from bot.features.assembly.policies import runs_meeting
 from bot.features.minutes.content import name_person
 from bot.features.minutes.models import Content, Edition
 from bot.features.minutes.state import MinutesState, needs_signature
+from bot.features.people.listings.rules import filter_representatives
 from bot.features.people.models import Listing
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
@@ -44,9 +45,8 @@ def list_representatives(context: Context, content: Content) -> list[tuple[Listi
     listings = list_listings(context, names)
     representatives = []
     for organisation_id, name in names.items():
-        for listing in listings[organisation_id]:
-            if not listing.is_contact:
-                representatives.append((listing, name))
+        for listing in filter_representatives(listings[organisation_id]):
+            representatives.append((listing, name))
     return representatives
 
 

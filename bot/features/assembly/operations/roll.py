@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly.models import Ballot, Meeting, Member, RollEntry, Seat, VotingTerms
 from bot.features.assembly.operations.past_members import list_members_at
+from bot.features.people.listings.rules import filter_representatives
 from bot.framework.request import Context
 from bot.lib.parsing.text_folding import pad_numbers
 
@@ -84,7 +85,7 @@ def build_roll(context: Context, meeting: Meeting, ballot: Ballot) -> list[RollE
     roll = []
     for seat in list_voting_seats(context, meeting):
         listings = listings_by_organisation.get(seat.organisation_id, ())
-        representative_ids = [listing.person_id for listing in listings if not listing.is_contact]
+        representative_ids = [listing.person_id for listing in filter_representatives(listings)]
         entry = RollEntry(
             seat.organisation_id,
             seat.name,

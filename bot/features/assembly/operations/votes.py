@@ -21,6 +21,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import absentee, attendance, ballots, integrity
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.people.listings.rules import filter_representatives
 from bot.features.people.models import Listing
 from bot.framework.request import Context, Request
 from bot.lib.refusal import Refusal
@@ -139,9 +140,7 @@ def list_able_to_replace(context: Context, ballot: Ballot, organisation_id: int)
     if not store.organisations.get(organisation_id).is_participant:
         return []
     able = []
-    for listing in store.listings.list_for(organisation_id):
-        if listing.is_contact:
-            continue
+    for listing in filter_representatives(store.listings.list_for(organisation_id)):
         box = store.votes.load_part(ballot.id, [organisation_id], listing.person_id)
         source = _classify_press(context, ballot, box, box.get_voter(organisation_id), listing)
         if may_cast(context, ballot, box.votes.get(organisation_id), listing.person_id, source):

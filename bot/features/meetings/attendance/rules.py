@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import TypeVar
 
 from bot.features.assembly.models import Guest, Meeting, MeetingFormat, Presence, Rsvp, Seat, Stage
-from bot.features.people.listings.rules import find_listing, find_main
+from bot.features.people.listings.rules import filter_representatives, find_listing, find_main
 from bot.features.people.models import Listing
 from bot.lib.refusal import Refusal
 
@@ -133,7 +133,7 @@ def expected_attendee(seat: Seat, listings: Sequence[Listing]) -> Listing | None
     """
     if seat.rsvp in {Rsvp.COLLEAGUE, Rsvp.NOT_COMING}:
         return None
-    representatives = [listing for listing in listings if not listing.is_contact]
+    representatives = filter_representatives(listings)
     if len(representatives) == 1:
         return representatives[0]
     return find_listing(representatives, seat.rsvp_by) or find_main(representatives)

@@ -14,6 +14,7 @@ from bot.features.ballots.verdict_and_bars import has_threshold
 from bot.features.meetings.hall.callbacks import SendAnyway, VoteOnPaper
 from bot.features.meetings.hall.state import Hall
 from bot.features.people.callbacks import Invite
+from bot.features.people.listings.rules import filter_representatives
 from bot.features.people.models import Listing
 from bot.framework.request import Request
 from bot.framework.screen import Button, Callout, Heading, Marker, Row, Screen, Table, Text, screen
@@ -93,9 +94,8 @@ def _list_invitations(request: Request, unable: Sequence[RollEntry]) -> list[Row
     listings = request.store.listings.list_by_organisation()
     rows = []
     for entry in unable:
-        for listing in listings.get(entry.organisation_id, ()):
-            if not listing.is_contact:
-                invite = Button(Text("hall-invite"), Invite(listing.id), row=2)
-                rows.append(Row(entry.name, buttons=[invite]))
-                break
+        representatives = filter_representatives(listings.get(entry.organisation_id, ()))
+        if representatives:
+            invite = Button(Text("hall-invite"), Invite(representatives[0].id), row=2)
+            rows.append(Row(entry.name, buttons=[invite]))
     return rows

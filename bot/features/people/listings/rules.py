@@ -18,6 +18,11 @@ def find_listing(listings: Sequence[Listing], person_id: int | None) -> Listing 
     return None
 
 
+def filter_representatives(listings: Sequence[Listing]) -> list[Listing]:
+    """Return those who may vote for their organisation: everybody but its contacts."""
+    return [listing for listing in listings if not listing.is_contact]
+
+
 def find_main(listings: Sequence[Listing]) -> Listing | None:
     for listing in listings:
         if listing.is_main:
