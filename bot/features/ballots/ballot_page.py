@@ -15,8 +15,8 @@ from bot.features.assembly.views import body_name, covering_text, lines
 from bot.features.ballots import question_heading, status_and_terms
 from bot.features.ballots.callbacks import EnterVote
 from bot.features.ballots.links import (
-    compare_button,
     details_button,
+    material_buttons,
     next_round_button,
     reading_row,
     result_rows,
@@ -200,12 +200,10 @@ def _state_callout(ballot: Ballot) -> Callout | None:
 
 def _materials(request: Request, meeting: Meeting, ballot: Ballot) -> Table[Row]:
     """List what helps to decide: the ballot's subject, the legal forms, and a vote's files."""
-    buttons = [subject_button(request, ballot)]
-    if ballot.is_on_legal_form and not (ballot.verdict or ballot.cancel_reason):
-        buttons.append(compare_button(ballot))
-    rows = [Row(button.label, link=button.callback, lead=Icon.FILE) for button in buttons if button]
-    if request.is_in_chat:  # it has buttons for these
-        rows = []
+    rows = []
+    if not request.is_in_chat:  # a chat has buttons for these
+        for button in material_buttons(request, ballot):
+            rows.append(Row(button.label, link=button.callback, lead=Icon.FILE))
     if meeting.is_remote and meeting.files:
         files = file_table(request, meeting)
         rows += map(files.to_row, files.items)

@@ -45,18 +45,26 @@ def compare_button(ballot: Ballot) -> Button:
     return compare.as_fallback()  # a reminder's email keeps this kind
 
 
+def material_buttons(context: Context, ballot: Ballot) -> list[Button]:
+    """Return the ways to a ballot's subject and, while there is a choice, to the legal forms."""
+    buttons = []
+    if subject := subject_button(context, ballot):
+        buttons.append(subject)
+    if ballot.is_on_legal_form and not (ballot.verdict or ballot.cancel_reason):
+        buttons.append(compare_button(ballot))
+    return buttons
+
+
 def reading_row(context: Context, meeting: Meeting, ballot: Ballot) -> list[Button]:
     """Return the last buttons of an uncounted ballot in a chat, on its notice and on every card.
 
     Once a remote ballot has opened, they include the buttons of the `NoticePart`s for `Ballot`.
     """
-    buttons = [subject_button(context, ballot)]
-    if ballot.is_on_legal_form:
-        buttons.append(compare_button(ballot))
+    buttons = material_buttons(context, ballot)
     if meeting.is_remote and ballot.opened_at:
         buttons += notice_parts(context, ballot).buttons
     buttons.append(details_button(ballot))
-    return [button.in_row(3).chat_only() for button in buttons if button]
+    return [button.in_row(3).chat_only() for button in buttons]
 
 
 def result_rows(ballot: Ballot, *, has_minutes: bool, dissent: Sequence[Button]) -> list[Button]:

@@ -15,10 +15,9 @@ from bot.features.ballots import status_and_terms
 from bot.features.ballots.callbacks import ShowResolutions
 from bot.features.ballots.links import (
     card_button,
-    compare_button,
+    material_buttons,
     reading_row,
     resolutions_button,
-    subject_button,
 )
 from bot.features.ballots.options_panel import (
     choice_panel,
@@ -278,10 +277,7 @@ def notice_part(context: Context, meeting: Meeting, ballot: Ballot) -> Screen:
         blocks += [NotInChat(option_list(ballot)), replace(panel, buttons=choices)]
         buttons.append(confirm_button(ballot, 0, "").chat_only())
 
-    links = [subject_button(context, ballot)]
-    if ballot.is_on_legal_form and ballot.is_open:
-        links.append(compare_button(ballot))
-    buttons += [link.not_in_chat() for link in links if link]
+    buttons += [link.not_in_chat() for link in material_buttons(context, ballot)]
     return screen(*blocks, NotInChat(Aside(roll.terms), Aside(roll.changes)), buttons=buttons)
 
 
