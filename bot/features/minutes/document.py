@@ -125,6 +125,7 @@ class MinutesDocument:
         dissents = {}
         for dissent in (*content.dissents, *present_dissents):  # the later wording wins
             dissents[dissent.ballot_id, dissent.agenda_item_id, dissent.organisation_id] = dissent
+        secretary = self.phrases.name(content.secretary) or BLANK
         blocks = [
             *self._facts(),
             *self._turnout(appendix_count=0),
@@ -134,7 +135,7 @@ class MinutesDocument:
             *self._legal_force([section]),
             *self._signature_status(),
             paragraph(self._translate("minutes-doc-extract-true")),
-            self._signature_line("minutes-doc-secretary", content.secretary),
+            layout.signature_line(self._translate("minutes-doc-secretary"), secretary),
         ]
         return self._render(self._translate("minutes-doc-extract"), blocks)
 
@@ -496,10 +497,6 @@ class MinutesDocument:
         if content.chair or self.edition is None or self.edition.needs_signature:
             lines.insert(0, layout.signature_line(chair_role, chair or BLANK))
         return [*lines, paragraph(style=Style.GAP)]
-
-    def _signature_line(self, role_key: str, person: Participant | None) -> Paragraph:
-        name = self.phrases.name(person) or BLANK
-        return layout.signature_line(self._translate(role_key), name)
 
     def _signature_status(self) -> list[Paragraph]:
         """Say in an extract how the minutes were signed, or that they still await a signature."""

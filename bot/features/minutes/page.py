@@ -261,7 +261,7 @@ def _withdraw_buttons(request: Request, meeting_id: int, content: Content) -> li
     list_buttons = cache(lambda item_id: item_dissent_buttons(request, items[item_id]))
     buttons = []
     for dissent in dissents:
-        if dissent.agenda_item_id is None or dissent.agenda_item_id not in items:
+        if dissent.agenda_item_id is None:
             continue
         withdraw = callbacks.WithdrawItemDissent(dissent.agenda_item_id, dissent.organisation_id)
         for button in list_buttons(dissent.agenda_item_id):

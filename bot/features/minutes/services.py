@@ -128,7 +128,7 @@ def issue_automatically(context: Context, meeting: Meeting) -> None:
     They need no signature, and nothing is sent. In any other case it does nothing.
     """
     state = load_state(context, context.store.meetings.get(meeting.id))
-    if state.edition or state.find_obstacle(context.now) or not meeting.is_remote:
+    if state.edition or state.find_obstacle(context.now):
         return
     if state.is_all_final:
         content = collect(context, state.meeting)

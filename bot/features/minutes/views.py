@@ -8,7 +8,7 @@ from datetime import date
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
-from bot.features.assembly.models import Dissent, Meeting, Stage
+from bot.features.assembly.models import Dissent, Meeting
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import body_name
 from bot.features.home.views import menu_button
@@ -219,11 +219,9 @@ def state_callout(request: Request, state: MinutesState, edition: Edition) -> Ca
 def card_part(request: Request, meeting: Meeting) -> Screen:
     """Return the state and the buttons of the minutes for a meeting's or absentee vote's card.
 
-    It is empty until the meeting has begun or the voting is over. At most one button is primary,
-    and only once the meeting is over.
+    A meeting must be over. For an absentee vote it is empty until the count.
     """
-    stage = meeting.stage(request.now)
-    if stage is Stage.BEFORE or (meeting.is_remote and not meeting.closed_at):
+    if meeting.is_remote and not meeting.closed_at:
         return screen()
     state = load_state(request, meeting)
     if state.edition is None or state.content is None:
@@ -242,21 +240,15 @@ def _unissued_card_part(request: Request, state: MinutesState) -> Screen:
     meeting = state.meeting
     if meeting.cancel_reason:
         return screen()
-    is_over = meeting.stage(request.now) is Stage.AFTER
 
     buttons = []
     if may_issue_now(request, state):
-        issue = issue_button(state)
-        if is_over:
-            issue = issue.as_primary()
-        buttons.append(issue)
+        buttons.append(issue_button(state).as_primary())
     if runs_meeting(request, meeting):
         buttons.append(open_button(meeting.id, "minutes-draft"))
 
-    if is_over:
-        callout = Callout("neutral", Text("minutes-not-issued"), text=Text("minutes-come-later"))
-        return screen(callout, buttons=buttons)
-    return screen(buttons=buttons)
+    callout = Callout("neutral", Text("minutes-not-issued"), text=Text("minutes-come-later"))
+    return screen(callout, buttons=buttons)
 
 
 def correction_screen(state: MinutesState, edition: Edition, content: Content) -> Screen:

@@ -43,8 +43,8 @@ def with_full_stop(text: str) -> str:
     return f"{text}."
 
 
-def list_titles(ballot: Ballot, keys: Iterable[str], separator: str = "; ") -> str:
-    return separator.join(ballot.get_option(key).title for key in keys)
+def list_titles(ballot: Ballot, keys: Iterable[str]) -> str:
+    return "; ".join(ballot.get_option(key).title for key in keys)
 
 
 def _titles_text(ballot: Ballot, keys: Iterable[str], separator: str = "; ") -> Text:
