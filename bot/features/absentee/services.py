@@ -61,10 +61,6 @@ def get(context: Context, vote_id: int) -> AbsenteeVote:
     return require_target(find(context, vote_id))
 
 
-def _reload(context: Context, vote: AbsenteeVote) -> AbsenteeVote:
-    return find(context, vote.id) or vote
-
-
 def audience(context: Context, vote: AbsenteeVote) -> Audience:
     """Return who gets the notice: the people of the organisations on the roll.
 
@@ -147,7 +143,7 @@ def add(request: Request, answers: Answers) -> int:
         replace(draft, ref=request.app.new_ref(), secretary_id=request.actor.id, ballots=())
     )
     add_questions(request, vote, draft.ballots)
-    _schedule_or_open(request, _reload(request, vote))
+    _schedule_or_open(request, get(request, vote.id))
     return vote.id
 
 
@@ -192,7 +188,7 @@ def save_edit(request: Request, old: AbsenteeVote, answers: Answers) -> None:
         record.save_answers(request, old.ballots[0], answers)
     absentee.sync_with_ballots(request, vote)
     if not old.called_at:
-        _schedule_or_open(request, _reload(request, vote))
+        _schedule_or_open(request, get(request, vote.id))
     elif vote.ends_at != old.ends_at:
         request.store.absentee_votes.save_progress(replace(vote, down_minutes=0))
         _schedule_watch(request, vote)
@@ -263,7 +259,7 @@ def open_vote(context: Context, vote: AbsenteeVote) -> AbsenteeVote:
         ballots.open_ballot(context, ballot)
     absentee.sync_with_ballots(context, vote)
     _schedule_watch(context, vote)
-    return _reload(context, vote)
+    return get(context, vote.id)
 
 
 def open_on_schedule(job: JobContext) -> None:
@@ -379,7 +375,7 @@ def close(context: Context, vote: AbsenteeVote) -> None:
     """Count every question, mark the notices as closed, and tell the result."""
     meetings.close_meeting(context, vote)
     context.store.responses.delete_all(Subject.of(vote))
-    vote = _reload(context, vote)
+    vote = get(context, vote.id)
     copies.update_copies(context, vote)
     tell_result(context, vote)
 

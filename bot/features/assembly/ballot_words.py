@@ -49,9 +49,8 @@ def with_correction(words: Text, correction: str | None) -> Text:
     return words
 
 
-def show_title(option: Option, shorten: Callable[[str], str] = str) -> Text:
-    words = title_words(option)
-    return bilingual_text(Bilingual(ru=shorten(words.ru), en=shorten(words.en)))
+def show_title(option: Option) -> Text:
+    return bilingual_text(title_words(option))
 
 
 def show_titles(options: Iterable[Option], separator: str = "; ") -> Text:

@@ -92,8 +92,8 @@ def _list_left_out(answers: Answers) -> list[Text]:
     return left_out_text([line for line in left_out if line not in answers[AGENDA]])
 
 
-def describe_line(number: int, line: AgendaLine, *, is_late: bool = False) -> Text:
-    """Return the line of an item in the form's review or in the notice.
+def describe_line(number: int, line: AgendaLine) -> Text:
+    """Return the line of an item in the form's review.
 
     The speaker is labelled, so that a wrong guess of the parser cannot pass for part of the title.
     """
@@ -104,7 +104,7 @@ def describe_line(number: int, line: AgendaLine, *, is_late: bool = False) -> Te
         title=line.title,
         speaker=speaker,
         minutes=line.duration_minutes or 0,
-        is_late=int(is_late),
+        is_late=0,
     )
 
 

@@ -23,7 +23,7 @@ from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
-from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
+from bot.framework.forms.services import get_resumable_draft, handle_answer, open_form_with_defaults
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
 from bot.framework.records.declaration import (
@@ -259,9 +259,7 @@ def start_from_command(request: Request, payload: str) -> Screen:
         return open_form_with_defaults(request, forms.POLL_FORM)
     answers = {forms.DEADLINE: forms.USUAL}  # any answer replaces an earlier draft
     open_form_with_defaults(request, forms.POLL_FORM, answers=answers, step=forms.QUESTION)
-    draft = find_open_draft(request)
-    if draft is None:
-        return show_polls(request)
+    draft = get_resumable_draft(request, forms.POLL_FORM.name, 0)
     return handle_answer(request, draft, payload)
 
 

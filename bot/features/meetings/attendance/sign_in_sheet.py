@@ -125,7 +125,4 @@ def _section(title: str, rows: Sequence[_Cells], translate: Translate) -> list[B
 def _secretary_name(request: Request, meeting: Meeting) -> str:
     if meeting.secretary_id is None:
         return ""
-    secretary = request.store.people.find(meeting.secretary_id)
-    if secretary is None:
-        return ""
-    return secretary.name or ""
+    return request.store.people.get(meeting.secretary_id).name or ""

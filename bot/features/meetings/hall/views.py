@@ -213,7 +213,7 @@ def with_primary_first(hall: Hall, buttons: Sequence[Button]) -> list[Button]:
 
 
 def describe_vote(hall: Hall, entry: RollEntry) -> Text:
-    """Return an organisation's vote in words. One that was pressed shows only once counted."""
+    """Return a present voter's vote in words. One that was pressed shows only once counted."""
     ballot = hall.ballot
     choice = hall.get_choice(entry)
     if hall.has_pressed(entry):
@@ -226,15 +226,11 @@ def describe_vote(hall: Hall, entry: RollEntry) -> Text:
         return status_and_terms.choice_text(ballot, choice)
     if hall.is_silent(entry):
         return Text("hall-silent")
-    if entry.is_present:
-        return Text("hall-no-vote")
-    return Text("hall-absent")
+    return Text("hall-no-vote")
 
 
 def list_hand_buttons(hall: Hall, entry: RollEntry, labels: Mapping[str, Text]) -> list[Button]:
     """Return a button for each mark: it ticks the mark, or unticks one that is ticked."""
-    if hall.has_pressed(entry):
-        return []
     buttons = []
     for mark, name in labels.items():
         if mark == ABSENT and not entry.is_present:
