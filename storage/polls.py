@@ -43,6 +43,13 @@ class PollRepository(Repository):
         answers = self._sql.list_of("list_poll_answers", _answer_from_row, poll_id=poll_id)
         return sorted(answers, key=lambda answer: name_sort_key(answer.name))
 
+    def load_answers_by_id(self, poll_id: int) -> dict[int, PollAnswer]:
+        """Return them by organisation id, in the order of `list_answers`."""
+        return {answer.organisation_id: answer for answer in self.list_answers(poll_id)}
+
+    def list_asked_ids(self, poll_id: int) -> list[int]:
+        return list(self.load_answers_by_id(poll_id))
+
     def replace_answers(self, poll_id: int, answers: Iterable[PollAnswer]) -> None:
         """Replace a poll's answers, and with them the list of the organisations that are asked."""
         self._sql.change("delete_poll_answers", poll_id=poll_id)

@@ -160,7 +160,7 @@ def _list_asked_ids(request: Request, poll: Poll) -> list[int]:
     refuse_if_cancelled(poll)
     if not poll.is_open(request.now):
         raise Refusal("poll-is-closed")
-    return [answer.organisation_id for answer in request.store.polls.list_answers(poll.id)]
+    return request.store.polls.list_asked_ids(poll.id)
 
 
 @routes.button(

@@ -5,7 +5,7 @@ Its notice, reminders and call list come from `bot.framework.records`.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from bot.features.polls import rules, views, wording
@@ -41,9 +41,7 @@ CLOSED = MessageKind(
 
 
 def audience(context: Context, poll: Poll) -> Audience:
-    return Audience(
-        [answer.organisation_id for answer in context.store.polls.list_answers(poll.id)]
-    )
+    return Audience(context.store.polls.list_asked_ids(poll.id))
 
 
 def is_answered(context: Context, poll: Poll) -> bool:
@@ -69,7 +67,7 @@ def save(context: Context, old: Poll, poll: Poll) -> None:
     """
     repository = context.store.polls
     is_open = poll.is_open(context.now)
-    old_answers = {answer.organisation_id: answer for answer in repository.list_answers(poll.id)}
+    old_answers = repository.load_answers_by_id(poll.id)
     old_responses = {
         response.organisation_id: response for response in responses.list_for(context, poll)
     }
@@ -154,7 +152,7 @@ def update_members(job: JobContext) -> None:
     poll = repository.find(int(job.key))
     if poll is None or not poll.is_open(job.now):
         return
-    old_answers = {answer.organisation_id: answer for answer in repository.list_answers(poll.id)}
+    old_answers = repository.load_answers_by_id(poll.id)
     member_ids = list_member_ids(job, poll.body_id)
     answers = []
     for member_id in member_ids:
@@ -178,7 +176,7 @@ def cancel(request: Request, poll: Poll, reason: str) -> None:
     request.store.polls.update(replace(poll, cancel_reason=reason))
 
 
-def list_answerable(request: Request, poll: Poll, answers: Sequence[PollAnswer]) -> set[int]:
+def list_answerable(request: Request, poll: Poll, answers: Collection[PollAnswer]) -> set[int]:
     """Return for whom the user may answer now. Staff never replace an organisation's own answer."""
     if not poll.is_open(request.now):
         return set()
@@ -210,12 +208,11 @@ def answer(
     Raises:
         Refusal: If the option is gone, or staff would replace the organisation's own answer.
     """
-    answers = request.store.polls.list_answers(poll.id)
+    answers = request.store.polls.load_answers_by_id(poll.id)
     organisation_id = acting_for.organisation_id
-    if organisation_id not in list_answerable(request, poll, answers):
+    if organisation_id not in list_answerable(request, poll, answers.values()):
         raise Refusal("poll-own-answer-stands", name=acting_for.name)
-    marks_by_organisation = {answer.organisation_id: answer.keys for answer in answers}
-    old_marks = marks_by_organisation[organisation_id]
+    old_marks = answers[organisation_id].keys
     marks = rules.updated_marks(poll, old_marks, key, is_ticked=is_ticked)
     request.store.polls.save_marks(poll.id, organisation_id, marks)
     if marks:
@@ -248,10 +245,8 @@ def file_answer(
 
 
 def list_marks(context: Context, poll: Poll, organisation_id: int) -> list[int]:
-    for answer in context.store.polls.list_answers(poll.id):
-        if answer.organisation_id == organisation_id:
-            return list(answer.keys)
-    return []
+    answer = context.store.polls.load_answers_by_id(poll.id).get(organisation_id)
+    return list(answer.keys) if answer else []
 
 
 def restore_marks(request: Request, poll: Poll, earlier: Response, keys: Collection[int]) -> None:
