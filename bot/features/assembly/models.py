@@ -129,6 +129,10 @@ class Body:
     def is_electable(self) -> bool:
         return not (self.is_assembly or self.cancel_reason)
 
+    def check_is_not_dissolved(self) -> None:
+        if self.cancel_reason:
+            raise Refusal("body-is-dissolved", name=self.name)
+
 
 @dataclass(frozen=True)
 class Member:

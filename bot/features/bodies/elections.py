@@ -27,8 +27,7 @@ def check_may_elect(context: Context, ballot: Ballot) -> None:
     body = context.store.bodies.get(elected_body_id(ballot))
     if body.is_assembly:
         raise Refusal("body-assembly-not-elected")
-    if body.cancel_reason:
-        raise Refusal("body-is-dissolved", name=body.name)
+    body.check_is_not_dissolved()
 
 
 def word_resolution(context: Context, ballot: Ballot) -> Bilingual | None:

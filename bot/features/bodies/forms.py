@@ -79,7 +79,7 @@ def ask_body(key: str, *, counts_voters: bool, tell: Tell = Tell.ON_REQUEST) -> 
 def _list_other_bodies(context: Context) -> list[Body]:
     """Return the councils and groups that have members and are not dissolved."""
     bodies = context.store.bodies.list_all()
-    return [body for body in bodies if body.name and body.member_ids and not body.cancel_reason]
+    return [body for body in bodies if body.is_electable and body.member_ids]
 
 
 def picked_body_id(answers: Answers, key: str) -> int:

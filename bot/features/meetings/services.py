@@ -115,9 +115,7 @@ def list_future_ids(context: Context) -> list[int]:
 
 
 def check_may_meet(context: Context, body_id: int) -> None:
-    body = context.store.bodies.get(body_id)
-    if body.cancel_reason:
-        raise Refusal("body-is-dissolved", name=body.name)
+    context.store.bodies.get(body_id).check_is_not_dissolved()
 
 
 def add(request: Request, answers: Answers) -> int:
@@ -139,7 +137,7 @@ def list_editable_keys(request: Request, meeting: Meeting) -> Collection[str]:
 def _has_begun(context: Context, meeting: Meeting) -> bool:
     """Return whether anybody has come or anything has been put to the vote or minuted."""
     seats = context.store.seats.list_for(meeting.id)
-    return has_anybody_come(seats) or moves.is_on_record(context, meeting)
+    return has_anybody_come(seats) or meetings.is_on_record(context, meeting)
 
 
 def warn_of_edit(request: Request, old: Meeting, answers: Answers) -> list[Text]:
@@ -196,8 +194,7 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
 
 def _find_old_start(meeting: Meeting, changes: Sequence[Change]) -> datetime | None:
     """Return the start that people were last told, if it has changed."""
-    old_values = {change.field: change.old_value for change in reversed(changes)}
-    old_value = old_values.get(forms.START)
+    old_value = views.find_told_value(changes, forms.START)
     if not old_value:
         return None
     old_start = datetime.fromisoformat(old_value)
@@ -216,7 +213,7 @@ def _read_move(
 
 def _find_old_place(meeting: Meeting, changes: Sequence[Change]) -> str | None:
     """Return the place that people were last told, if another has replaced it."""
-    old_place = next((each.old_value for each in changes if each.field == forms.PLACE), None)
+    old_place = views.find_told_value(changes, forms.PLACE)
     if meeting.place in {None, old_place}:
         return None
     return old_place

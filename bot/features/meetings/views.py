@@ -35,7 +35,7 @@ from bot.framework.dates import (
     weekday_and_time,
 )
 from bot.framework.records.callbacks import GetGeneratedFile
-from bot.framework.records.models import Subject
+from bot.framework.records.models import Change, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Block,
@@ -368,11 +368,19 @@ def list_cancelled_blocks(context: Context, meeting: Meeting) -> list[Block]:
     ]
 
 
+def find_told_value(untold: Sequence[Change], field: str) -> str | None:
+    """Return what people were last told of a field, if one of these changes has replaced it."""
+    for change in untold:
+        if change.field == field:
+            return change.old_value
+    return None
+
+
 def describe_untold_move(context: Context, meeting: Meeting) -> Text | None:
     """Name the start by which people know a meeting, if the news of its move has not gone yet."""
-    for change in context.store.changes.list_to_tell(Subject.of(meeting)):
-        if change.field == MEETING_START_KEY and change.old_value:
-            return Text.of("meeting-was-announced", at=datetime.fromisoformat(change.old_value))
+    untold = context.store.changes.list_to_tell(Subject.of(meeting))
+    if told_start := find_told_value(untold, MEETING_START_KEY):
+        return Text.of("meeting-was-announced", at=datetime.fromisoformat(told_start))
     return None
 
 

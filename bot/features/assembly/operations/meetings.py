@@ -75,12 +75,18 @@ def _list_final_seats(context: Context, meeting: Meeting) -> list[Seat]:
     return [seat for seat in seats if seat.is_present or seat.organisation_id in kept_ids]
 
 
+def is_on_record(context: Context, meeting: Meeting) -> bool:
+    """Return whether anything has been put to the vote or minuted."""
+    if context.store.minutes.find_latest(meeting.id):
+        return True
+    return any(ballot.opened_at for ballot in context.store.ballots.list_for_meeting(meeting.id))
+
+
 def may_correct_roll(context: Context, meeting: Meeting) -> bool:
     """Return whether a meeting was entered after the event, and nothing rests on its roll yet."""
-    if meeting.called_at or not meeting.closed_at or context.store.minutes.find_latest(meeting.id):
+    if meeting.called_at or not meeting.closed_at:
         return False
-    all_ballots = context.store.ballots.list_for_meeting(meeting.id)
-    return not any(ballot.opened_at for ballot in all_ballots)
+    return not is_on_record(context, meeting)
 
 
 def list_later_seats(context: Context, meeting: Meeting) -> list[Seat]:

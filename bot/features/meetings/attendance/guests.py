@@ -26,6 +26,7 @@ from bot.framework.screen import (
     Value,
     by_channel,
 )
+from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
 
@@ -41,6 +42,10 @@ def get_guest(context: Context, meeting: Meeting, person_id: int) -> Guest:
     if guest is None:
         raise Refusal("rsvp-not-a-guest")
     return guest
+
+
+def search_guests(guests: Sequence[Guest], words: str) -> list[Guest]:
+    return [guest for guest in guests if contains_words(guest.name, words)]
 
 
 def save_rsvp(

@@ -76,7 +76,6 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.parsing.rich_text import strip_html
-from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
 MAX_MATCHES = 5
@@ -360,8 +359,7 @@ def find_in_hall(
     meeting = request.store.meetings.get(target.meeting_id)
     words = strip_html(message.content.html)
     seats = search_seats(request, meeting, words)
-    invited = request.store.meetings.list_guests(meeting.id)
-    invited = [guest for guest in invited if contains_words(guest.name, words)]
+    invited = guests.search_guests(request.store.meetings.list_guests(meeting.id), words)
     if not words.strip() or not views.may_check_others_in(request, meeting):
         return None
     if not (seats or invited):
@@ -376,8 +374,7 @@ def find_seat(request: Request, target: ShowSeat, message: FreeMessage) -> Scree
     meeting = request.store.meetings.get(target.meeting_id)
     words = strip_html(message.content.html)
     matches = search_seats(request, meeting, words)
-    invited = _list_enterable_guests(request, meeting)
-    invited = [guest for guest in invited if contains_words(guest.name, words)]
+    invited = guests.search_guests(_list_enterable_guests(request, meeting), words)
     if not words.strip() or not (matches or invited):
         return None
     if len(matches) == 1 and not invited:

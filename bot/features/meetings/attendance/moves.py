@@ -10,6 +10,7 @@ from datetime import datetime
 
 from bot.features.assembly.models import Guest, Meeting, Rsvp, Seat, Stage
 from bot.features.assembly.operations import attendance
+from bot.features.assembly.operations.meetings import is_on_record
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.meetings.attendance import rules, services
 from bot.framework.dates import local_day
@@ -61,13 +62,6 @@ def drop_outdated_rsvps(
         return False
     context.redraw_cards(meeting)
     return True
-
-
-def is_on_record(context: Context, meeting: Meeting) -> bool:
-    """Return whether anything has been put to the vote or minuted."""
-    ballots = context.store.ballots.list_for_meeting(meeting.id)
-    has_minutes = context.store.minutes.find_latest(meeting.id) is not None
-    return has_minutes or any(ballot.opened_at for ballot in ballots)
 
 
 def list_outdated_check_ins(
