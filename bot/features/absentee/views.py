@@ -12,7 +12,7 @@ from bot.features.assembly.ballot_words import (
     show_wording,
 )
 from bot.features.assembly.counting.choices import winning_options
-from bot.features.assembly.counting.rules import list_evenly_split, may_have_next_round
+from bot.features.assembly.counting.rules import list_evenly_split
 from bot.features.assembly.models import (
     AbsenteeVote,
     Ballot,
@@ -22,6 +22,7 @@ from bot.features.assembly.models import (
     Verdict,
     filter_standing,
 )
+from bot.features.assembly.operations.ballots import may_add_next_round
 from bot.features.assembly.views import body_name, covering_text, join_texts, lines
 from bot.features.ballots import question_heading, status_and_terms, verdict_and_bars
 from bot.features.ballots.links import (
@@ -481,9 +482,7 @@ def next_round_buttons(
         outcome = outcomes.get(ballot.id)
         if outcome is None or ballot.verdict is Verdict.NOT_ADOPTED:
             continue
-        if not may_have_next_round(ballot, outcome):
-            continue
-        if not context.store.ballots.find_next_round(ballot.id):
+        if may_add_next_round(context, ballot, outcome):
             label = Text.of("absentee-next-round", number=number, count=len(vote.ballots))
             buttons.append(Button(label, callbacks.NextRound(ballot.id)))
     if buttons:

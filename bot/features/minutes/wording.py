@@ -24,6 +24,7 @@ from bot.features.assembly.models import (
     Verdict,
 )
 from bot.features.assembly.views import join_texts
+from bot.features.ballots.verdict_and_bars import count_unfilled
 from bot.features.decisions.wording import voted_resolution
 from bot.features.minutes.models import Content, Resolution, Result, Section
 from bot.framework.i18n import Language, Translator
@@ -236,18 +237,16 @@ def adoption_text(result: Result) -> Text:
 
 def count_empty_seats(result: Result) -> int:
     """Return the seats for which no option qualified, in a ballot that filled the others."""
-    if result.ballot.has_selection and result.outcome.verdict is Verdict.ADOPTED:
-        return result.ballot.seats - len(result.outcome.winners)
+    if result.outcome.verdict is Verdict.ADOPTED:
+        return count_unfilled(result.ballot, result.outcome)
     return 0
 
 
 def count_unfilled_seats(result: Result, section: Section) -> int:
     """Return the seats that an election left empty, and that no later round was held for."""
-    ballot = result.ballot
-    winners = result.outcome.winners
-    if not (ballot.has_selection and winners) or has_next_round(result, section.results):
+    if has_next_round(result, section.results):
         return 0
-    return ballot.seats - len(winners)
+    return count_unfilled(result.ballot, result.outcome)
 
 
 def is_majority_in_doubt(result: Result) -> bool:

@@ -403,11 +403,17 @@ def save_wording(context: Context, edited: Ballot) -> Ballot:
     return recount(context, new)
 
 
+def may_add_next_round(context: Context, ballot: Ballot, outcome: Outcome) -> bool:
+    """Return whether its count left the question open, and no round follows it yet."""
+    if not rules.may_have_next_round(ballot, outcome):
+        return False
+    return context.store.ballots.find_next_round(ballot.id) is None
+
+
 def prepare_next_round(context: Context, ballot: Ballot) -> Ballot:
     """Return the unsaved round after a counted ballot; raise Refusal if it needs or has none."""
     outcome = count(context, ballot)
-    following = context.store.ballots.find_next_round(ballot.id)
-    if following or not rules.may_have_next_round(ballot, outcome):
+    if not may_add_next_round(context, ballot, outcome):
         raise Refusal("ballot-has-no-next-round")
     return fit_to_body(rules.next_round(ballot, outcome), get_body_terms(context, ballot))
 

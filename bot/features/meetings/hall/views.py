@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.choices import selected_keys
-from bot.features.assembly.counting.rules import count_box, may_have_next_round
+from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, Ballot, Procedure, RollEntry, Stage
-from bot.features.assembly.operations.ballots import must_be_edited
+from bot.features.assembly.operations.ballots import may_add_next_round, must_be_edited
 from bot.features.ballots import status_and_terms
 from bot.features.ballots.links import card_button, next_round_button
 from bot.features.ballots.question_heading import list_remarks
@@ -128,8 +128,7 @@ def list_actions(request: Request, hall: Hall) -> list[Button]:
 
 def list_next_round_buttons(request: Request, hall: Hall) -> list[Button]:
     ballot = hall.ballot
-    is_undecided = may_have_next_round(ballot, count_box(ballot, hall.box))
-    if is_undecided and not request.store.ballots.find_next_round(ballot.id):
+    if may_add_next_round(request, ballot, count_box(ballot, hall.box)):
         return [next_round_button(ballot)]
     return []
 
