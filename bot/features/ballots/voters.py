@@ -85,9 +85,7 @@ def may_enter_any(request: Request, ballot: Ballot, own_box: BallotBox) -> bool:
     if ballot.is_secret:
         return False
     counts = request.store.votes.count_roll(ballot.id)
-    acting_ids = {entry.organisation_id for entry in own_box.voters} & set(
-        request.list_acting_ids()
-    )
+    acting_ids = own_box.voter_ids & set(request.list_acting_ids())
     own_unpressed_ids = acting_ids - own_box.pressed_votes.keys()
     return counts.eligible - counts.pressed > len(own_unpressed_ids)
 

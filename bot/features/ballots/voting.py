@@ -92,8 +92,8 @@ def _list_offered_ids(request: Request, ballot: Ballot, callback: Callback) -> l
     present_ids = []
     if len(acting_ids) > 1:
         box = request.store.votes.load_part(ballot.id, acting_ids, request.actor.id)
-        for entry in box.voters:
-            if entry.is_present and entry.organisation_id in acting_ids:
+        for entry in box.present:
+            if entry.organisation_id in acting_ids:
                 present_ids.append(entry.organisation_id)
     return present_ids or _list_voter_ids(request, ballot)
 
@@ -513,7 +513,7 @@ def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: Acti
 
     def to_row(ballot: Ballot) -> Row:
         box = request.store.votes.load_box(ballot)
-        if all(entry.organisation_id != organisation_id for entry in box.voters):
+        if organisation_id not in box.voter_ids:
             return Row(status_and_terms.short_question(ballot), [Text("ballot-not-on-roll")])
         voter = get_voter(request, ballot, box, organisation_id)
         link = Choose(ballot.id, organisation_id, "") if voter.may_vote else None

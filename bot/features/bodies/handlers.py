@@ -179,9 +179,10 @@ def show_body_meetings(request: Request, body: Body) -> Screen:
     minutes_numbers = {edition.meeting_id: edition.number for edition in editions}
 
     def to_row(meeting: Meeting) -> Row:
-        held_at = meeting.ends_at if meeting.is_remote else meeting.held_at
+        held_at = meeting.held_at
         kind = Text("body-meeting")
         if meeting.is_remote:
+            held_at = meeting.ends_at
             kind = Text("body-absentee-vote")
         minutes = None
         if number := minutes_numbers.get(meeting.id):

@@ -151,10 +151,10 @@ def _save_repeal(request: Request, decision: Decision, repealed_by_id: int | Non
 def export_decisions(context: Context, language: Language) -> spreadsheet_writer.Table:
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
     decisions = {decision.id: decision for decision in context.store.decisions.list_all()}
-    body_names = {body.id: body_name(body) for body in context.store.bodies.list_all()}
+    bodies = context.store.bodies.load_by_id()
     rows = []
     for decision in decisions.values():
-        body = translate(Text.of("as-is", text=body_names[decision.body_id]))
+        body = translate(Text.of("as-is", text=body_name(bodies[decision.body_id])))
         text = translate(decision_text(decision))
         repealed_by = ""
         if decision.repealed_by_id is not None:

@@ -171,17 +171,13 @@ def may_issue_now(request: Request, state: MinutesState) -> bool:
     return signers.may_issue(request, state.meeting) and not state.find_obstacle(request.now)
 
 
-def signature_line(edition: Edition) -> Text:
+def signed_callout(edition: Edition) -> Callout:
     """Say who signed an edition, or who uploaded the signed paper."""
     if edition.signed_by:
-        return Text.of("minutes-line-signed", name=edition.signer_name, at=edition.signed_at)
-    return Text.of("minutes-line-scanned", name=edition.scanner_name, at=edition.signed_at)
-
-
-def signed_callout(edition: Edition) -> Callout:
-    if edition.signed_by:
-        return Callout("good", Text("minutes-state-signed"), text=signature_line(edition))
-    return Callout("good", Text("minutes-state-scanned"), text=signature_line(edition))
+        line = Text.of("minutes-line-signed", name=edition.signer_name, at=edition.signed_at)
+        return Callout("good", Text("minutes-state-signed"), text=line)
+    line = Text.of("minutes-line-scanned", name=edition.scanner_name, at=edition.signed_at)
+    return Callout("good", Text("minutes-state-scanned"), text=line)
 
 
 def signature_receipt(edition: Edition, content: Content, buttons: Sequence[Button] = ()) -> Block:
@@ -277,7 +273,7 @@ def list_screen(request: Request) -> Screen:
     """Return the tab with the latest edition of all minutes, the most recent meeting first."""
     store = request.store
     editions = store.minutes.list_latest()
-    bodies = {body.id: body for body in store.bodies.list_all()}
+    bodies = store.bodies.load_by_id()
     in_halls = store.meetings.list_all(is_remote=False)
     absentee_votes = store.meetings.list_all(is_remote=True)
     meetings = {meeting.id: meeting for meeting in [*in_halls, *absentee_votes]}

@@ -67,6 +67,11 @@ class VotingPart:
         has_seats = ballot.seats > 0 and (ballot.has_candidates or ballot.has_selection)
         return has_seats or is_round_for_seats
 
+    @property
+    def has_order_table(self) -> bool:
+        """Whether its table numbers the options, and leaves out the built-in choices."""
+        return self.fills_seats or self.ballot.has_selection
+
     def list_blocks(self) -> list[Block]:
         blocks: list[Block] = []
         if round_note := self._describe_round():
@@ -83,7 +88,7 @@ class VotingPart:
             if self.ballot.cancel_reason:  # or the table would be read as a result
                 label = Strong(self.phrases.translate("minutes-doc-voted-cancelled"))
             blocks.append(paragraph(label, self._introduce_table(), keep_with_next=True))
-            if self.fills_seats or self.ballot.has_selection:
+            if self.has_order_table:
                 blocks.append(self._order_table())
             else:
                 blocks.append(self._choice_table())
@@ -274,7 +279,7 @@ class VotingPart:
         """Return the numbers that the table does not have."""
         ballot = self.ballot
         tallies = wording.list_tallies(self.result)
-        if self.fills_seats or ballot.has_selection:
+        if self.has_order_table:
             others = tallies[len(ballot.options) :]
         else:
             others = tallies[len(ballot.keys) :]

@@ -111,19 +111,17 @@ def item_screen(request: Request, item: AgendaItem) -> Screen:
     """Return the one screen of an item, for any reader at any stage of its meeting."""
     state = load_item_state(request, item)
     blocks: list[Block | None] = [_other_item_note(state)]
-    if is_on_web(request):
-        blocks += _last_result(request, state)
-    blocks += _ballot_blocks(request, state)
-    blocks += _action_item_blocks(request, state)
-    if is_on_web(request):
-        if not any(blocks):
-            blocks.append(_nothing_yet(request, state))
-        blocks.append(item_aside(request, state))
-    # They stand next to where they are typed: at the top of a page, at the bottom of a chat.
-    if is_on_web(request) and state.is_minuting:
-        return item_card(request, state, [*notes_blocks(request, state), *blocks])
-    blocks += notes_blocks(request, state)
-    return item_card(request, state, blocks)
+    business = [*_ballot_blocks(request, state), *_action_item_blocks(request, state)]
+    notes = notes_blocks(request, state)
+    if not is_on_web(request):
+        return item_card(request, state, [*blocks, *business, *notes])
+    blocks += [*_last_result(request, state), *business]
+    if not any(blocks):
+        blocks.append(_nothing_yet(request, state))
+    blocks.append(item_aside(request, state))
+    if state.is_minuting:  # the notes stand next to their field, which is at the top
+        return item_card(request, state, [*notes, *blocks])
+    return item_card(request, state, [*blocks, *notes])
 
 
 def result_screen(request: Request, item: AgendaItem, ballot: Ballot) -> Screen:
