@@ -43,6 +43,7 @@ from tests.support.releases.activity import (
     WITHOUT_VOTES,
 )
 from tests.support.releases.saved import (
+    RELEASE,
     cluster_settings,
     every_release,
     install_release,
@@ -71,7 +72,7 @@ async def upgraded(release: Path, tmp_path: Path) -> AsyncIterator[World]:
         yield world
 
 
-async def test_open_work_is_finished_and_everything_verifies(upgraded: World):
+async def test_open_work_is_finished_and_everything_verifies(upgraded: World, release: Path):
     world = upgraded
     await assert_intact(world)
     open_ballots = await list_open_ballots(world)
@@ -83,7 +84,8 @@ async def test_open_work_is_finished_and_everything_verifies(upgraded: World):
     assert QUEUED_TEXT in world.screen(CHAIR)
     assert_queued_email_arrived(world)
 
-    await press_send_under_old_draft(world)
+    if release == RELEASE:
+        await press_send_under_old_draft(world)
     await sign_waiting_minutes(world)
     for ballot in open_ballots:
         await vote(world, ballot)

@@ -172,6 +172,14 @@ class Activity:
                     answers = await self._ballot_answers(question, procedure)
                     ballot = await self.send_vote(callbacks.NewAbsenteeVote(), answers)
                     await self.vote(ballot, choices[:2])
+        of_people = {
+            "ballot_kind": "election",
+            "ballot_elects": "people",
+            "ballot_question": "Избрать директора",
+            "ballot_options": "Мария Орлова\nПавел Каменев",
+            "ballot_elected_seats": "1",
+        }
+        await self.vote(await self.send_vote(callbacks.NewAbsenteeVote(), of_people), "AB")
         scheduled = {"ballot_question": "Утвердить отчёт", "absentee_opens_at": self._in(days=1)}
         await self.send_vote(callbacks.NewAbsenteeVote(), scheduled)
         answers = {
@@ -324,6 +332,7 @@ class Activity:
     async def _add_other_records(self) -> None:
         await self._add_edited_poll()
         await self._file_inbox_item()
+        await self._add_poll_with_hidden_names()
         await self._add_milestones()
 
         await self.press(NewAnnouncement())
@@ -363,6 +372,12 @@ class Activity:
         await self.press(AnswerPoll(poll_id, 0, 1, 1), CHAIR)
         await self.press(AnswerPoll(poll_id, 0, 3, 1), DISSENTER)
         await self.submit(EditRecord(poll_id, "poll"), {"poll_options": "Технопарк\nУниверситет"})
+
+    async def _add_poll_with_hidden_names(self) -> None:
+        answers = {"poll_question": "Где аренда слишком дорога?", "poll_options": PLACES}
+        answers |= {"poll_kind": "opinion", "poll_names": "hidden"}
+        await self.submit(callbacks.NewPoll(), {**answers, "poll_body": str(self.body_id)})
+        await self.press(AnswerPoll(await self.find_latest_id("polls"), 0, 1, 1), CHAIR)
 
     async def _file_inbox_item(self) -> None:
         await self.press(WriteToOrganisers(), VOTERS[2])
