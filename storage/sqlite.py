@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import sqlite3
+import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import Future
@@ -30,6 +31,8 @@ T = TypeVar("T")
 
 _BUSY_TIMEOUT_SECONDS = 10
 """How long a transaction waits for another process to release the write lock."""
+_SHORT_READ_SECONDS = 0.2
+"""For how long after its start a read is waited for, so that the log can be emptied."""
 _CACHED_STATEMENTS = 1024
 """The size of the statement cache. With the default of 128, queries are often compiled again."""
 _PRAGMAS = (
@@ -112,6 +115,8 @@ class SqliteDatabase(Database):
         super().__init__(writer, reader)
         self._path = path.absolute()
         self._background_checkpoint: asyncio.Task[None] | None = None
+        self._snapshot_lock = threading.Lock()
+        self._read_started_at = 0.0
 
     async def transaction(self, unit: Callable[[Store], T], *, is_quiet: bool = False) -> T:
         """Run a transaction as `Database` does; after a large one, checkpoint in the background.
@@ -171,9 +176,22 @@ class SqliteDatabase(Database):
     async def truncate_wal(self) -> bool:
         """Checkpoint and empty the write-ahead log, so that no erased data remains in it."""
         await self._wait_for_background_checkpoint()  # only one can run at a time
-        is_empty = await self._call(self._writer, self._checkpoint)
+        is_empty = await self._call(self._writer, self._checkpoint_between_reads)
         self.is_wal_truncation_due = not is_empty
         return is_empty
+
+    def _checkpoint_between_reads(self) -> bool:
+        """Let a short read finish first, since its snapshot keeps the log from being emptied.
+
+        The wait counts from the read's start, so a long one delays one vote, and not each in turn.
+        """
+        seconds = max(self._read_started_at + _SHORT_READ_SECONDS - time.monotonic(), 0)
+        if not self._snapshot_lock.acquire(timeout=seconds):
+            return self._checkpoint()  # what it copies now, the next snapshot will not hold
+        try:
+            return self._checkpoint()
+        finally:
+            self._snapshot_lock.release()
 
     def _checkpoint(self) -> bool:
         """Truncate the log without waiting for readers, which would delay users' requests."""
@@ -190,12 +208,17 @@ class SqliteDatabase(Database):
         return not is_busy
 
     def _run_read(self, work: Callable[[], T]) -> T:
-        try:
-            return work()
-        except sqlite3.OperationalError as error:
-            if is_write_attempt(error):
-                raise ReadOnlyError from error
-            raise
+        self._read_started_at = time.monotonic()
+        with self._snapshot_lock:
+            self._reader.raw.execute("BEGIN")
+            try:
+                return work()
+            except sqlite3.OperationalError as error:
+                if is_write_attempt(error):
+                    raise ReadOnlyError from error
+                raise
+            finally:
+                self._reader.raw.rollback()
 
     async def disable_fsync(self) -> None:
         def set_pragma() -> None:

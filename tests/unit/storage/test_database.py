@@ -5,14 +5,19 @@ from __future__ import annotations
 import asyncio
 import random
 import sqlite3
+import threading
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 
 import pytest
 
+from bot.runtime.workers.cleanup import CleanupWorker
 from storage.database import DatabaseUnavailableError, ReadOnlyError
 from storage.sqlite import open_database
 from storage.store import Store
 from tests.support.database import NOW, DatabaseHarness
 from tests.support.engines import INTEGRITY_ERRORS
+from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 BOT_ID = 42
 
@@ -348,3 +353,57 @@ async def test_log_can_be_emptied_straight_after_a_large_transaction(
     await db.run(lambda store: [append_entry(store, number) for number in range(1000)])
 
     assert await db.database.truncate_wal()
+
+
+@asynccontextmanager
+async def running_read(db: DatabaseHarness) -> AsyncIterator[list[int]]:
+    """Keep a read running. It counts the journal's entries before the block and after it."""
+    has_begun = threading.Event()
+    may_end = threading.Event()
+    counts: list[int] = []
+
+    def count_twice(store: Store) -> None:
+        counts.append(store.journal.verify().valid_entries)
+        has_begun.set()
+        may_end.wait(HANG_TIMEOUT_SECONDS)
+        counts.append(store.journal.verify().valid_entries)
+
+    read = asyncio.create_task(db.database.read(count_twice))
+    await asyncio.to_thread(has_begun.wait, HANG_TIMEOUT_SECONDS)
+    try:
+        yield counts
+    finally:
+        may_end.set()
+        await read
+
+
+async def test_a_read_does_not_see_what_is_committed_meanwhile(db: DatabaseHarness):
+    async with running_read(db) as counts:
+        await db.run(append_entry)
+
+    assert counts == [0, 0]
+    assert await count_verified_entries(db) == 1
+
+
+@pytest.mark.sqlite_only
+async def test_log_is_emptied_as_soon_as_a_short_read_ends(db: DatabaseHarness, monkeypatch):
+    monkeypatch.setattr("storage.sqlite._SHORT_READ_SECONDS", HANG_TIMEOUT_SECONDS)
+    async with running_read(db):
+        await db.run(append_entry)
+        truncation = asyncio.create_task(db.database.truncate_wal())
+        await asyncio.wait([truncation], timeout=0.1)  # its chance to give up
+
+    assert await truncation
+
+
+@pytest.mark.sqlite_only
+async def test_log_is_emptied_after_a_read_that_outlasts_the_wait(db: DatabaseHarness):
+    cleanup = CleanupWorker(db.database, now=lambda: NOW)
+    await cleanup._run_once()
+    async with running_read(db):
+        await db.run(append_entry)
+        assert not await db.database.truncate_wal()
+
+    assert cleanup._has_work()
+    await cleanup._run_once()
+    assert db.path.with_name(f"{db.path.name}-wal").stat().st_size == 0
