@@ -8,15 +8,17 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import asdict, astuple, replace
 from datetime import datetime
+from operator import itemgetter
 from typing import Any
 
-from bot.features.assembly.counting.models import RollCounts, VoteTotals
+from bot.features.assembly.counting.models import CountSummary, RollCounts, VoteTotals
 from bot.features.assembly.models import (
     UNDISCLOSED,
     Ballot,
     BallotBox,
     Bilingual,
     Option,
+    Outcome,
     PaperCount,
     RollEntry,
     Verdict,
@@ -24,6 +26,7 @@ from bot.features.assembly.models import (
     VotingTerms,
 )
 from bot.framework.records.models import SearchEntry, Void
+from bot.lib.parsing.text_folding import pad_numbers
 from bot.lib.refusal import Refusal
 from storage.sql import Repository, from_micros, from_row, to_json_rows
 
@@ -58,6 +61,40 @@ class BallotRepository(Repository):
             return None
         verdict, tallies = json.loads(summary)
         return Verdict(verdict), tallies
+
+    def save_summary(self, ballot_id: int, summary: CountSummary) -> None:
+        self._sql.change("save_ballot_summary", id=ballot_id, summary=_summary_to_json(summary))
+
+    def find_summary(self, ballot_id: int) -> CountSummary | None:
+        """Return the summary of a ballot's last count; None if there is none that can be read."""
+        try:
+            return _summary_from_json(self._sql.value("find_ballot_summary", id=ballot_id))
+        except (ValueError, TypeError, LookupError):
+            return None
+
+    def has_other_summary(self, ballot_id: int, summary: CountSummary) -> bool:
+        stored = self._sql.value("find_ballot_summary", id=ballot_id)
+        return stored not in {None, _summary_to_json(summary)}
+
+    def save_mismatches(self, ballot_id: int, parts: Iterable[str]) -> bool:
+        """Set `Ballot.mismatches`, and return whether that changed it."""
+        mismatches = ", ".join(parts)
+        return self._sql.change("save_ballot_mismatches", id=ballot_id, mismatches=mismatches) > 0
+
+    def is_check_outdated(self, ballot_id: int, parts: Iterable[str]) -> bool:
+        """Return whether a check that found these mismatches has anything to store."""
+        mismatches = ", ".join(parts)
+        return bool(
+            self._sql.value("is_ballot_check_outdated", id=ballot_id, mismatches=mismatches)
+        )
+
+    def list_altered(self) -> list[tuple[int, str]]:
+        """Return the id and the mismatches of each uncancelled ballot that failed its check."""
+        return self._sql.list_of("list_altered_ballots", itemgetter("id", "mismatches"))
+
+    def list_ids_to_verify(self) -> list[int]:
+        """Return the ballots that failed their check, await a signature, or lack a summary."""
+        return self._sql.list_of("list_ballot_ids_to_verify", itemgetter("id"))
 
     def save_correction(self, ballot_id: int, correction: str | None) -> None:
         self._sql.change("update_ballot_correction", id=ballot_id, correction=correction)
@@ -111,6 +148,25 @@ class BallotRepository(Repository):
                 number=ballot_id,
                 void=Void.from_column(void),
             )
+
+
+def _summary_to_json(summary: CountSummary) -> str:
+    outcome = vars(summary.outcome) | {"pairwise": list(summary.outcome.pairwise.items())}
+    return json.dumps(vars(summary) | {"outcome": outcome})
+
+
+def _summary_from_json(stored: str) -> CountSummary:
+    summary = json.loads(stored)
+    outcome = summary["outcome"]
+    outcome |= {
+        "verdict": Verdict(outcome["verdict"]),
+        "winners": tuple(outcome["winners"]),
+        "leaders": tuple(outcome["leaders"]),
+        "tied": tuple(outcome["tied"]),
+        "order": tuple(map(tuple, outcome["order"])),
+        "pairwise": {tuple(pair): votes for pair, votes in outcome["pairwise"]},
+    }
+    return CountSummary(**summary | {"outcome": Outcome(**outcome)})
 
 
 def _columns(ballot: Ballot) -> dict[str, object]:
@@ -180,7 +236,7 @@ class VoteRepository(Repository):
         secret_choices = self._load_secret_choices(ballot.id) if ballot.is_secret else {}
         return BallotBox(roll, votes_by_organisation, secret_choices)
 
-    def load_part(self, ballot_id: int, ids: Collection[int], person_id: int) -> BallotBox:
+    def load_part(self, ballot_id: int, ids: Collection[int], person_id: int = 0) -> BallotBox:
         """Return a box with only these organisations, and the other votes that a person cast.
 
         That is enough to check a new vote. Never count such a box: most votes are missing from it.
@@ -217,10 +273,39 @@ class VoteRepository(Repository):
         """Return a ballot's roll by name, with those who were left out; [] before the opening."""
         return self._sql.list_by_name("list_ballot_roll", _to_roll_entry, ballot_id=ballot_id)
 
+    def load_page(self, ballot_id: int, start: int, count: int) -> BallotBox:
+        """Return a box with only `count` voters, in the order of names. Never count such a box."""
+        params = {"ballot_id": ballot_id, "start": start, "count": count}
+        ids = self._sql.list_of("list_page_of_voter_ids", itemgetter(0), **params)
+        return self.load_part(ballot_id, ids)
+
+    def list_roll_names(self, ballot_id: int, ids: Iterable[int]) -> dict[int, str]:
+        """Return the names that these organisations have on a ballot's roll, by id."""
+        params = {"ballot_id": ballot_id, "ids": json.dumps(list(ids))}
+        to_pair = itemgetter("organisation_id", "name")
+        return dict(self._sql.list_of("list_part_of_ballot_roll", to_pair, **params))
+
+    def list_left_out_names(self, ballot_id: int) -> list[str]:
+        return self._sql.list_by_name(
+            "list_left_out_of_ballot", itemgetter("name"), ballot_id=ballot_id
+        )
+
+    def list_roll_difference(self, ballot_id: int, other_id: int) -> list[RollEntry]:
+        """Return the entries that the other ballot lacks, or has with other representatives."""
+        params = {"ballot_id": ballot_id, "other_id": other_id}
+        return self._sql.list_by_name("list_roll_difference", _to_roll_entry, **params)
+
+    def list_roll_with_organisers(self, ballot_id: int) -> list[RollEntry]:
+        """Return the entries for which a present or former organiser was ever listed."""
+        return self._sql.list_by_name(
+            "list_roll_with_organisers", _to_roll_entry, ballot_id=ballot_id
+        )
+
     def add_roll(self, ballot_id: int, roll: Iterable[RollEntry]) -> None:
         rows = []
-        for entry in roll:
+        for place, entry in enumerate(sorted(roll, key=lambda entry: pad_numbers(entry.name))):
             row = asdict(entry)
+            row["place"] = place
             row["representative_ids"] = json.dumps(entry.representative_ids)
             rows.append(row)
         self._sql.change("insert_ballot_roll", ballot_id=ballot_id, rows=to_json_rows(rows))
@@ -271,14 +356,20 @@ class VoteRepository(Repository):
         ballot_id: int | None = self._sql.value("find_ballot_id_by_code", code=tracking_code)
         return ballot_id
 
+    def get_choice_by_code(self, ballot: Ballot, tracking_code: str) -> str:
+        """Return the choice of a vote that `find_ballot_id_by_code` has found in this ballot."""
+        if ballot.is_secret:
+            return self._load_secret_choices(ballot.id)[tracking_code]
+        return str(self._sql.value("find_choice_by_code", code=tracking_code))
+
     def list_awaited_ballot_ids(self, meeting_id: int, organisation_id: int) -> set[int]:
         """Return a meeting's ballots in which an organisation has a vote and has not cast it."""
         params = {"meeting_id": meeting_id, "organisation_id": organisation_id}
         return {row[0] for row in self._sql.all("list_awaited_ballot_ids", **params)}
 
-    def list_voter_names(self, ballot_id: int) -> dict[int, str | None]:
+    def list_voter_names(self, ballot_id: int, ids: Iterable[int]) -> dict[int, str | None]:
         """Return who pressed or entered each vote, by organisation id. A name may be missing."""
-        rows = self._sql.all("list_voter_names", ballot_id=ballot_id)
+        rows = self._sql.all("list_voter_names", ballot_id=ballot_id, ids=json.dumps(list(ids)))
         return {row["organisation_id"]: row["name"] for row in rows}
 
     def has_been_organiser(self, person_id: int, *, since: datetime) -> bool:

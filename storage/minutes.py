@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Collection
 from dataclasses import asdict
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any
 
 from pydantic import TypeAdapter
@@ -60,7 +60,7 @@ class MinutesRepository(Repository):
         stored = self._sql.value(
             "find_minutes_content", meeting_id=edition.meeting_id, edition=edition.edition
         )
-        return _content_adapter().validate_json(stored)
+        return _parse_content(stored)
 
     def find_last_signed(self, meeting_id: int) -> Edition | None:
         for edition in self.list_editions(meeting_id):
@@ -122,6 +122,11 @@ class MinutesRepository(Repository):
         """Return the closed meetings whose minutes are still to be issued, reissued or signed."""
         return self._sql.list_of("list_meetings_with_unfinished_minutes", meeting_from_row)
 
+    def list_represented_ids(self, person_id: int | None) -> set[int]:
+        """Return the organisations for which a person now acts, and those merged into them."""
+        rows = self._sql.all("list_represented_organisation_ids", person_id=person_id)
+        return {row["id"] for row in rows}
+
     def list_participants(
         self, person_ids: Collection[int]
     ) -> dict[int, dict[int | None, Participant]]:
@@ -139,6 +144,12 @@ class MinutesRepository(Repository):
             by_organisation.setdefault(row["organisation_id"], listed)
             by_organisation.setdefault(None, Participant(listed.person_id, listed.name))
         return people
+
+
+@lru_cache(maxsize=4)
+def _parse_content(stored: str) -> Content:
+    """Parse an edition once for all who open its result. The text is the key, so none is stale."""
+    return _content_adapter().validate_json(stored)
 
 
 @cache

@@ -65,6 +65,7 @@ from bot.runtime.workers.minutes_files import MinutesFileWorker
 from bot.runtime.workers.monitor import Monitor
 from bot.runtime.workers.scheduler import Scheduler
 from bot.runtime.workers.upload_reading import UploadReadingWorker
+from bot.runtime.workers.verification import VerificationWorker
 from storage.database import Database
 from storage.store import Store
 
@@ -88,6 +89,7 @@ class App:
     cleanup: CleanupWorker
     upload_reader: UploadReadingWorker
     minutes_writer: MinutesFileWorker
+    verifier: VerificationWorker
     telegram_startup: TelegramStartup
     settings: Settings
     now: Callable[[], datetime]
@@ -123,7 +125,7 @@ class App:
             workers.append(self.email_outbox)
         workers += [*self.account_messengers, self.scheduler, self.cleanup, self.upload_reader]
         workers.append(Monitor(self.database, self.context, self.metrics, now=self.now))
-        workers += [self.file_fetcher, self.minutes_writer, *extra_workers]
+        workers += [self.file_fetcher, self.minutes_writer, self.verifier, *extra_workers]
         self.workers[:] = workers
         if use_polling:
             receiving = self.update_receiver.poll(self.telegram_sender, stop)
@@ -308,6 +310,7 @@ def build_app(  # noqa: PLR0913 - named options
         cleanup=cleanup,
         upload_reader=UploadReadingWorker(database, context, files.read_fetched, now=now),
         minutes_writer=MinutesFileWorker(database, context, files, now=now),
+        verifier=VerificationWorker(database, context, settings.data_dir, now=now),
         telegram_startup=TelegramStartup(sender, updates, context, commands, settings),
         settings=settings,
         now=now,

@@ -92,6 +92,8 @@ class AppContext:
     availability: Availability = field(default_factory=Availability)
     cache: ExpiringCache = field(default_factory=ExpiringCache)
     """For wording that is costly to build and may be a little late. Never decide anything by it."""
+    unsaved_ballot_checks: set[int] = field(default_factory=set)
+    """The ids of the ballots whose check found something new, until a worker has stored it."""
 
     @property
     def cluster_name(self) -> str:

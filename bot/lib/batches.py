@@ -32,3 +32,18 @@ def load_in_batches(
         return load_batch(positions[record_id] // BATCH_SIZE)[record_id]
 
     return get
+
+
+def load_by_position(load: Callable[[int, int], Sequence[T]], size: int) -> Callable[[int], T]:
+    """Return a function that gets a list's item by its position, and loads `size` items at once.
+
+    Args:
+        load: Takes the position of the first item and the number of items.
+    """
+    load_batch = cache(load)
+
+    def get(position: int) -> T:
+        offset = position % size
+        return load_batch(position - offset, size)[offset]
+
+    return get

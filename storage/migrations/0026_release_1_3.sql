@@ -136,6 +136,20 @@ ON CONFLICT (person_id, message_id) DO NOTHING;
 ALTER TABLE ballots ADD COLUMN elects_people BIGINT NOT NULL DEFAULT 0 CHECK (elects_people IN (0, 1));
 
 -- =============================================================================
+-- A result is shown without reading its votes
+-- =============================================================================
+
+-- summary: a CountSummary as JSON. VerificationWorker fills it in where it is NULL, so clear it whenever its form changes.
+-- mismatches: the parts that differed from the journal at the last check; NULL if none did.
+ALTER TABLE ballots ADD COLUMN mismatches TEXT;
+ALTER TABLE ballots ADD COLUMN summary TEXT;
+CREATE INDEX ballots_altered ON ballots (id) WHERE mismatches IS NOT NULL;
+
+-- place: the order by name with numbers by value, which SQL cannot work out. Earlier rolls are in the plain order of names.
+ALTER TABLE ballot_rolls ADD COLUMN place BIGINT NOT NULL DEFAULT 0;
+CREATE INDEX ballot_rolls_in_order ON ballot_rolls (ballot_id, is_left_out, place, name, organisation_id);
+
+-- =============================================================================
 -- Polls
 -- =============================================================================
 

@@ -20,6 +20,35 @@ UPDATE ballots SET earlier_count = last_count, last_count = :summary WHERE id = 
 -- Find the count that a recount has replaced.
 SELECT earlier_count FROM ballots WHERE id = :id;
 
+-- name: save_ballot_summary!
+-- Store what the screens show of a count.
+UPDATE ballots SET summary = :summary WHERE id = :id;
+
+-- name: find_ballot_summary$
+-- Find what the screens show of a count.
+SELECT summary FROM ballots WHERE id = :id;
+
+-- name: save_ballot_mismatches!
+-- Note what a check has found, unless the last one found the same. :mismatches is empty if it passed.
+UPDATE ballots SET mismatches = NULLIF(:mismatches, '') WHERE id = :id AND COALESCE(mismatches, '') <> :mismatches;
+
+-- name: is_ballot_check_outdated$
+-- Return whether the last check found other :mismatches, or a sound result still lacks its summary.
+SELECT COALESCE(mismatches, '') <> :mismatches OR (mismatches IS NULL AND verdict IS NOT NULL AND summary IS NULL)
+FROM ballots WHERE id = :id;
+
+-- name: list_altered_ballots
+-- List the ballots that failed their last check and are not cancelled.
+-- Full scan: of an index that has only those that failed.
+SELECT id, mismatches FROM ballots WHERE mismatches IS NOT NULL AND cancel_reason IS NULL ORDER BY id;
+
+-- name: list_ballot_ids_to_verify
+-- List the ballots that failed their last check, await a signature, or were counted without a summary.
+-- Full scan: once an hour.
+SELECT id FROM ballots
+WHERE mismatches IS NOT NULL OR (verdict IS NOT NULL AND (summary IS NULL OR (final_at IS NULL AND cancel_reason IS NULL)))
+ORDER BY id;
+
 -- name: update_ballot!
 -- Overwrite every column of a ballot that can change, unless the ballot is final.
 UPDATE ballots SET agenda_item_id = :agenda_item_id, question = :question, correction = :correction, kind = :kind,
@@ -71,9 +100,9 @@ SELECT id FROM ballots WHERE opened_at IS NOT NULL ORDER BY id;
 
 -- name: insert_ballot_roll!
 -- Insert a ballot's roll. :rows is a JSON array of objects with every column.
-INSERT INTO ballot_rolls (ballot_id, organisation_id, name, is_left_out, is_present, representative_ids)
+INSERT INTO ballot_rolls (ballot_id, organisation_id, name, is_left_out, is_present, representative_ids, place)
 SELECT :ballot_id, CAST(value ->> 'organisation_id' AS BIGINT), value ->> 'name', CAST(value ->> 'is_left_out' AS BIGINT),
-    CAST(value ->> 'is_present' AS BIGINT), value ->> 'representative_ids'
+    CAST(value ->> 'is_present' AS BIGINT), value ->> 'representative_ids', CAST(value ->> 'place' AS BIGINT)
 FROM json_each(:rows);
 
 -- name: list_ballot_roll
@@ -84,6 +113,30 @@ SELECT * FROM ballot_rolls WHERE ballot_id = :ballot_id ORDER BY name, organisat
 -- List a ballot's roll entries for the organisations in the JSON array :ids, by name.
 SELECT * FROM ballot_rolls
 WHERE ballot_id = :ballot_id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+ORDER BY name, organisation_id;
+
+-- name: list_page_of_voter_ids
+-- List some of the organisations that have a vote in a ballot, by name.
+SELECT organisation_id FROM ballot_rolls WHERE ballot_id = :ballot_id AND is_left_out = 0
+ORDER BY place, name, organisation_id LIMIT :count OFFSET :start;
+
+-- name: list_left_out_of_ballot
+-- List the members that have no vote in a ballot, by name.
+SELECT name FROM ballot_rolls WHERE ballot_id = :ballot_id AND is_left_out = 1 ORDER BY name, organisation_id;
+
+-- name: list_roll_difference
+-- List a ballot's roll entries that another ballot lacks, or has with other representatives, by name.
+SELECT r.* FROM ballot_rolls r LEFT JOIN ballot_rolls o ON o.ballot_id = :other_id AND o.organisation_id = r.organisation_id
+WHERE r.ballot_id = :ballot_id AND COALESCE(o.representative_ids, '') <> r.representative_ids
+ORDER BY r.name, r.organisation_id;
+
+-- name: list_roll_with_organisers
+-- List a ballot's roll entries of the organisations for which a present or former organiser was ever listed, by name.
+-- Full scan: a cluster has had few organisers.
+SELECT * FROM ballot_rolls WHERE ballot_id = :ballot_id AND organisation_id IN (
+    SELECT l.organisation_id FROM organisers g CROSS JOIN people p CROSS JOIN listings l
+    WHERE (p.id = g.person_id OR p.merged_into_id = g.person_id) AND l.person_id = p.id
+)
 ORDER BY name, organisation_id;
 
 -- name: count_roll^
@@ -152,13 +205,18 @@ UNION ALL
 SELECT * FROM votes WHERE person_id = :person_id AND ballot_id = :ballot_id;
 
 -- name: list_voter_names
--- List who pressed or entered each vote of a ballot.
+-- List who pressed or entered the votes of the organisations in the JSON array :ids.
 SELECT v.organisation_id, p.name FROM votes v JOIN people p ON p.id = v.person_id
-WHERE v.ballot_id = :ballot_id ORDER BY v.organisation_id;
+WHERE v.ballot_id = :ballot_id AND v.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+ORDER BY v.organisation_id;
 
 -- name: find_ballot_id_by_code$
 -- Find the ballot of the open vote with this tracking code. The codes of secret votes are not in this table.
 SELECT ballot_id FROM votes WHERE tracking_code = :code;
+
+-- name: find_choice_by_code$
+-- Find the choice of the open vote with this tracking code.
+SELECT choice FROM votes WHERE tracking_code = :code;
 
 -- name: list_awaited_ballot_ids
 -- List a meeting's ballots in which an organisation has a vote and has not cast it.

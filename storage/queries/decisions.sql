@@ -77,9 +77,10 @@ SELECT * FROM cited_decisions WHERE repealed_by_id IS NULL ORDER BY id DESC LIMI
 
 -- name: list_dissents_of_meeting
 -- List the dissents to a meeting's ballots and typed resolutions, oldest first.
+-- The roll always has the row: LEFT JOIN only keeps SQLite from starting with the whole roll.
 SELECT d.*, r.name AS organisation FROM ballots b
 JOIN dissents d ON d.ballot_id = b.id
-JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
+LEFT JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
 WHERE b.meeting_id = :meeting_id
 UNION ALL
 SELECT d.*, COALESCE(s.name, o.short_name) FROM agenda_items i

@@ -111,3 +111,11 @@ WHERE n.language = :language;
 -- name: insert_minutes_file!
 -- Record an edition's Word file. The primary key refuses a second one.
 INSERT INTO minutes_files (meeting_id, edition, language, file) VALUES (:meeting_id, :edition, :language, :file);
+
+-- name: list_represented_organisation_ids
+-- List the organisations for which a person now acts, and those that were merged into them.
+-- Full scan: mergers have no index, and 3,000 organisations take a millisecond.
+SELECT o.id FROM listings l CROSS JOIN organisations o
+WHERE l.person_id = :person_id AND l.ended_at IS NULL AND l.role <> 'contact'
+    AND (o.id = l.organisation_id OR o.merged_into_id = l.organisation_id)
+ORDER BY o.id;

@@ -18,6 +18,7 @@ from bot.features.assembly.counting.ballot_file import (
 )
 from bot.features.assembly.models import BallotKind
 from bot.features.assembly.operations import integrity
+from bot.runtime.workers.verification import request_verification
 from storage.store import Store
 
 RECOUNT_TEMPLATE = """SHA-256 {sha256}
@@ -38,6 +39,7 @@ def export_ballot_file(settings: Settings, number: int, file: Path) -> str:
 
     def query(store: Store) -> bytes:
         if integrity.find_mismatches(store, number):
+            request_verification(settings.data_dir)
             raise FatalError(f"ballot {number} differs from the journal")
         ballot = store.ballots.find(number)
         if ballot is None:

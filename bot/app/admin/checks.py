@@ -40,6 +40,7 @@ from bot.runtime.clock import make_clock
 from bot.runtime.delivery.channel import DeliveryError
 from bot.runtime.file_store import open_file_contents
 from bot.runtime.workers.monitor import find_current_problems
+from bot.runtime.workers.verification import request_verification
 from storage.migrate import SchemaError
 from storage.store import Store
 
@@ -98,6 +99,7 @@ def check_cluster(settings: Settings) -> list[Problem]:
     problems += asyncio.run(probe_email(settings))
     try:
         problems += find_damage(settings, app, now)
+        _pass_on_findings(settings, app)
         problems += select_unchecked_engine(settings).read(
             lambda store: find_current_problems(Context(now, store, app))
         )
@@ -173,7 +175,14 @@ def verify_journal(settings: Settings) -> list[Problem]:
     """Run `verify_records` on the cluster's database; raise the errors of `read_database`."""
     app = load_app_context(settings)
     now = make_clock(settings.test_clock_file)()
-    return read_database(settings, lambda store: verify_records(Context(now, store, app)))
+    problems = read_database(settings, lambda store: verify_records(Context(now, store, app)))
+    _pass_on_findings(settings, app)
+    return problems
+
+
+def _pass_on_findings(settings: Settings, app: AppContext) -> None:
+    if app.unsaved_ballot_checks:
+        request_verification(settings.data_dir)
 
 
 def count_missing_files(engine: Engine, settings: Settings) -> int:

@@ -9,7 +9,7 @@ from bot.features.absentee import forms, services, views
 from bot.features.absentee.callbacks import AddQuestion, CloseEarly, SendNow
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AbsenteeVote, Ballot, Outcome, Stage
-from bot.features.assembly.operations import absentee, ballots
+from bot.features.assembly.operations import ballots
 from bot.features.assembly.views import body_name, covering_text
 from bot.features.ballots import ballot_page, question_heading, record, status_and_terms
 from bot.features.ballots.links import start_voting_button
@@ -159,15 +159,13 @@ def _find_own_states(request: Request, vote: AbsenteeVote) -> dict[int, Status]:
     """Return, by ballot id, whether the user's organisations have voted where they have a vote."""
     if vote.stage(request.now) is not Stage.RUNNING:
         return {}
-    own_ids = set(absentee.list_voter_ids(request, vote)) & set(request.list_acting_ids())
-    awaited_ids: set[int] = set()
-    for organisation_id in own_ids:
-        awaited_ids.update(request.store.votes.list_awaited_ballot_ids(vote.id, organisation_id))
+    acting_ids = request.list_acting_ids()
     states = {}
     for ballot in views.list_standing(vote):
-        if ballot.id in awaited_ids:
+        box = request.store.votes.load_part(ballot.id, acting_ids)
+        if box.voter_ids - box.votes.keys():
             states[ballot.id] = _AWAITED
-        elif own_ids - set(ballot.left_out_ids):
+        elif box.voters:
             states[ballot.id] = _ANSWERED
     return states
 

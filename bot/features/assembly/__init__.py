@@ -56,6 +56,10 @@ ballot file (docs/ballot-file.md) at every count, and of the final result and it
 keeps a result from becoming final. Code that changes an opened ballot must therefore journal the
 change.
 
+No screen makes that comparison. It shows the `CountSummary` that the count stored and the
+comparison covers, or a warning if the last one left `Ballot.mismatches`. docs/ballot-file.md says
+when they are made.
+
 A secret vote's choice is stored apart from its voter, as an entry in the ballot's single row of
 `secret_votes`, which is sorted and padded. Buttons that carry a choice are `IS_CONFIDENTIAL`, so
 they are neither hashed nor logged. The reply with the tracking code `has_secret`, so it is never

@@ -539,6 +539,11 @@ class Ballot:
     cancel_reason: str | None = None
     decided_line_count: int = 0
     """How many lines its item had under "Decided" when it opened. Minutes print those first."""
+    mismatches: str | None = field(default=None, compare=False)
+    """The parts that differed from the journal at its last check, such as "result, votes".
+
+    It is only for showing. Whatever makes a result final or corrects it checks afresh.
+    """
 
     @property
     def words_and_stage(self) -> tuple[object, ...]:

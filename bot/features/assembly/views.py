@@ -15,6 +15,7 @@ from bot.features.assembly.models import (
 )
 from bot.framework.callbacks import Callback
 from bot.framework.screen import (
+    Callout,
     Icon,
     Linkified,
     Meta,
@@ -120,3 +121,8 @@ def join_texts(texts: Iterable[Text], key: str = "minutes-semicolon") -> Text:
     return Text.of(
         key, first=join_texts(items[:middle], key), second=join_texts(items[middle:], key)
     )
+
+
+def altered_callout() -> Callout:
+    """Return what stands in place of a verdict while a ballot has `mismatches`."""
+    return Callout("bad", Text("ballot-altered-title"), text=Text("ballot-altered"))

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.counting.tracking_codes import find_tracking_code, looks_like_only_a_code
 from bot.features.assembly.models import Ballot
-from bot.features.assembly.operations.ballots import check_may_be_shown
+from bot.features.assembly.operations.ballots import check_may_be_shown, count
 from bot.features.assembly.views import lines
 from bot.features.ballots import status_and_terms
 from bot.features.ballots.links import card_button
@@ -39,15 +38,12 @@ def look_up_tracking_code(request: Request, message: FreeMessage) -> Screen | No
 
 
 def _show_vote_with_code(request: Request, ballot: Ballot, code: str) -> Screen:
-    check_may_be_shown(request, ballot)
-    box = request.store.votes.load_box(ballot)
-    if count_box(ballot, box).is_withheld:
+    check_may_be_shown(ballot)
+    if count(request, ballot).is_withheld:
         choice = Text("result-withheld")
     else:
-        open_choices = {vote.tracking_code: vote.choice for vote in box.votes.values()}
-        choice = status_and_terms.choice_text(
-            ballot, box.secret_choices.get(code) or open_choices[code]
-        )
+        stored = request.store.votes.get_choice_by_code(ballot, code)
+        choice = status_and_terms.choice_text(ballot, stored)
     heading = Text.of("ballot-code-found", question=status_and_terms.short_question(ballot))
     return screen(lines(heading, choice), buttons=[card_button(ballot)]).marked(Marker.BALLOT)
 

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 from itertools import combinations
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.majorities import apply_body_terms, quorum_needed
-from bot.features.assembly.counting.rules import count_box
+from bot.features.assembly.counting.models import CountSummary
 from bot.features.assembly.models import (
     Ballot,
     BallotBox,
@@ -19,14 +19,13 @@ from bot.features.assembly.models import (
     Meeting,
     Outcome,
     Procedure,
-    RollEntry,
     VoteSource,
 )
-from bot.features.assembly.operations import integrity
-from bot.features.assembly.operations.ballots import get_body_terms
+from bot.features.assembly.operations.ballots import get_body_terms, get_summary
 from bot.features.assembly.operations.roll import build_roll
+from bot.features.assembly.operations.votes import load_own_box
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import body_name, lines
+from bot.features.assembly.views import altered_callout, body_name, lines
 from bot.features.ballots import (
     downloads,
     question_heading,
@@ -37,9 +36,9 @@ from bot.features.ballots import (
 from bot.features.ballots.callbacks import ShowBallotDetails
 from bot.features.ballots.links import resolutions_button
 from bot.features.ballots.options_panel import takes_several
-from bot.features.ballots.result_section import altered_callout
 from bot.features.ballots.voting_section import turnout_figure, turnout_in_chat
 from bot.features.decisions.views import dissent_blocks, dissent_buttons
+from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
 from bot.framework.i18n import Language
 from bot.framework.records import access
 from bot.framework.records.callbacks import GetGeneratedFile, ShowHistory
@@ -63,6 +62,7 @@ from bot.framework.screen import (
     Value,
     screen,
 )
+from bot.lib.batches import BATCH_SIZE, load_by_position
 from bot.lib.reports import spreadsheet_writer
 
 _VOTE_COLUMNS = (
@@ -92,10 +92,10 @@ class _VoteLine(NamedTuple):
     """How and by whom the vote was cast; None if there is no vote."""
 
 
-def _rules_aside(ballot: Ballot, box: BallotBox, body: Body) -> Aside:
+def _rules_aside(ballot: Ballot, eligible: int, body: Body) -> Aside:
     facts: dict[str, Value] = {
         "ballot-fact-body": body_name(body),
-        **_describe_rules(ballot, box),
+        **_describe_rules(ballot, eligible),
         "ballot-fact-opened": ballot.opened_at,
         "ballot-fact-closed": ballot.closed_at,
         "ballot-fact-final": ballot.final_at,
@@ -115,42 +115,50 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
     """
     store = request.store
     meeting = store.meetings.get(ballot.meeting_id)
-    box = store.votes.load_box(ballot)
     body = store.bodies.get(meeting.body_id)
-    if not ballot.opened_at:
-        ballot = replace(ballot, terms=apply_body_terms(ballot, get_body_terms(request, ballot)))
-        box = replace(box, roll=tuple(build_roll(request, meeting, ballot)))
     heading = Heading(
         Text.of("ballot-details-heading", number=str(ballot.id)),
         summary=lines(question_heading.title(ballot), question_heading.summary(ballot)),
     )
     back = Button(Text("form-back"), callbacks.ShowBallot(ballot.id)).as_back()
     source = ShowBallotDetails(ballot.id)
-    if integrity.find_mismatches(store, ballot.id):
+    if ballot.mismatches:
         return screen(heading, altered_callout(), buttons=[back], source=source)
 
+    if ballot.opened_at:
+        voted, eligible = store.votes.count_turnout(ballot.id)
+        roll_tables = _roll_tables(request, meeting, ballot, eligible)
+    else:
+        ballot = replace(ballot, terms=apply_body_terms(ballot, get_body_terms(request, ballot)))
+        voters = BallotBox(tuple(build_roll(request, meeting, ballot)), {}).voters
+        voted = 0
+        eligible = len(voters)
+        roll_tables = [Table(voters, lambda entry: Row(entry.name), caption=Text("ballot-roll"))]
     blocks: list[Block | None] = [
         heading,
         question_heading.full_words(ballot),
-        _rules_aside(ballot, box, body),
+        _rules_aside(ballot, eligible, body),
     ]
     if draft := status_and_terms.find_draft_resolution(ballot):
         blocks.append(ChatOnly(Text.of("ballot-resolution", text=draft)))
     if meeting.is_remote and meeting.files:  # on the card, their numbers would look like options
         blocks.append(ChatOnly(file_table(request, meeting)))
     if ballot.verdict:
-        blocks += _describe_count(ballot, box)
+        blocks += _describe_count(ballot, get_summary(request, ballot))
     elif ballot.is_open_electronically:  # a voter's card in a chat leaves it out
         blocks.append(turnout_in_chat(turnout_figure(request, meeting, ballot)))
     blocks.append(Table(dissent_blocks(request, ballot), Row, caption=Text("ballot-dissents")))
-    blocks += _roll_tables(request, meeting, ballot, box)
-    blocks.append(_left_out_table(ballot, box))
+    blocks += roll_tables
+    left_out = status_and_terms.list_left_out_names(request, meeting, ballot)
+    caption = Text.of("ballot-left-out", reason=ballot.left_out_reason)
+    blocks.append(Table(left_out, Row, caption=caption))
 
     code_input = None
-    if ballot.verdict and box.votes:
+    if ballot.verdict and voted:
         code_input = TextInput(source, Text("ballot-code-field"))
     buttons = _list_buttons(ballot)
     if ballot.is_open:  # in a chat, the card has no room for them
+        box = load_own_box(request, ballot)
         buttons += [button.chat_only() for button in dissent_buttons(request, ballot, box)]
     if access.may_see_history(request, ballot):  # its page may have that of its absentee vote
         buttons.append(Button(Text("record-history"), ShowHistory.of(ballot)).as_rare())
@@ -170,9 +178,8 @@ def _list_buttons(ballot: Ballot) -> list[Button]:
     return buttons
 
 
-def _describe_rules(ballot: Ballot, box: BallotBox) -> dict[str, Value]:
+def _describe_rules(ballot: Ballot, eligible: int) -> dict[str, Value]:
     terms = ballot.terms
-    eligible = len(box.voters)
     quorum = Text.of(
         "ballot-rule-quorum",
         rule=terms.quorum.value,
@@ -194,11 +201,11 @@ def _describe_rules(ballot: Ballot, box: BallotBox) -> dict[str, Value]:
     return facts
 
 
-def _describe_count(ballot: Ballot, box: BallotBox) -> list[Block | None]:
-    outcome = count_box(ballot, box)
+def _describe_count(ballot: Ballot, summary: CountSummary) -> list[Block | None]:
+    outcome = summary.outcome
     keys = verdict_and_bars.list_ordered_keys(ballot, outcome)
-    file_lines = [Text.of("ballot-file-hash", sha256=file_sha256(write_ballot_file(ballot, box)))]
-    if box.votes and not outcome.is_withheld:
+    file_lines = [Text.of("ballot-file-hash", sha256=summary.file_sha256)]
+    if summary.vote_count and not outcome.is_withheld:
         file_lines.append(Text("ballot-code-hint"))
 
     blocks: list[Block | None] = [Folded(Heading(Text("ballot-verify")), lines(*file_lines))]
@@ -226,61 +233,60 @@ def _pairwise_table(ballot: Ballot, outcome: Outcome, keys: list[str]) -> Table[
     return Table(list(combinations(keys, 2)), to_row, caption=Text("ballot-pairwise"))
 
 
-def _roll_tables(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox) -> list[Block]:
+def _roll_tables(request: Request, meeting: Meeting, ballot: Ballot, eligible: int) -> list[Block]:
     """Return the roll with the votes that the user may see, and what the notice says of it.
 
     Until the count, only those who run the meeting see who has voted, and nobody sees how.
     """
+    load_page = cache(partial(request.store.votes.load_page, ballot.id))
+    page_size = MAX_ITEMS_PER_PAGE if request.is_in_chat else BATCH_SIZE
+
+    def paged_table(list_rows: Callable[[BallotBox], list[Row]], caption: Text) -> Table[int]:
+        to_row = load_by_position(lambda start, size: list_rows(load_page(start, size)), page_size)
+        return Table(range(eligible), to_row, caption=caption)
+
+    def list_votes(page: BallotBox) -> list[Row]:
+        lines = _describe_votes(request, meeting, ballot, page)
+        return [Row(line.organisation, (line.vote, line.source)) for line in lines]
+
+    def list_names(page: BallotBox) -> list[Row]:
+        return [Row(entry.name) for entry in page.roll]
+
+    def list_representatives(page: BallotBox) -> list[Row]:
+        return roll_changes.representative_rows(request, page.roll)
+
     sees_turnout = ballot.verdict or (ballot.is_open and runs_meeting(request, meeting))
     shows_votes = sees_turnout and not ballot.is_on_paper
-    roll: Table[Any]
     if shows_votes:
-        roll = _votes_table(request, meeting, ballot, box)
+        roll = replace(paged_table(list_votes, Text("ballot-roll")), columns=_VOTE_COLUMNS)
     else:
-        roll = Table(box.voters, lambda entry: Row(entry.name), caption=Text("ballot-roll"))
-    if not ballot.opened_at:
-        return [roll]
+        roll = paged_table(list_names, Text("ballot-roll"))
 
     last = roll_changes.find_last_counted(request, ballot)
     if last:
         return [roll_changes.roll_changes_table(request, ballot, last), roll]
-    representatives = roll_changes.representatives_table(request, box.voters)
+    representatives = paged_table(list_representatives, Text("roll-with-representatives"))
     if shows_votes:
         return [NotInChat(roll, representatives), ChatOnly(_merge(roll, representatives))]
     return [representatives]
 
 
-def _merge(votes: Table[_VoteLine], representatives: Table[RollEntry]) -> Table[int]:
+def _merge(votes: Table[int], representatives: Table[int]) -> Table[int]:
     """Make one list of two with the same voters, since a chat pages through all its lists."""
 
-    def to_row(index: int) -> Row:
-        line = votes.items[index]
-        people = representatives.to_row(representatives.items[index]).details
-        return Row(line.organisation, (line.vote, line.source, *people))
+    def to_row(position: int) -> Row:
+        vote = votes.to_row(position)
+        people = representatives.to_row(position).details
+        return replace(vote, details=(*vote.details, *people))
 
-    return Table(range(len(votes.items)), to_row, caption=representatives.caption)
-
-
-def _votes_table(
-    request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox
-) -> Table[_VoteLine]:
-    def to_row(line: _VoteLine) -> Row:
-        return Row(line.organisation, (line.vote, line.source))
-
-    lines = _describe_votes(request, meeting, ballot, box)
-    return Table(lines, to_row, _VOTE_COLUMNS, caption=Text("ballot-roll"))
-
-
-def _left_out_table(ballot: Ballot, box: BallotBox) -> Block:
-    names = box.left_out_names
-    return Table(names, Row, caption=Text.of("ballot-left-out", reason=ballot.left_out_reason))
+    return replace(representatives, to_row=to_row)
 
 
 def _describe_votes(
     context: Context, meeting: Meeting, ballot: Ballot, box: BallotBox
 ) -> list[_VoteLine]:
     """Return a line for each voter on the roll. Only a counted open ballot shows the choices."""
-    person_names = context.store.votes.list_voter_names(ballot.id)
+    person_names = context.store.votes.list_voter_names(ballot.id, box.votes)
     lines = []
     for entry in box.voters:
         vote = box.votes.get(entry.organisation_id)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from bot.features.assembly.models import Ballot
 from bot.features.assembly.operations import integrity
-from bot.features.assembly.operations.ballots import check_may_be_shown
 from bot.framework.request import Context
 from bot.framework.screen import TextFile
 from bot.lib.refusal import Refusal
@@ -21,7 +20,8 @@ def ballot_file(context: Context, ballot: Ballot) -> TextFile:
     """
     if not ballot.verdict:
         raise Refusal("ballot-file-not-yet")
-    check_may_be_shown(context, ballot)
+    if integrity.verify(context, ballot.id):
+        raise Refusal("ballot-altered")
     name = _FILE_NAME.format(number=ballot.id)
     return TextFile(name, integrity.ballot_file(context.store, ballot))
 

@@ -61,7 +61,7 @@ _HOOKS = Feature(
     confidential_message_handlers=(code_lookup.look_up_tracking_code,),
     text_handlers={ShowBallotDetails: code_lookup.refuse_other_than_code},
     exports={"votes": details_page.export_votes},
-    problems=(verification.find_altered_results,),
+    problems=(verification.list_failed_checks,),
     integrity_checks=(verification.find_altered_ballots, verification.find_altered_typed_decisions),
 )
 

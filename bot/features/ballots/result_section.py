@@ -5,27 +5,25 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.counting.ballot_file import check_code, file_sha256, write_ballot_file
-from bot.features.assembly.counting.choices import selected_keys
-from bot.features.assembly.counting.rules import count_box, is_unsettled
+from bot.features.assembly.counting.ballot_file import check_code
+from bot.features.assembly.counting.models import NO_VOTE, CountSummary
+from bot.features.assembly.counting.rules import is_unsettled
 from bot.features.assembly.models import (
     Ballot,
-    BallotBox,
     BallotKind,
     Decision,
     Meeting,
     Outcome,
     Stage,
-    VoteSource,
 )
-from bot.features.assembly.operations import integrity
-from bot.features.assembly.operations.ballots import check_may_be_shown
-from bot.features.assembly.views import lines, sentences
+from bot.features.assembly.operations.ballots import check_may_be_shown, get_summary
+from bot.features.assembly.views import altered_callout, lines, sentences
 from bot.features.ballots import question_heading, status_and_terms, verdict_and_bars
 from bot.features.ballots.callbacks import ShowBallotVotes
 from bot.features.ballots.links import card_button, details_button
 from bot.features.decisions.wording import decision_source
 from bot.framework import dates
+from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -50,27 +48,25 @@ from bot.framework.screen import (
     joined,
     screen,
 )
+from bot.lib.batches import load_by_position
 from bot.lib.refusal import Refusal
 
-
-def altered_callout() -> Callout:
-    return Callout("bad", Text("ballot-altered-title"), text=Text("ballot-altered"))
+_Groups = list[tuple[Text, list[str]]]
+"""Each choice with the ids of the organisations that made it."""
 
 
 def result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
     """Return the resolution, the bars, the votes by name, and the facts of the count."""
     store = request.store
-    if integrity.find_mismatches(store, ballot.id):
+    if ballot.mismatches:
         return screen(question_heading.full_words(ballot), altered_callout())
-    box = store.votes.load_box(ballot)
-    outcome = count_box(ballot, box)
+    summary = get_summary(request, ballot)
+    outcome = summary.outcome
     decision = None
     if ballot.final_at and request.has_permission(Permission.READ):
         decision = store.decisions.find_for_ballot(ballot.id)
 
-    ballot = replace(
-        ballot, file_sha256=ballot.file_sha256 or file_sha256(write_ballot_file(ballot, box))
-    )
+    ballot = replace(ballot, file_sha256=summary.file_sha256)
     verdict = _verdict(request, meeting, ballot, outcome)
     in_chat = Callout(
         verdict.tone, verdict_and_bars.chat_verdict(ballot, outcome), text=verdict.quote
@@ -90,10 +86,10 @@ def result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
         blocks.append(
             NotInChat(Heading(Text("result-bars")), *verdict_and_bars.bar_blocks(ballot, outcome))
         )
-    if box.votes and not ballot.is_secret:
+    if summary.vote_count and not ballot.is_secret:
         blocks.append(Section(Text("ballot-votes"), ShowBallotVotes(ballot.id)))
     blocks.append(
-        NotInChat(Aside(_turnout(ballot, outcome), *_describe_count(ballot, box, decision)))
+        NotInChat(Aside(_turnout(ballot, outcome), *_describe_count(ballot, summary, decision)))
     )
 
     buttons = [
@@ -162,24 +158,25 @@ def _turnout(ballot: Ballot, outcome: Outcome) -> Figures:
     return Figures([figure])
 
 
-def _describe_count(ballot: Ballot, box: BallotBox, decision: Decision | None) -> list[Block]:
+def _describe_count(
+    ballot: Ballot, summary: CountSummary, decision: Decision | None
+) -> list[Block]:
     facts: dict[str, Value] = {}
     if decision and decision.clause:
         facts["result-fact-recorded"] = decision_source(decision)
-    if box.votes:
-        facts["result-fact-votes"] = _describe_sources(box)
+    if summary.vote_count:
+        facts["result-fact-votes"] = _describe_sources(summary)
     facts["result-fact-code"] = Text.of("result-code", code=check_code(str(ballot.file_sha256)))
     return [Heading(Text("result-count"), link=details_button(ballot)), Facts(facts)]
 
 
-def _describe_sources(box: BallotBox) -> Text:
-    sources = [vote.source for vote in box.votes.values()]
-    own_count = sources.count(VoteSource.OWN)
-    if own_count == len(sources):
+def _describe_sources(summary: CountSummary) -> Text:
+    total = summary.vote_count
+    if summary.own_count == total:
         return Text("result-all-own")
-    if set(sources) == {VoteSource.HAND}:
+    if summary.hand_count == total:
         return Text("ballot-source-hand")
-    return Text.of("result-not-own", count=len(sources) - own_count, total=len(sources))
+    return Text.of("result-not-own", count=total - summary.own_count, total=total)
 
 
 def votes_screen(request: Request, ballot: Ballot) -> Screen:
@@ -190,45 +187,52 @@ def votes_screen(request: Request, ballot: Ballot) -> Screen:
     """
     if not ballot.has_public_votes:
         raise Refusal("ballot-votes-not-public")
-    check_may_be_shown(request, ballot)
-    box = request.store.votes.load_box(ballot)
-    groups = _group_by_choice(ballot, box)
-    silent_names = [entry.name for entry in box.voters if entry.organisation_id not in box.votes]
-    if silent_names:
-        groups.append((Text("ballot-votes-none"), silent_names))
-    rows = []
-    for label, names in groups:
-        rows += [Row(name, group=label) for name in names]
+    check_may_be_shown(ballot)
+    groups = _group_by_choice(ballot, get_summary(request, ballot))
+    list_names = _names_in_rows if request.is_in_chat else _names_in_lines
     note = None
     if ballot.kind is BallotKind.RANKING:
         note = Text("ballot-votes-first-places")
     return screen(
         Heading(Text("ballot-votes")),
         note,
-        NotInChat(Facts([(label, ", ".join(names)) for label, names in groups])),
-        ChatOnly(Table(rows, lambda row: row)),
+        list_names(request, ballot, groups),
         buttons=[card_button(ballot).as_back()],
         source=ShowBallotVotes(ballot.id),
     )
 
 
-def _group_by_choice(ballot: Ballot, box: BallotBox) -> list[tuple[Text, list[str]]]:
-    """Return each choice with those who made it. A ranking counts for its first preference."""
-    is_ranking = ballot.kind is BallotKind.RANKING
-    names_by_key: dict[str, list[str]] = {key: [] for key in ballot.keys}
-    for entry in box.voters:
-        vote = box.votes.get(entry.organisation_id)
-        if vote is None:
-            continue
-        keys = selected_keys(ballot, vote.choice)
-        if is_ranking:
-            keys = keys[:1]
-        for key in keys:
-            names_by_key[key].append(entry.name)
-
-    options = verdict_and_bars.list_ordered_keys(ballot, count_box(ballot, box))
-    groups: list[tuple[Text, list[str]]] = []
-    for key in [*options, *ballot.built_in_choices]:
-        if names_by_key[key]:
-            groups.append((verdict_and_bars.tally_label(ballot, key), names_by_key[key]))
+def _group_by_choice(ballot: Ballot, summary: CountSummary) -> _Groups:
+    keys = [*verdict_and_bars.list_ordered_keys(ballot, summary.outcome), *ballot.built_in_choices]
+    labels = {key: verdict_and_bars.tally_label(ballot, key) for key in keys}
+    labels[NO_VOTE] = Text("ballot-votes-none")
+    groups = []
+    for key, label in labels.items():
+        if key in summary.voters_by_key:
+            groups.append((label, summary.voters_by_key[key].split()))
     return groups
+
+
+def _names_in_lines(request: Request, ballot: Ballot, groups: _Groups) -> Block:
+    all_ids = {int(id_) for _label, ids in groups for id_ in ids}
+    names = request.store.votes.list_roll_names(ballot.id, all_ids)
+    facts = []
+    for label, ids in groups:
+        facts.append((label, ", ".join(names[int(id_)] for id_ in ids)))
+    return Facts(facts)
+
+
+def _names_in_rows(request: Request, ballot: Ballot, groups: _Groups) -> Block:
+    """Return a list that reads only the names on the page that is shown."""
+    labels: list[Text] = []
+    all_ids: list[str] = []
+    for label, ids in groups:
+        labels += [label] * len(ids)
+        all_ids += ids
+
+    def load_rows(start: int, size: int) -> list[Row]:
+        ids = list(map(int, all_ids[start : start + size]))
+        names = request.store.votes.list_roll_names(ballot.id, ids)
+        return [Row(names[id_], group=labels[position]) for position, id_ in enumerate(ids, start)]
+
+    return Table(range(len(all_ids)), load_by_position(load_rows, MAX_ITEMS_PER_PAGE))

@@ -62,7 +62,7 @@ def _closing_day(context: Context, ballot: Ballot) -> ShortDate:
 
 
 def _first_roll_line(context: Context, ballot: Ballot) -> Text:
-    roll = context.store.votes.list_roll(ballot.id)
+    roll = context.store.votes.list_roll_with_organisers(ballot.id)
     organiser_names = {}
     for representatives in _load_representatives(context, roll).values():
         for listing in representatives:
@@ -89,22 +89,19 @@ def roll_changes_table(context: Context, ballot: Ballot, last: Ballot) -> Table[
     return Table(lines, Row, caption=Text.of("roll-changes", day=_closing_day(context, last)))
 
 
-def representatives_table(context: Context, voters: Sequence[RollEntry]) -> Table[RollEntry]:
-    """Return the roll with those who represented each organisation at the opening."""
-    representatives = _load_representatives(context, voters)
-
-    def to_row(entry: RollEntry) -> Row:
-        return Row(entry.name, [_describe_all(representatives[entry.organisation_id])])
-
-    return Table(voters, to_row, caption=Text("roll-with-representatives"))
+def representative_rows(context: Context, voters: Sequence[RollEntry]) -> list[Row]:
+    """Return these voters with those who represented each at the opening."""
+    people = _load_representatives(context, voters)
+    return [Row(entry.name, [_describe_all(people[entry.organisation_id])]) for entry in voters]
 
 
 def _compare(context: Context, ballot: Ballot, last: Ballot) -> _Changes:
     store = context.store
-    old_entries = {entry.organisation_id: entry for entry in store.votes.list_roll(last.id)}
+    old_roll = store.votes.list_roll_difference(last.id, ballot.id)
+    old_entries = {entry.organisation_id: entry for entry in old_roll}
     added = []
     with_new_people = []
-    for entry in store.votes.list_roll(ballot.id):
+    for entry in store.votes.list_roll_difference(ballot.id, last.id):
         old_entry = old_entries.pop(entry.organisation_id, None)
         if old_entry is None:
             added.append(entry)

@@ -121,6 +121,8 @@ def status(ballot: Ballot) -> Status:
         if ballot.is_open:
             return Status(Text("ballot-state-open"), "active")
         return Status(Text("ballot-state-prepared"))
+    if ballot.mismatches:
+        return Status(Text("ballot-altered-title"), "bad")
     verdict = verdict_text(ballot, ballot.verdict)
     if ballot.awaits_signature and ballot.verdict is not Verdict.NO_QUORUM:
         return Status(Text.of("ballot-state-unsigned", verdict=verdict), "warning")
@@ -187,11 +189,17 @@ def list_rule_notes(context: Context, ballot: Ballot) -> list[Text]:
     return [note for note in notes if note is not None]
 
 
+def list_left_out_names(context: Context, meeting: Meeting, ballot: Ballot) -> list[str]:
+    """Return the members that have no vote in a ballot, or would have none if it opened now."""
+    if ballot.opened_at:
+        return context.store.votes.list_left_out_names(ballot.id)
+    return [entry.name for entry in build_roll(context, meeting, ballot) if entry.is_left_out]
+
+
 def left_out_line(context: Context, meeting: Meeting, ballot: Ballot) -> Text | None:
     if not ballot.left_out_ids:
         return None
-    roll = context.store.votes.list_roll(ballot.id) or build_roll(context, meeting, ballot)
-    names = [entry.name for entry in roll if entry.is_left_out]
+    names = list_left_out_names(context, meeting, ballot)
     if not names:
         return None
     return Text.of(

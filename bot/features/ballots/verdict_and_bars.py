@@ -22,7 +22,7 @@ from bot.features.assembly.models import (
     Threshold,
     Verdict,
 )
-from bot.features.assembly.views import join_texts, lines, sentences
+from bot.features.assembly.views import altered_callout, join_texts, lines, sentences
 from bot.features.ballots import question_heading, status_and_terms
 from bot.features.decisions.wording import voted_resolution
 from bot.framework.screen import (
@@ -90,6 +90,8 @@ def count_unfilled(ballot: Ballot, outcome: Outcome) -> int:
 def chat_verdict(ballot: Ballot, outcome: Outcome) -> Text:
     if ballot.cancel_reason:
         return Text("ballot-state-cancelled")
+    if ballot.mismatches:
+        return Text("ballot-altered-title")
     if unfilled := count_unfilled(ballot, outcome):
         elected = len(outcome.winners)
         return Text.of("result-partly-elected", count=elected, of=ballot.seats, unfilled=unfilled)
@@ -160,6 +162,8 @@ def worded_result(ballot: Ballot, outcome: Outcome) -> tuple[Callout, list[Block
 
 def verdict_callout(ballot: Ballot, outcome: Outcome, ending: Text | None = None) -> Callout:
     """Return the verdict, the resolution, and a sentence on the votes and on what comes next."""
+    if ballot.mismatches:
+        return altered_callout()
     explanation = _explain_verdict(ballot, outcome)
     if unfilled := count_unfilled(ballot, outcome):
         explanation.append(Text.of("result-empty-seats", count=unfilled))

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
 from bot.features.assembly.operations import integrity
 from bot.framework.problems import Problem
 from bot.framework.request import Context
@@ -11,9 +9,17 @@ from bot.framework.screen import Text
 
 
 def find_altered_ballots(context: Context) -> list[Problem]:
-    """Compare every ballot with the journal, whose hash chain is trusted here."""
+    """Compare every ballot with the journal, whose hash chain is trusted here.
+
+    Cancelling an altered ballot ends its problem.
+    """
     ids = {*context.store.journal.list_ballot_ids(), *context.store.ballots.list_opened_ids()}
-    return _find_problems(context, sorted(ids))
+    problems = []
+    for ballot_id in sorted(ids):
+        parts = integrity.verify(context, ballot_id)
+        if parts and not _was_cancelled(context, ballot_id):
+            problems.append(_altered_problem(ballot_id, ", ".join(parts)))
+    return problems
 
 
 def find_altered_typed_decisions(context: Context) -> list[Problem]:
@@ -27,21 +33,13 @@ def find_altered_typed_decisions(context: Context) -> list[Problem]:
     return [Problem(Text.of("problem-decisions-altered", ids=ids))]
 
 
-def find_altered_results(context: Context) -> list[Problem]:
-    """Compare only the results that await a signature, which a mismatch keeps from being final."""
-    unfinished = context.store.ballots.list_unfinished()
-    return _find_problems(context, (ballot.id for ballot in unfinished if ballot.verdict))
+def list_failed_checks(context: Context) -> list[Problem]:
+    """Return what earlier checks have found. The monitor asks after every commit."""
+    return [_altered_problem(*altered) for altered in context.store.ballots.list_altered()]
 
 
-def _find_problems(context: Context, ballot_ids: Iterable[int]) -> list[Problem]:
-    """Return a problem for each altered ballot. Cancelling such a ballot ends its problem."""
-    problems = []
-    for ballot_id in ballot_ids:
-        parts = integrity.find_mismatches(context.store, ballot_id)
-        if parts and not _was_cancelled(context, ballot_id):
-            text = Text.of("problem-ballot-altered", number=str(ballot_id), parts=", ".join(parts))
-            problems.append(Problem(text))
-    return problems
+def _altered_problem(ballot_id: int, parts: str) -> Problem:
+    return Problem(Text.of("problem-ballot-altered", number=str(ballot_id), parts=parts))
 
 
 def _was_cancelled(context: Context, ballot_id: int) -> bool:

@@ -512,8 +512,8 @@ def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: Acti
         return choose(request, open_ballots[0], acting_for, "")
 
     def to_row(ballot: Ballot) -> Row:
-        box = request.store.votes.load_box(ballot)
-        if organisation_id not in box.voter_ids:
+        box = request.store.votes.load_part(ballot.id, [organisation_id], request.actor.id)
+        if not box.voters:
             return Row(status_and_terms.short_question(ballot), [Text("ballot-not-on-roll")])
         voter = get_voter(request, ballot, box, organisation_id)
         link = Choose(ballot.id, organisation_id, "") if voter.may_vote else None

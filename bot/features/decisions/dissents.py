@@ -11,7 +11,7 @@ from bot.features.assembly.ballot_words import (
 )
 from bot.features.assembly.models import AgendaItem, Ballot, Dissent, Meeting, VoteSource
 from bot.features.assembly.operations.cards import redraw_business
-from bot.features.assembly.operations.votes import find_source, is_staff_in
+from bot.features.assembly.operations.votes import find_source, is_staff_in, load_accessible_box
 from bot.features.assembly.views import show_meeting
 from bot.features.decisions.callbacks import WithdrawDissent
 from bot.features.decisions.views import dissent_text, list_dissents, list_item_roll_ids
@@ -61,7 +61,7 @@ routes = Routes(Permission.REPRESENT, section=callbacks.ShowDecisions, marker=Ma
 
 
 def _list_roll_ids(request: Request, ballot: Ballot) -> list[int]:
-    return [entry.organisation_id for entry in request.store.votes.list_roll(ballot.id)]
+    return [entry.organisation_id for entry in load_accessible_box(request, ballot).roll]
 
 
 def _list_item_roll_ids(request: Request, agenda_item: AgendaItem) -> list[int]:
@@ -199,8 +199,8 @@ def _find_changeable(request: Request, ballot: Ballot, organisation_id: int) -> 
     dissent = _find_dissent(request, ballot, organisation_id)
     if dissent is None or not dissent.is_written_by_another(request.actor.id):
         return dissent
-    box = request.store.votes.load_box(ballot)
-    [entry] = [entry for entry in box.roll if entry.organisation_id == organisation_id]
+    box = request.store.votes.load_part(ballot.id, [organisation_id], request.actor.id)
+    [entry] = box.roll
     is_colleague = find_source(request, ballot, box, entry) is VoteSource.OWN
     if not is_colleague or is_staff_in(request, ballot, request.actor.id):
         raise Refusal("dissent-is-own", name=dissent.organisation)

@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.counting.rules import count_totals
 from bot.features.assembly.models import AgendaItem, Ballot, Decision, Dissent, LegalForce
+from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.votes import load_own_box
-from bot.features.assembly.views import show_meeting
+from bot.features.assembly.views import altered_callout, show_meeting
 from bot.features.decisions import views, wording
 from bot.framework.callbacks import Callback
 from bot.framework.permissions import Permission
@@ -118,7 +118,9 @@ def _adoption_callout(decision: Decision) -> Callout:
 
 def _vote_blocks(request: Request, ballot: Ballot) -> list[Block]:
     """Return the main numbers of the vote. The ballot's own screen has the rest."""
-    outcome = count_totals(ballot, request.store.votes.load_totals([ballot.id])[ballot.id])
+    if ballot.mismatches:
+        return [altered_callout()]
+    outcome = ballots.count(request, ballot)
     figures = []
     if not ballot.has_selection:
         figures.append(_share(Text("decision-for"), outcome.leader_votes, outcome.took_part))

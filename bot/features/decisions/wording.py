@@ -159,6 +159,8 @@ def decision_text(decision: Decision) -> Text:
 
 def outcome_text(ballot: Ballot, outcome: Outcome) -> Text:
     """Say how a ballot was adopted: "16 of 24 in favour", or "unanimously"."""
+    if ballot.mismatches:
+        return Text("ballot-altered-title")
     if ballot.has_selection:  # several winners have no one number
         return Text.of("decision-turnout", count=outcome.took_part, of=outcome.eligible)
     if outcome.leader_votes == outcome.took_part:

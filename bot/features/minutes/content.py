@@ -8,10 +8,8 @@ from datetime import date, datetime
 from zlib import crc32
 from zoneinfo import ZoneInfo
 
-from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.counting.majorities import quorum_needed
-from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.models import (
     MEETING_PLACE_KEY,
     MEETING_START_KEY,
@@ -22,7 +20,12 @@ from bot.features.assembly.models import (
     Seat,
     filter_standing,
 )
-from bot.features.assembly.operations.ballots import count, decision_date, list_earlier_rounds
+from bot.features.assembly.operations.ballots import (
+    count,
+    decision_date,
+    get_summary,
+    list_earlier_rounds,
+)
 from bot.features.assembly.operations.roll import get_meeting_terms, list_seats
 from bot.features.minutes.clauses import add_resolutions
 from bot.features.minutes.models import (
@@ -55,7 +58,7 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
     """
     body = context.store.bodies.get(meeting.body_id)
     counted = _load_counted(context, meeting)
-    results = [_to_result(context, ballot, box) for ballot, box in counted]
+    results = [_with_voters(_to_result(context, ballot), box) for ballot, box in counted]
     seats = list_seats(context, meeting)
     if meeting.is_remote:
         seats = _mark_voters(seats, [box for ballot, box in counted if not ballot.cancel_reason])
@@ -201,8 +204,9 @@ def name_person(context: Context, person_id: int) -> Participant:
 
 
 def list_results(context: Context, meeting: Meeting) -> list[Result]:
-    """Return the counted ballots as they stand, by agenda item."""
-    return [_to_result(context, ballot, box) for ballot, box in _load_counted(context, meeting)]
+    """Return the counted ballots as they stand, by agenda item, without their voters."""
+    ballots = context.store.ballots.list_for_meeting(meeting.id)
+    return [_to_result(context, ballot) for ballot in ballots if ballot.verdict]
 
 
 def list_dissents(context: Context, meeting_id: int, content: Content) -> list[Dissent]:
@@ -250,12 +254,17 @@ def _load_counted(context: Context, meeting: Meeting) -> list[tuple[Ballot, Ball
     return [(ballot, context.store.votes.load_box(ballot)) for ballot in ballots if ballot.verdict]
 
 
-def _to_result(context: Context, ballot: Ballot, box: BallotBox) -> Result:
-    outcome = count_box(ballot, box)
-    sha256 = file_sha256(write_ballot_file(ballot, box))
+def _with_voters(result: Result, box: BallotBox) -> Result:
+    present_ids = tuple(sorted(entry.organisation_id for entry in box.roll if entry.is_present))
+    return replace(result, votes=_list_named_votes(result.ballot, box), present_ids=present_ids)
+
+
+def _to_result(context: Context, ballot: Ballot) -> Result:
+    summary = get_summary(context, ballot)
+    outcome = summary.outcome
     own_count = 0
     if not outcome.is_withheld:
-        own_count = sum(vote.is_own for vote in box.votes.values())
+        own_count = summary.own_count
 
     earlier_rounds = list_earlier_rounds(context, ballot)
     earlier_winners = []
@@ -264,12 +273,10 @@ def _to_result(context: Context, ballot: Ballot, box: BallotBox) -> Result:
         earlier_winners += [option.title for option in winners]
 
     return Result(
-        replace(ballot, final_at=None, file_sha256=sha256),
+        replace(ballot, final_at=None, file_sha256=summary.file_sha256, mismatches=None),
         replace(outcome, pairwise={}),
-        _list_named_votes(ballot, box),
-        left_out=box.left_out_names,
+        left_out=tuple(context.store.votes.list_left_out_names(ballot.id)),
         own_count=own_count,
-        present_ids=tuple(sorted(entry.organisation_id for entry in box.roll if entry.is_present)),
         round_number=len(earlier_rounds) + 1,
         earlier_winners=tuple(earlier_winners),
         earlier_round=_find_earlier_round(context, ballot),

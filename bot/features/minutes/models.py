@@ -89,8 +89,8 @@ class Result:
     """Without `final_at`, and always with `file_sha256`: signing must not change a result."""
     outcome: Outcome
     """Without `pairwise`."""
-    votes: tuple[NamedVote, ...] = ()
-    """Empty for a secret ballot."""
+    votes: tuple[NamedVote, ...] = field(default=(), compare=False)
+    """Empty for a secret ballot. The file's hash covers them."""
     left_out: tuple[str, ...] = ()
     """The names of the members that had no vote in it."""
     own_count: int = 0

@@ -14,14 +14,19 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.models import Dissent, Meeting
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import show_meeting
+from bot.features.assembly.views import altered_callout, show_meeting
 from bot.features.decisions.views import item_dissent_buttons, withdraw_label
 from bot.features.minutes import signers, views
 from bot.features.minutes.callbacks import AddMinutesScan, CorrectMinutes, ShowMinutesFiles
 from bot.features.minutes.content import collect, list_dissents
 from bot.features.minutes.models import FORMAT, Content, Edition
 from bot.features.minutes.state import MinutesState, load_state
-from bot.features.minutes.summary import describe_attendance, fold_assignments, summarise
+from bot.features.minutes.summary import (
+    describe_attendance,
+    fold_assignments,
+    show_reference,
+    summarise,
+)
 from bot.framework.callbacks import LongJob
 from bot.framework.i18n import refusal_text
 from bot.framework.request import Request
@@ -53,6 +58,11 @@ def minutes_screen(request: Request, meeting: Meeting) -> Screen:
     else:
         result = _draft_screen(request, state)
     return replace(result, source=callbacks.ShowMinutes(meeting.id))
+
+
+def _warn_of_altered(state: MinutesState) -> list[Block]:
+    altered = [ballot for ballot in state.ballots if ballot.mismatches]
+    return [replace(altered_callout(), quote=show_reference(each.question)) for each in altered]
 
 
 def _with_next_step(request: Request, state: MinutesState, callout: Callout) -> Callout:
@@ -89,6 +99,7 @@ def _draft_screen(request: Request, state: MinutesState) -> Screen:
     return screen(
         Heading(title, summary=views.subject_line(content)),
         _with_next_step(request, state, callout),
+        *_warn_of_altered(state),
         *summarise(content, content.dissents),
         buttons=buttons,
     )
@@ -126,6 +137,7 @@ def _issued_screen(
     if is_edited:
         edited = Callout("warning", Text("minutes-state-edited"), text=Text("minutes-line-edited"))
         blocks.append(_with_next_step(request, state, edited))
+    blocks += _warn_of_altered(state)
     blocks += summarise(content, dissents)
     if not (content.results or content.resolutions):
         blocks.append(Text("minutes-no-resolutions"))

@@ -62,8 +62,13 @@ def list_signer_ids(context: Context, content: Content) -> set[int]:
 
 
 def may_sign(context: Context, person_id: int | None, edition: Edition, content: Content) -> bool:
-    """Return whether a person could sign at the issue, and has not been removed since."""
-    return person_id in edition.signer_ids and person_id in list_signer_ids(context, content)
+    """Return whether a person could sign at the issue, and `list_signer_ids` still has them."""
+    if person_id not in edition.signer_ids:
+        return False
+    if person_id == content.chair_id and not content.is_remote:
+        return True
+    ids = context.store.minutes.list_represented_ids(person_id)
+    return any(voter.took_part for voter in content.voters if voter.organisation_id in ids)
 
 
 def identify(context: Context, person_id: int) -> str:

@@ -26,7 +26,7 @@ class MinutesState:
     ballots: list[Ballot]
     """All the meeting's ballots, as they stand."""
     results: list[Result]
-    """The results of the counted ballots, as they stand."""
+    """The results of the counted ballots, as they stand, without their voters."""
     has_scan: bool
     """Whether the edition has a scan. One whose download failed does not count."""
     awaited_scan: AwaitedScan | None = None

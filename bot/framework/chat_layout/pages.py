@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import groupby
+from itertools import groupby, product
 from math import ceil
 from operator import itemgetter
 from typing import Any
@@ -47,7 +47,7 @@ class PagedLists:
         self.is_thread = any(table.look is Look.THREAD for table in tables.values())
         next_number = 1
         for index, table in tables.items():
-            self.items += [(index, position) for position in range(len(table.items))]
+            self.items += product([index], range(len(table.items)))
             if has_buttons(self._build_row((index, 0))):  # numbers run on from table to table
                 self._first_numbers[index] = next_number
                 next_number += len(table.items)

@@ -195,6 +195,7 @@ class ChatDriver:
         await self.app.file_fetcher.download_pending()
         await self.app.upload_reader.read_pending()
         await self.app.minutes_writer.store_pending()
+        await self.app.verifier.save_findings()
         is_due = await self.app.database.read(self._is_anything_due)
         if is_due:
             await self.app.scheduler.run_due_jobs()

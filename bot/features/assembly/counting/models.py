@@ -5,6 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from bot.features.assembly.models import Outcome
+
+NO_VOTE = ""
+
 
 @dataclass(frozen=True)
 class RollCounts:
@@ -30,3 +34,21 @@ class VoteTotals:
     eligible: int
     took_part: int
     """How many of the eligible voted or were in the hall."""
+
+
+@dataclass(frozen=True)
+class CountSummary:
+    """What the screens show of a count. It is stored, so that they need not read the votes."""
+
+    outcome: Outcome
+    file_sha256: str
+    vote_count: int
+    """How many votes were pressed or entered; none on paper."""
+    own_count: int
+    hand_count: int
+    voters_by_key: Mapping[str, str]
+    """Who chose each of `Ballot.keys`, and under NO_VOTE who did not vote; empty if it is secret.
+
+    They are organisation ids in the order of names, separated by spaces. A ranking counts for its
+    first preference.
+    """

@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 
 from bot.features.assembly.counting import rules
-from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.majorities import (
     apply_body_terms,
     fit_to_body,
     is_forbidden_ranking,
 )
+from bot.features.assembly.counting.models import CountSummary
+from bot.features.assembly.counting.summary import summarise_count
 from bot.features.assembly.models import (
     Ballot,
     BallotBox,
@@ -39,8 +41,16 @@ RESULT_JOB = "send absentee result"
 
 
 def count(context: Context, ballot: Ballot) -> Outcome:
-    """Count the votes as they stand. Show the outcome only once the ballot is closed."""
+    """Return a closed ballot's count. Any other is counted as it stands: never show that."""
+    if ballot.verdict:
+        return get_summary(context, ballot).outcome
     return rules.count_box(ballot, context.store.votes.load_box(ballot))
+
+
+def get_summary(context: Context, ballot: Ballot) -> CountSummary:
+    """Return a counted ballot's summary. One of 1.2.0 has none stored until its first check."""
+    stored = context.store.ballots.find_summary(ballot.id)
+    return stored or summarise_count(ballot, context.store.votes.load_box(ballot))
 
 
 def list_counted(ballots: Sequence[Ballot]) -> list[Ballot]:
@@ -86,14 +96,25 @@ def check_is_unfinished(ballot: Ballot) -> None:
 
 def check_is_intact(context: Context, ballot: Ballot) -> None:
     """Raise Refusal if the ballot differs from the journal. It can then only be cancelled."""
-    if integrity.find_mismatches(context.store, ballot.id):
+    if integrity.verify(context, ballot.id):
         raise Refusal("ballot-differs-from-journal", number=str(ballot.id))
 
 
-def check_may_be_shown(context: Context, ballot: Ballot) -> None:
-    """Refuse to show a reader the votes of a ballot that differs from the journal."""
-    if integrity.find_mismatches(context.store, ballot.id):
+def check_may_be_shown(ballot: Ballot) -> None:
+    """Refuse to show a reader the votes of a ballot that failed its last check."""
+    if ballot.mismatches:
         raise Refusal("ballot-altered")
+
+
+def save_check(context: Context, ballot_id: int) -> None:
+    """Compare a ballot with the journal, and store the finding for its screens."""
+    store = context.store
+    mismatches = integrity.find_mismatches(store, ballot_id)
+    if store.ballots.save_mismatches(ballot_id, mismatches):
+        with suppress(*integrity.GARBAGE_ERRORS):  # an unreadable ballot has no card to draw
+            _refresh_cards(context, store.ballots.get(ballot_id))
+    if store.ballots.is_check_outdated(ballot_id, mismatches):  # only its summary is missing now
+        store.ballots.save_summary(ballot_id, get_summary(context, store.ballots.get(ballot_id)))
 
 
 def check_takes_paper_count(ballot: Ballot) -> None:
@@ -175,7 +196,9 @@ def recount(context: Context, ballot: Ballot) -> Ballot:
 
 def _save_count(context: Context, meeting: Meeting, ballot: Ballot) -> Ballot:
     box = context.store.votes.load_box(ballot)
-    outcome = rules.count_box(ballot, box)
+    summary = summarise_count(ballot, box)
+    context.store.ballots.save_summary(ballot.id, summary)
+    outcome = summary.outcome
     tallies = dict(outcome.tallies)
     if outcome.is_withheld or ballot.kind is BallotKind.RANKING:
         tallies = {}
@@ -192,11 +215,11 @@ def _save_count(context: Context, meeting: Meeting, ballot: Ballot) -> Ballot:
 def finalise_if_decided(
     context: Context, meeting: Meeting, ballot: Ballot, box: BallotBox
 ) -> Ballot:
-    """Make a counted remote ballot final if its own votes decide it, and return it as saved."""
+    """Check a counted ballot, make a remote one final if its own votes decide it, and return it."""
+    save_check(context, ballot.id)
+    ballot = context.store.ballots.get(ballot.id)
     is_decided = meeting.is_remote and rules.is_final_at_once(ballot, box)
-    if not is_decided or awaits_earlier_round(context, ballot):
-        return ballot
-    if integrity.find_mismatches(context.store, ballot.id):
+    if ballot.mismatches or not is_decided or awaits_earlier_round(context, ballot):
         return ballot
     return finalise(context, ballot)
 
@@ -252,7 +275,7 @@ def finalise(context: Context, ballot: Ballot) -> Ballot:
     check_is_intact(context, ballot)
     store = context.store
     box = context.store.votes.load_box(ballot)
-    sha256 = file_sha256(write_ballot_file(ballot, box))
+    sha256 = get_summary(context, ballot).file_sha256
     ballot = replace(ballot, final_at=context.now, file_sha256=sha256)
     store.ballots.update(ballot)
     integrity.commit(context, "ballot final", ballot, "final")

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Literal, NamedTuple, get_args
 from bot.features.assembly.counting.ballot_file import digest, file_sha256, write_ballot_file
 from bot.features.assembly.counting.choices import list_places, winning_options
 from bot.features.assembly.counting.rules import count_box
+from bot.features.assembly.counting.summary import summarise_count
 from bot.features.assembly.models import Ballot, BallotBox, Bilingual, Decision, Verdict, Vote
 
 if TYPE_CHECKING:
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
 Part = Literal["definition", "result", "final"]
 """What `commit` can commit to: the words, rules and roll; the count; and finality."""
 
-_GARBAGE_ERRORS = (ValueError, TypeError, LookupError, AttributeError, OverflowError)
+GARBAGE_ERRORS = (ValueError, TypeError, LookupError, AttributeError, OverflowError)
 """What reading or counting a tampered row can raise."""
 _SUFFIX = "_sha256"
 """A journal detail "<part>_sha256" commits to that part of a ballot, until a later one does."""
@@ -180,15 +181,27 @@ def list_altered_typed_ids(store: Store) -> list[int]:
     return sorted({decision_id for decision_id, _sha256 in differing})
 
 
+def verify(context: Context, ballot_id: int) -> list[str]:
+    """Return `find_mismatches`, and have `VerificationWorker` store them if they are news.
+
+    The caller could not: it may be a read, and its refusal would roll a write back.
+    """
+    mismatches = find_mismatches(context.store, ballot_id)
+    if context.store.ballots.is_check_outdated(ballot_id, mismatches):
+        context.app.unsaved_ballot_checks.add(ballot_id)
+    return mismatches
+
+
 def find_mismatches(store: Store, ballot_id: int) -> list[str]:
     """Return the parts of a ballot that differ from the journal, or ["data"] if it is unreadable.
 
-    The parts are "definition", "votes", "result", "final" and "decision". The journal's own hash
-    chain is not verified here.
+    The parts are "definition", "votes", "result", "final" and "decision", or else "summary" if only
+    the stored `CountSummary` is wrong. This reads and hashes every vote, so no screen may call it.
+    The journal's own hash chain is not verified here.
     """
     try:
         return _compare(store, ballot_id)
-    except _GARBAGE_ERRORS:
+    except GARBAGE_ERRORS:
         return ["data"]
 
 
@@ -214,7 +227,11 @@ def _compare(store: Store, ballot_id: int) -> list[str]:
         mismatches.append("votes")
     if _hash_decision(store, ballot_id) != committed_parts.get("decision", no_commitment).sha256:
         mismatches.append("decision")
-    return mismatches
+    if mismatches or not ballot.verdict:
+        return mismatches
+    if store.ballots.has_other_summary(ballot_id, summarise_count(ballot, box)):
+        return ["summary"]
+    return []
 
 
 def _read_commitments(

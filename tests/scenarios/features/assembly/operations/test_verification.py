@@ -55,11 +55,12 @@ UNCHECKED = {
         "decided_line_count",  # it only orders the minutes
         "last_count",  # these two only word a card's "It was"
         "earlier_count",
+        "mismatches",  # every check writes it anew
         "is_pressed",
         "left_out_ids",
         "milestone_id",
     },
-    "ballot_rolls": set(),
+    "ballot_rolls": {"place"},  # it only orders the pages
     "votes": set(),
     "decisions": {
         "id",
@@ -71,7 +72,7 @@ UNCHECKED = {
     },
 }
 """The tables behind a result, each with the columns that do not affect it."""
-UNCHECKED_UNTIL_COUNTED = {"name", "is_present"}
+UNCHECKED_UNTIL_COUNTED = {"name", "is_present", "summary"}
 
 
 def tamper(world: World, sql: str) -> None:
