@@ -19,6 +19,7 @@ from structlog.testing import capture_logs
 from tests.bench import (
     attachment,
     broadcasts,
+    buttons,
     cards,
     check_in,
     documents,
@@ -43,6 +44,8 @@ BENCHMARKS = {
     "start": startup.measure,
     "vote.throughput": votes.measure_throughput,
     "vote.growth": votes.measure_growth,
+    "vote.unsigned": votes.measure_unsigned,
+    "buttons.growth": buttons.measure,
     "postgres.vote": votes.measure_postgres,
     "checkin.growth": check_in.measure,
     "pages.cost": pages.measure,

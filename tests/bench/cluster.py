@@ -2,13 +2,28 @@
 
 from __future__ import annotations
 
+import json
 import sqlite3
+from collections.abc import Sequence
 from contextlib import closing
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from itertools import cycle
 from pathlib import Path
+from typing import Any
 
 from bot.features.absentee.services import find, open_vote
-from bot.features.assembly.models import AbsenteeVote, AgendaItem, Ballot
+from bot.features.assembly.models import (
+    UNDISCLOSED,
+    AbsenteeVote,
+    AgendaItem,
+    Ballot,
+    Vote,
+    VoteSource,
+)
+from bot.features.assembly.operations import integrity
+from bot.features.assembly.operations.meetings import close_meeting
+from bot.features.minutes.services import issue_automatically
 from bot.framework.request import Context
 from storage.migrate import migrate
 from tests.support.world import Clock, World, make_settings
@@ -68,9 +83,10 @@ async def create_cluster(folder: Path, organisations: int) -> Path:
     world = await World.open(make_settings(path.parent), clock=Clock(OPENS_AT))
     try:
         app = world.app.context
-        await world.app.database.transaction(
+        ballot = await world.app.database.transaction(
             lambda store: _open_ballot(Context(OPENS_AT, store, app))
         )
+        assert ballot.id == BALLOT_ID
     finally:
         await world.close()
     return path
@@ -100,14 +116,55 @@ def check_votes_saved(folder: Path, votes: int) -> None:
     assert saved == votes, f"{saved} of {votes} votes were saved"
 
 
-def _open_ballot(context: Context) -> None:
+def _open_ballot(context: Context, **fields: Any) -> Ballot:
     """Open an absentee vote without sending its notice."""
     store = context.store
     ends_at = datetime.now(UTC) + TIME_TO_DEADLINE
     vote = store.meetings.add(
-        AbsenteeVote(ref="remote", title=QUESTION, starts_at=OPENS_AT, ends_at=ends_at)
+        AbsenteeVote(
+            ref=context.app.new_ref(), title=QUESTION, starts_at=context.now, ends_at=ends_at
+        )
     )
     item = store.agenda.add(AgendaItem(meeting_id=vote.id, number=1, title=QUESTION))
-    ballot = Ballot(meeting_id=vote.id, agenda_item_id=item.id, question=QUESTION)
-    assert store.ballots.add(ballot).id == BALLOT_ID
+    ballot = Ballot(meeting_id=vote.id, agenda_item_id=item.id, question=QUESTION, **fields)
+    ballot_id = store.ballots.add(ballot).id
     open_vote(context, find(context, vote.id))
+    return store.ballots.get(ballot_id)
+
+
+def code_of(ballot: Ballot, organisation_id: int) -> str:
+    """Return the tracking code of a vote that `add_voted_ballot` has saved."""
+    return f"ABCD-{ballot.id:04}-{organisation_id:04}"
+
+
+def add_voted_ballot(
+    context: Context,
+    *,
+    first_id: int = 1,
+    choices: Sequence[str] = ("for",),
+    source: VoteSource = VoteSource.OWN,
+    **fields: Any,
+) -> Ballot:
+    """Open a ballot in which the organisations from `first_id` have made these choices in turn."""
+    store = context.store
+    ballot = _open_ballot(context, **fields)
+    _voted, eligible = store.votes.count_turnout(ballot.id)
+    votes = [
+        Vote(id_, choice, source, id_, context.now, code_of(ballot, id_), "salt")
+        for id_, choice in zip(range(first_id, eligible + 1), cycle(choices))
+    ]
+    if ballot.is_secret:
+        by_code = {vote.tracking_code: vote.choice for vote in votes}
+        store.sql.change("upsert_secret_votes", ballot_id=ballot.id, choices=json.dumps(by_code))
+        store.votes.add_secret_choice(ballot.id, *by_code.popitem())  # sorts and pads the row
+        votes = [replace(vote, choice=UNDISCLOSED, tracking_code=None, salt=None) for vote in votes]
+    store.votes.save(ballot.id, votes)
+    integrity.commit_votes(context, ballot, votes)
+    return ballot
+
+
+def count_ballot(context: Context, ballot: Ballot) -> None:
+    """Close a ballot's absentee vote and, if it is final, issue the minutes. Nothing is sent."""
+    vote = close_meeting(context, context.store.meetings.get(ballot.meeting_id))
+    issue_automatically(context, vote)
+    assert not context.store.ballots.get(ballot.id).mismatches

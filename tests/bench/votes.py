@@ -6,15 +6,20 @@ import asyncio
 import secrets
 import time
 from contextlib import AsyncExitStack
+from dataclasses import replace
 from pathlib import Path
 
 import psycopg
 
+from bot.features.assembly.models import VoteSource
+from bot.framework.request import Context
 from tests.bench.actions import cast_vote, open_ballot
 from tests.bench.cluster import (
     ORGANISATIONS,
     add_email_addresses,
+    add_voted_ballot,
     check_votes_saved,
+    count_ballot,
     create_cluster,
 )
 from tests.bench.effort import Effort
@@ -24,12 +29,18 @@ from tests.bench.stub_api import StubApi
 from tests.support.postgres_server import run_postgres
 from tests.support.smtp_server import SENDER, serve_smtp
 from tests.support.standby import copy_to_postgres
+from tests.support.steps.people import as_organiser
+from tests.support.world import World, make_settings
 
 BURSTS, VOTES_PER_BURST = 4, 250
 SETTLE_SECONDS = 1.5
 """For the work that follows a reply, so that it is not counted as that of the next press."""
 SMALL_CLUSTER_SIZE = 100
 POSTGRES_VOTES = 200
+UNSIGNED_RESULTS = 10
+UNSIGNED_CLUSTER_SIZE = 240
+SPACED_VOTES = 30
+WARM_UP_VOTERS = range(2, 7)
 
 
 async def measure_throughput(effort: Effort) -> list[Result]:
@@ -101,6 +112,45 @@ async def _large_and_small(folder: Path, effort: Effort) -> Pair:
     for name in ("large", "small"):
         check_votes_saved(folder / name, votes)
     return medians(pairs)
+
+
+async def measure_unsigned(effort: Effort) -> list[Result]:
+    rounds = await replace(effort, rounds=1).repeat(_with_and_without_unsigned)
+    return [compare("vote.unsigned", rounds, "ms", against="none unsigned", goal=1.2)]
+
+
+def _add_unsigned_results(context: Context) -> None:
+    for _ in range(UNSIGNED_RESULTS):
+        count_ballot(context, add_voted_ballot(context, source=VoteSource.ENTERED))
+    unfinished = context.store.ballots.list_unfinished()
+    assert sum(ballot.awaits_signature for ballot in unfinished) == UNSIGNED_RESULTS
+
+
+async def _with_and_without_unsigned(folder: Path, effort: Effort) -> Pair:
+    """Return the milliseconds of processor time of a vote that wakes the workers by itself."""
+    votes = max(effort.scale(SPACED_VOTES), 5)  # the system counts that time in steps of 10 ms
+    await create_cluster(folder / "without", UNSIGNED_CLUSTER_SIZE)
+    path = await create_cluster(folder / "with", UNSIGNED_CLUSTER_SIZE)
+    world = await World.open(make_settings(path.parent))
+    try:
+        await as_organiser(world, _add_unsigned_results)
+    finally:
+        await world.close()
+
+    async with run_bot(folder / "with") as loaded, run_bot(folder / "without") as plain:
+
+        async def vote_in_both(voters: range) -> Pair:
+            for voter in voters:
+                await _vote(loaded.api, voter)
+                await _vote(plain.api, voter)
+                await asyncio.sleep(SETTLE_SECONDS)
+            return processor_seconds(loaded.pid), processor_seconds(plain.pid)
+
+        before = await vote_in_both(WARM_UP_VOTERS)  # meanwhile the checks of the start end
+        after = await vote_in_both(range(WARM_UP_VOTERS.stop, WARM_UP_VOTERS.stop + votes))
+    earlier_votes = UNSIGNED_RESULTS * UNSIGNED_CLUSTER_SIZE + len(WARM_UP_VOTERS)
+    check_votes_saved(folder / "with", earlier_votes + votes)
+    return 1000 * (after[0] - before[0]) / votes, 1000 * (after[1] - before[1]) / votes
 
 
 async def measure_postgres(effort: Effort) -> list[Result]:

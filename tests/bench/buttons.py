@@ -1,0 +1,104 @@
+"""Every button of a voter's card and of a result, from the dispatcher to the rendered reply."""
+
+from __future__ import annotations
+
+import sys
+import time
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import replace
+from functools import partial
+from itertools import product
+from pathlib import Path
+
+from bot.features.assembly.callbacks import ShowMinutes
+from bot.features.assembly.models import Ballot, Procedure
+from bot.runtime.inbound.events import InboundEvent, TextMessage
+from tests.bench.cluster import (
+    ORGANISATIONS,
+    account_of,
+    add_voted_ballot,
+    code_of,
+    count_ballot,
+    create_cluster,
+)
+from tests.bench.effort import Effort
+from tests.bench.results import Pair, Result, compare
+from tests.support.ballot_buttons import KINDS, find_presses, rehearse
+from tests.support.steps.people import as_organiser
+from tests.support.world import World, make_settings
+
+SMALL_CLUSTER_SIZE = 30
+SILENT_ID = 2
+"""The organisation that presses the buttons of the open ballots. All after it have voted."""
+VOTER_ID = 3
+"""The one that presses those of the results."""
+REPEATS = 5
+
+
+async def measure(effort: Effort) -> list[Result]:
+    [costs] = await replace(effort, rounds=1).repeat(_time_all_ballots)
+    others = {button: pair for button, pair in costs.items() if ShowMinutes.__name__ not in button}
+    return [_worst("buttons.growth", costs), _worst("buttons.without_minutes", others)]
+
+
+def _worst(name: str, costs: dict[str, Pair]) -> Result:
+    button = max(costs, key=lambda each: costs[each][0] / costs[each][1])
+    print(f"{name}: the worst of {len(costs)} is {button}", file=sys.stderr)
+    return compare(
+        name, [costs[button]], "ms", against=f"{SMALL_CLUSTER_SIZE} organisations", goal=3
+    )
+
+
+async def _time_all_ballots(folder: Path, effort: Effort) -> dict[str, Pair]:
+    costs = {}
+    async with (
+        _open_cluster(folder / "large", effort.scale(ORGANISATIONS)) as large,
+        _open_cluster(folder / "small", SMALL_CLUSTER_SIZE) as small,
+    ):
+
+        async def time_buttons(stage: str, ballot: Ballot, organisation_id: int) -> None:
+            account = account_of(organisation_id)
+            in_large = await find_presses(large, account, ballot)
+            in_small = await find_presses(small, account, ballot)
+            assert in_large.keys() == in_small.keys()
+            typed = code_of(ballot, VOTER_ID)
+            code = TextMessage(typed, html=typed)
+            events = {repr(each): (in_large[each], in_small[each]) for each in in_large}
+            for name, (for_large, for_small) in (events | {"a typed code": (code, code)}).items():
+                pairs = [
+                    (await _time(large, account, for_large), await _time(small, account, for_small))
+                    for _ in range(effort.scale(REPEATS))
+                ]
+                large_times, small_times = zip(*pairs, strict=True)
+                costs[f"{stage}: {name}"] = min(large_times), min(small_times)
+
+        for kind, procedure in product(KINDS, (Procedure.OPEN, Procedure.SECRET)):
+            fields, choices = KINDS[kind]
+            add = partial(
+                add_voted_ballot, first_id=VOTER_ID, choices=choices, procedure=procedure, **fields
+            )
+            for world in (large, small):
+                ballot = await as_organiser(world, add)
+            await time_buttons(f"{procedure} {kind}, voting", ballot, SILENT_ID)
+            for world in (large, small):
+                await as_organiser(world, partial(count_ballot, ballot=ballot))
+            await time_buttons(f"{procedure} {kind}, result", ballot, VOTER_ID)
+    return costs
+
+
+@asynccontextmanager
+async def _open_cluster(folder: Path, size: int) -> AsyncIterator[World]:
+    path = await create_cluster(folder, size)
+    world = await World.open(make_settings(path.parent))
+    try:
+        yield world
+    finally:
+        await world.close()
+
+
+async def _time(world: World, account: int, event: InboundEvent) -> float:
+    """Return the milliseconds of processor time that an event takes."""
+    started_at = time.process_time()
+    await rehearse(world, account, event)
+    return 1000 * (time.process_time() - started_at)
