@@ -109,6 +109,7 @@ class SqliteDatabase(Database):
     """A database file in WAL mode. Use `open_database` to create an instance."""
 
     _writer: SqliteConnection
+    _reader: SqliteConnection
     _lock_wait_started_at: float | None = None
 
     def __init__(self, path: Path, writer: SqliteConnection, reader: SqliteConnection) -> None:

@@ -2,4 +2,5 @@
 
 `registry` lists the features, `composition` builds the channels and workers of one cluster,
 `server` runs the process, and `admin` has the operator's tasks, such as checks and backups.
+`verification` is the worker that compares results with the journal.
 """

@@ -13,6 +13,7 @@ from starlette.middleware import Middleware
 from starlette.routing import BaseRoute, Mount, Route
 
 from bot.app.registry import build_app_context, list_commands
+from bot.app.verification import VerificationWorker
 from bot.channels.email.channel import EmailChannel, Mailer
 from bot.channels.email.imap import ImapClient
 from bot.channels.email.inbound import EMAIL_BOT_ID, EmailReceiver
@@ -65,7 +66,6 @@ from bot.runtime.workers.minutes_files import MinutesFileWorker
 from bot.runtime.workers.monitor import Monitor
 from bot.runtime.workers.scheduler import Scheduler
 from bot.runtime.workers.upload_reading import UploadReadingWorker
-from bot.runtime.workers.verification import VerificationWorker
 from storage.database import Database
 from storage.store import Store
 

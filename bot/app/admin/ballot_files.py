@@ -9,6 +9,7 @@ from typing import Any
 
 from bot.app.admin.checks import read_database
 from bot.app.admin.exports import write_new_file
+from bot.app.verification import request_verification
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.features.assembly.counting.ballot_file import (
@@ -18,7 +19,6 @@ from bot.features.assembly.counting.ballot_file import (
 )
 from bot.features.assembly.models import BallotKind
 from bot.features.assembly.operations import integrity
-from bot.runtime.workers.verification import request_verification
 from storage.store import Store
 
 RECOUNT_TEMPLATE = """SHA-256 {sha256}

@@ -19,6 +19,7 @@ from bot.app.admin.database_errors import describe_database_error
 from bot.app.admin.engine import Engine, select_engine, select_unchecked_engine
 from bot.app.admin.erasure_log import LOST_LOG_MARKER
 from bot.app.registry import build_app_context
+from bot.app.verification import request_verification
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient, mailbox_problem
 from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.client import create_configured_client
@@ -40,7 +41,6 @@ from bot.runtime.clock import make_clock
 from bot.runtime.delivery.channel import DeliveryError
 from bot.runtime.file_store import open_file_contents
 from bot.runtime.workers.monitor import find_current_problems
-from bot.runtime.workers.verification import request_verification
 from storage.migrate import SchemaError
 from storage.store import Store
 
