@@ -26,7 +26,7 @@ from bot.features.assembly.operations.roll import list_seats
 from bot.features.inbox import choices as filing_choices
 from bot.features.inbox.callbacks import FileItem, WriteToOrganisers
 from bot.features.meetings.attendance.callbacks import RecordGuestRsvp
-from bot.features.meetings.hall.callbacks import EnterHand, PutToVote
+from bot.features.meetings.hall.callbacks import EnterHand, PutToVote, SendAnyway
 from bot.features.minutes.callbacks import FixMinutesTypo, SignMinutes
 from bot.features.polls.callbacks import AnswerPoll
 from bot.features.roadmap.callbacks import MarkReached, NewRoadmapItem
@@ -318,6 +318,9 @@ class Activity:
     async def _open_latest_ballot(self) -> Ballot:
         await self.press(PutToVote(await self.find_latest_id("ballots")))
         ballot = await self._find_latest_ballot()
+        if ballot.is_secret and not ballot.is_open:  # one member has no phone
+            await self.press(SendAnyway(ballot.id))
+            ballot = await self._find_latest_ballot()
         assert ballot.is_open, self.world.screen(SECRETARY)
         return ballot
 
