@@ -17,6 +17,9 @@ from tests.support.records.every_type import (
 )
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 
+GOVERNING_FIELDS = REPLACING_FIELDS | {"ballot_kind"}
+"""Changing one of these ends other fields: a choice that becomes a motion has no options."""
+
 
 @every_kind_of_field
 async def test_edits_of_different_fields_both_survive(
@@ -27,7 +30,7 @@ async def test_edits_of_different_fields_both_survive(
     others = [
         q
         for q in record_type.editing.form.questions
-        if q.key in before and q is not question and q.when({}) and q.key not in REPLACING_FIELDS
+        if q.key in before and q is not question and q.when({}) and q.key not in GOVERNING_FIELDS
     ]
     if question.key not in before or not others:
         pytest.skip("There are no two fields to edit.")
