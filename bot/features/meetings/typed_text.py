@@ -16,6 +16,7 @@ from bot.features.meetings import forms, lists, services
 from bot.features.meetings.attendance.labels import RSVP_LABELS
 from bot.features.meetings.attendance.rules import takes_rsvps
 from bot.features.meetings.callbacks import CallAfterMessage, ChangeAfterMessage
+from bot.features.meetings.card import meeting_card
 from bot.framework.dates import local_day
 from bot.framework.forms.services import (
     get_resumable_draft,
@@ -74,8 +75,13 @@ def start_calling(request: Request, inbox_item: InboxItem) -> Screen:
     ChangeAfterMessage, only_opens=True, permission=Permission.MANAGE, refresh=lists.upcoming_screen
 )
 def start_changing(request: Request) -> Screen:
-    meetings = lists.upcoming_screen(request).marked(Marker.MEETING)
-    return meetings.append(Closing(Text("typed-how-to-change")))
+    """Show the only coming meeting, or else the list to choose from."""
+    meetings = services.list_upcoming(request)
+    if len(meetings) == 1:
+        shown = meeting_card(request, meetings[0])
+    else:
+        shown = lists.upcoming_screen(request)
+    return shown.marked(Marker.MEETING).append(Closing(Text("typed-how-to-change")))
 
 
 FEATURE = routes.feature()

@@ -191,7 +191,7 @@ typed-change-meeting = Move or cancel a meeting
 typed-to-copy = <i>You wrote (tap to copy):</i>
     <blockquote expandable><code>{ $text }</code></blockquote>
 typed-how-to-call = <b>Your message fills nothing in by itself.</b> The title, time and place are asked in turn: answer only this question now.
-typed-how-to-change = <b>Your message has changed nothing.</b> Choose the meeting, then move or cancel it with the buttons on its card.
+typed-how-to-change = <b>Your message has changed nothing.</b> Move or cancel a meeting with the buttons on its card.
 typed-keeps-rsvp = <b>Your answer for { $day } stays “{ $answer }”:</b> a message does not change it.
 typed-change-rsvp = Change my answer
 meeting-moved = The meeting has moved { $to }

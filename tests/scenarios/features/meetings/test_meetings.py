@@ -579,7 +579,6 @@ async def test_organisers_typed_text_leads_to_calling_or_changing_a_meeting(clus
     assert ru("typed-how-to-change") in await cluster.presses_keys(
         ORGANISER, "typed-change-meeting"
     )
-    await cluster.presses(ORGANISER, TITLE)
     assert ru("record-edit") in cluster.labels(ORGANISER)
 
 
