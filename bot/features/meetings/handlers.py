@@ -205,7 +205,11 @@ _EDITS = (
         forms.FORMAT: Text("meeting-edit-where"),
         AGENDA: Text("label-meeting_agenda"),
     },
-    {forms.GUESTS: Text("label-meeting_guests"), forms.FILES: Text("label-meeting_files")},
+    {
+        forms.TITLE: Text("label-meeting_title"),
+        forms.GUESTS: Text("label-meeting_guests"),
+        forms.FILES: Text("label-meeting_files"),
+    },
 )
 
 

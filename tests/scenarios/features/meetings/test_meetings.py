@@ -603,3 +603,12 @@ async def test_typed_text_does_not_replace_the_draft_of_a_meeting(cluster: World
     await cluster.presses(ORGANISER, "Совет · 2")
     await cluster.says(ORGANISER, TITLE, "/menu", "И ещё в пятницу")
     assert ru("form-draft-found") in await cluster.presses_keys(ORGANISER, "shortcut-meeting")
+
+
+async def test_title_is_corrected_straight_from_the_review(cluster: World) -> None:
+    await fill_meeting_form(cluster, title="Коллеги, ждём вас в четверг")
+    assert ru("label-meeting_title") in cluster.labels(ORGANISER)
+    await cluster.presses_keys(ORGANISER, "label-meeting_title")
+    review = await cluster.says(ORGANISER, TITLE)
+    assert TITLE in review
+    assert "ждём вас в четверг" not in review
