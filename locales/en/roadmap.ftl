@@ -247,8 +247,6 @@ news-next = <b>Next, by { $due }</b>
     { $text }
 news-next-undated = <b>Next</b>
     { $text }
-news-last = That was the last milestone in the cluster’s plan. Thank you to everybody who took part!
-news-last-of-project = That was the last milestone in the project’s plan.
 news-fact-result = Result
 news-fact-report = From the report
 news-fact-new-due = New due date

@@ -249,8 +249,6 @@ news-next = <b>Дальше, до { $due }</b>
     { $text }
 news-next-undated = <b>Дальше</b>
     { $text }
-news-last = Это был последний пункт в плане кластера. Спасибо всем, кто участвовал!
-news-last-of-project = Это был последний пункт в плане проекта.
 news-fact-result = Результат
 news-fact-report = Из отчёта исполнителя
 news-fact-new-due = Новый срок

@@ -185,8 +185,10 @@ def news_notice(
         link = Button(Text("roadmap-show"), callbacks.ShowRoadmap())
     blocks += [Group(*reasons), Closing(describe_next(context, news))]
     if any(event is Event.DONE and item.phase for event, item in news):
-        progress = overview.progress_bar(context.store.action_items.list_milestones())
-        blocks.append(ChatOnly(Closing(progress)))
+        milestones = context.store.action_items.list_milestones()
+        progress = overview.progress_figure(milestones)
+        if progress.done != progress.total:  # a full bar would say that the plan is complete
+            blocks.append(ChatOnly(Closing(overview.progress_bar(milestones))))
     if not buttons:
         buttons.append(Button(Text("menu-roadmap"), callbacks.ShowRoadmap()))
     notice = screen(*blocks, buttons=[button.chat_only() for button in buttons])
@@ -330,7 +332,7 @@ def quote_report(context: Context, item: ActionItem) -> str | None:
 
 
 def describe_next(context: Context, news: News, clean: Callable[[str], str] = str) -> Text | None:
-    """Name the milestone that follows those which were reached, or say that none is left.
+    """Name the milestone that follows those which were reached, if one is planned.
 
     One that has news of its own is not named again.
 
@@ -343,12 +345,8 @@ def describe_next(context: Context, news: News, clean: Callable[[str], str] = st
     milestones = context.store.action_items.list_milestones()
     ahead = rules.find_next(reached[-1], milestones, context.today)
     following = ahead or rules.find_next(reached[-1], milestones, date.min)
-    if following and any(item.id == following.id for _event, item in news):
+    if following is None or any(item.id == following.id for _event, item in news):
         return None
-    if following:
-        # The date of a late one would say that it is late.
-        key = "news-next" if ahead else "news-next-undated"
-        return Text.of(key, text=clean(following.text), due=following.due)
-    if reached[-1].project_id:
-        return Text("news-last-of-project")
-    return Text("news-last")
+    # The date of a late one would say that it is late.
+    key = "news-next" if ahead else "news-next-undated"
+    return Text.of(key, text=clean(following.text), due=following.due)

@@ -232,9 +232,7 @@ async def test_a_reached_milestone_is_posted_with_the_members_news(
     cluster: World, group: int
 ) -> None:
     await reach_milestone(cluster)
-    assert list_posts(cluster, group) == [
-        f"Пункт дорожной карты выполнен\nУстав готов\n\n{ru('news-last')}"
-    ]
+    assert list_posts(cluster, group) == ["Пункт дорожной карты выполнен\nУстав готов"]
     await cluster.presses(ORGANISER, ru("action-reopen"))
     await wait(cluster)
     assert list_posts(cluster, group) == []

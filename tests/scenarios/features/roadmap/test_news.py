@@ -113,7 +113,15 @@ async def test_organiser_who_is_also_a_representative_gets_no_echo(cluster: Worl
     await cluster.presses(ORGANISER, *MARK_DONE)
     echo, others = await list_messages_of_days(cluster, 1, ORGANISER, OTHER)
     assert (echo, headings(others)) == ([], ["Выполнено: Каталог"])
-    assert ru("news-last") in others[0]
+
+
+async def test_only_milestone_is_not_told_as_the_end_of_the_plan(cluster: World) -> None:
+    await add_item(cluster, "Каталог", OTHER_NAME, "20.04.2026", ru("phase-initiation"))
+    await list_messages_of_days(cluster, 1, OTHER)
+    await cluster.presses(ORGANISER, *MARK_DONE)
+    [[news]] = await list_messages_of_days(cluster, 1, OTHER)
+    assert "последний" not in news
+    assert "1 из 1" not in news
 
 
 @pytest.mark.essential
