@@ -286,8 +286,24 @@ TYPO_FORM = Form(
     is_irreversible=True,
     echo=_name_meeting,
 )
+
+
+def list_scan_references(answers: Answers) -> list[str]:
+    """Return the files of a scan in their order, each once."""
+    return list(dict.fromkeys([answers[SCAN], *answers.get(PAGES, "").split()]))
+
+
+def _apply_scan(reference: str, context: ParseContext) -> dict[str, str]:
+    """Return the answers for a scan's first file. In a chat, a new one replaces all its files."""
+    answers = {SCAN: _SCAN_QUESTION.parse(reference, context)}
+    if SCAN in context.answers and not context.is_whole_answer:
+        answers[PAGES] = ""
+    return answers
+
+
+_SCAN_QUESTION = questions.file_question(SCAN, optional=False)
 SCAN_FORM = Form(
     "minutes_scan",
-    (questions.file_question(SCAN, optional=False), questions.files(PAGES)),
+    (replace(_SCAN_QUESTION, parse_many=_apply_scan), questions.files(PAGES)),
     is_irreversible=True,
 )

@@ -284,7 +284,7 @@ def check_takes_scan(request: Request, minutes: Meeting, number: int) -> Answers
     email_preview=EmailPreview(),
 )
 def submit_scan(request: Request, minutes: Meeting, number: int, answers: Answers) -> Screen:
-    references = dict.fromkeys([answers[forms.SCAN], *answers.get(forms.PAGES, "").split()])
+    references = forms.list_scan_references(answers)
     signing.add_scan(request, minutes, number, " ".join(references))
     return show_minutes(request, minutes)
 

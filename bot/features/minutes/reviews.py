@@ -239,15 +239,20 @@ def review_typo(request: Request, minutes: Meeting, answers: Answers) -> Review:
     )
 
 
-def review_scan(request: Request, minutes: Meeting, number: int) -> Review:
+def review_scan(request: Request, minutes: Meeting, number: int, answers: Answers) -> Review:
     edition, content = signing.get_signable(load_state(request, minutes), number)
     # The card is built here, since nothing is sent while the files are still downloading.
     scanner_name = signers.identify(request, request.actor.id)
     scanned = replace(edition, signed_at=request.now, scanner_name=scanner_name)
     audience, warnings = _describe_roll(request, content)
+    files = request.store.files.list_by_reference(forms.list_scan_references(answers))
+    names = ", ".join(file.name for file in files)
     return Review(
-        Text.of("minutes-will-scan", number=str(edition.number)),
+        Text.of("minutes-will-scan", number=str(edition.number), count=len(files), names=names),
         summary=audience,
         cards=lambda _rehearsal: [messages.scan_notice(scanned, content)],
+        edits=[{forms.SCAN: Text("minutes-replace-scan")}],
+        quoted_keys=answers.keys(),
+        hint=Text("minutes-scan-more-pages"),
         warnings=[Text("minutes-scan-is-final"), *warnings],
     )

@@ -223,7 +223,12 @@ question-minutes_pages = <b>Are there more pages?</b>
 
     Attach them if they are separate files.
 label-minutes_pages = Other pages
-minutes-will-scan = Take the scan as the signed minutes No. { $number }?
+minutes-will-scan = Send { $count ->
+        [one] { $count } file
+       *[other] { $count } files
+    } as the signed minutes No. { $number }: { $names }?
+minutes-replace-scan = Replace the scan
+minutes-scan-more-pages = Another file sent here is added to the scan.
 minutes-scan-is-final = ⚠️ The results become final, and the scan cannot be deleted.
 minutes-scan-by = This is the scan of the signed minutes, uploaded by { $name }.
 
@@ -271,7 +276,7 @@ minutes-are-replaced = There is a newer edition of the minutes, so this one was 
 minutes-are-outdated = The results, resolutions or attendance have changed since the minutes were issued. They must be corrected and signed again.
 minutes-are-signed = The minutes are already signed.
 minutes-have-scan = This edition already has a scan. Another needs a new edition: open the minutes and press “Correct the minutes” and “Include changed records”.
-minutes-scan-failed = One of the scan’s files could not be received. Press “Edit” and replace it with a PDF or a photo.
+minutes-scan-failed = One of the scan’s files could not be received. Press “Replace the scan” and send all its pages again, as a PDF or photos.
 minutes-not-signer = The chair of a meeting may sign, or a representative of an organisation that took part who was listed before the issue. Whoever issued the minutes may not.
 minutes-have-new-dissent = These minutes contain something that you have not been shown yet. Read the resolutions and dissents, and press “Sign” again.
 minutes-lack-item = The minutes do not have this item: it was added after their issue.

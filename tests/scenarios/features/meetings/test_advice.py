@@ -170,7 +170,7 @@ async def test_a_scan_that_was_lost_is_replaced(world: World, text: Translate):
     await world.presses(ORGANISER, text("form-send-minutes_scan"))
     assert world.alert(ORGANISER) == advice
 
-    await world.presses(ORGANISER, *quoted(advice), text("label-minutes_scan"))
+    await world.presses(ORGANISER, *quoted(advice))
     await world.sends_file(ORGANISER, "new.pdf", b"%PDF-1.7 new", mime="application/pdf")
     await world.presses(ORGANISER, text("form-send-minutes_scan"))
 

@@ -297,6 +297,25 @@ async def test_scan_that_is_rejected_after_it_was_sent_can_be_sent_anew(
     assert await count_decisions(world) == 1
 
 
+async def test_scans_review_names_all_files_and_one_button_replaces_them(
+    world: World, meeting: Meeting
+):
+    async def send(name: str) -> None:
+        await world.sends_file(ORGANISER, name, file_content(name), mime="application/pdf")
+
+    await issue_minutes(world, meeting)
+    await world.presses(ORGANISER, ru("minutes-add-scan"))
+    await send("счёт.pdf")
+    await send("скан.pdf")
+    assert "из 2 файлов: счёт.pdf, скан.pdf?" in world.screen(ORGANISER).splitlines()[0]
+
+    await world.presses(ORGANISER, ru("minutes-replace-scan"))
+    await send("протокол.pdf")
+    await world.presses(ORGANISER, ru("form-send-minutes_scan"))
+    await wait(world)
+    assert file_names(world, MEMBER) == ["протокол.pdf"]
+
+
 async def send_slow_scan(world: World) -> str:
     """Send a scan whose download fails at first, and is tried again a few seconds later."""
     await world.presses(ORGANISER, ru("minutes-add-scan"))
