@@ -129,7 +129,9 @@ def _member_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
     blocks: Sequence[Block | None]
     if urgent and urgent.primary_button:
         blocks = [Quoted(*urgent.blocks)]
-        buttons = [urgent.primary_button.in_row(_TASKS_ROW), show_tasks]
+        named = (urgent.primary_button.label, Text("organisation-new"))  # "or add them yourself"
+        buttons = [each.in_row(_TASKS_ROW) for each in urgent.buttons if each.label in named]
+        buttons.append(show_tasks)
     elif tasks:
         blocks = _preview_tasks(request, tasks)
         buttons = [show_tasks.as_primary()]
