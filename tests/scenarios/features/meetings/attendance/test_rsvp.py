@@ -81,7 +81,7 @@ async def test_repeated_rsvp_is_journalled_once(world: World, meeting: Meeting) 
 async def test_list_has_the_forecast_and_members_see_only_who_comes(
     world: World, meeting: Meeting
 ) -> None:
-    await world.presses(IMPLANT, ru("rsvp-colleague"))
+    assert "Если коллеги среди них нет" in await world.presses(IMPLANT, ru("rsvp-colleague"))
     assert ru("listing-add") in world.labels(IMPLANT)
     await world.presses(CERAMICS, ru("rsvp-not_coming"))
     staff_list = await open_list(world, meeting)
