@@ -125,6 +125,7 @@ attendance-is-in_person = In person
 attendance-is-online = Online
 attendance-is-left = Left early
 attendance-is-absent = Absent
+attendance-is-unmarked = check-in removed
 attendance-cell-in_person = ✓ in person
 attendance-cell-online = ✓ online
 attendance-cell-left = left early

@@ -141,6 +141,7 @@ attendance-is-in_person = Очно
 attendance-is-online = Онлайн
 attendance-is-left = Ушли раньше
 attendance-is-absent = Не было
+attendance-is-unmarked = отметка снята
 attendance-cell-in_person = ✓ очно
 attendance-cell-online = ✓ онлайн
 attendance-cell-left = ушли раньше

@@ -38,7 +38,7 @@ from bot.features.meetings.attendance.check_in import check_in_screen, mark_toas
 from bot.features.meetings.attendance.export import export_rsvps
 from bot.features.meetings.attendance.labels import (
     GUEST_STATUS_LABELS,
-    PRESENCE_LABELS,
+    MARK_RECEIPTS,
     RSVP_STATUS_LABELS,
 )
 from bot.features.meetings.attendance.seats import (
@@ -437,7 +437,7 @@ def set_presence(request: Request, meeting: Meeting, invitee: int, presence: Pre
 def _show_after_mark(request: Request, meeting: Meeting, seat: Seat) -> Screen:
     """Show the list, and say what is now on record for this seat."""
     [saved] = request.store.seats.list_for(meeting.id, [seat.organisation_id]) or [seat]
-    status = PRESENCE_LABELS[rules.presence_of(saved)]
+    status = MARK_RECEIPTS[rules.presence_of(saved)]
     receipt = Text.of("attendance-row", name=seat.name, status=status)
     toast = mark_toast(request, meeting, seat, status)
     shown = show_attendance(request, meeting).prepend(NotInChat(receipt)).with_toast(toast)
@@ -458,7 +458,7 @@ def set_guest_presence(
         services.set_guests_present(
             request, meeting, [guest], is_present=presence is not Presence.ABSENT
         )
-    toast = mark_toast(request, meeting, invited, PRESENCE_LABELS[presence])
+    toast = mark_toast(request, meeting, invited, MARK_RECEIPTS[presence])
     return show_attendance(request, meeting).with_toast(toast)
 
 

@@ -49,6 +49,9 @@ PRESENCE_LABELS = {
 }
 """An organisation's attendance in a list, such as "Left early"."""
 
+MARK_RECEIPTS = {**PRESENCE_LABELS, Presence.ABSENT: Text("attendance-is-unmarked")}
+"""What a mark has just done. Whoever has lost theirs may still come, so is not called absent."""
+
 
 def ask_for_rsvp(buttons: Sequence[Button], chosen: Rsvp | None) -> Options:
     """Return the question, with the receipt of the answer in force."""

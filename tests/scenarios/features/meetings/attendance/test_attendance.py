@@ -271,6 +271,7 @@ async def test_row_is_corrected(world: World, running: Meeting) -> None:
     ):
         await world.says(ORGANISER, "имплант")
         assert expected in await world.presses(ORGANISER, label)
+    assert "отметка снята" in world.alert(ORGANISER)
 
 
 async def test_ticks_keep_those_who_checked_in_meanwhile(world: World, running: Meeting) -> None:
