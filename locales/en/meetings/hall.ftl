@@ -38,7 +38,8 @@ hall-secret-too-late = The meeting is over, so nobody can cast a secret vote now
        *[False] choose that with “Edit”.
     }
 hall-hint = Tick the raised hands, and press “Close and count”.
-hall-hint-hands = Tick who is against and who abstains, then enter the others with one press.
+hall-hint-hands = Tick who is against and who abstains, then enter the others with one press. That closes and counts at once.
+hall-hint-others-count = { $hint } The button that enters all the others closes and counts at once.
 hall-hint-counted = Raised hands can be corrected until the minutes are signed.
 hall-hint-open = Votes from phones come in by themselves. Tick any raised hands, and press “Close and count”.
 hall-nobody-found = No such organisation votes in this ballot. Try another part of its name.

@@ -129,9 +129,12 @@ def _hint_on_hands(hall: Hall, mark: str) -> Text:
         return Text("hall-who-for")
     if hall.awaits_hands_for or (ballot.is_for_or_against and not ballot.opened_at):
         return Text("hall-hint-hands")
+    hint = Text("hall-hint")
     if ballot.is_open and hall.stage is Stage.RUNNING:
-        return Text("hall-hint-open")
-    return Text("hall-hint")
+        hint = Text("hall-hint-open")
+    if rules.adds_up(ballot, rules.mark_or_first(ballot, mark)):
+        return hint
+    return Text.of("hall-hint-others-count", hint=hint)
 
 
 def _list_next_steps(request: Request, hall: Hall, mark: str) -> list[Button]:

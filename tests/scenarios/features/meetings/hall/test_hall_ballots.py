@@ -443,6 +443,7 @@ async def test_the_page_takes_a_choice_by_hands_one_option_at_a_time(world, meet
     await page.opens("/agenda/1")
     shown = await page.presses(ru("item-put"), MARK_HANDS, ru("hall-tick"), "Ким")
     assert shown.count("Остальные") == 1
+    assert "всех остальных, сразу подводит итог" in shown
     assert shown.index(ru("item-note-field")) < shown.index(NAMES[FIRST])
     await page.presses(ru("hall-others", count=5, choice="Ким"))
     assert await read_votes(world) == dict.fromkeys(PRESENT, "B") | {FIRST: "A"}
