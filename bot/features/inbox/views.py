@@ -328,7 +328,8 @@ def offer(request: Request, held: InboxItem) -> Screen:
     """Ask whether to send a held item. What its words mean makes no difference.
 
     The offer has no page of its own, so its `PagePart`s are declared for `SendToOrganisers`. One
-    with a primary button offers that in place of sending, and words the question itself.
+    with a primary button offers that in place of sending, and words the question itself. One
+    with `Options` asks its question in place of any other, whose buttons follow its own.
     """
     parts = page_parts(request, callbacks.SendToOrganisers(held.id))
     if parts.primary_button:
@@ -339,6 +340,11 @@ def offer(request: Request, held: InboxItem) -> Screen:
         blocks = [Text("inbox-offer"), *parts.blocks]
         buttons = [send_button(held).as_primary(), *parts.buttons]
         marker = Marker.MESSAGE
+    for block in parts.blocks:
+        if isinstance(block, Options):
+            blocks = [block]
+            buttons = [button.demoted() for button in buttons]
+            marker = Marker.MESSAGE
 
     task_count = count_tasks(request) if request.has_permission(Permission.READ) else 0
     if task_count:

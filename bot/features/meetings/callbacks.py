@@ -17,6 +17,11 @@ class CallAfterMessage(Callback, tag="mtgtypednew"):
     inbox_item_id: int
 
 
+class NoteMessage(Callback, tag="mtgtypednote"):
+    agenda_item_id: int
+    inbox_item_id: int
+
+
 class ChangeAfterMessage(Callback, tag="mtgtypededit"):
     pass
 

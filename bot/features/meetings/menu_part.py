@@ -25,7 +25,7 @@ from bot.framework.screen import Button, Heading, Marker, Screen, Text, joined, 
 routes = Routes(Permission.MANAGE, section=ShowBallots, marker=Marker.BALLOT)
 
 
-def _find_running(request: Request) -> Meeting | None:
+def find_running(request: Request) -> Meeting | None:
     """Return the user's running meeting. One that is past its end gives way to the next."""
     upcoming = services.list_visible_upcoming(request)
     running = [meeting for meeting in upcoming if meeting.stage(request.now) is Stage.RUNNING]
@@ -34,7 +34,7 @@ def _find_running(request: Request) -> Meeting | None:
 
 @routes.part(ShowMenu)
 def show_running_meeting(request: Request) -> Screen:
-    meeting = _find_running(request)
+    meeting = find_running(request)
     if meeting is None:
         return screen()
     quorum = short_quorum_sentence(count_quorum(request, meeting))
@@ -65,7 +65,7 @@ def _next_step(request: Request, meeting: Meeting) -> Screen:
 
 
 def _find_running_item(request: Request) -> AgendaItem | None:
-    meeting = _find_running(request)
+    meeting = find_running(request)
     if meeting is None:
         return None
     return find_current(request.store.agenda.list_for(meeting.id), meeting)

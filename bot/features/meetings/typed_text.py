@@ -1,6 +1,7 @@
 """Says under the offer for a typed text that words change no meeting, and leads to what does.
 
-It depends on the person's meetings alone, never on the words (product rule 9).
+Whoever runs a meeting that is going on is first offered to note the text under one of its items.
+All this depends on the person's meetings alone, never on the words (product rule 9).
 """
 
 from __future__ import annotations
@@ -8,15 +9,19 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.models import AgendaItem
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.policies import runs_meeting
 from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.inbox.handlers import check_own_message
-from bot.features.inbox.models import InboxItem
+from bot.features.inbox.models import InboxItem, ItemState
 from bot.features.meetings import forms, lists, services
+from bot.features.meetings.agenda.handlers import AGENDA_ITEM, add_note, show_item
 from bot.features.meetings.attendance.labels import RSVP_LABELS
 from bot.features.meetings.attendance.rules import takes_rsvps
-from bot.features.meetings.callbacks import CallAfterMessage, ChangeAfterMessage
+from bot.features.meetings.callbacks import CallAfterMessage, ChangeAfterMessage, NoteMessage
 from bot.features.meetings.card import meeting_card
+from bot.features.meetings.menu_part import find_running
 from bot.framework.dates import local_day
 from bot.framework.forms.services import (
     get_resumable_draft,
@@ -24,12 +29,43 @@ from bot.framework.forms.services import (
     save_and_show_step,
 )
 from bot.framework.permissions import Permission
+from bot.framework.policies import authorise
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Closing, Marker, Screen, Text, screen
+from bot.framework.screen import Button, Closing, Marker, Options, Screen, Text, screen
 from bot.lib.parsing.rich_text import html_to_text_with_urls
+from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.READ)
+
+
+@routes.part(SendToOrganisers)
+def offer_to_note(request: Request, inbox_item: InboxItem) -> Screen:
+    meeting = find_running(request)
+    if meeting is None or not runs_meeting(request, meeting) or not inbox_item.html:
+        return screen()
+    buttons = []
+    for item in request.store.agenda.list_for(meeting.id):
+        label = Text.of("as-is", text=item.title)
+        buttons.append(Button(label, NoteMessage(item.id, inbox_item.id)))
+    return screen(Options(Text.of("typed-note-offer", title=meeting.title), buttons))
+
+
+def check_may_note(request: Request, agenda_item_id: int, inbox_item_id: int) -> None:
+    authorise(request, Permission.RUN_MEETING, {AGENDA_ITEM.name: agenda_item_id})
+    check_own_message(request, inbox_item_id)
+
+
+@routes.button(
+    NoteMessage, permission=Permission.RUN_MEETING, refresh=show_item, authorise=check_may_note
+)
+def note_message(request: Request, agenda_item: AgendaItem, inbox_item: InboxItem) -> Screen:
+    """Move a held message into an item's notes, so that a second press cannot repeat it."""
+    if inbox_item.state is not ItemState.HELD:
+        raise Refusal("button-expired")
+    request.store.inbox.delete(inbox_item.id)
+    receipt = add_note(request, agenda_item, html_to_text_with_urls(inbox_item.html))
+    return receipt.marked(Marker.MEETING)
 
 
 @routes.part(SendToOrganisers)

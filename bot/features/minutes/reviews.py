@@ -111,6 +111,10 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
     ballots = request.store.ballots.list_for_meeting(minutes.id)
     warnings = _list_gaps(content) + _list_omissions(content, ballots)
     buttons = []
+    for item in filter(has_stray_resolution, request.store.agenda.list_for(minutes.id)):
+        warnings.append(Text.of("minutes-stray-resolution", number=item.number))
+        label = Text.of("minutes-open-item", number=item.number)
+        buttons.append(Button(label, callbacks.ShowAgendaItem(item.id)))
     if record_vote := record_vote_button(request, request.store.agenda.list_for(minutes.id)):
         buttons.append(record_vote.in_row(2))
     if not state.edition:
@@ -171,8 +175,6 @@ def _list_gaps(content: Content) -> list[Text]:
         warnings.append(Text("minutes-no-chair"))
 
     for section in content.sections:
-        if has_stray_resolution(section.item):
-            warnings.append(Text.of("minutes-stray-resolution", number=section.item.number))
         for resolution in section.resolutions:
             if resolution.ballot_id is None:
                 warnings.append(Text.of("minutes-will-resolve", clause=resolution.clause))

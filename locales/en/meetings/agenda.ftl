@@ -89,10 +89,14 @@ item-finished = The meeting is finished.
 item-not-running = This meeting is not in progress.
 
 item-notes = Notes
-item-notes-hint = Whatever you type here goes under “Discussion”. For the other sections, begin with “Report:” or “Resolved:”.
+item-notes-hint = Type what was said or decided. It goes under “Discussion”, and “This is a decision” moves it to “Resolved”. Begin a report with “Report:”.
 item-note-field = Note for the minutes
 item-note-save = Add the note
 item-noted = Noted under item { $number }.
+item-noted-as-remark = Noted under item { $number } as a remark.
+item-note-if-decided = If it was decided, press “This is a decision”: otherwise the minutes will not list it as one.
+item-note-is-decision = This is a decision
+item-noted-as-decision = Noted under item { $number } as a decision.
 item-note-undo = Undo the note
 item-note-undone = The note is removed.
 item-note-empty = There is nothing to note: type the text itself.

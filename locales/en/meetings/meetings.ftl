@@ -187,6 +187,7 @@ meeting-on-time = on { $weekday ->
        *[7] Sunday
     } { $day } at { $time }
 typed-calls-no-meeting = <b>A message does not call, move or cancel a meeting.</b>
+typed-note-offer = <b>Note this in the minutes?</b> “{ $title }” is under way. Choose the item.
 typed-change-meeting = Move or cancel a meeting
 typed-to-copy = <i>You wrote (tap to copy):</i>
     <blockquote expandable><code>{ $text }</code></blockquote>

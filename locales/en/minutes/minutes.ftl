@@ -192,6 +192,7 @@ minutes-will-omit-motion = ⚠️ <b>{ $considered ->
         [0] Item { $number } will be recorded as not considered. No votes
        *[other] Item { $number }: no votes
     } were entered, so this will not be a decision:</b> { $question }
+minutes-open-item = Open item { $number }
 minutes-stray-resolution = ⚠️ The notes of item { $number } say that something was decided, but it will not be a decision. To make it one, open the item, press “Edit” and move those words to “Resolved”.
 minutes-will-not-resolve = ⚠️ There is no quorum, so nothing typed under “Resolved” will be a decision. If more came, first press “Who has come?”.
 

@@ -196,6 +196,7 @@ meeting-on-time = { $weekday ->
        *[7] в воскресенье
     }, { $day }, в { $time }
 typed-calls-no-meeting = <b>Сообщение не созывает, не переносит и не отменяет собрание.</b>
+typed-note-offer = <b>Записать это в протокол?</b> Идёт собрание «{ $title }». Выберите вопрос.
 typed-change-meeting = Изменить собрание
 typed-to-copy = <i>Вы написали (нажмите, чтобы скопировать):</i>
     <blockquote expandable><code>{ $text }</code></blockquote>

@@ -120,6 +120,7 @@ _PUBLICATIONS = {
         (["SendNow"], "PendingQuestion PendingEnclosure", INSIDERS),
         (["form minutes_issue"], "SharedNote DraftTask", INSIDERS | GUESTS),
         (["SendToOrganisers"], "MemberJotting StaffJotting", STAFF),
+        (["NoteMessage"], "StaffJotting", STAFF | OFFICERS),
         (["form announcement"], "StaffJotting", INSIDERS),
         (["AcceptApplication"], "ApplicantCompany", INSIDERS),
         (["form application"], "UnsentCompany", STAFF),

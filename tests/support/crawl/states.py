@@ -8,8 +8,9 @@ from bot.features.assembly import callbacks as assembly
 from bot.features.ballots.callbacks import ReplaceVote, ShowBallotSubject
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
-from bot.features.meetings.agenda.callbacks import UndoNote
+from bot.features.meetings.agenda.callbacks import MarkNoteDecided, UndoNote
 from bot.features.meetings.attendance.callbacks import AddToCounts, SetGuestPresence, TickAttendance
+from bot.features.meetings.callbacks import NoteMessage
 from bot.features.meetings.hall.callbacks import (
     AskForHands,
     CloseInHall,
@@ -84,7 +85,7 @@ STATES = (
             WHERE id = {PREPARED_BALLOTS[0]}""",
     ),
     *(
-        State([UndoNote], [assembly.ShowAgendaItem(first_item(id_)), "Запись"])
+        State([UndoNote, MarkNoteDecided], [assembly.ShowAgendaItem(first_item(id_)), "Запись"])
         for id_ in (RUNNING, FOREIGN)
     ),
     *(
@@ -94,6 +95,7 @@ STATES = (
         )
         for id_ in (RUNNING, FOREIGN)
     ),
+    State([NoteMessage], [home.ShowMenu(), "Запись"]),
     State([EnterSelectedHands(HALL_BALLOTS[0], "for")], [SelectVoter(HALL_BALLOTS[0], NEIGHBOUR)]),
     State([EnterOtherHands], [assembly.ShowHands(HALL_BALLOTS[0]), AskForHands]),
     *(

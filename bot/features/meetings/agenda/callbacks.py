@@ -28,5 +28,13 @@ class UndoNote(Callback, tag="itemundo"):
     """The lengths that the notes had before that one was added."""
 
 
+class MarkNoteDecided(Callback, tag="itemdec"):
+    """Names the last note as `UndoNote` does."""
+
+    agenda_item_id: int
+    digest: int
+    lengths: NoteLengths
+
+
 class FinishMeeting(Callback, tag="mtgend"):
     meeting_id: int

@@ -15,6 +15,7 @@ from bot.features.meetings.agenda import cards, forms, rules, services
 from bot.features.meetings.agenda.callbacks import (
     FinishMeeting,
     GoToItem,
+    MarkNoteDecided,
     NewAgendaItem,
     NoteLengths,
     UndoNote,
@@ -37,7 +38,7 @@ from bot.framework.records.declaration import (
 from bot.framework.records.editing import created
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Heading, Marker, Screen, Text
+from bot.framework.screen import Block, Button, Callout, Heading, Marker, Screen, Text
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
@@ -142,7 +143,13 @@ def go_to_item(request: Request, agenda_item: AgendaItem, number: int) -> Screen
         request.store.agenda.update(replace(current, is_reached=True))
     make_current(request, meeting, agenda_item)
     request.store.drafts.close_open(request.actor.id)  # the next text is a note, not an answer
-    return cards.item_screen(request, request.store.agenda.get(agenda_item.id))
+    shown = cards.item_screen(request, request.store.agenda.get(agenda_item.id))
+    if is_on_web(request) and current.spoke:
+        # On a page this very press may have saved a note, whose receipt nobody has seen.
+        earlier, _, last_line = current.spoke.rpartition("\n")
+        lengths = rules.notes_lengths(replace(current, spoke=earlier))
+        return shown.prepend(_remark_receipt(current, lengths, last_line))
+    return shown
 
 
 def _get_minuted_meeting(request: Request, item: AgendaItem) -> Meeting:
@@ -195,28 +202,60 @@ def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessag
     """
     item = request.store.agenda.get(callback.agenda_item_id)
     text = html_to_text_with_urls(message.content.html)
-    if message.is_from_field:
-        _get_minuted_meeting(request, item)
-    elif is_menu_label(request, text):
-        return None
-    else:
+    if not message.is_from_field:
         meeting = request.store.meetings.get(item.meeting_id)
-        if not services.takes_chat_notes(request, meeting):
+        if is_menu_label(request, text) or not services.takes_chat_notes(request, meeting):
             return None
     if message.forwarded_from:
         text = f"{message.forwarded_from}: {text}"
+    return add_note(request, item, text)
+
+
+def add_note(request: Request, item: AgendaItem, text: str) -> Screen:
+    """Save a note and show its receipt; raise Refusal unless the meeting is being minuted."""
+    _get_minuted_meeting(request, item)
     noted = replace(rules.add_note(item, _parse_note(text)), is_reached=True)
-    request.store.agenda.update(noted)
-    request.redraw_cards(item)
-    redraw_minutes(request, item.meeting_id)
+    _save_notes(request, noted)
     request.link_message(noted)
     record_business(request, item.meeting_id)
-    undo = UndoNote(item.id, rules.notes_digest(noted), rules.notes_lengths(item))
-    reply = replace(show_item(request, noted), live=None)  # a refresh would drop "Undo"
-    undo_button = Button(Text("item-note-undo"), undo)
+    lengths = rules.notes_lengths(item)
+    reply = _show_with_undo(request, noted, lengths)
+    if noted.spoke == item.spoke:
+        return reply.prepend(Text.of("item-noted", number=item.number))
+    return reply.prepend(_remark_receipt(noted, lengths))
+
+
+def _remark_receipt(item: AgendaItem, lengths: NoteLengths, quote: str | None = None) -> Callout:
+    """Offer to make the last remark a decision: whatever its words, only its author knows."""
+    mark = MarkNoteDecided(item.id, rules.notes_digest(item), lengths)
+    button = Button(Text("item-note-is-decision"), mark).as_option()
+    title = Text.of("item-noted-as-remark", number=item.number)
+    return Callout("active", title, quote, Text("item-note-if-decided"), [button])
+
+
+def _save_notes(request: Request, item: AgendaItem) -> None:
+    request.store.agenda.update(item)
+    request.redraw_cards(item)
+    redraw_minutes(request, item.meeting_id)
+
+
+def _show_with_undo(request: Request, item: AgendaItem, lengths: NoteLengths) -> Screen:
+    reply = replace(show_item(request, item), live=None)  # a refresh would drop "Undo"
+    undo = Button(Text("item-note-undo"), UndoNote(item.id, rules.notes_digest(item), lengths))
     if not is_on_web(request):  # it gets a row of its own, and pushes nothing under "More"
-        undo_button = undo_button.as_option()
-    return reply.prepend_buttons(undo_button).prepend(Text.of("item-noted", number=item.number))
+        undo = undo.as_option()
+    return reply.prepend_buttons(undo)
+
+
+@routes.button(MarkNoteDecided, refresh=show_item)
+def mark_note_decided(
+    request: Request, agenda_item: AgendaItem, digest: int, lengths: NoteLengths
+) -> Screen:
+    _get_minuted_meeting(request, agenda_item)
+    item = rules.move_to_decided(agenda_item, digest, lengths)
+    _save_notes(request, item)
+    receipt = Text.of("item-noted-as-decision", number=item.number)
+    return _show_with_undo(request, item, lengths).prepend(receipt)
 
 
 @routes.button(UndoNote, refresh=show_item)
@@ -225,9 +264,7 @@ def undo_note(
 ) -> Screen:
     _get_minuted_meeting(request, agenda_item)
     item = rules.undo_note(agenda_item, digest, lengths)
-    request.store.agenda.update(item)
-    request.redraw_cards(item)
-    redraw_minutes(request, item.meeting_id)
+    _save_notes(request, item)
     return show_item(request, item).prepend(Text("item-note-undone"))
 
 

@@ -138,6 +138,7 @@ async def test_issuer_is_warned_of_a_decision_among_the_speeches(world: World, m
     shown = await review_minutes(world, meeting)
 
     assert ru("minutes-stray-resolution", number=2) in shown
+    assert "В итоге мы решили" in await world.presses(ORGANISER, ru("minutes-open-item", number=2))
 
 
 async def test_members_do_not_read_typed_resolutions_before_the_issue(

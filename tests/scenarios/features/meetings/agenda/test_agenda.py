@@ -74,6 +74,32 @@ async def test_typed_text_becomes_notes_that_can_be_undone_and_mended(world, mee
     assert await list_spoken(world, meeting) == ["Иванов возражал\nКим согласился", "", ""]
 
 
+async def test_a_text_typed_elsewhere_becomes_a_decision_in_two_presses(world, meeting):
+    words = "По второму вопросу решили: утвердить план"
+    assert "Записать это в протокол?" not in await world.says(MEMBER, words)
+    offer = await world.says(ORGANISER, "/menu", words)
+    assert "Записать это в протокол?" in offer
+    assert world.labels(ORGANISER)[0] == "Открытие"
+
+    assert "в вопрос 2 как выступление" in await world.presses(ORGANISER, "О взносах")
+    assert "в вопрос 2 как решение" in await world.presses_keys(ORGANISER, "item-note-is-decision")
+
+    item = (await list_items(world, meeting))[1]
+    assert (item.spoke, item.decided) == ("", words)
+    assert words not in await world.presses_keys(ORGANISER, "item-note-undo")
+
+
+@pytest.mark.parametrize("saved_by", ["item-note-save", "item-next"])
+async def test_on_the_web_one_press_makes_a_note_a_decision(world, meeting, saved_by):
+    page = await telegram_user_browser(world, ORGANISER)
+    await page.opens("/agenda/1")
+    await page.submits(page.button(ru(saved_by)), typed="Договорились ждать")
+
+    shown = await page.submits(page.button(ru("item-note-is-decision")))
+
+    assert "Решили без голосования Договорились ждать" in shown
+
+
 async def test_an_edited_message_changes_no_note_but_leads_to_its_edit(world, meeting):
     message = world.telegram.say(ORGANISER, "Иванов возрожал")
     await world.settle()
@@ -179,3 +205,14 @@ async def test_a_deleted_item_takes_its_drafts_and_leaves_no_gap(world, meeting)
     assert "Разное\nВопрос 2 из 2" in await open_item(world, meeting, 2)
     assert ru("record-delete") not in await world.all_labels(ORGANISER)
     assert await world.rows("SELECT id FROM ballots") == [(2,)]
+
+
+async def test_a_text_typed_elsewhere_reaches_the_end_of_a_long_agenda(world):
+    await add_voters(world, 1, 2, 3)
+    titles = [f"О плане работы кластера и его совета на {year} год" for year in range(2001, 2031)]
+    meeting = await assembly.add_meeting(world, *titles)
+    await world.says(ORGANISER, "/menu", "Ким против")
+
+    await world.presses(ORGANISER, "30")
+
+    assert (await list_spoken(world, meeting))[-1] == "Ким против"
