@@ -96,6 +96,15 @@ DECIDED = "решили|постановили|решено|принято ре�
 DECISION = "решение|решения|decisions?|resolutions?"
 """A noun that is the same heading, but only before a colon: "decision"."""
 
+DECIDED_FILLER = "единогласно|следующее|unanimously|the following"
+"""What may stand between that heading and its colon: "unanimously", "the following"."""
+
+RESOLUTION_OPENING = r".*\b[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b|(?:not )?to\s"
+"""How a resolution goes on if "decided" has no colon: with an infinitive, anywhere in Russian."""
+
+HEARD_OPENING = "слушали|заслушали"
+"""The first word of a sentence about the report, which needs no colon: "we heard"."""
+
 RESOLUTION_DETAIL = (
     r"(?:ответственн\w+|отв\.|исполнител\w+|сроки?|контроль)(?: (?:за )?(?:ис|вы)полнени\w+)?"
     r"|голосовали|responsible|owner|deadline|due|voted|votes"

@@ -220,7 +220,7 @@ def add_note(request: Request, item: AgendaItem, text: str) -> Screen:
     record_business(request, item.meeting_id)
     lengths = rules.notes_lengths(item)
     reply = _show_with_undo(request, noted, lengths)
-    if noted.spoke == item.spoke:
+    if noted.spoke == item.spoke or noted.decided != item.decided:
         return reply.prepend(Text.of("item-noted", number=item.number))
     return reply.prepend(_remark_receipt(noted, lengths))
 

@@ -22,6 +22,14 @@ _SECTION_HEADING = re.compile(
     re.IGNORECASE,
 )
 """A heading such as "Decided:". The name of the group that matched is a `NoteSection`."""
+_DECIDED_SENTENCE = re.compile(
+    rf"(?:^|(?<=[.!?;] ))(?:{vocabulary.DECIDED})"
+    rf"(?:(?: (?:{vocabulary.DECIDED_FILLER}))?(?: ?[:–—] ?| - |$)"
+    rf"| (?P<without_colon>(?={vocabulary.RESOLUTION_OPENING})))",
+    re.IGNORECASE,
+)
+"""Other ways to begin a resolution: in the middle of a line, with a dash, or as "Decided to"."""
+_HEARD_SENTENCE = re.compile(rf"(?:{vocabulary.HEARD_OPENING}) ", re.IGNORECASE)
 
 
 # Notes
@@ -64,7 +72,7 @@ def sort_notes(item: AgendaItem) -> AgendaItem:
     """
     notes = get_notes(item)
     for section, text in get_notes(item).items():
-        if any(_SECTION_HEADING.match(line.strip()) for line in text.splitlines()):
+        if any(_has_heading(line) for line in text.splitlines()):
             notes[section] = notes[section].removeprefix(text).removeprefix("\n")
             _append_lines(notes, text, section)
     return _with_notes(item, notes)
@@ -78,13 +86,28 @@ def _append_lines(notes: dict[NoteSection, str], text: str, section: NoteSection
         if heading and heading.lastgroup:
             section = NoteSection(heading.lastgroup)
             words = words[heading.end() :]
-        _append_line(notes, section, words)
+        line_section = section
+        if heard := _HEARD_SENTENCE.match(words):
+            line_section = NoteSection.HEARD
+            words = words[heard.end() :]
+        decided = _DECIDED_SENTENCE.search(words)
+        if decided is None:
+            _append_line(notes, line_section, words)
+            continue
+        _append_line(notes, line_section, words[: decided.start()].strip())
+        _append_line(notes, NoteSection.DECIDED, words[decided.end() :])
+        if decided["without_colon"] is None:  # "Decided to" is a sentence, and heads nothing
+            section = NoteSection.DECIDED
 
 
 def _append_line(notes: dict[NoteSection, str], section: NoteSection, words: str) -> None:
     if words and notes[section]:
         notes[section] += "\n"
     notes[section] += words
+
+
+def _has_heading(line: str) -> bool:
+    return bool(_SECTION_HEADING.match(line.strip()) or _DECIDED_SENTENCE.search(line.strip()))
 
 
 def _with_notes(item: AgendaItem, notes: dict[NoteSection, str]) -> AgendaItem:

@@ -21,6 +21,7 @@ from tests.support.users import ORGANISER
 from tests.support.world import World
 
 PLAN = "Утвердить план, единогласно"
+NOTE = "Решили утвердить план, единогласно"
 VOTE_ON_PLAN = callbacks.VoteOnTyped(1, resolution_digest(PLAN))
 
 
@@ -30,8 +31,7 @@ async def meeting(world: World) -> Meeting:
     await add_members(world)
     held = await hold_meeting(world, "О плане работы")
     await open_item(world, held)
-    await world.says(ORGANISER, PLAN)
-    await world.presses_keys(ORGANISER, "item-note-is-decision")
+    await world.says(ORGANISER, NOTE)
     return held
 
 

@@ -44,14 +44,32 @@ def test_a_heading_chooses_the_section_of_the_lines_after_it() -> None:
 
 
 @pytest.mark.parametrize(
-    "text", ["Постановили отложить", "Договорились ждать", "We agreed to wait", "Утвердить план"]
+    ("text", "spoke", "decided"),
+    [
+        ("Решили доработать устав\nКим против", "Ким против", "доработать устав"),
+        ("Обсудили проект. Решили: отложить\nСобраться", "Обсудили проект.", "отложить\nСобраться"),
+        ("Решили следующее собрание провести в марте", "", "следующее собрание провести в марте"),
+        ("Решили - взнос 5 000", "", "взнос 5 000"),
+        ("РЕШИЛИ\n1. Отложить", "", "1. Отложить"),
+        ("Решили единогласно: отложить", "", "отложить"),
+        ("Решение: отложить", "", "отложить"),
+        ("Принято решение не спешить", "", "не спешить"),
+        ("Too high. Decided to wait", "Too high.", "to wait"),
+        ("Решили задачу в прошлом году", "Решили задачу в прошлом году", ""),
+        ("В Томске решили подождать", "В Томске решили подождать", ""),
+        ("Решение принимать рано", "Решение принимать рано", ""),
+    ],
 )
-def test_a_sentence_is_a_resolution_only_once_its_author_says_so(text: str):
-    noted = rules.sort_notes(rules.add_note(ITEM, text))
-    assert noted == replace(ITEM, spoke=f"First\n{text}")
+def test_a_resolution_is_recognised_however_it_is_introduced(text: str, spoke: str, decided: str):
+    empty = replace(ITEM, spoke="")
+    for item in (rules.add_note(empty, text), rules.sort_notes(replace(empty, spoke=text))):
+        assert (item.spoke, item.decided) == (spoke, decided)
 
-    moved = rules.move_to_decided(noted, rules.notes_digest(noted), rules.notes_lengths(ITEM))
-    assert moved == replace(ITEM, decided=text)
+
+def test_a_sentence_that_begins_with_heard_goes_to_the_report():
+    item = rules.add_note(ITEM, "Слушали Орлову о бюджете\nКим возразил")
+
+    assert (item.heard, item.spoke) == ("Орлову о бюджете", "First\nКим возразил")
 
 
 def test_english_headings_are_those_that_the_minutes_print():
@@ -151,3 +169,12 @@ def test_an_invalid_ranking_is_refused(line: str) -> None:
 def test_impossible_totals_are_refused(ballot: Ballot, text: str, key: str) -> None:
     with pytest.raises(Refusal, match=key):
         check_totals(ballot, PaperCount(6, 1, parse_totals(ballot, text)))
+
+
+@pytest.mark.parametrize("text", ["Договорились ждать", "We agreed to wait", "Утвердить план"])
+def test_other_words_are_a_resolution_once_their_author_says_so(text: str):
+    noted = rules.add_note(ITEM, text)
+    assert noted == replace(ITEM, spoke=f"First\n{text}")
+
+    moved = rules.move_to_decided(noted, rules.notes_digest(noted), rules.notes_lengths(ITEM))
+    assert moved == replace(ITEM, decided=text)
