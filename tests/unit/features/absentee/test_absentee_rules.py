@@ -10,7 +10,7 @@ import pytest
 
 from bot.features.absentee import rules
 from bot.features.absentee.legal_forms import load_guide
-from bot.features.assembly.models import LEGAL_FORM_KEYS
+from bot.features.assembly.models import LEGAL_FORM_KEYS, AbsenteeVote, Stage
 from bot.features.ballots.forms import parse_options
 from bot.framework.forms.engine import ParseContext
 from bot.lib.refusal import Refusal
@@ -47,6 +47,7 @@ def test_numbered_list_becomes_several_questions(text: str, questions: list[str]
         "1. Утвердить смету",
         "1.5 млн на выставку\n2.5 млн на сайт",
         "1.\n2. Устав",
+        "1. Исключить из устава пункт\n7. Взносы",
     ],
 )
 def test_any_other_text_is_one_question(text: str):
@@ -168,3 +169,13 @@ def test_every_legal_form_is_described_in_both_languages():
                 assert translations["ru"], (form.id, field.name)
                 assert translations["en"], (form.id, field.name)
         assert all(law["ru"] and law["en"] for law in form.laws)
+
+
+def test_a_vote_runs_through_the_second_that_its_deadline_names():
+    sent_at = march(2, 10)
+    deadline = march(4, 18)
+    vote = AbsenteeVote(
+        ref="r", title="Смета", starts_at=sent_at, called_at=sent_at, ends_at=deadline
+    )
+    assert vote.stage(deadline) is Stage.RUNNING
+    assert vote.stage(deadline + timedelta(seconds=1)) is Stage.AFTER

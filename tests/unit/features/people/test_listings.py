@@ -19,6 +19,7 @@ def test_a_new_person_is_the_main_representative_only_if_there_is_none() -> None
 def test_listing_somebody_again_never_lowers_their_role() -> None:
     assert rules.higher_role(ListingRole.MAIN, ListingRole.CONTACT) is ListingRole.MAIN
     assert rules.higher_role(ListingRole.CONTACT, ListingRole.REPRESENTATIVE) == "representative"
+    assert rules.higher_role(ListingRole.REPRESENTATIVE, ListingRole.MAIN) is ListingRole.MAIN
     assert rules.find_listing([MAIN, COLLEAGUE], 2) is COLLEAGUE
 
 

@@ -59,6 +59,12 @@ def test_of_several_matches_the_inn_wins_and_then_a_participant() -> None:
     assert rules.find_same(details("Заря"), known) is None
 
 
+@pytest.mark.parametrize(("name", "expected_id"), [("Луч", 1), ("Лад", 2), ("Обь", 3)])
+def test_of_several_with_one_inn_the_exact_name_wins(name: str, expected_id: int) -> None:
+    known = [organisation(id_, each, inn=INN) for id_, each in enumerate(["Луч", "Лад", "Обь"], 1)]
+    assert rules.find_same(details(name, inn=INN), known).id == expected_id
+
+
 def test_the_likeliest_duplicate_comes_first() -> None:
     known = [organisation(1, "ООО «Альфа»"), organisation(2, "АО «Обь-Имплант»")]
     assert [each.id for each in rules.sort_by_likeness("ООО «Об Имплант»", known)] == [2, 1]

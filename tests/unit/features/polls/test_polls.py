@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from dataclasses import replace
+from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -45,10 +46,18 @@ def test_a_poll_ends_after_a_week_or_while_all_its_dates_can_be_chosen(titles, d
     assert deadline == datetime(2016, 10, day, hour, tzinfo=ZONE)
 
 
+def test_a_poll_is_open_until_its_deadline_unless_it_is_cancelled():
+    just_before = NOON - timedelta(seconds=1)
+    assert PLACES.is_open(just_before)
+    assert not PLACES.is_open(NOON)
+    assert not replace(PLACES, cancel_reason="Ошибка").is_open(just_before)
+
+
 def test_a_press_replaces_a_single_answer_and_toggles_one_of_several():
     assert rules.updated_marks(PLACES, frozenset({1}), 2, is_ticked=True) == {2}
     assert rules.updated_marks(DATES, frozenset({3}), 1, is_ticked=True) == {1, 3}
     assert rules.updated_marks(DATES, frozenset({1, 3}), 1, is_ticked=False) == {3}
+    assert rules.updated_marks(DATES, frozenset({3}), 1, is_ticked=False) == {3}
     for poll, key in ((DATES, 4), (PLACES, NONE_SUITS)):
         with pytest.raises(Refusal):
             rules.updated_marks(poll, frozenset(), key, is_ticked=True)
@@ -73,6 +82,11 @@ def test_only_an_unchanged_option_keeps_its_answers(old: str, new: str, is_kept:
     before = poll_of([old, "Другое"])
     after = rules.with_options(before, ["Другое", new])
     assert rules.surviving_marks(before, after, frozenset({1, 2})) == ({1, 2} if is_kept else {2})
+
+
+def test_an_answer_keeps_its_words_when_the_options_change_places():
+    reordered = rules.with_options(DATES, DATE_TITLES[::-1])
+    assert [reordered.title_of(key) for key in (1, 2, 3)] == DATE_TITLES
 
 
 def test_key_of_a_removed_option_is_not_used_again():
@@ -105,3 +119,11 @@ def test_best_date(counts: dict[int, int], voter_counts: dict[int, int], expecte
 def test_marks_are_counted_by_option():
     answers = [PollAnswer(1, "А", frozenset({1, 2})), PollAnswer(2, "Б", frozenset({2}))]
     assert rules.count_marks(answers) == {1: 1, 2: 2}
+
+
+def test_only_a_date_that_has_not_begun_is_offered_or_hurries_the_result():
+    poll = poll_of(["10.10.2016 12:00", "11.10.2016 12:00", "12.10.2016 12:00"], is_on_dates=True)
+    tomorrow = NOON + timedelta(days=1)
+    starts = rules.best_meeting_starts(poll, {1: 1, 2: 1, 3: 1}, quorum=1, local_now=NOON)
+    assert starts == {3: tomorrow}
+    assert rules.result_useful_until(poll, NOON) == tomorrow

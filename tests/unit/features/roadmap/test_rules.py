@@ -45,6 +45,12 @@ def test_template_gives_the_dates_of_2016():
     assert dates[-1] == date(2016, 12, 30)
 
 
+@pytest.mark.parametrize(("offset_days", "day"), [(-2, 1), (4, 11)])
+def test_a_step_on_a_day_off_moves_away_from_the_assembly(offset_days: int, day: int):
+    entry = replace(rules.TEMPLATE[0], offset_days=offset_days)
+    assert rules.template_due_date(entry, date(2016, 7, 5), CALENDAR) == date(2016, 7, day)
+
+
 def test_open_items_come_first_and_then_the_latest_closed_ones():
     items = [replace(MILESTONE, id=n, due=DUE + timedelta(n)) for n in range(4)]
     items[:2] = [replace(item, state=State.DONE) for item in items[:2]]
@@ -96,6 +102,8 @@ def test_new_milestone_that_is_due_soon_is_yet_to_be_announced(days_left: int, s
         ({"notified_due": DUE - timedelta(9), "notified_stage": Stage.OVERDUE}, 3, None),
         ({}, -1, None),
         ({"state": State.DONE}, 30, Event.DONE),
+        ({"notified_due": DUE + timedelta(9), "is_move_public": True}, -1, None),
+        ({"state": State.CANCELLED, "is_move_public": True}, 30, None),
         ({"notified_stage": Stage.DONE}, 30, Event.REOPENED),
         ({"state": State.DONE, "phase": None}, 30, None),
     ],
@@ -163,3 +171,8 @@ def test_template_proposes_nothing_in_the_past_and_takes_nothing_as_done(days_la
     assert days[0] >= today
     assert not any(step.is_done for step in steps.values())
     assert {entry.code for entry in rules.TEMPLATE if entry.offset_days > 0} <= set(steps)
+
+
+def test_template_does_not_propose_an_assembly_whose_day_has_passed():
+    steps = rules.plan_template(date(2026, 7, 6), {}, date(2026, 7, 7), CALENDAR)
+    assert set(steps) == {entry.code for entry in rules.TEMPLATE if entry.offset_days > 0}

@@ -21,6 +21,7 @@ from bot.features.assembly.models import Ballot, BallotKind, Option
         ("123", 1, {"A": 4, "B": 4}, ()),  # a run-off
         ("1234", 2, {"AB": 4, "CD": 4}, ("1", "2", "3", "4")),
         ("123", 2, {"AB": 4, "abstain": 4}, ()),
+        ("123", 2, {"A": 4, "abstain": 4}, ()),
     ],
 )
 def test_only_choices_that_compete_for_one_place_are_evenly_split(

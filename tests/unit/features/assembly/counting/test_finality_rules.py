@@ -60,6 +60,11 @@ def test_one_secret_vote_that_is_not_own_needs_a_signature():
     assert not is_decided_by_own_votes(ballot, mix("for for for for", "for", is_secret=True))
 
 
+def test_own_secret_votes_decide_in_a_large_cluster_too():
+    box = make_box(dict.fromkeys(range(300), "for"), range(300), is_secret=True)
+    assert is_decided_by_own_votes(replace(MOTION, procedure=Procedure.SECRET), box)
+
+
 def test_an_entered_vote_does_not_complete_the_roll():
     assert has_every_own_vote(RollCounts(eligible=5, present=0, voted=5, pressed=5, own=5))
     assert not has_every_own_vote(RollCounts(eligible=5, present=0, voted=5, pressed=4, own=4))

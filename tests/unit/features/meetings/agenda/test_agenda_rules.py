@@ -93,8 +93,10 @@ def test_a_note_is_undone_only_while_it_is_the_last() -> None:
     noted = rules.add_note(ITEM, "Second\nРешили: отложить")
     digest, lengths = rules.notes_digest(noted), rules.notes_lengths(ITEM)
     assert rules.undo_note(noted, digest, lengths) == ITEM
-    with pytest.raises(Refusal, match="item-notes-changed"):
-        rules.undo_note(rules.add_note(noted, "Third"), digest, lengths)
+    longer = rules.add_note(noted, "Third")
+    for shown, present in ((noted, longer), (longer, noted)):
+        with pytest.raises(Refusal, match="item-notes-changed"):
+            rules.undo_note(present, rules.notes_digest(shown), lengths)
 
 
 def test_the_marks_are_the_choices_and_absence() -> None:
@@ -139,6 +141,10 @@ def test_marks_are_read_per_option() -> None:
     assert totals == {"A": 4, "B": 3, "C": 1, "against_all": 0, "abstain": 1}
     check_totals(ELECTION, PaperCount(6, 1, totals))
     assert format_totals(ELECTION, PaperCount(6, 1, totals)) == "4 3 1 0 1"
+
+
+def test_a_paper_need_not_use_all_its_marks() -> None:
+    check_totals(ELECTION, PaperCount(6, 0, parse_totals(ELECTION, "4 2 1 0 0")))
 
 
 def test_equal_rankings_are_added_up() -> None:
