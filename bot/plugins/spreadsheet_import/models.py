@@ -7,10 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from datetime import datetime
 from enum import StrEnum
-from functools import cache
 from typing import Any
-
-from pydantic import TypeAdapter
 
 from bot.features.people.sheet_columns import COLUMNS
 
@@ -170,6 +167,15 @@ class Entry:
     is_below_total: bool = False
     """Whether it comes after the last row of totals, as an average or a signature does."""
 
+    @classmethod
+    def from_fields(cls, fields: dict[str, Any]) -> Entry:
+        """Restore an entry from its fields, decoded from JSON."""
+        notes = [Note.from_fields(note) for note in fields["notes"]]
+        other_cells = []
+        for cell in fields.get("other_cells", ()):
+            other_cells.append(OtherCell(cell["column"], cell["text"], CellType(cell["type"])))
+        return cls(**fields | {"notes": notes, "other_cells": other_cells})
+
 
 @dataclass(frozen=True)
 class Layout:
@@ -239,12 +245,13 @@ class ParsedList:
 
     @classmethod
     def from_json(cls, text: str) -> ParsedList:
-        return _json_reader().validate_python(json.loads(text))
-
-
-@cache
-def _json_reader() -> TypeAdapter[ParsedList]:
-    return TypeAdapter(ParsedList)
+        fields = json.loads(text)
+        fields["columns"] = [Column(**column) for column in fields["columns"]]
+        fields["entries"] = [Entry.from_fields(entry) for entry in fields["entries"]]
+        fields["left_out"] = [Note.from_fields(note) for note in fields.get("left_out", ())]
+        other_columns = fields.get("other_columns", ())
+        fields["other_columns"] = [OtherColumn(**column) for column in other_columns]
+        return cls(**fields)
 
 
 @dataclass(frozen=True)

@@ -9,8 +9,6 @@ import json
 from dataclasses import dataclass
 from enum import StrEnum
 
-from pydantic import TypeAdapter
-
 MAX_TITLE_CHARS = 200
 MAX_TEXT_CHARS = 400_000
 """The limit on the text of a file, and on a comparison. It is about 200 pages."""
@@ -111,7 +109,12 @@ class Comparison:
 
     @classmethod
     def from_json(cls, text: str) -> Comparison:
-        return TypeAdapter(cls).validate_python(json.loads(text))
+        fields = json.loads(text)
+        paragraphs = []
+        for paragraph in fields.pop("paragraphs"):
+            parts = tuple((PartKind(kind), words) for kind, words in paragraph["parts"])
+            paragraphs.append(ChangedParagraph(paragraph["section"], parts))
+        return cls(tuple(paragraphs), **fields)
 
 
 def shorten(text: str, max_chars: int) -> str:
