@@ -97,6 +97,7 @@ NOT_COMMITTED = {
         "left_out_ids": "The roll has them, from the opening on.",
         "milestone_id": "Staff may change it until the result is final.",
         "is_pressed": "The votes show it.",
+        "mismatches": "It is the last comparison with the journal, which finality never trusts.",
         "cancel_reason": "The cancellation has a journal entry of its own.",
     },
 }
