@@ -104,6 +104,7 @@ application-effect = It gets a vote at once, and the applicant becomes its main 
 application-authority = <b>As an observer, or with a vote?</b> An observer is invited to meetings, but does not vote or count towards a quorum. The applicant becomes its main representative.
 application-may-vote = <b>May the applicant vote for this organisation?</b> A representative votes, and can replace a colleague’s vote. A contact gets the messages, but does not vote.
 application-joined = { $name } has joined
+application-person-joined = { $name } has a new person
 application-receipt = <b>✓ Accepted{ $status ->
         [votes] , with a vote
         [contact] , with the applicant as a contact

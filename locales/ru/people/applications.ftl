@@ -104,6 +104,7 @@ application-effect = Организация сразу получит право
 application-authority = <b>Наблюдателем или с правом голоса?</b> Наблюдателя приглашают на собрания, но он не голосует и в кворум не входит. Заявитель станет основным представителем.
 application-may-vote = <b>Сможет ли заявитель голосовать за эту организацию?</b> Представитель голосует и может заменить голос коллеги. Контактное лицо получает сообщения, но не голосует.
 application-joined = { $name } теперь в кластере
+application-person-joined = { $name }: добавлен человек
 application-receipt = <b>✓ Заявка принята{ $status ->
         [votes] , с правом голоса
         [contact] , заявитель — контактное лицо
@@ -132,8 +133,8 @@ application-accept = Принять
 application-accept-existing = Принять в эту организацию
 application-accept-observer = Принять наблюдателем
 application-accept-voter = Принять с правом голоса
-application-accept-representative = Принять её представителем
-application-accept-contact = Принять её контактным лицом
+application-accept-representative = Принять представителем
+application-accept-contact = Принять контактным лицом
 application-return-observer = Вернуть наблюдателем
 application-accept-as = Принять как…
 application-accept-how = Как принять заявку?

@@ -11,7 +11,7 @@ from bot.features.people.applications.models import (
     ApplicationReview,
     ApplicationStatus,
 )
-from bot.features.people.listings.rules import default_role, find_listing
+from bot.features.people.listings.rules import default_role, find_listing, find_main
 from bot.features.people.listings.services import add_listing
 from bot.features.people.models import ListingDetails, ListingRole, Organisation, OrganisationStatus
 from bot.features.people.organisations.rules import fill_missing, is_same
@@ -109,9 +109,10 @@ def staff_card(context: Context, application: Application) -> Screen:
         if _is_contact(context, application.person_id, organisation.id):
             accepted = Text.of("application-receipt", status=str(ListingRole.CONTACT))
         receipt = ChatOnly(lines(accepted, _describe_acceptance(context, application)))
-        return views.staff_card(context, application, "application-joined", receipt).append_buttons(
-            button
-        )
+        main = find_main(context.store.listings.list_for(organisation.id))
+        is_colleague = main and main.person_id != application.person_id
+        news_key = "application-person-joined" if is_colleague else "application-joined"
+        return views.staff_card(context, application, news_key, receipt).append_buttons(button)
     if not application.is_pending:
         return views.card(context, application)
     panel = views.decision_panel(load_review(context, application))

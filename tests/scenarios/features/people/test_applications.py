@@ -117,6 +117,7 @@ async def test_organisation_listed_without_an_inn_does_not_get_a_second_vote(
 
     await cluster.presses(ORGANISER, ru("application-accept-representative"))
 
+    assert "добавлен человек" in cluster.screen(ORGANISER)
     assert await cluster.rows(ORGANISATIONS) == [(listed_as, MAKER.inn, "votes")]
     assert await cluster.rows(LISTINGS) == [(main, "main"), (MAKER.name, "representative")]
 
