@@ -126,3 +126,9 @@ def join_texts(texts: Iterable[Text], key: str = "minutes-semicolon") -> Text:
 def altered_callout() -> Callout:
     """Return what stands in place of a verdict while a ballot has `mismatches`."""
     return Callout("bad", Text("ballot-altered-title"), text=Text("ballot-altered"))
+
+
+def describe_unnamed(organisations: list[str], limit: int = 3) -> Text:
+    """Name the first few organisations whose attendee is unknown, and count the others."""
+    names = ", ".join(organisations[:limit])
+    return Text.of("attendance-unnamed", names=names, others=len(organisations[limit:]))

@@ -56,7 +56,8 @@ def describe_state(state: MinutesState) -> str:
 def open_issue(request: Request, minutes: Meeting) -> Answers:
     """Return the issue form's first answers; refuse if nothing can be issued.
 
-    The chair and an unknown end are asked, unless somebody has answered for an earlier edition.
+    The chair, an early beginning and an unknown end are asked, unless somebody has answered for an
+    earlier edition.
     """
     state = load_state(request, minutes)
     services.check_may_issue(request, state)
@@ -70,6 +71,8 @@ def open_issue(request: Request, minutes: Meeting) -> Answers:
     was_answered = state.edition and state.edition.issued_by
     if was_answered or not chairs.list_candidates(request, minutes, content):
         answers[forms.CHAIR] = str(minutes.chair_id or signers.NOBODY)
+    if was_answered or minutes.held_at >= minutes.starts_at:
+        answers[forms.BEGAN] = ""
     if was_answered or content.ended_at:
         answers[forms.ENDED] = ""
 

@@ -46,6 +46,13 @@ class AddMinutesScan(Callback, tag="minscan"):
     """The number of the edition that was signed."""
 
 
+class UseMessageAsScan(Callback, tag="minscanmsg"):
+    minutes_id: int
+    number: int
+    """The number of the edition that awaited a signature when the files came."""
+    inbox_item_id: int
+
+
 class GetMinutesScan(Callback, tag="mingetscan"):
     minutes_id: int
     number: int

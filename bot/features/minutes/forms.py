@@ -231,14 +231,12 @@ _BEGAN_QUESTION = Question(
     widget=Widget.DATETIME,
     display=datetime.fromisoformat,
     optional=True,
-    default="",
 )
 _ENDED_QUESTION = replace(
     _BEGAN_QUESTION,
     key=ENDED,
     parse=lambda text, context: _apply_ended(text, context)[ENDED],
     parse_many=_apply_ended,
-    default=None,
 )
 
 _parse_line = line_parser(MAX_LINE_CHARS)

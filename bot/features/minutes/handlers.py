@@ -10,6 +10,9 @@ from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations.ballots import NEXT_ROUND_JOB
 from bot.features.assembly.policies import MINUTES_POLICY, runs_meeting
+from bot.features.inbox.callbacks import SendToOrganisers
+from bot.features.inbox.handlers import check_own_message
+from bot.features.inbox.models import InboxItem
 from bot.features.minutes import (
     chairs,
     coming,
@@ -44,6 +47,7 @@ from bot.features.minutes.callbacks import (
     ShowAllMinutes,
     ShowMinutesFiles,
     SignMinutes,
+    UseMessageAsScan,
 )
 from bot.features.minutes.content import collect, minutes_date, name_person
 from bot.features.minutes.models import Content, Edition
@@ -53,9 +57,12 @@ from bot.framework.dates import short_day
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
 from bot.framework.forms.engine import PRESET_KEY, Answers
-from bot.framework.forms.questions import YES
+from bot.framework.forms.questions import SCAN_EXTENSIONS, YES
+from bot.framework.forms.services import open_form_with_defaults
+from bot.framework.forms.subjects import pack_callback
 from bot.framework.i18n import Language
 from bot.framework.permissions import Permission
+from bot.framework.policies import authorise
 from bot.framework.records import access
 from bot.framework.records.editing import cancel_record
 from bot.framework.records.models import Subject
@@ -153,7 +160,9 @@ def get_scan(request: Request, minutes: Meeting, number: int) -> Screen:
     edition = _get_edition(request, minutes.id, number)
     if not edition.scan:
         raise Refusal("button-expired")
-    return screen(Text.of("minutes-scan-by", name=edition.scanner_name), Attachments(edition.scan))
+    return screen(
+        Text.of("minutes-scan-by", name=views.name_scanner(edition)), Attachments(edition.scan)
+    )
 
 
 # Issuing
@@ -287,6 +296,48 @@ def submit_scan(request: Request, minutes: Meeting, number: int, answers: Answer
     references = forms.list_scan_references(answers)
     signing.add_scan(request, minutes, number, " ".join(references))
     return show_minutes(request, minutes)
+
+
+def _list_scan_files(request: Request, message: InboxItem) -> list[str]:
+    """Return the references of a message's PDFs and pictures."""
+    sent = request.store.files.list_by_reference(message.files.split())
+    return [file.reference for file in sent if file.name.lower().endswith(SCAN_EXTENSIONS)]
+
+
+@routes.part(SendToOrganisers)
+def offer_as_scan(request: Request, inbox_item: InboxItem) -> Screen:
+    """Under files that no form expects, offer the minutes that await a signature."""
+    if not _list_scan_files(request, inbox_item):
+        return screen()
+    buttons = []
+    for meeting in request.store.minutes.list_unfinished_meetings():
+        edition = request.store.minutes.find_latest(meeting.id)
+        if edition and runs_meeting(request, meeting) and load_state(request, meeting).is_current:
+            label = Text.of("minutes-use-as-scan", number=str(edition.number))
+            use = UseMessageAsScan(meeting.id, edition.edition, inbox_item.id)
+            buttons.append(Button(label, use))
+    return screen(buttons=buttons)
+
+
+def check_may_use_as_scan(request: Request, minutes_id: int, inbox_item_id: int) -> None:
+    authorise(request, Permission.RUN_MEETING, {"minutes": minutes_id})
+    check_own_message(request, inbox_item_id)
+
+
+@routes.button(
+    UseMessageAsScan,
+    only_opens=True,
+    permission=Permission.RUN_MEETING,
+    refresh=show_minutes,
+    authorise=check_may_use_as_scan,
+)
+def use_as_scan(request: Request, minutes_id: int, number: int, inbox_item: InboxItem) -> Screen:
+    """Open the scan's review with a message's files or, if they are gone, ask for the scan."""
+    answers = {}
+    if references := _list_scan_files(request, inbox_item):
+        answers = {forms.SCAN: references[0], forms.PAGES: " ".join(references[1:])}
+    subject = pack_callback(AddMinutesScan(minutes_id, number))
+    return open_form_with_defaults(request, forms.SCAN_FORM, subject, answers)
 
 
 # Tasks

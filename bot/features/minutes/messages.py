@@ -10,6 +10,7 @@ from bot.features.minutes.models import Content, Edition
 from bot.features.minutes.summary import fold_assignments, show_reference, summarise
 from bot.features.minutes.views import (
     chat_heading,
+    name_scanner,
     open_button,
     reader_buttons,
     scan_button,
@@ -158,7 +159,7 @@ def scan_notice(edition: Edition, content: Content) -> Screen:
     """Return the message with a signed paper. A chat gets its files, and an email a button."""
     message = screen(
         chat_heading(edition, content),
-        Text.of("minutes-scan-by", name=edition.scanner_name),
+        Text.of("minutes-scan-by", name=name_scanner(edition)),
         Attachments(edition.scan),
         buttons=[scan_button(edition).not_in_chat(), _minutes_button(edition)],
     )

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import Ballot, Meeting
-from bot.features.assembly.views import sentences
+from bot.features.assembly.views import describe_unnamed, sentences
 from bot.features.decisions.typed import has_stray_resolution
 from bot.features.decisions.views import record_vote_button
 from bot.features.minutes import forms, messages, notices, officers, signers, signing, typos, views
@@ -121,6 +121,7 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
         buttons.append(views.draft_button(minutes.id, request.language).in_row(2))
     if not minutes.is_remote:
         facts.append(_describe_times(request, content))
+        warnings += _list_hall_gaps(content, answers)
         who_came = Button(
             Text("attendance-who-came-question"), callbacks.ShowAttendance(minutes.id)
         )
@@ -153,17 +154,26 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
 
 
 def _describe_times(request: Request, content: Content) -> Text:
-    """Say which times the minutes will state, and which they will leave out."""
+    """Say which times the minutes will state."""
     translator = Translator(ZoneInfo(content.time_zone))
     hours = hours_text(content, translator, request.language)
     if hours is None:
         return Text.of("minutes-will-state-no-times", day=content.day)
-    line = Text.of("minutes-will-state-times", day=content.day, hours=hours)
+    return Text.of("minutes-will-state-times", day=content.day, hours=hours)
+
+
+def _list_hall_gaps(content: Content, answers: Answers) -> list[Text]:
+    """Warn of missing times and names, and of an early beginning that the issuer did not type."""
+    warnings = []
     if content.began_at is None:
-        return Text.of("minutes-beginning-unknown", line=line)
+        warnings.append(Text("minutes-beginning-unknown"))
+    elif content.began_at < content.starts_at and not answers.get(forms.BEGAN):
+        warnings.append(Text.of("minutes-beginning-early", at=content.began_at))
     if content.ended_at is None:
-        return Text.of("minutes-end-unknown", line=line)
-    return line
+        warnings.append(Text("minutes-end-unknown"))
+    if unnamed := [each.name for each in content.attending if each.attendee is None]:
+        warnings.append(Text.of("minutes-unnamed", line=describe_unnamed(unnamed)))
+    return warnings
 
 
 def _list_gaps(content: Content) -> list[Text]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
+from zoneinfo import ZoneInfo
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
@@ -28,7 +29,7 @@ from bot.features.minutes.state import MinutesState, load_state
 from bot.features.minutes.summary import MAX_REFERENCE_CHARS, excerpt
 from bot.framework.callbacks import Callback
 from bot.framework.dates import local_day, month_and_year, short_day, with_days_as_details
-from bot.framework.i18n import Language
+from bot.framework.i18n import Language, Translator
 from bot.framework.menu import list_tabs
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
@@ -171,19 +172,29 @@ def may_issue_now(request: Request, state: MinutesState) -> bool:
     return signers.may_issue(request, state.meeting) and not state.find_obstacle(request.now)
 
 
+def name_scanner(edition: Edition) -> Text:
+    """Return who sent the scan, with the stored word "organiser" in the reader's language."""
+    name, _comma, place = (edition.scanner_name or "").rpartition(", ")
+    organiser = Text("minutes-signer-is-organiser")
+    translator = Translator(ZoneInfo("UTC"))
+    if place in {translator.to_plain_text(organiser, language) for language in Language}:
+        return Text.of("minutes-comma", first=name, second=organiser)
+    return Text.of("as-is", text=edition.scanner_name)
+
+
 def signed_callout(edition: Edition) -> Callout:
     """Say who signed an edition, or who uploaded the signed paper."""
     if edition.signed_by:
         line = Text.of("minutes-line-signed", name=edition.signer_name, at=edition.signed_at)
         return Callout("good", Text("minutes-state-signed"), text=line)
-    line = Text.of("minutes-line-scanned", name=edition.scanner_name, at=edition.signed_at)
+    line = Text.of("minutes-line-scanned", name=name_scanner(edition), at=edition.signed_at)
     return Callout("good", Text("minutes-state-scanned"), text=line)
 
 
 def signature_receipt(edition: Edition, content: Content, buttons: Sequence[Button] = ()) -> Block:
     """Return `signed_callout`, which a chat words as the receipt of the signature."""
     callout = signed_callout(edition)
-    receipt = Text.of("minutes-receipt-scanned", name=edition.scanner_name, at=edition.signed_at)
+    receipt = Text.of("minutes-receipt-scanned", name=name_scanner(edition), at=edition.signed_at)
     if edition.signed_by:
         receipt = Text.of("minutes-receipt-signed", name=edition.signer_name, at=edition.signed_at)
     effect = Text("minutes-resolutions-are-final") if content.resolutions else None

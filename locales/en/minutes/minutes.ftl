@@ -79,6 +79,7 @@ minutes-fix-typo-hint = If words are wrong, press “Replace words”.
 minutes-reissue-hint = If the attendance, notes or names are wrong, correct them first, and then include them. There you can also change the chair, the times and the signer.
 minutes-sign = Sign
 minutes-add-scan = Upload the signed scan
+minutes-use-as-scan = Scan of minutes No. { $number }
 minutes-get-file = Download the minutes
 minutes-download = Download
 minutes-get-draft = Download the Word draft
@@ -108,6 +109,8 @@ minutes-file-extract = Extract from Minutes No. { $number } of { $day }, item { 
 form-name-minutes_issue = issue of minutes
 form-send-minutes_issue = Issue and send
 question-minutes_chair = <b>Who chaired the meeting?</b>
+
+    Not on the list? Open their organisation, add them as a representative (a name is enough) and come back here.
 question-minutes_remote_chair = <b>Whom should the minutes name as the chair?</b>
 label-minutes_chair = Chair
 question-minutes_signer = <b>Who will sign?</b>
@@ -148,9 +151,10 @@ label-minutes_ended = End
 minutes-time-in-future = That time is still to come: { $at }. Enter the time again.
 minutes-date-is-signed = The minutes were signed with the date { $day }, by which their decisions are cited. The time can still be corrected, but not the day.
 minutes-will-state-times = The meeting was held on { $day }, { $hours }.
-minutes-will-state-no-times = The meeting was held on { $day }. The times of the beginning and the end are not known: enter them, or the minutes will leave them out.
-minutes-beginning-unknown = { $line } The time of the beginning is not known: enter it, or the minutes will leave it out.
-minutes-end-unknown = { $line } The time of the end is not known: enter it, or the minutes will leave it out.
+minutes-will-state-no-times = The meeting was held on { $day }.
+minutes-beginning-unknown = ⚠️ The time of the beginning is not known: enter it, or the minutes will leave it out.
+minutes-beginning-early = ⚠️ The recorded beginning is earlier than announced: { $at }. If the meeting began later, correct the time.
+minutes-end-unknown = ⚠️ The time of the end is not known: enter it, or the minutes will leave it out.
 question-minutes_counters = <b>Who counted the votes, if not the secretary?</b>
 
     For example: A. Orlova, D. Kim
@@ -179,6 +183,7 @@ minutes-will-leave-seats = ⚠️ Clause { $clause }: { $count ->
        *[other] { $count } seats are
     } unfilled.
 minutes-will-close = ⚠️ The meeting will be finished.
+minutes-unnamed = ⚠️ { $line }
 minutes-no-chair = ⚠️ No chair is named: the minutes will leave a blank.
 minutes-skipped = ⚠️ { $count ->
         [1] Item { $numbers } will be minuted as not considered.

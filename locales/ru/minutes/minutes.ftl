@@ -87,6 +87,7 @@ minutes-fix-typo-hint = Если ошибка в словах, нажмите «
 minutes-reissue-hint = Если неверны явка, записи или имена, сначала исправьте их, а затем учтите в протоколе. Там же можно сменить председателя, время и того, кто подпишет.
 minutes-sign = Подписать
 minutes-add-scan = Загрузить скан с подписью
+minutes-use-as-scan = Это скан протокола № { $number }
 minutes-get-file = Скачать протокол
 minutes-download = Скачать протокол
 minutes-get-draft = Скачать проект в Word
@@ -116,6 +117,8 @@ minutes-file-extract = Выписка из протокола № { $number } о
 form-name-minutes_issue = оформление протокола
 form-send-minutes_issue = Оформить и разослать
 question-minutes_chair = <b>Кто председательствовал?</b>
+
+    Нет в списке? Откройте его организацию, добавьте его представителем (достаточно имени) и вернитесь сюда.
 question-minutes_remote_chair = <b>Кого указать председателем?</b>
 label-minutes_chair = Председатель
 question-minutes_signer = <b>Кто подпишет?</b>
@@ -156,9 +159,10 @@ label-minutes_ended = Окончание
 minutes-time-in-future = Это время ещё не наступило: { $at }. Напишите время ещё раз.
 minutes-date-is-signed = Протокол подписан с датой { $day }, и по ней ссылаются на его решения. Теперь можно исправить время, но не день.
 minutes-will-state-times = Собрание прошло { $day }, { $hours }.
-minutes-will-state-no-times = Собрание прошло { $day }. Время начала и окончания неизвестно: укажите его, иначе в протоколе его не будет.
-minutes-beginning-unknown = { $line } Время начала неизвестно: укажите его, иначе в протоколе его не будет.
-minutes-end-unknown = { $line } Время окончания неизвестно: укажите его, иначе в протоколе его не будет.
+minutes-will-state-no-times = Собрание прошло { $day }.
+minutes-beginning-unknown = ⚠️ Время начала неизвестно: укажите его, иначе в протоколе его не будет.
+minutes-beginning-early = ⚠️ Начало записано раньше объявленного: { $at }. Если собрание началось позже, исправьте время.
+minutes-end-unknown = ⚠️ Время окончания неизвестно: укажите его, иначе в протоколе его не будет.
 question-minutes_counters = <b>Кто считал голоса, если не секретарь?</b>
 
     Например: Орлова А. В., Ким Д. С.
@@ -188,6 +192,7 @@ minutes-will-leave-seats = ⚠️ Пункт { $clause }: { $count ->
        *[other] { $count } мест не заняты
     }.
 minutes-will-close = ⚠️ Собрание будет завершено.
+minutes-unnamed = ⚠️ { $line }
 minutes-no-chair = ⚠️ Председатель не назван: в протоколе останется место для имени.
 minutes-skipped = ⚠️ { $count ->
         [1] Вопрос № { $numbers } будет записан как нерассмотренный.

@@ -61,7 +61,7 @@ async def answer_questions(world: World, account: int = ORGANISER) -> str:
             await world.all_trigger({account: PickOption(draft.version, chair_id or NOBODY, 1)})
         elif draft.step == forms.SIGNER:
             await world.presses(account, world.labels(account)[0])
-        elif draft.step == forms.ENDED:
+        elif draft.step in {forms.BEGAN, forms.ENDED}:
             await world.all_trigger({account: SkipQuestion(draft.version)})
         elif draft.step == forms.TELL:
             await world.all_trigger({account: ChooseAnswer(draft.version, NO)})

@@ -15,6 +15,7 @@ from bot.features.assembly.operations.hall_numbers import invitee_key
 from bot.features.assembly.operations.meetings import correct_roll, list_later_seats
 from bot.features.assembly.operations.roll import list_invited_ids, list_seats
 from bot.features.assembly.policies import may_see
+from bot.features.assembly.views import describe_unnamed
 from bot.features.meetings.attendance import forms, guests, projector, rules, services, views
 from bot.features.meetings.attendance.callbacks import (
     AddGuest,
@@ -43,6 +44,7 @@ from bot.features.meetings.attendance.labels import (
 )
 from bot.features.meetings.attendance.seats import (
     get_seat,
+    name_attendees,
     search_seats,
 )
 from bot.features.people.accounts.start import postpone_link
@@ -80,8 +82,6 @@ from bot.lib.refusal import Refusal
 
 MAX_MATCHES = 5
 """How many organisations are offered for a typed name."""
-MAX_UNNAMED_LISTED = 3
-"""How many of the organisations whose attendee is unknown a receipt names."""
 
 routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings, marker=Marker.MEETING)
 
@@ -267,12 +267,14 @@ def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
         marked = services.enter_arrivals(request, meeting, arrived)
     if not request.is_in_chat:
         return _show_after_entry(request, meeting, seats)
-    toast = Text.of("attendance-marked", count=len(marked), unnamed=len(_list_unnamed(marked)))
+    unnamed = _list_unnamed(request, meeting, marked)
+    toast = Text.of("attendance-marked", count=len(marked), unnamed=len(unnamed))
     return show_attendance(request, meeting).with_toast(toast)
 
 
-def _list_unnamed(present: Sequence[Seat]) -> list[str]:
-    return [seat.name for seat in present if not (seat.attendee_id or seat.attendee_name)]
+def _list_unnamed(request: Request, meeting: Meeting, present: Sequence[Seat]) -> list[str]:
+    names = name_attendees(request, meeting, present)
+    return [seat.name for seat in present if seat.organisation_id not in names]
 
 
 def default_ticks(request: Request, meeting: Meeting) -> Answers:
@@ -316,17 +318,18 @@ def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen
 
 
 def _show_after_entry(request: Request, meeting: Meeting, seats_before: Sequence[Seat]) -> Screen:
-    """Go on to the agenda, and say for whom no attendee could be assumed."""
+    """Go on to the agenda if it is time, and say for whom no attendee could be assumed."""
     if rules.is_correction(meeting, seats_before):
         return show_attendance(request, meeting).prepend(Text("attendance-saved"))
     present = rules.filter_present(list_seats(request, meeting))
-    unnamed = _list_unnamed(present)
+    unnamed = _list_unnamed(request, meeting, present)
     lines = [Text.of("attendance-entered", count=len(present))]
     if unnamed:
-        names = ", ".join(unnamed[:MAX_UNNAMED_LISTED])
-        others = max(len(unnamed) - MAX_UNNAMED_LISTED, 0)
-        lines.append(Text.of("attendance-unnamed", names=names, others=others))
-    next_screen = _show_page(request, views.show_current_item(request, meeting))
+        lines.append(describe_unnamed(unnamed))
+    if request.now < meeting.held_at:  # a note under an item would begin the meeting
+        next_screen = show_attendance(request, meeting)
+    else:
+        next_screen = _show_page(request, views.show_current_item(request, meeting))
     return next_screen.prepend(Text.of("lines", lines=tuple(lines)))
 
 

@@ -229,3 +229,18 @@ async def test_chair_finds_those_present_above_the_resolutions(cluster: World) -
 
     notice = cluster.screen(CHAIR)
     assert notice.index("Присутствовали:") < notice.index("Утвердить смету")
+
+
+async def test_unlisted_chair_can_be_named_as_the_prompt_says(cluster: World) -> None:
+    meeting = await hold_meeting(cluster)
+    assert "добавьте его представителем" in await start_issue(cluster, meeting)
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    await browser.opens("/participants/2")
+    await browser.presses("Добавить")
+    await browser.fills(listing_name="Пётр Заместителев", listing_role="representative")
+
+    await cluster.settle()
+    assert "Кто подпишет?" in await cluster.says(ORGANISER, "Заместителев")
+    await answer_questions(cluster)
+    await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
+    assert (await load_content(cluster, meeting)).chair.name == "Пётр Заместителев"

@@ -728,3 +728,27 @@ async def test_signer_has_resolutions_in_view_and_assignments_folded(
     assert QUESTION in world.unfolded(CHAIR)
     assert "Подать заявку на стенд" in world.screen(CHAIR)
     assert "Подать заявку на стенд" not in world.unfolded(CHAIR)
+
+
+async def test_file_dropped_into_the_chat_can_become_the_scan(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    await world.execute(
+        f"UPDATE people SET language = 'en' WHERE id = {await person_id(world, ABSENTEE)}"
+    )
+    label = ru("minutes-use-as-scan", number="1")
+    for account in (MEMBER, ORGANISER):
+        await world.sends_file(
+            account, "скан.pdf", file_content("скан.pdf"), mime="application/pdf"
+        )
+    assert label not in await world.all_labels(MEMBER)
+    assert label in world.labels(ORGANISER)
+
+    assert "из 1 файла: скан.pdf?" in await world.presses(ORGANISER, label)
+    await world.presses(ORGANISER, ru("form-send-minutes_scan"))
+    assert await count_decisions(world) == 1
+    assert "uploaded by Ольга Секретарёва, organiser" in world.screen(ABSENTEE)
+
+    await wait(world, days=40)
+    await open_minutes(world, meeting, MEMBER)
+    await world.presses(MEMBER, ru("minutes-get-scan"))
+    assert file_names(world, MEMBER) == ["скан.pdf"] * 2

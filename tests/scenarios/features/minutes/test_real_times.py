@@ -258,3 +258,16 @@ async def test_start_corrected_before_the_notice_went_out_is_no_move(world: Worl
     )
     assert content.notified_at == at(2, "12:00")
     assert content.move_notified_at is None
+
+
+async def test_early_beginning_is_asked_and_warned_of_until_it_is_typed(world: World) -> None:
+    meeting = await plan(world, at(3, "10:30"))
+    await vote_at(world, meeting, at(3, "10:13"))
+    world.clock.current_time = at(3, "12:00")
+    await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
+    assert "Когда собрание началось" in await world.says(ORGANISER, "Демидова")
+    review = await world.presses_keys(ORGANISER, "form-skip", "form-skip")
+    assert "⚠️ Начало записано раньше объявленного" in review
+    assert "⚠️ Время окончания неизвестно" in review
+
+    assert "раньше объявленного" not in await correct(world, "minutes-edit-times", "10:25–11:40")

@@ -38,7 +38,7 @@ from tests.support.steps.attendance import (
 )
 from tests.support.steps.callbacks import press
 from tests.support.steps.files import last_file
-from tests.support.steps.minutes import person_id
+from tests.support.steps.minutes import person_id, review_minutes
 from tests.support.steps.people import add_colleague, as_organiser
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.users import COLLEAGUE, ORGANISER, STRANGER
@@ -369,3 +369,21 @@ async def test_list_shows_the_name_that_a_check_in_records(world: World, running
     assert "Орлова А." in await press(world, ORGANISER, ShowSeat(running.id, 1))
     picker = await press(world, ORGANISER, TickAttendance(running.id))
     assert "Орлова А." in " ".join([picker, *world.labels(ORGANISER)])
+
+
+async def test_ticks_before_the_start_lead_back_to_the_list(world: World, meeting: Meeting) -> None:
+    world.clock.tick(minutes=100)
+    await press(world, ORGANISER, TickAttendance(meeting.id))
+    shown = await world.presses(ORGANISER, "Обь-Имплант", ru("form-complete"))
+    assert await list_present(world, meeting) == [2]
+    assert "О плане работы" not in shown
+
+
+async def test_attendee_without_a_name_is_warned_of(world: World, running: Meeting) -> None:
+    nameless_id = await person_id(world, IMPLANT)
+    await world.execute(f"UPDATE people SET name = NULL WHERE id = {nameless_id}")
+    await world.execute(f"UPDATE listings SET name = NULL WHERE person_id = {nameless_id}")
+    await press(world, ORGANISER, TickAttendance(running.id))
+    warning = "Не указано, кто пришёл: .*Обь-Имплант"
+    assert re.search(warning, await world.presses(ORGANISER, ru("form-complete")))
+    assert re.search(f"⚠️ {warning}", await review_minutes(world, running))
