@@ -15,6 +15,7 @@ from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import name_meeting
 from bot.features.meetings.attendance import guests, rules
 from bot.features.meetings.attendance.callbacks import (
+    AddGuest,
     AddToCounts,
     Arrivals,
     CheckIn,
@@ -326,6 +327,8 @@ def _attendance_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat
         buttons.append(tick_off_button(meeting))
     if seats:
         buttons.append(Button(Text("attendance-correct"), ShowSeat(meeting.id)))
+    if request.actor.is_organiser:
+        buttons.append(Button(Text("attendance-add-guest"), AddGuest(meeting.id)))
     if not is_first_entry and not rules.is_correction(meeting, seats):
         buttons += check_in_all_buttons(meeting, seats)
     return buttons

@@ -40,7 +40,7 @@ from tests.support.steps.people import (
 )
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.users import ORGANISER, STRANGER
-from tests.support.web_client import WebSite
+from tests.support.web_client import WebSite, telegram_user_browser
 from tests.support.world import World
 
 PARK, IMPLANT = 501, 502
@@ -282,3 +282,12 @@ async def test_correcting_minutes_leads_to_the_list_which_takes_name_after_name(
 
     for name in ("Обь-Имплант", "Человек 501"):
         assert ru("attendance-set-question") in await cluster.says(ORGANISER, name)
+
+
+async def test_a_walk_in_guest_is_added_on_the_page(cluster: World) -> None:
+    meeting = await assembly.add_meeting(cluster)
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens(f"/meetings/{meeting.id}/attendance")
+    await page.presses(ru("attendance-add-guest"))
+    await page.fills(attendance_guest="Иван Гостев")
+    assert "✓ Иван Гостев" in await open_list(cluster, meeting)
