@@ -167,18 +167,25 @@ def list_marking_steps(request: Request, hall: Hall, mark: str, label: Text) -> 
     """Return the buttons beside the list of hands, of which the first is the primary one.
 
     One of them gives `mark`, which it names by `label`, to all the others who are present. For a
-    motion that mark is always "for".
+    motion that mark is always "for". Where only one option can be chosen, the ticked hands may be
+    the dissenters', so each option has such a button and none of them is primary.
     """
     ballot = hall.ballot
     count = len(hall.list_others(mark))
-    fillers = []
-    if ballot.is_for_or_against:
-        fillers = list_others_for_buttons(hall)
-    elif count and mark != ABSENT:
-        fillers = [_others_button(hall, Text.of("hall-others", count=count, choice=label), mark)]
     steps = []
     if ballot.opened_at:
         steps = [*list_actions(request, hall), closing_button(hall)]
+    fillers = []
+    if ballot.is_for_or_against:
+        fillers = list_others_for_buttons(hall)
+    elif count and ballot.max_marks == 1:
+        for choice, name in name_marks(ballot).items():
+            if choice != ABSENT:
+                others = Text.of("hall-others", count=count, choice=name)
+                fillers.append(_others_button(hall, others, choice))
+        return [*fillers, *map(Button.demoted, steps)]
+    elif count and mark != ABSENT:
+        fillers = [_others_button(hall, Text.of("hall-others", count=count, choice=label), mark)]
     if mark == FOR:  # whoever is left unmarked here did not vote, so the count leads
         return with_primary_first(hall, [*steps, *fillers])
     return with_primary_first(hall, [*fillers, *steps])

@@ -442,7 +442,7 @@ async def test_the_page_takes_a_choice_by_hands_one_option_at_a_time(world, meet
     page = await telegram_user_browser(world, ORGANISER)
     await page.opens("/agenda/1")
     shown = await page.presses(ru("item-put"), MARK_HANDS, ru("hall-tick"), "Ким")
-    assert shown.count("Остальные") == 1
+    assert ru("hall-others", count=5, choice="Орлова") in shown
     assert "всех остальных, сразу подводит итог" in shown
     assert shown.index(ru("item-note-field")) < shown.index(NAMES[FIRST])
     await page.presses(ru("hall-others", count=5, choice="Ким"))
@@ -863,3 +863,13 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_22_actions(
     assert await world.rows("SELECT verdict FROM ballots") == [("adopted",)] * 2
     assert await world.rows("SELECT is_reached FROM agenda_items") == [(1,)] * 6
     assert all(new - old <= 1 for old, new in zip(before, count_messages(world), strict=True))
+
+
+async def test_the_others_need_not_follow_the_dissenter_who_was_ticked(world, meeting):
+    names = assembly.options("Орлова", "Ким")
+    await assembly.add_ballot(world, meeting, is_open=False, kind=BallotKind.CHOICE, options=names)
+    page = await telegram_user_browser(world, ORGANISER)
+    await page.opens("/agenda/1")
+    await page.presses(ru("item-put"), MARK_HANDS, "Ким", ru("hall-tick"))
+    await page.presses(ru("hall-others", count=5, choice="Орлова"))
+    assert await read_votes(world) == dict.fromkeys(PRESENT, "A") | {FIRST: "B"}
