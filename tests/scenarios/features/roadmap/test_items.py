@@ -327,3 +327,7 @@ async def test_organisations_name_finds_its_person(cluster: World) -> None:
     await cluster.says(ORGANISER, "Каталог", ru("action-for-person"), OWNER_NAME, "06.03.2026")
 
     assert "Заречный" in await cluster.presses(ORGANISER, ru("phase-initiation"))
+
+
+async def test_empty_road_map_says_how_to_record_what_is_done(cluster: World) -> None:
+    assert "сначала добавьте такой пункт" in await cluster.says(ORGANISER, "/roadmap")
