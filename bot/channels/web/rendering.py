@@ -198,6 +198,7 @@ class PageRenderer:
             language=language,
             other_languages=self._list_other_languages(language),
             translate=translate,
+            translate_uncached=translator.for_language(language),  # a Text cannot be hashed
             format_datetime=lambda at: translator.format_datetime(at, language),
             page_html=page_html,
             name_sections=partial(name_sections, translate=translate),

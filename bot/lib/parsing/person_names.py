@@ -69,6 +69,11 @@ _UNIT_WORD = re.compile(
     rf"[{CYRILLIC_LOWER}]+\b|[A-Z{CYRILLIC_UPPER}&]{{2,6}}(?= {_WORD} {_CAPITAL})"
 )
 """A further word of a title: one in lower case, or an abbreviation before a name."""
+_NAME_BEFORE_LOWER_CASE = re.compile(
+    rf"(?:{_CAPITALISED_WORDS.pattern})(?= (?!{_PATRONYMIC.pattern}\b)"
+    rf"(?:[{CYRILLIC_LOWER}]{{5}}|[a-z]{{5,}}(?: [a-z]|$)))"
+)
+"""The name in «Анна Ким владелец». A particle such as «оглы» is shorter, or precedes a surname."""
 
 
 @dataclass(frozen=True)
@@ -159,6 +164,20 @@ def _split_name_and_rest(stripped: str) -> NameAndPosition:
     if is_one_word and _CAPITALISED_WORDS.fullmatch(f"{first} {second}"):  # "Smith, John"
         return NameAndPosition(normalise_text(stripped))
     return NameAndPosition(normalise_text(first), normalise_text(second))
+
+
+def split_introduction(text: str) -> NameAndPosition:
+    """Split an answer that is expected to have a position, even with no comma before it."""
+    person = split_name_and_position(text)
+    end = len(person.name)
+    if title := JOB_TITLE.search(person.name):
+        may_be_surname = title[0].istitle() and person.name.split()[1:] == [title[0]]
+        if not may_be_surname:  # "John Rector"
+            end = title.start()
+    if name := _NAME_BEFORE_LOWER_CASE.match(person.name[:end].rstrip()):
+        end = name.end()
+    position = join_filled(", ", (person.name[end:].strip(" )"), person.position))
+    return NameAndPosition(person.name[:end].rstrip(" (/–—-"), position)
 
 
 def is_full_name(name: str | None) -> bool:

@@ -61,3 +61,14 @@ async def test_the_dispatcher_refuses_long_text_in_any_message(world: World) -> 
 def test_a_long_email_subject_is_truncated() -> None:
     email = parse_email(f"Subject: {LONG_TEXT}\r\n\r\nHello".encode())
     assert email.subject == "a" * MAX_SUBJECT_CHARS
+
+
+async def test_an_applicant_is_told_on_the_page_who_adds_a_long_name(tmp_path: Path) -> None:
+    world = await open_two_channel_world(tmp_path)
+    try:
+        browser = await WebSite(world).new_client().logs_in("vera@ministry.example")
+        await browser.presses(ru("consent-agree"), ru("menu-apply"))
+        reply = await browser.fills(applicant_organisation="Завод " + "рогов и копыт " * 8)
+        assert ru("application-full-name-later") in reply
+    finally:
+        await world.app.close()

@@ -26,10 +26,10 @@ from bot.framework.forms.engine import (
     Widget,
 )
 from bot.framework.forms.phone_question import COUNTRY, phone_question
-from bot.framework.screen import Text
+from bot.framework.screen import Text, by_channel
 from bot.lib.parsing import requisites
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form
-from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_name_and_position
+from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_introduction
 from bot.lib.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import (
     count_letters,
@@ -39,6 +39,7 @@ from bot.lib.parsing.text import (
     normalise_text,
     reason_parser,
     reject_gibberish,
+    visible_length,
 )
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.organisations import INN_LABEL, OGRN_LABEL
@@ -94,7 +95,18 @@ def _read_organisation(text: str, context: ParseContext) -> _Updates:
     if _MORE_THAN_A_NAME.search(text.strip()):
         return _read_details(text, context)
     name = normalise_text(text)
-    updates = {ORGANISATION: _parse_short_name(abbreviate_legal_form(name))}
+    short_name = abbreviate_legal_form(name)
+    if visible_length(short_name) > requisites.MAX_SHORT_NAME_CHARS:
+        raise PartlyReadError(
+            "organisation-name-too-long",
+            {FULL_NAME: _parse_full_name(name)},
+            limit=requisites.MAX_SHORT_NAME_CHARS,
+            advice=by_channel(
+                chat=Text("application-full-name-kept"),
+                elsewhere=Text("application-full-name-later"),
+            ),
+        )
+    updates = {ORGANISATION: _parse_short_name(short_name)}
     if updates[ORGANISATION] != name:
         updates[FULL_NAME] = name
     return updates
@@ -165,7 +177,9 @@ def _parse_ogrn(text: str, context: ParseContext) -> str:
 
 
 def _read_name_and_position(text: str, _context: ParseContext) -> _Updates:
-    person = split_name_and_position(re.sub(SELF_INTRODUCTION, "", text))
+    person = split_introduction(re.sub(SELF_INTRODUCTION, "", text))
+    if person.position and not person.name:
+        raise Refusal("application-name-first")
     updates = {NAME: _parse_person(person.name)}
     if person.position:
         updates[POSITION] = _parse_person(person.position)

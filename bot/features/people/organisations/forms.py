@@ -12,15 +12,17 @@ from bot.features.people.organisations import rules
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Widget
 from bot.framework.screen import Text
-from bot.lib.parsing.requisites import Requisites, extract_requisites
+from bot.lib.parsing.requisites import MAX_SHORT_NAME_CHARS, Requisites, extract_requisites
 from bot.lib.parsing.shapes import list_people
 from bot.lib.parsing.tax_numbers import parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import (
     join_filled,
     line_parser,
     name_parser,
+    normalise_text,
     paragraph_parser,
     reason_parser,
+    visible_length,
 )
 from bot.lib.refusal import Refusal
 
@@ -52,7 +54,13 @@ _PERSONAL = "pasted_person"
 """Another such entry: the head, telephone and email in pasted details, which no field takes."""
 
 _GROUPED_PHONE = re.compile(r"\b(?:[0-9][0-9 ()-]{2,12}-[0-9]{2}-[0-9]{2}|89[0-9]{9})\b")
-_parse_short_name = name_parser(100)
+
+
+def _parse_short_name(text: str) -> str:
+    if visible_length(normalise_text(text)) > MAX_SHORT_NAME_CHARS:
+        advice = Text("organisation-full-name-field")
+        raise Refusal("organisation-name-too-long", limit=MAX_SHORT_NAME_CHARS, advice=advice)
+    return name_parser(MAX_SHORT_NAME_CHARS)(text)
 
 
 def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str | None]:

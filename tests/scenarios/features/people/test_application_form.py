@@ -235,7 +235,7 @@ async def test_details_sent_by_a_member_or_an_applicant_start_nothing(world: Wor
         ("organisation", "5499000019", "В ИНН ошибка: контрольное число не сходится"),
         ("organisation", "ИНН 549900001", "Здесь их 9"),
         ("organisation", BANK, "не нашлось ни названия, ни верного ИНН"),
-        ("organisation", "Рог" * 34, "до 100 знаков"),
+        ("organisation", "Завод " + "рогов и копыт " * 8, "до 100 знаков"),
         ("organisation", "\u200b\u200b \u2060", "Ответ пуст"),
         ("organisation", "\N{GRINNING FACE}\N{ROCKET}", "хотя бы одна буква"),
         ("inn", "0000000000", "ИНН из одних нулей не бывает"),
@@ -394,3 +394,18 @@ async def test_words_that_introduce_the_name_are_not_part_of_it(world: World, op
     review = await world.says(APPLICANT, f"{opening}Яна Новичкова, директор")
 
     assert "Яна Новичкова, директор" in review.splitlines()
+
+
+async def test_position_without_a_comma_stays_out_of_the_name(world: World) -> None:
+    await fill_application_until(world, "inn")
+    await world.says(APPLICANT, TABLE, ru("cluster-role-supplier"))
+    assert ru("application-name-first") in await world.says(APPLICANT, "директор борис заречный")
+    assert "Борис Заречный, директор" in await world.says(APPLICANT, "Борис Заречный директор")
+
+
+async def test_long_official_name_is_kept_while_a_short_one_is_asked(world: World) -> None:
+    name = "Институт " + "травматологии и " * 8 + "ортопедии"
+    await fill_application_until(world, "organisation")
+    assert ru("application-full-name-kept") in await world.says(APPLICANT, name)
+    await world.says(APPLICANT, "НИИТО", ru("cluster-role-supplier"), "Анна Ким", "+79131112233")
+    assert name in world.unfolded(APPLICANT)

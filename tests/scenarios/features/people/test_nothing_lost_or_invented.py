@@ -155,3 +155,11 @@ async def test_adding_by_hand_takes_no_role_or_vote_from_the_name(cluster: World
 
     sql = f"SELECT cluster_role, status FROM organisations WHERE short_name = '{name}'"
     assert await cluster.rows(sql) == [(None, "votes")]
+
+
+async def test_a_long_name_is_pointed_to_the_field_for_it(cluster: World) -> None:
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    await browser.opens("/participants")
+    await browser.presses(ru("organisation-new"))
+    reply = await browser.fills(organisation_short_name="Институт " * 13)
+    assert ru("organisation-full-name-field") in reply

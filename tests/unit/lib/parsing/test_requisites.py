@@ -7,7 +7,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, expand_legal_form
-from bot.lib.parsing.person_names import NameAndPosition, split_name_and_position
+from bot.lib.parsing.person_names import (
+    NameAndPosition,
+    split_introduction,
+    split_name_and_position,
+)
 from bot.lib.parsing.requisites import extract_requisites
 from bot.sandbox.demo.cluster import DemoParticipant, load_participants, requisites_text
 from tests.support.samples.requisites import ENGLISH, LETTERHEAD, ONE_CELL_PER_LINE, TABLE
@@ -424,3 +428,25 @@ def test_translated_name_does_not_replace_the_registered_one(text: str):
     assert requisites.full_name.endswith("«Лад»")
     assert requisites.full_name in text
     assert requisites.short_name == "ООО «Лад»"
+
+
+@pytest.mark.parametrize(
+    ("name", "position"),
+    [
+        ("борис заречный", "генеральный директор"),
+        ("Борис Заречный", "владелец"),
+        ("Борис Заречный", "медицинский директор"),
+        ("Борис", "директор"),
+        ("Мамедов Али Гасан оглы", "директор"),
+        ("Мамедов Али Гасан оглы", ""),
+        ("Заречный Борис петрович", ""),
+        ("John Smith", "CEO"),
+        ("john smith", "ceo"),
+        ("John Smith", "owner"),
+        ("Jan van der Berg", "Head of Sales"),
+        ("Anna Maria della Rosa", ""),
+        ("John Rector", ""),
+    ],
+)
+def test_introduction_needs_no_comma(name: str, position: str):
+    assert split_introduction(f"{name} {position}") == NameAndPosition(name, position)
