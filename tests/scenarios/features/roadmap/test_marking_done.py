@@ -43,7 +43,7 @@ async def test_expected_result_is_announced_only_if_she_chooses_it(
     assert ru("action-marked", day="2 марта 2026") in card
     await wait(planned, minutes=10)
 
-    assert ru("roadmap-progress", done=1, total=1) in planned.screen(OTHER)
+    assert "Выполнено: Каталог" in planned.screen(OTHER)
     assert (EXPECTED in planned.screen(OTHER)) is is_told
     assert ru("menu-roadmap") in await press(planned, ORGANISER, ShowMilestonesInProgress())
 
