@@ -1,7 +1,7 @@
 # The road map: milestones, action items and the reports on them.
 
 roadmap-empty = There are no milestones yet
-roadmap-empty-for-staff = Start from the template: it has 14 typical milestones, from the decision to create the cluster to its entry in the register. Or add your own, one by one. If something is done already, add it first, then press “Mark it done” on it.
+roadmap-empty-for-staff = Start from the template: it has 14 typical milestones, from the decision to create the cluster to its entry in the register. Or add your own, one by one. If something is done already, add it first, then mark it as done.
 roadmap-empty-for-members = Once the organisers have made the plan, you will see here what is done and what lies ahead.
 roadmap-new = Add a milestone
 roadmap-add = Add
