@@ -81,7 +81,7 @@ def show_chats(request: Request) -> Screen:
         Heading(Text("group-chats"), summary=Text("group-chats-how")),
         Table(chats, lambda chat: _to_row(chat, bodies)).or_if_empty(no_chats),
         NotInChat(Aside(Callout("neutral", Text("group-links"), buttons=links))),
-        ChatOnly(Aside(Table(link_rows, lambda row: row, caption=Text("group-links-caption")))),
+        ChatOnly(Aside(Table(link_rows, lambda row: row, caption=Text("group-links")))),
         buttons=buttons,
         source=callbacks.ShowGroupChats(),
     )
