@@ -54,7 +54,7 @@ label-poll_until = Deadline
 question-poll_until = <b>When should the poll close?</b>
 
     Type a date or, for example, “in a week” or “tomorrow at 12:00”.
-field-poll_until = <b>When should the poll close?</b> Unless you change this, a date poll closes sooner if all its dates have passed.
+field-poll_until = <b>When should the poll close?</b> Unless you change this, a date poll closes no later than its first date.
 poll-until-usual = Up to five working days
 poll-needs-options = At least two options are needed. Send them all at once, one on each line.
 poll-too-many-options = There are too many options: the limit is { $most }. Combine similar ones and send the list again.
@@ -62,7 +62,7 @@ poll-option-too-long = “{ $option }” is longer than { $longest } characters.
 poll-same-options = Two options are the same. Remove one and send the list again.
 poll-bad-date = “{ $option }” does not read as a future date. Give its day, month and year or remove it, and send the dates again, one on each line. An example of a date: “in a week at 15:00”.
 poll-nobody-to-ask = There is nobody to ask: this council or group has no members yet.
-poll-review = Send the poll?
+poll-review = Send the poll and wait for answers { $until }?
 poll-review-dates = Send the poll on dates?
 poll-to-all = To all participants:
 poll-to = { $body }:

@@ -18,6 +18,7 @@ from bot.features.polls.callbacks import (
 from bot.features.polls.models import Poll
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.confirmation import Confirmation
+from bot.framework.dates import until_time
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms.engine import Answers
@@ -199,7 +200,7 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     body = request.store.bodies.get(poll.body_id)
     recipients = Text("poll-to-all") if body.is_assembly else Text.of("poll-to", body=body.name)
     audience = describe_audience(request, recipients, len(member_ids), request.now)
-    question = Text("poll-review")
+    question = Text.of("poll-review", until=until_time(request, poll.closes_at))
     last_edit = {forms.SEVERAL: Text("label-poll_several")}
     if poll.is_on_dates:
         question = Text("poll-review-dates")

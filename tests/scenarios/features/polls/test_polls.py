@@ -214,7 +214,8 @@ async def test_the_examples_of_the_prompts_work(cluster: World, language: Langua
     _question, *options = (await copy_example()).splitlines()
     await cluster.presses(ORGANISER, words("poll-names-hidden"), words("label-poll_until"))
     for deadline in re.findall(r"[«“](.+?)[»”]", words("question-poll_until")):
-        assert words("poll-review") in await cluster.says(ORGANISER, deadline)
+        await cluster.says(ORGANISER, deadline)
+        assert words("form-send-poll") in cluster.labels(ORGANISER)
         await cluster.presses(ORGANISER, words("label-poll_until"))
     usual_deadline = cluster.labels(ORGANISER)[0]
     assert usual_deadline.endswith(", 18:00")
@@ -562,3 +563,9 @@ async def test_a_review_gives_consecutive_numbers_as_a_range(
     await cluster.says(ORGANISER, "\n".join(["На каком этаже?", *options]))
     review = await cluster.presses(ORGANISER, ru("poll-names-shown"))
     assert f"Кнопки ответа: {listed}\n" in review
+
+
+async def test_review_asks_about_the_deadline_that_nobody_chose(cluster: World) -> None:
+    await write_poll(cluster, PLACES, "poll-kind-opinion")
+    review = await cluster.presses(ORGANISER, ru("poll-names-shown"))
+    assert review.splitlines()[0].endswith("10 марта, 18:00?")
