@@ -328,8 +328,9 @@ def offer(request: Request, held: InboxItem) -> Screen:
     """Ask whether to send a held item. What its words mean makes no difference.
 
     The offer has no page of its own, so its `PagePart`s are declared for `SendToOrganisers`. One
-    with a primary button offers that in place of sending, and words the question itself. One
-    with `Options` asks its question in place of any other, whose buttons follow its own.
+    with a primary button offers that in place of sending, and words the question itself. The
+    first with `Options` asks its question in place of any other, whose buttons follow its own.
+    None is then blue: only the sender knows what the message is for.
     """
     parts = page_parts(request, callbacks.SendToOrganisers(held.id))
     if parts.primary_button:
@@ -340,11 +341,13 @@ def offer(request: Request, held: InboxItem) -> Screen:
         blocks = [Text("inbox-offer"), *parts.blocks]
         buttons = [send_button(held).as_primary(), *parts.buttons]
         marker = Marker.MESSAGE
-    for block in parts.blocks:
-        if isinstance(block, Options):
-            blocks = [block]
-            buttons = [button.demoted() for button in buttons]
-            marker = Marker.MESSAGE
+    questions = [block for block in parts.blocks if isinstance(block, Options)]
+    if questions:
+        blocks = [questions[0]]
+        for question in questions[1:]:
+            buttons = [*question.buttons, *buttons]
+        buttons = [button.demoted() for button in buttons]
+        marker = Marker.MESSAGE
 
     task_count = count_tasks(request) if request.has_permission(Permission.READ) else 0
     if task_count:

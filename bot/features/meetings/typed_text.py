@@ -32,7 +32,7 @@ from bot.framework.permissions import Permission
 from bot.framework.policies import authorise
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Closing, Marker, Options, Screen, Text, screen
+from bot.framework.screen import Button, Closing, Marker, Options, Screen, Text, lines, screen
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.refusal import Refusal
 
@@ -78,7 +78,7 @@ def point_to_meetings(request: Request, inbox_item_id: int) -> Screen:
                 day = local_day(request, meeting.starts_at)
                 note = Text.of("typed-keeps-rsvp", day=day, answer=RSVP_LABELS[seat.rsvp])
                 change = Button(Text("typed-change-rsvp"), callbacks.ShowMeeting(meeting.id))
-                return screen(Closing(note), buttons=[change])
+                return screen(Options(lines(Text("typed-rsvp-offer"), note), [change]))
     return screen()
 
 

@@ -74,6 +74,7 @@ from bot.framework.screen import (
     Icon,
     LazyFile,
     Marker,
+    Options,
     Screen,
     Text,
     joined,
@@ -316,7 +317,9 @@ def offer_as_scan(request: Request, inbox_item: InboxItem) -> Screen:
             label = Text.of("minutes-use-as-scan", number=str(edition.number))
             use = UseMessageAsScan(meeting.id, edition.edition, inbox_item.id)
             buttons.append(Button(label, use))
-    return screen(buttons=buttons)
+    if not buttons:
+        return screen()
+    return screen(Options(Text("minutes-scan-offer"), buttons))
 
 
 def check_may_use_as_scan(request: Request, minutes_id: int, inbox_item_id: int) -> None:

@@ -193,6 +193,8 @@ typed-to-copy = <i>You wrote (tap to copy):</i>
     <blockquote expandable><code>{ $text }</code></blockquote>
 typed-how-to-call = <b>Your message fills nothing in by itself.</b> The title, time and place are asked in turn: answer only this question now.
 typed-how-to-change = <b>Your message has changed nothing.</b> Move or cancel a meeting with the buttons on its card.
+typed-rsvp-offer = <b>Change your answer, or send this to the organisers?</b>
+    So far nobody has received it.
 typed-keeps-rsvp = <b>Your answer for { $day } stays “{ $answer }”:</b> a message does not change it.
 typed-change-rsvp = Change my answer
 meeting-moved = The meeting has moved { $to }

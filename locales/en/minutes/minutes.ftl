@@ -79,6 +79,8 @@ minutes-fix-typo-hint = If words are wrong, press “Replace words”.
 minutes-reissue-hint = If the attendance, notes or names are wrong, correct them first, and then include them. There you can also change the chair, the times and the signer.
 minutes-sign = Sign
 minutes-add-scan = Upload the signed scan
+minutes-scan-offer = <b>Is this a scan of the signed minutes?</b>
+    So far nobody has received it.
 minutes-use-as-scan = Scan of minutes No. { $number }
 minutes-get-file = Download the minutes
 minutes-download = Download

@@ -564,6 +564,8 @@ async def test_typed_apology_leads_to_the_answer_that_still_stands(cluster: Worl
     await cluster.presses(FIRST, ru("rsvp-coming"))
     offer = await cluster.says(FIRST, "Извините, не смогу")
     assert ru("typed-keeps-rsvp", day="16 марта", answer=ru("rsvp-coming")) in offer
+    assert cluster.labels(FIRST)[:2] == [ru("typed-change-rsvp"), ru("inbox-send")]
+    assert "primary" not in str(cluster.messages(FIRST)[-1]["buttons"])
 
     await cluster.presses_keys(FIRST, "typed-change-rsvp", "rsvp-not_coming")
     assert await cluster.rows("SELECT rsvp FROM seats") == [("not_coming",)]

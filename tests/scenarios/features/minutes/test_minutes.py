@@ -741,7 +741,9 @@ async def test_file_dropped_into_the_chat_can_become_the_scan(world: World, meet
             account, "скан.pdf", file_content("скан.pdf"), mime="application/pdf"
         )
     assert label not in await world.all_labels(MEMBER)
-    assert label in world.labels(ORGANISER)
+    assert world.labels(ORGANISER)[0] == label
+    assert ru("shortcut-announce") in world.labels(ORGANISER)
+    assert "primary" not in str(world.messages(ORGANISER)[-1]["buttons"])
 
     assert "из 1 файла: скан.pdf?" in await world.presses(ORGANISER, label)
     await world.presses(ORGANISER, ru("form-send-minutes_scan"))
