@@ -126,6 +126,7 @@ action-done-review-told = All participants will hear within ten minutes.
 roadmap-item-review = Add “{ $text }”?
 roadmap-item-review-told = Only those responsible get this message, at once.
 action-tell-of-move = <b>Who should hear of the new date?</b> If you are only mending a slip, its owner is enough.
+action-move-and-tell = Move it and tell its owner
 action-tell-all = Tell all participants
 action-tell-owner = Tell only its owner
 action-tell-of-result = <b>Send the participants the news again?</b> Otherwise their chats and emails keep the old text.

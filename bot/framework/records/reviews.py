@@ -40,7 +40,9 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
         in_any_case = _quote_messages(request, draft, is_silent=True)
     messages = [each for each in _quote_messages(request, draft) if each not in in_any_case]
     changes = [_describe_change(each, old, new, is_quoted=bool(messages)) for each in questions]
-    prompt, buttons = _ask_whether_to_tell(request, record, draft, questions, changed)
+    prompt, buttons = _ask_whether_to_tell(
+        request, record, draft, questions, changed, has_messages=bool(messages)
+    )
     if prompt and messages:
         [telling] = (each for each in buttons if type(each.callback) is SubmitForm)
         messages.insert(0, [Text.of("record-if-told", button=telling.label)])
@@ -74,7 +76,13 @@ def _describe_change(question: Question, old: Answers, new: Answers, *, is_quote
 
 
 def _ask_whether_to_tell(
-    request: Request, record: Record, draft: Draft, questions: Sequence[Question], changed: Answers
+    request: Request,
+    record: Record,
+    draft: Draft,
+    questions: Sequence[Question],
+    changed: Answers,
+    *,
+    has_messages: bool,
 ) -> tuple[Text | None, list[Button]]:
     """Return the last question about the changes to these answers, and the buttons that save."""
     submit = SubmitForm(draft.version, draft.subject, draft.form)
@@ -93,7 +101,8 @@ def _ask_whether_to_tell(
         return ask(offer)
     told = [question for question in questions if question.tell is not Tell.NEVER]
     if not told or not editing.has_readers(request, record):
-        return None, [Button(Text("record-save"), submit).as_primary().in_row(1)]
+        label = Text("record-save-and-tell") if has_messages else Text("record-save")
+        return None, [Button(label, submit).as_primary().in_row(1)]
     file_keys = editing.list_file_keys(record_type)
     if any(each.tell is Tell.ALWAYS or each.key in file_keys for each in told):
         return None, [Button(Text("record-save-and-tell"), submit).as_primary().in_row(1)]

@@ -284,9 +284,10 @@ async def test_date_owner_and_state_are_edited_in_the_table(cluster: World) -> N
     await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/roadmap")
-    assert "До 5 мая" in await page.submits(page.button(ru("record-save")), date="2026-05-05")
+    move = ru("action-move-and-tell")
+    assert "До 5 мая" in await page.submits(page.button(move), date="2026-05-05")
     for day in ("0202-01-01", "soon"):
-        await page.submits(page.button(ru("record-save")), date=day)
+        await page.submits(page.button(move), date=day)
     await page.presses(OTHER_NAME)
     assert await cluster.rows("SELECT due, organisation_id FROM action_items") == [
         ("2026-05-05", 2)
@@ -331,3 +332,21 @@ async def test_organisations_name_finds_its_person(cluster: World) -> None:
 
 async def test_empty_road_map_says_how_to_record_what_is_done(cluster: World) -> None:
     assert "сначала добавьте такой пункт" in await cluster.says(ORGANISER, "/roadmap")
+
+
+@pytest.mark.parametrize(
+    ("due", "button_key", "message_count"),
+    [("05.05.2026", "record-save-and-tell", 1), ("15.01.2026", "record-save", 0)],
+)
+async def test_button_that_moves_a_milestone_says_whether_people_are_told(
+    cluster: World, due: str, button_key: str, message_count: int
+) -> None:
+    await add_item(cluster, "Каталог", EVERYBODY, "20.04.2026", ru("phase-initiation"))
+    await wait(cluster, hours=1)
+    await cluster.presses_keys(ORGANISER, "record-edit", "label-action_due")
+    await cluster.says(ORGANISER, due)
+    assert cluster.labels(ORGANISER)[0] == ru(button_key)
+
+    await cluster.presses_keys(ORGANISER, button_key)
+    [messages] = await list_messages_of_days(cluster, 1, OWNER)
+    assert len(messages) == message_count
