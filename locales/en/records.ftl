@@ -15,6 +15,7 @@ record-file-is-deleted = This file has been deleted.
 record-delivery = Delivery
 record-responses = Answers
 record-delivered = Delivered
+record-delivered-before-edit = Delivered before the edit
 record-sending = Sending to { $count ->
         [one] { $count } organisation
        *[other] { $count } organisations

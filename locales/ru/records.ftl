@@ -15,6 +15,7 @@ record-file-is-deleted = Этот файл удалён.
 record-delivery = Рассылка
 record-responses = Ответы
 record-delivered = Доставлено
+record-delivered-before-edit = Доставлено до правки
 record-sending = Рассылаем { $count ->
         [one] { $count } организации
        *[other] { $count } организациям

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import datetime
 
 from bot.framework import dates, sending_time
 from bot.framework.records import access, callbacks
@@ -47,18 +48,25 @@ def card(  # noqa: PLR0913 - keywords for the parts that a type can shape
     if has_file_table:
         content = content.append(Aside(file_table(request, record)))
     is_live = is_being_read and request.actor.is_organiser
+    is_editable = access.may_edit(request, record) and not access.is_cancelled(request, record)
+    tell_at = None
+    if is_editable:
+        tell_at = sending_time.find_for_job(request, TELL_CHANGES_JOB, Subject.of(record).key)
     if has_progress:
         content_with_progress = with_progress(
-            request, record, content, has_own_turnout=has_own_turnout
+            request,
+            record,
+            content,
+            has_own_turnout=has_own_turnout,
+            is_correction_waiting=tell_at is not None,
         )
         if content_with_progress is not content:
             content = content_with_progress
             is_live = True
 
     all_buttons = [*buttons, *content.buttons]  # that of the call list, if there is one
-    is_editable = access.may_edit(request, record) and not access.is_cancelled(request, record)
     if is_editable:
-        content = content.append(Group(*_describe_corrections(request, record)))
+        content = content.append(Group(*_describe_corrections(request, record, tell_at)))
         edit = Button(
             Text("record-edit"),
             callbacks.EditRecord.of(record),
@@ -80,12 +88,12 @@ def card(  # noqa: PLR0913 - keywords for the parts that a type can shape
     return screen(*content.blocks, buttons=all_buttons, source=source, live=live)
 
 
-def _describe_corrections(request: Request, record: Record) -> list[Text]:
+def _describe_corrections(request: Request, record: Record, tell_at: datetime | None) -> list[Text]:
     """Say when recipients will be told of an edit, and how many have an email without one."""
     subject = Subject.of(record)
     notes = []
-    if at := sending_time.find_for_job(request, TELL_CHANGES_JOB, subject.key):
-        notes.append(Text.of("record-changes-told-at", time=dates.clock_time(request, at)))
+    if tell_at:
+        notes.append(Text.of("record-changes-told-at", time=dates.clock_time(request, tell_at)))
     if count := request.store.copies.count_outdated_emails(subject):
         notes.append(Text.of("record-outdated-emails", count=count))
     return notes

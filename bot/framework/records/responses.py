@@ -516,7 +516,12 @@ def _count_progress(context: Context, record: Record) -> Progress:
 
 
 def with_progress(
-    request: Request, record: Record, card: Screen, *, has_own_turnout: bool
+    request: Request,
+    record: Record,
+    card: Screen,
+    *,
+    has_own_turnout: bool,
+    is_correction_waiting: bool,
 ) -> Screen:
     """Add "27 of 30" for delivery and responses, and the button of the call list.
 
@@ -533,7 +538,11 @@ def with_progress(
     figures = []
     bars = []
     posts = _describe_posts(request, record)
-    if has_notice:
+    if has_notice and is_correction_waiting:
+        label = Text("record-delivered-before-edit")
+        figures.append(_share(label, progress.arrived, progress.total))
+        bars.append(_bar("record-share", figures[-1]))
+    elif has_notice:
         figures.append(_share(Text("record-delivered"), progress.arrived, progress.total))
         bars.append(_delivery_bar(figures[-1], progress, is_brief=has_own_turnout))
     if posts:

@@ -141,3 +141,12 @@ async def test_new_hall_does_not_read_as_the_old_one(cluster: World) -> None:
         f"Было: понедельник, 16 марта, 10:00; {PLACE}",
         "Онлайн: meet.example.org/assembly",
     ]
+
+
+async def test_card_does_not_call_a_waiting_correction_delivered(cluster: World) -> None:
+    card = await edit_meeting(cluster, START, "17.03.2026 10:00")
+    assert ru("record-delivered-to-all") not in card
+    assert ru("record-delivered-before-edit") in card
+
+    await wait(cluster, minutes=11)
+    assert ru("record-delivered-to-all") in await open_meeting(cluster, ORGANISER)
