@@ -200,9 +200,6 @@ attendance-marked = { $count ->
         [0] They are all marked
         [one] { $count } organisation marked
        *[other] { $count } organisations marked
-    }{ $unnamed ->
-        [0] {""}
-       *[other] , { $unnamed } without a name: see “Correct”
     }
 attendance-unnamed = No attendee is named for { $names }{ $others ->
         [0] {""}

@@ -220,9 +220,6 @@ attendance-marked = { $count ->
         [one] Отмечена { $count } организация
         [few] Отмечены { $count } организации
        *[other] Отмечены { $count } организаций
-    }{ $unnamed ->
-        [0] {""}
-       *[other] . Без имени — { $unnamed }, см. «Исправить»
     }
 attendance-unnamed = Не указано, кто пришёл: { $names }{ $others ->
         [0] {""}

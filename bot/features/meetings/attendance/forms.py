@@ -26,6 +26,10 @@ WERE_PRESENT = "were_present"
 """An initial answer that is not asked: the ticks that were saved when the form was opened."""
 LISTED = "listed"
 """An initial answer that is not asked: the organisation's people, one on each line."""
+ORGANISATION = "organisation"
+"""An initial answer that is not asked: the name of the organisation whose attendee is asked for."""
+ASKED_NEXT = "asked_next"
+"""Not a question: the ids of the other organisations that the same press left without a name."""
 
 MAX_ATTENDEE_CHARS = 200
 MAX_GUEST_CHARS = 150
@@ -92,7 +96,8 @@ def _parse_attendee(text: str) -> str:
 
 def _suggest_listed(answers: Answers) -> Suggestions:
     labels = answers.get(LISTED, "").splitlines()[:MAX_SUGGESTED_PEOPLE]
-    return Suggestions(tuple((Text.of("as-is", text=label), label) for label in labels))
+    people = tuple((Text.of("as-is", text=label), label) for label in labels)
+    return Suggestions(people, hint=Text.of("as-is", text=answers.get(ORGANISATION, "")))
 
 
 ATTENDEE_FORM = Form(

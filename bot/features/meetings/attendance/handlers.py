@@ -15,7 +15,6 @@ from bot.features.assembly.operations.hall_numbers import invitee_key
 from bot.features.assembly.operations.meetings import correct_roll, list_later_seats
 from bot.features.assembly.operations.roll import list_invited_ids, list_seats
 from bot.features.assembly.policies import may_see
-from bot.features.assembly.views import describe_unnamed
 from bot.features.meetings.attendance import forms, guests, projector, rules, services, views
 from bot.features.meetings.attendance.callbacks import (
     AddGuest,
@@ -55,7 +54,9 @@ from bot.framework.callbacks import Callback
 from bot.framework.confirmation import if_required
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
-from bot.framework.forms.questions import picked_ids
+from bot.framework.forms.questions import picked_ids, to_picked
+from bot.framework.forms.services import open_form_with_defaults
+from bot.framework.forms.subjects import pack_callback
 from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
@@ -265,16 +266,29 @@ def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
     with changing_facts(request, meeting):
         services.set_guests_present(request, meeting, guest_ids, is_present=True)
         marked = services.enter_arrivals(request, meeting, arrived)
+    if question := _ask_who_came(request, meeting, marked):
+        return question
     if not request.is_in_chat:
         return _show_after_entry(request, meeting, seats)
-    unnamed = _list_unnamed(request, meeting, marked)
-    toast = Text.of("attendance-marked", count=len(marked), unnamed=len(unnamed))
+    toast = Text.of("attendance-marked", count=len(marked))
     return show_attendance(request, meeting).with_toast(toast)
 
 
-def _list_unnamed(request: Request, meeting: Meeting, present: Sequence[Seat]) -> list[str]:
-    names = name_attendees(request, meeting, present)
-    return [seat.name for seat in present if seat.organisation_id not in names]
+def _ask_who_came(request: Request, meeting: Meeting, arrived: Sequence[Seat]) -> Screen | None:
+    """Ask, one organisation at a time, for the attendees whom a check-in could not name.
+
+    The check-ins are saved already, so the quorum does not wait for the answers.
+    """
+    names = name_attendees(request, meeting, arrived)
+    unnamed_ids = [seat.organisation_id for seat in arrived if seat.organisation_id not in names]
+    if not unnamed_ids:
+        return None
+    subject = pack_callback(NameAttendee(meeting.id, unnamed_ids[0]))
+    answers = {forms.ASKED_NEXT: to_picked(unnamed_ids[1:])}
+    question = open_form_with_defaults(
+        request, forms.ATTENDEE_FORM, subject, answers, step=forms.ATTENDEE
+    )
+    return replace(question, send_as_new=False)
 
 
 def default_ticks(request: Request, meeting: Meeting) -> Answers:
@@ -310,27 +324,23 @@ def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen
     absent_guest_ids = [guest.person_id for guest in invited if invitee_key(guest) in removed]
     with changing_facts(request, meeting):
         attendance.remove_attendance(request, meeting, absent)
-        services.enter_arrivals(request, meeting, arrived)
+        marked = services.enter_arrivals(request, meeting, arrived)
         services.set_guests_present(request, meeting, arrived_guest_ids, is_present=True)
         services.set_guests_present(request, meeting, absent_guest_ids, is_present=False)
     correct_roll(request, meeting)
-    return _show_after_entry(request, meeting, seats)
+    return _ask_who_came(request, meeting, marked) or _show_after_entry(request, meeting, seats)
 
 
 def _show_after_entry(request: Request, meeting: Meeting, seats_before: Sequence[Seat]) -> Screen:
-    """Go on to the agenda if it is time, and say for whom no attendee could be assumed."""
+    """Go on to the agenda if it is time, and say how many are checked in."""
     if rules.is_correction(meeting, seats_before):
         return show_attendance(request, meeting).prepend(Text("attendance-saved"))
     present = rules.filter_present(list_seats(request, meeting))
-    unnamed = _list_unnamed(request, meeting, present)
-    lines = [Text.of("attendance-entered", count=len(present))]
-    if unnamed:
-        lines.append(describe_unnamed(unnamed))
     if request.now < meeting.held_at:  # a note under an item would begin the meeting
         next_screen = show_attendance(request, meeting)
     else:
         next_screen = _show_page(request, views.show_current_item(request, meeting))
-    return next_screen.prepend(Text.of("lines", lines=tuple(lines)))
+    return next_screen.prepend(Text.of("attendance-entered", count=len(present)))
 
 
 # One row of the list
@@ -443,8 +453,16 @@ def _show_after_mark(request: Request, meeting: Meeting, seat: Seat) -> Screen:
     status = MARK_RECEIPTS[rules.presence_of(saved)]
     receipt = Text.of("attendance-row", name=seat.name, status=status)
     toast = mark_toast(request, meeting, seat, status)
-    shown = show_attendance(request, meeting).prepend(NotInChat(receipt)).with_toast(toast)
-    if not attendance.list_missed(request, meeting, saved):
+    has_arrived = saved.is_present and not seat.is_present
+    if has_arrived and (question := _ask_who_came(request, meeting, [saved])):
+        return question.with_toast(toast)
+    return _show_list_after(request, meeting, saved).prepend(NotInChat(receipt)).with_toast(toast)
+
+
+def _show_list_after(request: Request, meeting: Meeting, seat: Seat) -> Screen:
+    """Show the list, with advice if this seat was checked in after a count."""
+    shown = show_attendance(request, meeting)
+    if not attendance.list_missed(request, meeting, seat):
         return shown
     shown = _with_advice(shown, Text.of("attendance-is-late", name=seat.name))
     all_along = Button(Text("attendance-all-along"), AddToCounts(meeting.id, seat.organisation_id))
@@ -478,7 +496,7 @@ def list_people(request: Request, meeting: Meeting, invitee: int) -> Answers:
     rules.check_takes_attendance(meeting, request.now)
     seat = get_seat(request, meeting, invitee)
     named = forms.list_named(request.store.listings.list_for(seat.organisation_id))
-    return {forms.LISTED: "\n".join(named)}
+    return {forms.ORGANISATION: seat.name, forms.LISTED: "\n".join(named)}
 
 
 @routes.form(NameAttendee, forms.ATTENDEE_FORM, refresh=show_seat, initial=list_people)
@@ -490,7 +508,12 @@ def submit_attendee(request: Request, meeting: Meeting, invitee: int, answers: A
     with changing_facts(request, meeting):
         services.enter_attendee(request, meeting, seat, attendee)
     receipt = Text.of("attendance-row", name=seat.name, status=answer or Text("attendance-no-name"))
-    return show_attendance(request, meeting).prepend(receipt)
+    subject = pack_callback(NameAttendee(meeting.id, invitee))
+    draft = request.store.drafts.find(request.actor.id, forms.ATTENDEE_FORM.name, subject)
+    asked_next = draft.answers.get(forms.ASKED_NEXT, "") if draft else ""
+    next_seats = list_seats(request, meeting, picked_ids(asked_next))
+    question = _ask_who_came(request, meeting, rules.filter_present(next_seats))
+    return (question or _show_list_after(request, meeting, seat)).prepend(receipt)
 
 
 # The projector

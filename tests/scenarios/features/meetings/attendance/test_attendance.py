@@ -46,6 +46,7 @@ from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 PARK, IMPLANT, CERAMICS, CARDIO = 501, 502, 503, 504
+WHO_CAME = "Кто пришёл от организации?"
 
 
 @pytest.fixture
@@ -194,14 +195,10 @@ async def test_who_came_takes_two_actions_or_three_and_sends_nothing(
 
 
 @pytest.mark.parametrize(
-    ("who", "unnamed"),
-    [
-        (ru("attendance-all-promised", count=2), 1),
-        (ru("attendance-all-everybody", count=4), 1),
-    ],
+    "who", [ru("attendance-all-promised", count=2), ru("attendance-all-everybody", count=4)]
 )
 async def test_director_who_sends_a_colleague_is_never_recorded(
-    world: World, meeting: Meeting, who: str, unnamed: int
+    world: World, meeting: Meeting, who: str
 ) -> None:
     await add_colleague(world, users.participant(3))
     await open_card(world, meeting, COLLEAGUE)
@@ -209,8 +206,7 @@ async def test_director_who_sends_a_colleague_is_never_recorded(
     await world.presses(IMPLANT, ru("rsvp-colleague"))
     world.clock.tick(hours=2)
     await open_list(world, meeting)
-    await world.presses(ORGANISER, who)
-    assert f"Без имени — {unnamed}" in world.alert(ORGANISER)
+    assert WHO_CAME in await world.presses(ORGANISER, who)
     shown = await read_attendees(world, meeting)
     assert "Человек 502" not in shown
     assert "биокерамика» — Очно\nИгорь Напарник" in shown
@@ -223,7 +219,7 @@ async def test_one_press_counts_only_those_whom_it_checks_in(
     await open_list(world, running)
     assert ru("attendance-all-everybody", count=3) in await world.all_labels(ORGANISER)
     await world.presses(ORGANISER, ru("attendance-all-promised", count=1))
-    assert world.alert(ORGANISER).startswith(ru("attendance-marked", count=1, unnamed=0))
+    assert world.alert(ORGANISER).startswith(ru("attendance-marked", count=1))
     assert await list_present(world, running) == [1, 2]
 
 
@@ -236,7 +232,7 @@ async def test_a_double_tap_does_not_say_that_nobody_was_checked_in(
     for _ in range(2):
         press_label(world.telegram, ORGANISER, card, label)
     await world.settle()
-    assert world.alert(ORGANISER) == ru("attendance-marked", count=2, unnamed=0)
+    assert world.alert(ORGANISER) == ru("attendance-marked", count=2)
 
 
 async def test_ticking_off_is_offered_once_and_above_the_list(
@@ -385,5 +381,61 @@ async def test_attendee_without_a_name_is_warned_of(world: World, running: Meeti
     await world.execute(f"UPDATE listings SET name = NULL WHERE person_id = {nameless_id}")
     await press(world, ORGANISER, TickAttendance(running.id))
     warning = "Не указано, кто пришёл: .*Обь-Имплант"
-    assert re.search(warning, await world.presses(ORGANISER, ru("form-complete")))
+    assert WHO_CAME in await world.presses(ORGANISER, ru("form-complete"))
+    await world.presses(ORGANISER, ru("form-skip"))
     assert re.search(f"⚠️ {warning}", await review_minutes(world, running))
+
+
+@pytest.fixture
+async def declined(world: World, meeting: Meeting) -> Meeting:
+    """Two organisations have said that they cannot come, and it has begun."""
+    for account in (IMPLANT, CARDIO):
+        await world.presses(account, ru("rsvp-not_coming"))
+    world.clock.tick(hours=2)
+    return meeting
+
+
+async def test_mark_asks_who_came_after_a_no(world: World, declined: Meeting) -> None:
+    await open_list(world, declined)
+    question = await world.presses(ORGANISER, "Обь-Имплант")
+    assert WHO_CAME in question
+    assert "Обь-Имплант" in question
+    assert await list_present(world, declined) == [2]
+    assert "✓ ООО «Обь-Имплант» · Человек 502" in await world.presses(ORGANISER, "Человек 502")
+    assert "Не указано, кто пришёл" not in await review_minutes(world, declined)
+
+
+async def test_double_tap_asks_once_about_each_unnamed(world: World, declined: Meeting) -> None:
+    await open_list(world, declined)
+    label = ru("attendance-all-everybody", count=4)
+    card = world.find_message_with_button(ORGANISER, label)
+    for _ in range(2):
+        press_label(world.telegram, ORGANISER, card, label)
+    await world.settle()
+    assert WHO_CAME in await world.presses(ORGANISER, ru("form-skip"))
+    assert WHO_CAME not in await world.says(ORGANISER, "Ким Олег")
+    seats = await load_seats(world, declined)
+    assert {seats[2].attendee_name, seats[4].attendee_name} == {None, "Ким Олег"}
+    assert await list_present(world, declined) == [1, 2, 3, 4]
+
+
+async def test_page_asks_who_came_for_each_unnamed(world: World, declined: Meeting) -> None:
+    browser = await telegram_user_browser(world, ORGANISER)
+    await browser.opens(f"/meetings/{declined.id}/attendance")
+    await browser.presses(ru("attendance-tick"))
+    ticks = re.findall(r'type="checkbox" name="attendance_ticks" value="(\d+)"', browser.html)
+    page = await browser.fills(attendance_ticks=ticks)
+    for name in ("Человек 504", "Человек 502"):
+        assert name in page
+        page = await browser.fills(attendance_person=name)
+    seats = await load_seats(world, declined)
+    assert seats[2].attendee_id == await person_id(world, IMPLANT)
+    assert seats[4].attendee_id == await person_id(world, CARDIO)
+
+
+async def test_row_on_the_page_asks_who_came(world: World, declined: Meeting) -> None:
+    browser = await telegram_user_browser(world, ORGANISER)
+    await browser.opens(f"/meetings/{declined.id}/attendance/2")
+    assert WHO_CAME in await browser.presses(ru("attendance-set-in_person"))
+    await browser.fills(attendance_person="Ким Олег")
+    assert (await load_seats(world, declined))[2].attendee_name == "Ким Олег"
