@@ -10,7 +10,9 @@ from __future__ import annotations
 from bot.features.assembly.models import Meeting
 from bot.features.minutes import signers
 from bot.features.minutes.models import Content
+from bot.framework.forms.questions import in_user_language
 from bot.framework.request import Context
+from bot.framework.screen import Text
 
 
 def list_candidates(context: Context, meeting: Meeting, content: Content) -> dict[int, str]:
@@ -39,6 +41,22 @@ def list_candidates(context: Context, meeting: Meeting, content: Content) -> dic
     for person in others:
         name = names[person.id][None].name
         labels.setdefault(person.id, signers.label(name, person.organisation))
+    return labels
+
+
+def list_chairs(context: Context, meeting: Meeting, content: Content) -> dict[int, str]:
+    """Return `list_candidates`, with those who are not checked in marked so and put last.
+
+    They stay on offer because a check-in names only one person of an organisation.
+    """
+    labels = list_candidates(context, meeting, content)
+    if meeting.is_remote:
+        return labels
+    present_ids = _list_present_ids(content) | {context.actor_id}
+    for person_id in list(labels):
+        if person_id not in present_ids:
+            label = Text.of("minutes-not-checked-in", name=labels.pop(person_id))
+            labels[person_id] = in_user_language(context, label)
     return labels
 
 

@@ -112,7 +112,9 @@ def _list_officers(context: Context, meeting_id: int) -> dict[int, str]:
 
 def _list_chairs(context: Context, meeting_id: int) -> dict[int, str]:
     blank = questions.in_user_language(context, Text("minutes-blank-chair"))
-    return {**_list_officers(context, meeting_id), signers.NOBODY: blank}
+    meeting = context.store.meetings.get(meeting_id)
+    labels = chairs.list_chairs(context, meeting, collect(context, meeting))
+    return {**labels, signers.NOBODY: blank}
 
 
 def _choose_chair_prompt(answers: Answers) -> str:

@@ -112,7 +112,7 @@ form-name-minutes_issue = issue of minutes
 form-send-minutes_issue = Issue and send
 question-minutes_chair = <b>Who chaired the meeting?</b>
 
-    Not on the list? Open their organisation, add them as a representative (a name is enough) and come back here.
+    A name that was only typed at check-in is not on the list. To choose somebody who is missing, open their organisation, add them as a representative (a name is enough) and come back here.
 question-minutes_remote_chair = <b>Whom should the minutes name as the chair?</b>
 label-minutes_chair = Chair
 question-minutes_signer = <b>Who will sign?</b>
@@ -120,6 +120,7 @@ question-minutes_signer = <b>Who will sign?</b>
     The chair of a meeting, or a representative of an organisation that took part, if they have joined. Whoever issues the minutes cannot sign them.
 label-minutes_signer = Signer
 minutes-on-paper = On paper
+minutes-not-checked-in = { $name } (not checked in)
 minutes-blank-chair = Leave the name blank
 question-minutes_secretary = <b>Who was the secretary?</b>
 label-minutes_secretary = Secretary

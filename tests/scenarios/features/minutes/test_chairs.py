@@ -6,6 +6,7 @@ import pytest
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting
+from bot.features.meetings.attendance.callbacks import NameAttendee
 from tests.support.labels import has_text, ru
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, NAMES, hold_meeting, vote_by_hands
@@ -233,6 +234,8 @@ async def test_chair_finds_those_present_above_the_resolutions(cluster: World) -
 
 async def test_unlisted_chair_can_be_named_as_the_prompt_says(cluster: World) -> None:
     meeting = await hold_meeting(cluster)
+    await press(cluster, ORGANISER, NameAttendee(meeting.id, 2))
+    await cluster.says(ORGANISER, "Пётр Заместителев")
     assert "добавьте его представителем" in await start_issue(cluster, meeting)
     browser = await telegram_user_browser(cluster, ORGANISER)
     await browser.opens("/participants/2")
@@ -244,3 +247,11 @@ async def test_unlisted_chair_can_be_named_as_the_prompt_says(cluster: World) ->
     await answer_questions(cluster)
     await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
     assert (await load_content(cluster, meeting)).chair.name == "Пётр Заместителев"
+
+
+async def test_director_whose_deputy_came_is_offered_last_and_marked(cluster: World) -> None:
+    meeting = await hold_meeting(cluster, present=4)
+    await press(cluster, ORGANISER, NameAttendee(meeting.id, 1))
+    await cluster.says(ORGANISER, "Пётр Заместителев")
+    offered = " ".join([await start_issue(cluster, meeting), *cluster.labels(ORGANISER)])
+    assert offered.index(NAMES[3]) < offered.index(NAMES[0]) < offered.index("нет отметки")
