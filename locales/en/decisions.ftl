@@ -6,7 +6,10 @@ resolution-answer = On the question “{ $question }”, to choose: { $winners }
 body-in-quotes = “{ $name }”
 resolution-elect-all = To elect as the members of { $body }: { $winners }.
 resolution-elect-more = To elect as further members of { $body }: { $winners }.
-resolution-elect = On the question “{ $question }”, to elect: { $winners }.
+resolution-elect = On the question “{ $question }”, to elect the following { $count ->
+        [1] candidate
+       *[other] candidates
+    }: { $winners }.
 in-own-language = { "en" ->
         [en] { $en }
        *[ru] { $ru }

@@ -6,7 +6,10 @@ resolution-answer = По вопросу «{ $question }» выбрать: { $win
 body-in-quotes = орган «{ $name }»
 resolution-elect-all = Избрать { $body } в составе: { $winners }.
 resolution-elect-more = Дополнительно избрать в { $body }: { $winners }.
-resolution-elect = По вопросу «{ $question }» избрать: { $winners }.
+resolution-elect = По вопросу «{ $question }» избрать { $count ->
+        [1] следующего кандидата
+       *[other] следующих кандидатов
+    }: { $winners }.
 in-own-language = { "ru" ->
         [en] { $en }
        *[ru] { $ru }

@@ -98,7 +98,12 @@ def voted_resolution(ballot: Ballot, winners: Sequence[Option]) -> Text:
     if not winners or starts_with_verb(ballot.question):
         return resolution(ballot.question, titles)
     key = "resolution-elect" if ballot.has_candidates else "resolution-answer"
-    return Text.of(key, question=show_question(ballot.question), winners=show_titles(winners))
+    return Text.of(
+        key,
+        question=show_question(ballot.question),
+        winners=show_titles(winners),
+        count=len(winners),
+    )
 
 
 def _fill_in(resolution: str, titles: Sequence[str]) -> str:

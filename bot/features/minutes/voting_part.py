@@ -329,7 +329,9 @@ class VotingPart:
         outcome = self.outcome
         if outcome.verdict is Verdict.RUN_OFF:
             options = wording.list_titles(ballot, outcome.leaders)
-            return translate("minutes-doc-second-round", options=options)
+            return translate(
+                "minutes-doc-second-round", options=options, is_election=str(ballot.has_candidates)
+            )
         if outcome.verdict is Verdict.NOT_ADOPTED and not ballot.is_procedural:
             return self._explain_failure()
         if outcome.verdict is Verdict.TIE and not outcome.winners:
@@ -352,8 +354,8 @@ class VotingPart:
         if self.ballot.is_for_or_against:
             return translate("minutes-sentence", text=wording.adoption_text(self.result))
         if 2 * tallies.get(AGAINST_ALL, 0) > self.outcome.voted:
-            return translate("minutes-doc-against-all")
-        return translate("minutes-doc-no-majority")
+            return translate("minutes-doc-against-all", is_election=str(self.ballot.has_candidates))
+        return translate("minutes-doc-no-majority", is_election=str(self.ballot.has_candidates))
 
     def _list_notes(self) -> list[str]:
         """Return the notes on a correction, and on the voters who had no part in the ballot."""

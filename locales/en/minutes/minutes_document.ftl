@@ -143,9 +143,18 @@ minutes-doc-seats-left = { $count ->
        *[other] Seats left vacant: { $count }.
     }
 minutes-doc-tie-for-seats = These received equal votes: { $options }. Seats left vacant: { $count }.
-minutes-doc-second-round = No option received the required number of votes. These options go to a second round: { $options }.
-minutes-doc-no-majority = No option received the required number of votes. No decision was taken.
-minutes-doc-against-all = The majority voted against all options. No decision was taken.
+minutes-doc-second-round = { $is_election ->
+        [True] No candidate received the required number of votes. These candidates go to a second round: { $options }.
+       *[False] No option received the required number of votes. These options go to a second round: { $options }.
+    }
+minutes-doc-no-majority = { $is_election ->
+        [True] No candidate received the required number of votes. No decision was taken.
+       *[False] No option received the required number of votes. No decision was taken.
+    }
+minutes-doc-against-all = { $is_election ->
+        [True] The majority voted against all candidates. No decision was taken.
+       *[False] The majority voted against all options. No decision was taken.
+    }
 minutes-doc-tie = The votes were tied. No decision was taken.
 minutes-doc-vote-no-quorum = There was no quorum. The vote did not take effect.
 minutes-doc-founding-note = { $subject ->

@@ -81,7 +81,7 @@ async def test_people_are_elected_as_candidates(cluster: World) -> None:
     assert "открыто по вопросу: «Ревизор». Мест — 1, кандидатов — 2" in russian
     assert "\nКандидат\n" in russian
     assert "Для избрания требуется не менее 4 голосов." in russian
-    assert "По вопросу «Ревизор» избрать: Ким." in russian
+    assert "По вопросу «Ревизор» избрать следующего кандидата: Ким." in russian
     assert "вариант" not in russian.lower()
     english = "\n".join(text_lines(await samples.render(cluster, meeting, Language.EN)))
     assert "\nCandidate\n" in english
@@ -146,3 +146,23 @@ async def test_a_cancelled_table_a_latecomer_and_abstentions_are_named(cluster: 
     assert lines.count("не на всех голосованиях") == 1
     assert lines.index("не на всех голосованиях") > lines.index(name_of(7))
     assert lines[lines.index(f"{name_of(6)}; {name_of(5)}") - 2] == "Воздержались"
+
+
+async def test_failed_election_speaks_of_candidates(cluster: World) -> None:
+    meeting = await hold_meeting(cluster)
+    for names, hands in ((["Орлова", "Ким"], "A      "), (["Орлова", "Ким", "Ершов"], "AAABBBC")):
+        options = steps.options(*names)
+        await vote_by_hands(
+            cluster,
+            meeting,
+            "Ревизор",
+            hands,
+            kind=BallotKind.CHOICE,
+            options=options,
+            elects_people=True,
+        )
+    await issue_minutes(cluster, meeting)
+
+    text = "\n".join(await read_minutes(cluster, meeting))
+    assert text.count("Ни один кандидат не получил") == 2
+    assert "вариант" not in text.lower()
