@@ -366,7 +366,7 @@ def tally_text(ballot: Ballot, outcome: Outcome, key: str) -> Text:
 def list_turnout_notes(ballot: Ballot, outcome: Outcome) -> list[Text]:
     """Say how many of those who took part gave no valid vote."""
     if outcome.is_withheld and outcome.took_part >= outcome.quorum:
-        return [Text.of("result-too-few-voted", present=outcome.took_part)]
+        return [Text.of("result-too-few-voted", present=outcome.took_part, of=outcome.eligible)]
     if outcome.is_withheld:
         return []
     notes = []

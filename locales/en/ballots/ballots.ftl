@@ -317,7 +317,7 @@ result-unvoted = No votes: { $names }
 result-others-unvoted = The other options got no votes.
 result-is-final = The result is final.
 result-silent = Of those present, { $count } did not vote.
-result-too-few-voted = { $present } were present, but a secret ballot needs a quorum of votes cast.
+result-too-few-voted = { $present } of the { $of } were present, but a secret ballot needs a quorum of votes cast.
 result-invalid = { $count ->
         [one] { $count } paper is
        *[other] { $count } papers are

@@ -26,8 +26,8 @@ hall-no-quorum = <b>There is no quorum:</b> { $present ->
     }, and it takes { $needed }.
 hall-turnout = { $voted ->
         [0] Nobody has voted yet.
-        [one] { $voted } of { $present } has voted.
-       *[other] { $voted } of { $present } have voted.
+        [one] { $voted } of the { $present } present has voted.
+       *[other] { $voted } of the { $present } present have voted.
     }
 hall-voted = Voted
 hall-pressed-count = Voted themselves
@@ -154,9 +154,11 @@ paper-tally = { $choice } — { $papers }
 paper-too-many-issued = There cannot be more papers than voting organisations present: { $present }. Correct the number, or record who came. After the count, also open that organisation in the list and press “Was here from the start”.
 question-paper_issued = <b>How many papers were issued?</b>
 question-paper_invalid = <b>How many of them are invalid?</b>
+
+    Type a number: 0 if there are none.
 question-paper_totals = <b>How many votes does each option have?</b>
 
-    Numbers separated by spaces, in the order of the list, including zeros.
+    Numbers only, without names or words: one for each line of the list, in order. An example for three lines: “4 2 0”.
 question-paper_rankings = <b>How were the options ranked?</b>
 
     A line for each ranking: the numbers from best to worst and how many papers have it, such as “3 1 2 = 5”.
@@ -168,7 +170,7 @@ paper-missing = <b>{ $count ->
         [one] One paper was
        *[other] { $count } papers were
     } issued but not accounted for.</b> This happens if a paper is not put in the box.
-paper-not-a-number = Use whole numbers only, such as 12 or 0.
+paper-not-a-number = Use whole numbers only, without names or words. For “none”, type 0.
 paper-too-many-invalid = There cannot be more invalid papers than were issued: { $issued }.
 paper-wrong-length = One number is needed for each line of the list: { $expected }, but you gave { $given }.
 paper-bad-ranking = The line “{ $line }” is not clear. It needs numbers from 1 to { $options } without repeats, “=” and the number of papers.

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.rules import is_unsettled, needs_next_round
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting, filter_open
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Verdict, filter_open
 from bot.features.assembly.operations.ballots import count
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.ballots.links import next_round_button
@@ -14,6 +14,7 @@ from bot.features.meetings.agenda.callbacks import FinishMeeting, GoToItem
 from bot.features.meetings.agenda.item_state import ItemState
 from bot.features.meetings.attendance import cards as attendance_cards
 from bot.features.meetings.attendance.rules import has_anybody_come
+from bot.features.meetings.attendance.seats import count_quorum
 from bot.features.roadmap.callbacks import ShowActionItems
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.request import Context, Request
@@ -57,7 +58,7 @@ def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
     item = state.item
     onwards = onwards_button(state)
     if has_anybody_come(list_seats(request, state.meeting)):
-        primary = _pending_ballot_button(request, state.ballots) or onwards
+        primary = _pending_ballot_button(request, state) or onwards
     else:
         primary = attendance_cards.who_came_button(state.meeting)
 
@@ -71,12 +72,14 @@ def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
     return buttons
 
 
-def _pending_ballot_button(context: Context, ballots: Sequence[Ballot]) -> Button | None:
+def _pending_ballot_button(context: Context, state: ItemState) -> Button | None:
     """Return the way to the ballot that the item is waiting for; None if there is none.
 
     That is an open ballot, else the latest prepared amendment or next round, else the first
-    prepared motion, else the next round of a choice that ended in a run-off or a tie.
+    prepared motion, else the next round of a choice that ended in a run-off or a tie. A ballot that
+    lacked a quorum is repeated too, if the hall has one.
     """
+    ballots = state.ballots
     open_ballots = filter_open(ballots)
     if open_ballots:
         return Button(Text("item-to-vote"), callbacks.ShowHands(open_ballots[-1].id))
@@ -88,7 +91,10 @@ def _pending_ballot_button(context: Context, ballots: Sequence[Ballot]) -> Butto
         return Button(Text("item-put"), callbacks.ShowHands(next_ballot.id))
 
     for ballot in _list_unsettled(context, ballots):
-        if needs_next_round(ballot, count(context, ballot)):
+        may_succeed = (
+            ballot.verdict is Verdict.NO_QUORUM and not count_quorum(context, state.meeting).missing
+        )
+        if may_succeed or needs_next_round(ballot, count(context, ballot)):
             return next_round_button(ballot)
     return None
 

@@ -495,16 +495,20 @@ def _check_mark(ballot: Ballot, mark: str) -> None:
 
 
 def warn_of_closing(request: Request, ballot: Ballot) -> Confirmation | None:
-    """Ask before counting a secret ballot or raised hands, if somebody present has no vote."""
+    """Ask before a count while somebody present has no vote.
+
+    Only an open ballot by phone in which a quorum has voted is counted at once.
+    """
     hall = _load(request, ballot)
     waiting = hall.list_others(ABSTAIN)
     if not (ballot.is_open and waiting) or _ask_for_selected_first(request, hall):
         return None
-    if hall.hands:
+    if hall.hands or (hall.has_table and hall.has_too_few_votes):
         heading = Heading(Text("hall-unmarked-question"), summary=show_wording(ballot))
         names = lines(*(entry.name for entry in waiting))
+        turnout = Text.of("hall-turnout", voted=len(hall.box.votes), present=len(hall.present))
         return Confirmation(
-            [heading, names], Text("hall-close"), is_destructive=hall.has_too_few_votes
+            [heading, names, turnout], Text("hall-close"), is_destructive=hall.has_too_few_votes
         )
     if ballot.procedure is not Procedure.SECRET:
         return None

@@ -272,7 +272,7 @@ async def test_a_ballot_left_open_is_shown_under_a_later_item(world, meeting):
     assert "Ещё не закрыто" in await world.presses(ORGANISER, ru("item-next"))
     await world.presses(ORGANISER, "Ввести взносы")
     await world.presses(MEMBER, ru("ballot-choice-for"))
-    await world.presses_keys(ORGANISER, "ballot-hold", "hall-close")
+    await world.presses_keys(ORGANISER, "ballot-hold", "hall-close", "hall-close")
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NOT_ADOPTED
 
 
@@ -346,7 +346,8 @@ async def test_a_secret_election_has_no_hands_and_closed_early_decides_nothing(w
     assert "голосование не состоится" in warning
     shown = await world.presses(ORGANISER, ru("hall-close"))
     assert shown.startswith("Не состоялось: нет кворума")
-    assert ru("result-too-few-voted", present=6) in shown
+    assert ru("result-too-few-voted", present=6, of=7) in shown
+    assert world.labels(ORGANISER)[0] == ru("hall-next-round")
     assert "Голосование не состоялось." in shown
     assert "подпи" not in shown
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NO_QUORUM
@@ -359,7 +360,7 @@ async def test_closing_a_secret_ballot_with_a_quorum_does_not_warn_of_failure(wo
     await send_callback(world, ORGANISER, EnterHand(1, 2, 1, "for"))
 
     assert ru("hall-close-sure") in await world.presses(ORGANISER, ru("hall-close"))
-    assert ru("result-too-few-voted", present=6) not in await world.presses(
+    assert ru("result-too-few-voted", present=6, of=7) not in await world.presses(
         ORGANISER, ru("hall-close")
     )
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.ADOPTED
@@ -783,7 +784,9 @@ async def test_paper_totals_are_checked_and_wait_for_a_signature(world, meeting)
     await world.presses(ORGANISER, ru("paper-enter"))
     assert "с правом голоса: 6" in await world.says(ORGANISER, "7")
     assert "чем выдано: 6" in await world.says(ORGANISER, "6", "7")
+    assert "напишите 0" in await world.says(ORGANISER, "нет")
     assert "2. Против" in await world.says(ORGANISER, "1")
+    assert "без имён и слов" in await world.says(ORGANISER, "за 4, против 1")
     assert "3, а у вас 2" in await world.says(ORGANISER, "1 0")
     assert "действительных бюллетеней только 5" in await world.says(ORGANISER, "5 1 0")
     assert "Не учтён 1 выданный бюллетень" in await world.says(ORGANISER, "4 0 0")
@@ -873,3 +876,18 @@ async def test_the_others_need_not_follow_the_dissenter_who_was_ticked(world, me
     await page.presses(ru("item-put"), MARK_HANDS, "Ким", ru("hall-tick"))
     await page.presses(ru("hall-others", count=5, choice="Орлова"))
     assert await read_votes(world) == dict.fromkeys(PRESENT, "A") | {FIRST: "B"}
+
+
+async def test_a_few_votes_by_phone_are_counted_only_after_a_question(world, meeting):
+    ballot = await assembly.add_ballot(world, meeting)
+    await assembly.cast_vote(world, ballot, MEMBER, "for")
+    page = await telegram_user_browser(world, ORGANISER)
+    await page.opens("/ballots/1/hands")
+    await open_hands(world, ballot)
+    for question in (await page.presses(COUNT), await world.presses(ORGANISER, COUNT)):
+        assert ru("hall-unmarked-question") in question
+        assert "1 из 6 присутствующих" in question
+    assert (await assembly.load_ballot(world, 1)).is_open
+
+    await world.presses(ORGANISER, COUNT)
+    assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NOT_ADOPTED
