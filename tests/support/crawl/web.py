@@ -281,6 +281,7 @@ def serve_from_copy(cluster: Cluster) -> Iterator[None]:
         cluster.app.database,
         _call=call,
         _run_transaction=lambda work: work(),
+        _run_read=lambda work: work(),
         truncate_wal=AsyncMock(),  # the copy has none
         _write_store=store,
         _read_store=Store(Sql(cluster.copy, load_queries(), read_only=True)),
