@@ -52,11 +52,14 @@ EXACT_ANSWERS = {
     "paper_issued": "2",
     "paper_invalid": "0",
     "paper_totals": "2 0 0",
+    "poll_dates": "20.03.2026\n23.03.2026\n24.03.2026",
 }
 """For the fields that are checked against the meeting, or need several ticks."""
 EDITED_FIELDS = {
     *("text", "meeting_place", "body_name"),
     *("organisation_offers", "listing_name", "inbox_text"),
+    *("inbox_answer_text", "action_text", "report_text", "item_title"),
+    *("absentee_covering_text", "ballot_correction"),
     *collect_items("samples", "EDITED_FIELDS"),
 }
 """Filled in even if not refused, because a prefilled form is reviewed only after a change.

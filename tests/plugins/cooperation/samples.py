@@ -13,4 +13,4 @@ async def _add_fourth_organisation(world: World) -> None:
 
 PREPARATIONS = {"link": _add_fourth_organisation}
 DISTINCT_PICKERS = [("link_supplier", "link_customer")]
-EDITED_FIELDS = {"project_goal"}
+EDITED_FIELDS = {"project_goal", "link_subject"}

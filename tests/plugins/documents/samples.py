@@ -9,4 +9,4 @@ FIXED_FIELDS = {
 }
 FILES_OF_PARENT = {"review": 1}
 SENT_TO_MANY = {"review": {}, "document_version": {"version_send": YES}}
-EDITED_FIELDS = {"comment_text"}
+EDITED_FIELDS = {"comment_text", "document_title", "version_note", "review_note"}

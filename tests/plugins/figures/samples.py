@@ -17,6 +17,7 @@ async def _ask_for_figures(world: World) -> int:
     return pack_ids(1, 1)
 
 
+EDITED_FIELDS = {"column_name"}
 FORM_SUBJECTS = {"figure_answer": _ask_for_figures}
 SENT_TO_MANY = {"figure_request": {}}
 FIXED_FIELDS = {
