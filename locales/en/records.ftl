@@ -119,6 +119,7 @@ record-cancel-sure = Withdraw “{ $title }”?
 record-cancel-yes = Yes, withdraw
 record-reason = Reason: { $reason }
 record-cancelled = Withdrawn.
+record-is-fixed = This can no longer be changed.
 record-is-cancelled = This has been cancelled or withdrawn and can no longer be changed.
 
 record-if-told = If you press “{ $button }”:

@@ -121,6 +121,7 @@ record-cancel-sure = Отозвать «{ $title }»?
 record-cancel-yes = Да, отозвать
 record-reason = Причина: { $reason }
 record-cancelled = Отозвано.
+record-is-fixed = Это уже нельзя изменить.
 record-is-cancelled = Это уже отменено или отозвано, изменить ничего нельзя.
 
 record-if-told = Если нажать «{ $button }»:

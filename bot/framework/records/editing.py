@@ -102,7 +102,9 @@ def get_uncancelled(record_type: RecordType[Any], request: Request, record_id: i
 
 def start_editing(request: Request, callback: callbacks.EditRecord) -> Screen:
     record_type = type_of(request, callback.subject)
-    get_uncancelled(record_type, request, callback.record_id)
+    record = get_uncancelled(record_type, request, callback.record_id)
+    if not record_type.list_editable(request, record):
+        raise Refusal("record-is-fixed")
     form = request.app.forms[record_type.edit_form_name].form
     return open_form_with_defaults(request, form, callback.record_id, step=callback.question_key)
 

@@ -9,6 +9,8 @@ import pytest
 
 from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly.callbacks import NewMeeting
+from bot.features.assembly.operations.meetings import cancel_meeting
+from bot.framework.records.callbacks import EditRecord
 from tests.support.labels import en, has_text, ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
@@ -22,6 +24,7 @@ from tests.support.steps.meetings import (
     open_meeting,
 )
 from tests.support.steps.minutes import issue_minutes, read_minutes
+from tests.support.steps.people import as_organiser
 from tests.support.steps.records import wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
@@ -193,3 +196,12 @@ async def test_what_is_said_later_is_promised_and_stays_a_task(cluster: World) -
     tasks = await cluster.says(ORGANISER, "/desk")
     assert ru("task-meeting-place") in tasks
     assert ru("task-meeting-link") not in tasks
+
+
+async def test_an_old_edit_button_of_a_cancelled_meetings_item_opens_no_form(cluster: World):
+    await call_meeting(cluster)
+    await as_organiser(
+        cluster, lambda request: cancel_meeting(request, request.store.meetings.get(1), "Зал занят")
+    )
+    await press(cluster, ORGANISER, EditRecord(1, "agenda_item"))
+    assert cluster.alert(ORGANISER) == ru("record-is-fixed")
