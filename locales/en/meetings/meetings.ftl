@@ -60,7 +60,7 @@ question-meeting_body = <b>Who is meeting?</b>
 
     The general assembly is all participants.
 label-meeting_title = Title
-question-meeting_title = <b>What is the meeting called?</b>
+question-meeting_title = <b>What is the meeting called? Leave out the date and place</b>
 
     For example: Discussion of the year’s work plan
 label-meeting_start = Start
@@ -143,6 +143,7 @@ meeting-short-notice = ⚠️ The rules ask for { $required ->
        *[other] { $days } days away
     }.
 meeting-title-lines = The title must be one line, but you sent { $count }. Send the title only: the agenda is asked for later.
+meeting-time-in-title = ⚠️ <b>The title says { $time }: better remove that.</b> Moving the meeting does not change its title.
 meeting-link-shape = There is no link here. Send it in full, for example https://meet.example.org/assembly.
 meeting-ends-poll = The poll “{ $question }” will end, with no more reminders.
 meeting-edit-drops-rsvps = ⚠️ Replies that no longer fit will be erased and asked for again ({ $count }): { $names }

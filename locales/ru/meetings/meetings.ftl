@@ -62,7 +62,7 @@ question-meeting_body = <b>Кто собирается?</b>
 
     Общее собрание — это все участники.
 label-meeting_title = Название
-question-meeting_title = <b>Как назовём собрание?</b>
+question-meeting_title = <b>Как назовём собрание? Без даты и места</b>
 
     Например: Обсуждение плана работы на год
 label-meeting_start = Начало
@@ -147,6 +147,7 @@ meeting-short-notice = ⚠️ По правилам о собрании изве
        *[other] до него осталось { $days } дней
     }.
 meeting-title-lines = Название должно занимать одну строку, а вы прислали { $count }. Пришлите только название: повестка понадобится позже.
+meeting-time-in-title = ⚠️ <b>В названии стоит время { $time }: лучше его убрать.</b> При переносе собрания название не меняется.
 meeting-link-shape = Здесь нет ссылки. Пришлите её целиком, например https://meet.example.org/assembly.
 meeting-ends-poll = Опрос «{ $question }» завершится, напоминаний о нём больше не будет.
 meeting-edit-drops-rsvps = ⚠️ Ответы, которые больше не подходят, сотрём и спросим заново ({ $count }): { $names }
