@@ -56,6 +56,7 @@ _ALL_VOTE = (Role.EMAIL_MEMBER, *_REMOTE_VOTES, Role.SECRETARY, *_REMOTE_VOTES, 
 _MISS_VOTE = (
     EnterHand(PREPARED_BALLOTS[0], NEIGHBOUR, 1, "absent"),
     CloseInHall(PREPARED_BALLOTS[0]),
+    Confirm,
 )
 _ALL_ALONG = AddToCounts(RUNNING, NEIGHBOUR)
 _FIND_DRAFT = people.NewOrganisation(), "ООО «Преемник»", people.NewOrganisation()
