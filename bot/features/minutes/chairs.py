@@ -47,12 +47,13 @@ def list_candidates(context: Context, meeting: Meeting, content: Content) -> dic
 def list_chairs(context: Context, meeting: Meeting, content: Content) -> dict[int, str]:
     """Return `list_candidates`, with those who are not checked in marked so and put last.
 
-    They stay on offer because a check-in names only one person of an organisation.
+    They stay on offer because a check-in names only one person of an organisation. The meeting's
+    own chair, who need not check in, stays first.
     """
     labels = list_candidates(context, meeting, content)
     if meeting.is_remote:
         return labels
-    present_ids = _list_present_ids(content) | {context.actor_id}
+    present_ids = _list_present_ids(content) | {context.actor_id, meeting.chair_id}
     for person_id in list(labels):
         if person_id not in present_ids:
             label = Text.of("minutes-not-checked-in", name=labels.pop(person_id))
