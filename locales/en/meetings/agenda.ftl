@@ -89,7 +89,7 @@ item-finished = The meeting is finished.
 item-not-running = This meeting is not in progress.
 
 item-notes = Notes
-item-notes-hint = Type what was said or decided. It goes under “Discussion”, and “This is a decision” moves it to “Resolved”. Begin a report with “Report:”.
+item-notes-hint = Type what was said or decided. It goes under “Discussion”, and “This is a decision” moves it to “Resolved”. Begin a report with “Report:”. You name the chair and the secretary when you issue the minutes.
 item-note-field = Note for the minutes
 item-note-save = Add the note
 item-noted = Noted under item { $number }.
