@@ -103,7 +103,7 @@ async def open_prepared(world: World) -> Ballot:
 async def test_a_draft_and_its_differences_stay_private(cluster: World):
     await add_document(cluster, strategy_file(), drafter=DRAFTERS_NAME)
     assert "разработчиком этого документа" in cluster.screen(DRAFTER)
-    assert "Документов пока нет" in await cluster.says(MEMBER, "/documents")
+    assert ru("documents-none") in await cluster.says(MEMBER, "/documents")
 
     await add_version(cluster, strategy_file(75), person=DRAFTER)
     assert "Новый черновик от разработчика" in cluster.screen(SECOND_ORGANISER)
@@ -217,7 +217,7 @@ async def test_a_wrong_file_is_recalled_with_its_document_version_or_review(
     assert "Убрано из чатов: 2 из 2" in cluster.screen(ORGANISER)
     assert file_names(cluster, MEMBER) == file_names(cluster, DRAFTER) == []
     assert len(texts(cluster, MEMBER, "Отозвано\n")) == 1
-    assert "Документов пока нет" in await cluster.says(MEMBER, "/documents")
+    assert ru("documents-none") in await cluster.says(MEMBER, "/documents")
     assert PAYROLL not in await press_old(cluster, MEMBER, callbacks.ShowReview(1))
     is_kept = (PAYROLL,) in await cluster.rows("SELECT name FROM files")
     assert is_kept == (part == (ru("review-show"),))
@@ -422,7 +422,7 @@ async def test_a_mere_contact_cannot_act_for_the_drafter(cluster: World):
     await add_document(cluster, strategy_file(), drafter=DRAFTERS_NAME)
     await cluster.execute("UPDATE listings SET role = 'contact' WHERE organisation_id = 1")
 
-    assert "Документов пока нет" in await cluster.says(DRAFTER, "/documents")
+    assert ru("documents-none") in await cluster.says(DRAFTER, "/documents")
     assert "Такого документа нет" in await press_old(cluster, DRAFTER, callbacks.ShowVersion(1))
     assert "могут сделать" in await press_old(cluster, DRAFTER, callbacks.NewVersion(1))
 

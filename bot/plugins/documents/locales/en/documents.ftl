@@ -3,8 +3,8 @@
 command-documents = strategy, charter and their review
 command-page-documents = Documents
 search-words-menu-documents = library files cluster
-documents-none = There are no documents yet
-documents-about = The cluster’s strategy, programme, charter and agreements will be kept here with all their versions. The organisers add them.
+documents-none = No charter, strategy or agreements yet
+documents-about = The organisers add such documents, with all their versions. For the minutes of meetings, press “Minutes”.
 documents-search = Title of a document
 record-name-document = Document
     .email-kind = Documents
