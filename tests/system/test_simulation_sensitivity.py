@@ -87,7 +87,8 @@ def leave_out_those_present_who_did_not_vote(monkeypatch: pytest.MonkeyPatch) ->
     count_choices = rules.count_choices
 
     def count_only_voters(ballot, choices, *, eligible, took_part):
-        voted = took_part if ballot.is_on_paper else sum(choices.values())
+        # Only the first count: a wrong recount would show as a refused correction.
+        voted = took_part if ballot.is_on_paper or ballot.verdict else sum(choices.values())
         return count_choices(ballot, choices, eligible=eligible, took_part=voted)
 
     monkeypatch.setattr(rules, "count_choices", count_only_voters)

@@ -42,7 +42,6 @@ from bot.framework.feature import Command
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.runtime.inbound.events import FileMessage
 from bot.runtime.inbound.reply import Reply
-from tests.support.labels import ru
 from tests.support.simulation.cluster import Cluster
 from tests.support.simulation.counting import Question, Rules, split_marks
 from tests.support.simulation.model import (
@@ -409,8 +408,9 @@ class Actions:
         )
         if not (must_accept and ballot.procedure == "secret"):
             reply = cluster.press(user, cast)
-            if must_accept and is_against_colleague:
-                reply = cluster.press(user, cluster.find_button(reply, ReplaceVote))
+            replace_vote = cluster.find_button(reply, ReplaceVote)
+            if is_against_colleague and (must_accept or replace_vote):
+                reply = cluster.press(user, replace_vote)
             self._agree(reply, must_accept)
             return
         rows, shown_count, log_count = (
@@ -517,13 +517,9 @@ class Actions:
         return f"{subject} {self._make_text('в редакции')}."
 
     def _save_notes(self, user: int, meeting: Meeting, notes: str, must_accept: bool) -> None:
-        """An old button of a cancelled meeting opens a form without fields, which saves nothing."""
         edit = EditRecord(self.item_id(meeting), "agenda_item")
         reply = self.cluster.fill_in(user, edit, {"item_decided": notes})
-        if meeting.is_cancelled and ru("form-unchanged") in reply.rendered.html:
-            self.was_accepted = False
-        else:
-            self._agree(reply, must_accept)
+        self._agree(reply, must_accept)
 
     # Minutes
 

@@ -253,9 +253,10 @@ class TimingSimulation:
 
     def _move(self, meeting: Topic) -> None:
         meeting.old_times.append(f"{meeting.deadline:%H:%M}")
+        is_urgent = meeting.deadline - self.now <= timedelta(hours=2)  # product rule 3
         meeting.deadline = self._pick_time()
         self._submit(EditRecord(meeting.id, "meeting"), meeting_start=meeting.deadline)
-        self._expect(meeting, self.now + GATHERING)
+        self._expect(meeting, self.now if is_urgent else self.now + GATHERING)
         self.counters["moved"] += 1
 
     def promise_to_come(self) -> None:
