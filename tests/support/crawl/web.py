@@ -168,7 +168,8 @@ class WebCrawler:
                 self._store.drafts.save(person_id, draft, self._cluster.clock.now(), is_open=True)
                 draft = self._store.drafts.find_open(person_id)
                 self._changes.take()
-            visits += await self._get_all([request])
+            visits.append(await self._visit(*request, {}))  # a review writes, and rolls that back
+            assert self._changes.is_empty(), request
             visits.append(await self._post(*request, {"draft": str(draft.version), **answer}))
         for visit in visits[1:]:
             visit.known = str(draft.answers)
