@@ -161,15 +161,14 @@ class WebCrawler:
         """GET a form's page without a draft and with one, then POST its last answer."""
         request = role, f"form {draft.form}", urls.form_path(draft.form, draft.subject)
         answer = {draft.step: last_input} if isinstance(last_input, str) else {}
-        visits = await self._get_all([request])
+        visits = [await self._get_form(*request)]
         with self._cluster.rolled_back():
             if person_id := self._cluster.person_ids.get(role):
                 self._store.drafts.close_open(person_id)
                 self._store.drafts.save(person_id, draft, self._cluster.clock.now(), is_open=True)
                 draft = self._store.drafts.find_open(person_id)
                 self._changes.take()
-            visits.append(await self._visit(*request, {}))  # a review writes, and rolls that back
-            assert self._changes.is_empty(), request
+            visits.append(await self._get_form(*request))
             visits.append(await self._post(*request, {"draft": str(draft.version), **answer}))
         for visit in visits[1:]:
             visit.known = str(draft.answers)
@@ -217,6 +216,12 @@ class WebCrawler:
         visits = [await self._visit(*request, {}) for request in requests]
         self._cluster.copy.execute("PRAGMA query_only = OFF")
         return visits
+
+    async def _get_form(self, role: Role, route: str, path: str) -> Visit:
+        """GET a form's page. A review rehearses its sending, of which nothing may remain."""
+        visit = await self._visit(role, route, path, {})
+        assert self._changes.is_empty(), path
+        return visit
 
     async def _press(self, role: Role, route: str, action: Callback | Command) -> Visit:
         visit = await self._post(role, route, "/press", self._address(action)[1])
