@@ -15,8 +15,17 @@ from tests.support.scripted_bot import IVAN, SandboxHarness
 
 pytestmark = USES_BROWSER_LOOP
 
-MAY_SCROLL = {"signed", "check-in", "check-in-marked"}
-"""Resolutions and dissents are never folded, and the hall's list is one message."""
+MAY_SCROLL = {
+    *("signed", "secret", "secret-confirm"),
+    *("check-in", "check-in-marked", "hands-marking"),
+    *("poll-review", "ballot-review", "meeting-review", "minutes-review"),
+    *("tasks-organiser", "road-map", "not-answered", "reminded", "minutes-chair"),
+}
+"""Meaning beats height (product rule 7), so nothing is cut to make these fit.
+
+By line: the words of a decision are never folded, the hall's list is one message, a review quotes
+the recipient's whole card, and a list has ten rows to a page.
+"""
 MEASURE_JS = """(message) => ({
   excess: message.offsetHeight - document.querySelector("#scroll").clientHeight,
   cut: [...message.querySelectorAll(".key span")]
@@ -27,7 +36,7 @@ MEASURE_JS = """(message) => ({
 
 @pytest.mark.parametrize("language", Language)
 @pytest.mark.nightly
-async def test_each_screen_is_in_view_as_a_whole_with_every_label(
+async def test_notices_are_in_view_as_a_whole_and_no_label_is_cut(
     language: Language, tmp_path: Path, demo: SandboxHarness, visit: Visit
 ) -> None:
     async with open_demo(tmp_path, language) as world:
@@ -53,4 +62,4 @@ async def test_each_screen_is_in_view_as_a_whole_with_every_label(
         size = await shown.evaluate(MEASURE_JS)
         if size["cut"] or (size["excess"] > 0 and name not in MAY_SCROLL):
             misfits[name] = size
-    assert misfits == {}
+    assert not misfits, str(misfits)
