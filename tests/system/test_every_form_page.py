@@ -106,7 +106,7 @@ async def complete(page: WebClient) -> bool:
         if buttons := [form for form in page.forms if form.fields.get("data", "").startswith(tags)]:
             await page.submits(buttons[0])
         if page.url != path:
-            return 'id="status" class="alert"' not in page.html
+            return 'id="status" class="callout notice bad"' not in page.html
     return False
 
 
