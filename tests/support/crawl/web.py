@@ -22,6 +22,7 @@ from bot.channels.web.sessions import Authenticator, Visitor
 from bot.features.people.accounts.rules import SESSION_TTL
 from bot.framework.callbacks import Callback
 from bot.framework.feature import Command, MenuEntry, Route
+from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.forms.engine import Draft
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
 from bot.framework.request import Request
@@ -158,7 +159,7 @@ class WebCrawler:
         return visits
 
     async def _open_form(self, role: Role, draft: Draft, last_input: Action) -> list[Visit]:
-        """GET a form's page without a draft and with one, then POST its last answer."""
+        """GET a form's page without a draft and with one; POST its last answer and its review."""
         request = role, f"form {draft.form}", urls.form_path(draft.form, draft.subject)
         answer = {draft.step: last_input} if isinstance(last_input, str) else {}
         visits = [await self._get_form(*request)]
@@ -170,6 +171,8 @@ class WebCrawler:
                 self._changes.take()
             visits.append(await self._get_form(*request))
             visits.append(await self._post(*request, {"draft": str(draft.version), **answer}))
+            send = SubmitForm(draft.version, draft.subject, draft.form)
+            visits.append(await self._press(role, f"form {draft.form}", send))
         for visit in visits[1:]:
             visit.known = str(draft.answers)
         return visits
