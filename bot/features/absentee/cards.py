@@ -51,7 +51,7 @@ def _part_for_ballot(request: Request, vote: AbsenteeVote) -> Screen:
     vote_card = card(
         request, vote, has_file_table=False, has_progress=not vote.closed_at, has_own_turnout=True
     )
-    blocks = _describe_delivery(request, vote_card)
+    blocks = _describe_delivery(request, vote_card) + _explain_closing(request, vote)
     buttons = _list_staff_buttons(request, vote)
     if vote.closed_at:
         minutes = card_part(request, vote)
@@ -79,6 +79,14 @@ def _describe_delivery(request: Request, vote_card: Screen) -> list[Block]:
         elif block is not vote_card.heading:
             blocks.append(block)
     return blocks
+
+
+def _explain_closing(request: Request, vote: AbsenteeVote) -> list[Block]:
+    """Tell staff how an open vote ends, since they look for a button that closes it."""
+    is_open = vote.stage(request.now) is Stage.RUNNING and not vote.cancel_reason
+    if is_open and request.actor.is_organiser:
+        return [Text("absentee-how-it-closes")]
+    return []
 
 
 def _list_staff_buttons(request: Request, vote: AbsenteeVote) -> list[Button]:
@@ -133,6 +141,7 @@ def _show_questions(request: Request, vote: AbsenteeVote) -> Screen:
 
     blocks.append(Table(vote.ballots, to_row, is_numbered=True))
     blocks += minutes.blocks
+    blocks += _explain_closing(request, vote)
     blocks.append(Aside(views.find_common_terms(request, vote)))
     return card(
         request, vote, *blocks, heading=heading, buttons=buttons, has_progress=not vote.closed_at

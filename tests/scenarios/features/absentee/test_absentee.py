@@ -420,7 +420,7 @@ async def test_vote_is_closed_early_only_when_all_have_voted_themselves(cluster:
     await vote_in_notice(
         cluster, ru("ballot-choice-for"), ru("ballot-choice-for"), ru("ballot-choice-for")
     )
-    await open_vote_card(cluster, vote)
+    assert ru("absentee-how-it-closes") in await open_vote_card(cluster, vote)
     assert ru("absentee-close") not in await cluster.all_labels(ORGANISER)
 
     await cluster.presses(GLEB, ru("ballot-choice-against"))
@@ -429,6 +429,7 @@ async def test_vote_is_closed_early_only_when_all_have_voted_themselves(cluster:
     await reach_deadline(cluster, vote)
 
     assert "Решение принято" in card
+    assert ru("absentee-how-it-closes") not in card
     assert len(texts(cluster, ANNA, RESULT)) == 2, "the card and the result"
     assert await register(cluster) == [QUESTION]
 
