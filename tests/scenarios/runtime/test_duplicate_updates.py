@@ -249,7 +249,7 @@ async def test_double_taps_on_a_new_role_and_on_erasure_are_applied_once(
         ru("label-listing_role"),
         ru("listing-role-main"),
     )
-    queue_callback(world, APPLICANT, ru("record-save"), times=2)
+    queue_callback(world, APPLICANT, ru("record-save-and-tell"), times=2)
     await world.settle()
     roles = await world.rows("SELECT role FROM current_listings ORDER BY id")
     assert roles == [("representative",), ("main",)]
