@@ -48,16 +48,18 @@ def list_chairs(context: Context, meeting: Meeting, content: Content) -> dict[in
     """Return `list_candidates`, with those who are not checked in marked so and put last.
 
     They stay on offer because a check-in names only one person of an organisation. The meeting's
-    own chair, who need not check in, stays first.
+    own chair, who need not check in, is marked too but stays first.
     """
     labels = list_candidates(context, meeting, content)
     if meeting.is_remote:
         return labels
-    present_ids = _list_present_ids(content) | {context.actor_id, meeting.chair_id}
+    present_ids = _list_present_ids(content) | {context.actor_id}
     for person_id in list(labels):
         if person_id not in present_ids:
             label = Text.of("minutes-not-checked-in", name=labels.pop(person_id))
             labels[person_id] = in_user_language(context, label)
+    if meeting.chair_id:
+        return {meeting.chair_id: labels[meeting.chair_id], **labels}
     return labels
 
 

@@ -251,7 +251,10 @@ async def test_unlisted_chair_can_be_named_as_the_prompt_says(cluster: World) ->
 
 async def test_director_whose_deputy_came_is_offered_last_and_marked(cluster: World) -> None:
     meeting = await hold_meeting(cluster, present=4)
-    await press(cluster, ORGANISER, NameAttendee(meeting.id, 1))
+    await press(cluster, ORGANISER, NameAttendee(meeting.id, 2))
+    await cluster.says(ORGANISER, "Иван Помощников")
+    await press(cluster, ORGANISER, NameAttendee(meeting.id, 1))  # the named chair's organisation
     await cluster.says(ORGANISER, "Пётр Заместителев")
     offered = " ".join([await start_issue(cluster, meeting), *cluster.labels(ORGANISER)])
-    assert offered.index(NAMES[3]) < offered.index(NAMES[0]) < offered.index("нет отметки")
+    assert offered.index(NAMES[0]) < offered.index("нет отметки") < offered.index(NAMES[2])
+    assert offered.index(NAMES[3]) < offered.index(NAMES[1]) < offered.rindex("нет отметки")
