@@ -19,6 +19,7 @@ from bot.features.people.accounts.services import open_session
 from bot.framework.app_context import AppContext
 from bot.framework.request import Context
 from bot.lib.address import telegram_address
+from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.web_and_email import PERSON_HOST
 from storage.store import Store
 
@@ -31,6 +32,7 @@ class QuickSignIn:
 
     sessions: SessionGuard
     app: AppContext
+    telegram: FakeTelegram
 
     @property
     def route(self) -> Route:
@@ -41,6 +43,10 @@ class QuickSignIn:
         path = request.query_params.get("next", "/")
         if host is None or int(host[1]) == 0 or not _LOCAL_PATH.fullmatch(path):
             raise HTTPException(404)
+        person = self.telegram.data.people.get(int(host[1]))
+        if person and not person.started:
+            # A real account comes to the site from its chat, so the bot can write to it.
+            self.telegram.start(person.id)
         address = telegram_address(int(host[1]))
         response = redirect(path)
         signed_in = await self.sessions.find_visitor(request)

@@ -229,7 +229,7 @@ class Sandbox:
             now=self._clock.now,
             clock=self._clock.monotonic,
         )
-        return [QuickSignIn(sessions, app.context).route, *website]
+        return [QuickSignIn(sessions, app.context, self._telegram).route, *website]
 
     async def _run_bot(self, app: App) -> None:
         backups = BackupWorker(app.settings, app.database, app.file_store, now=self._clock.now)

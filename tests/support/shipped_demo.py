@@ -137,9 +137,10 @@ class Chat:
         if await chat.page.locator("#start").is_visible():
             await chat.page.locator("#start").click()
             await chat.wait_for_another_screen("")
-            await chat.press(demo.label("consent-agree"))
         else:
             await chat.send("/menu")
+        if demo.label("consent-agree") in await chat.labels():
+            await chat.press(demo.label("consent-agree"))
         return chat
 
     @property

@@ -20,7 +20,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from bot.sandbox.demo.cluster import ORGANISERS
+from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS
 from bot.sandbox.telegram.bot_api import create_bot_api_app
 from bot.sandbox.telegram.fake import FakeTelegram
 from tests.support.bot_process import free_port, wait_until
@@ -177,6 +177,12 @@ async def test_demo_shows_its_pages_and_files(tmp_path):
             assert page.status_code == 200, path
         for check_demo in collect("installation", "check_demo"):
             await check_demo(secretary)
+
+        await secretary.get("/enter", headers={"host": f"p{NEWCOMER}.localhost:{port}"})
+        chat = await secretary.get(
+            f"/sandbox/people/{NEWCOMER}/transcript", headers={"host": f"127.0.0.1:{port}"}
+        )
+        assert "/start" in chat.text, "the bot could not answer an application made on the site"
 
 
 @pytest.mark.parametrize("stop_signal", [signal.SIGTERM, signal.SIGINT])
