@@ -52,6 +52,7 @@ async def test_linked_pages_of_the_demo(browser: Browser, tmp_path: Path) -> Non
 
 
 @pytest.mark.nightly
+@pytest.mark.timeout(4 * 3600)
 async def test_every_route_as_every_role_on_the_web(browser: Browser, tmp_path: Path) -> None:
     samples = PageSamples()
     await assert_crawl_finds_nothing(tmp_path, "web", is_imported=False, samples=samples)
