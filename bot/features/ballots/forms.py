@@ -430,10 +430,10 @@ def build_kind_question(polls: tuple[str, ...] = (), prompt: str = KIND) -> Ques
     question = questions.choice_question(KIND, (*polls, *map(str, kinds)))
 
     def offers(kind: str, answers: Answers) -> bool:
-        if not is_new(answers):
-            may_elect = kind != ELECTION or election_form.is_possible(answers)
-            return may_elect and kind not in {*polls, LEGAL_FORM}
-        return kind != BallotKind.RANKING or bool({OPTIONS, OFFERED} & answers.keys())
+        if is_new(answers):
+            return True
+        may_elect = kind != ELECTION or election_form.is_possible(answers)
+        return may_elect and kind not in {*polls, LEGAL_FORM}
 
     def take_kind(text: str, context: ParseContext) -> Mapping[str, str | None]:
         answers = context.answers
@@ -441,7 +441,7 @@ def build_kind_question(polls: tuple[str, ...] = (), prompt: str = KIND) -> Ques
         if is_blank and text not in question.choices:  # she has begun with her words
             return {QUESTION: paragraph_parser(MAX_QUESTION_CHARS)(text)}
         kind = question.parse(text, context)
-        if not (is_new(answers) or offers(kind, answers)):
+        if not offers(kind, answers):
             raise Refusal(_IMPOSSIBLE_CHOICE_TEXT_KEYS.get(kind, "form-choose-button"))
         if not is_new(answers) or kind in {answers.get(KIND), *polls}:
             return {KIND: kind}

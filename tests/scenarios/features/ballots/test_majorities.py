@@ -155,6 +155,21 @@ async def test_most_votes_is_asked_again_when_the_body_needs_more(cluster, is_pi
     assert ballot.terms == replace(VotingTerms(), threshold=Threshold.THREE_QUARTERS)
 
 
+async def test_ranking_is_among_the_first_choices_while_the_rules_allow_it(cluster: World):
+    await press(cluster, ORGANISER, callbacks.NewAbsenteeVote())
+    assert ru("ballot-kind-ranking") in cluster.labels(ORGANISER)
+    await cluster.presses_keys(ORGANISER, "ballot-kind-ranking")
+    await cluster.says(ORGANISER, "Где провести форум?\nТомск\nОмск", "Место форума:")
+    await cluster.presses_keys(ORGANISER, "form-send-absentee_vote")
+    [ballot] = (await latest_vote(cluster)).ballots
+    assert (ballot.kind, ballot.max_marks) == (BallotKind.RANKING, 2)
+
+    await set_rule(cluster)
+    await press(cluster, ORGANISER, callbacks.NewAbsenteeVote())
+    assert ru("ballot-kind-choice") in cluster.labels(ORGANISER)
+    assert ru("ballot-kind-ranking") not in cluster.labels(ORGANISER)
+
+
 async def test_form_offers_only_majorities_that_are_stricter(cluster: World):
     await set_rule(cluster)
     await compose_vote(cluster)
