@@ -238,6 +238,12 @@ def name_to_greet(name: str) -> str:
     return name
 
 
+def is_given_name_with_surname(name: str) -> bool:
+    """Return whether a name has several words, of which one is a common given name."""
+    words = name.split()
+    return len(words) > 1 and any(map(_is_given_name, words))
+
+
 def _is_given_name(word: str) -> bool:
     return re.fullmatch(COMMON_GIVEN_NAMES, fold_case(word)) is not None
 

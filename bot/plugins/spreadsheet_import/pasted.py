@@ -10,7 +10,7 @@ from itertools import pairwise
 from bot.features.people.sheet_columns import IDENTITY_COLUMNS
 from bot.lib.parsing import shapes
 from bot.lib.parsing.legal_forms import ABBREVIATIONS_PATTERN, detect_legal_form, is_abbreviation
-from bot.lib.parsing.person_names import JOB_TITLE, NAME_WITH_PATRONYMIC
+from bot.lib.parsing.person_names import JOB_TITLE, NAME_WITH_PATRONYMIC, is_given_name_with_surname
 from bot.lib.parsing.tax_numbers import is_valid_inn
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, has_letters, utf16_length
 from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LOWER
@@ -258,7 +258,8 @@ def _with_organisation(line: str, parts: list[_Part], *, expects_person: bool) -
     keys = [key for key, _ in parts]
     first_key, first = parts[0]
     is_person = first_key == "name" and (expects_person or NAME_WITH_PATRONYMIC.fullmatch(first))
-    has_person = "name" in keys[1:] and (NAME_WITH_PATRONYMIC.search(line) or line[-1] != ")")
+    is_certain = NAME_WITH_PATRONYMIC.search(line) or is_given_name_with_surname(parts[-1][1])
+    has_person = "name" in keys[1:] and (is_certain or line[-1] != ")")  # brackets may hold a town
     if keys == ["short_name", "rest"] and first.endswith("»") and _is_one_word_name(parts[1][1]):
         return [parts[0], ("name", parts[1][1])]
     if first_key == "position" and not JOB_TITLE.match(first):  # «Центр Специалист»

@@ -392,6 +392,8 @@ PHONE = {"phone": "+79130000001"}
         ("Лад — Ким Олег, юрист", "Лад", {"name": "Ким Олег", "position": "юрист"}),
         ("Лад director@lad.ru", "Лад", {"email": "director@lad.ru"}),
         ("ИП Ким Олег Ильич, 9130000001", "ИП Ким Олег Ильич", PHONE),
+        ("ООО Лад (Жанна Берёзкина)", "ООО Лад", {"name": "Жанна Берёзкина"}),
+        ("Lad Ltd (Orlova Anna)", "Lad Ltd", {"name": "Orlova Anna"}),
         ("Lad Ltd, Anna Orlova, CEO", "Lad Ltd", {"name": "Anna Orlova", "position": "CEO"}),
     ],
 )
@@ -411,6 +413,7 @@ def test_one_name_per_line_is_kept_whole(title: str, marker: str):
         "Завод — филиал № 2",
         "ФГБУ НИИТО им. Я.Л. Цивьяна",
         "АО «Обь» (Новый Уренгой)",
+        "АО «Обь» (Владимир)",
         "Школа 1580",
         "3Д Принт",
     ]
