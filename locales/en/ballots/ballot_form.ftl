@@ -11,9 +11,9 @@ question-ballot_motion = <b>What is to be decided?</b>
 
     Word it as it should stand in the minutes: “Approve the budget”.
 question-ballot_choice = <b>What is the question?</b>
-question-ballot_post = <b>Which post is to be filled?</b>
+question-ballot_post = <b>What is this election called?</b>
 
-    For example: “To elect the chair of the council”.
+    For example: “Election of the chair of the council”.
 ballot-ask-question-and-options = <b>What are the question and its options?</b>
 
     One on each line. For example:
