@@ -103,8 +103,8 @@ minutes-doc-earlier-round-day = The { $round ->
         [2] first
        *[other] previous
     } round ended on { $day }.
-minutes-doc-seats = Places: { $seats }; options: { $options }; ballots cast: { $cast }.
-minutes-doc-seats-election = Seats: { $seats }; candidates: { $options }; ballots cast: { $cast }.
+minutes-doc-seats = Places: { $seats }; options: { $options }; voters: { $cast }.
+minutes-doc-seats-election = Seats: { $seats }; candidates: { $options }; voters: { $cast }.
 minutes-doc-papers = Papers issued: { $issued }; spoilt: { $invalid }.
 minutes-doc-column-option = Option
 minutes-doc-column-candidate = Candidate

@@ -103,8 +103,8 @@ minutes-doc-earlier-round-day = { $round ->
         [2] Первый
        *[other] Предыдущий
     } тур завершился { $day }.
-minutes-doc-seats = Мест — { $seats }, вариантов — { $options }, подано бюллетеней — { $cast }.
-minutes-doc-seats-election = Мест — { $seats }, кандидатов — { $options }, подано бюллетеней — { $cast }.
+minutes-doc-seats = Мест — { $seats }, вариантов — { $options }, голосовавших — { $cast }.
+minutes-doc-seats-election = Мест — { $seats }, кандидатов — { $options }, голосовавших — { $cast }.
 minutes-doc-papers = Выдано бюллетеней — { $issued }, недействительных — { $invalid }.
 minutes-doc-column-option = Вариант
 minutes-doc-column-candidate = Кандидат

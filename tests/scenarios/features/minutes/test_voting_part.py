@@ -57,7 +57,7 @@ async def test_absentee_election_has_a_title(
 
     lines = await read_minutes(cluster, vote)
     assert f"1.\t{russian}." in lines
-    assert "ГОЛОСОВАЛИ открыто. Мест — 1, кандидатов — 2, подано бюллетеней — 6." in lines
+    assert "ГОЛОСОВАЛИ открыто. Мест — 1, кандидатов — 2, голосовавших — 6." in lines
     assert "Воздержался" in lines
     assert "Воздержались" not in lines
     assert f"1.\t{english}." in text_lines(await samples.render(cluster, vote, Language.EN))
