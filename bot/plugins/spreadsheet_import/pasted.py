@@ -83,6 +83,7 @@ _MISTYPED_CONTACT = re.compile(
 )
 """A sign that unrecognised text was meant as an address or a number."""
 _DEPARTMENT = re.compile(DEPARTMENTS, re.IGNORECASE)
+_BRACKETS = re.compile(r" \(([^()«»]{1,100})\)(?!»)")
 _AFTER_QUOTE = re.compile(r'(?<=[»"])[ .]+\(?(?=\w)')
 
 
@@ -146,6 +147,7 @@ def split_lines(text: str) -> list[Row]:
     organisation_lacks_person = False
     for (number, raw_line), (_, next_line) in pairwise([*lines, (0, "")]):
         line = _MARKER.sub("", raw_line).strip().rstrip(",;")
+        line = _BRACKETS.sub(_unbracket_person, line)
         parts = list(_split_line(line))
         keys = {key for key, _ in parts}
         is_unnumbered = is_numbered and not _MARKER.match(raw_line)
@@ -173,6 +175,15 @@ def has_number(line: str) -> bool:
     """Return whether a line begins with its number in the list. A bullet is none."""
     marker = _MARKER.match(line)
     return bool(marker and re.search(r"\d", marker[0]))
+
+
+def _unbracket_person(brackets: re.Match[str]) -> str:
+    """Set a person off with commas. Other brackets, such as a town's, belong to the name."""
+    name, _position = shapes.split_first_person(brackets[1])
+    is_certain = is_given_name_with_surname(name) or NAME_WITH_PATRONYMIC.fullmatch(name)
+    if is_certain and shapes.looks_like_person(name):
+        return f", {brackets[1]},"
+    return brackets[0]
 
 
 def _to_cells(row: dict[str, str]) -> tuple[str, ...]:
@@ -258,8 +269,7 @@ def _with_organisation(line: str, parts: list[_Part], *, expects_person: bool) -
     keys = [key for key, _ in parts]
     first_key, first = parts[0]
     is_person = first_key == "name" and (expects_person or NAME_WITH_PATRONYMIC.fullmatch(first))
-    is_certain = NAME_WITH_PATRONYMIC.search(line) or is_given_name_with_surname(parts[-1][1])
-    has_person = "name" in keys[1:] and (is_certain or line[-1] != ")")  # brackets may hold a town
+    has_person = "name" in keys[1:] and (NAME_WITH_PATRONYMIC.search(line) or line[-1] != ")")
     if keys == ["short_name", "rest"] and first.endswith("»") and _is_one_word_name(parts[1][1]):
         return [parts[0], ("name", parts[1][1])]
     if first_key == "position" and not JOB_TITLE.match(first):  # «Центр Специалист»

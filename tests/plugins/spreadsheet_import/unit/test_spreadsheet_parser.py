@@ -394,6 +394,9 @@ PHONE = {"phone": "+79130000001"}
         ("ИП Ким Олег Ильич, 9130000001", "ИП Ким Олег Ильич", PHONE),
         ("ООО Лад (Жанна Берёзкина)", "ООО Лад", {"name": "Жанна Берёзкина"}),
         ("Lad Ltd (Orlova Anna)", "Lad Ltd", {"name": "Orlova Anna"}),
+        ("Gamma Institute (Орлова Анна) director@lad.ru", "Gamma Institute", ORLOVA),
+        ("Лад (Орлова Анна, director@lad.ru)", "Лад", ORLOVA),
+        ("Лад (директор Ким Я.П.)", "Лад", {"name": "Ким Я.П.", "position": "директор"}),
         ("Lad Ltd, Anna Orlova, CEO", "Lad Ltd", {"name": "Anna Orlova", "position": "CEO"}),
     ],
 )
@@ -413,7 +416,7 @@ def test_one_name_per_line_is_kept_whole(title: str, marker: str):
         "Завод — филиал № 2",
         "ФГБУ НИИТО им. Я.Л. Цивьяна",
         "АО «Обь» (Новый Уренгой)",
-        "АО «Обь» (Владимир)",
+        "Завод Металлист (Владимир)",
         "Школа 1580",
         "3Д Принт",
     ]
