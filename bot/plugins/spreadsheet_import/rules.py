@@ -120,6 +120,11 @@ class OrganisationPlan:
         new = vars(self.organisation.details)
         return [key for key in ORGANISATION_COLUMNS if old[key] != new[key]]
 
+    @property
+    def has_only_addresses(self) -> bool:
+        """Whether its people are all nameless, as when a name was read as part of its own."""
+        return bool(self.people) and not any(person.details.name for person in self.people)
+
     def list_further_voters(self) -> list[str]:
         """Name the new people who may vote for it, although somebody else does already."""
         voters = [person for person in self.people if person.role is not ListingRole.CONTACT]

@@ -327,6 +327,8 @@ def _list_warnings(plan: Plan) -> list[Text]:
         warnings.append(by_channel(chat=brief, elsewhere=full))
     if doubtful_count := sum(not row.is_participant for row in plan.doubtful_rows):
         warnings.append(Text.of("import-doubtful-count", count=doubtful_count))
+    if names := [planned.organisation.name for planned in plan.new if planned.has_only_addresses]:
+        warnings.append(Text.of("import-no-person-name", names=_join_first(names)))
     return warnings
 
 

@@ -199,6 +199,13 @@ async def test_preview_says_who_would_get_a_vote_unasked(cluster: World) -> None
     assert has_text(shown, "import-further-voters", count=1, names="Петров Пётр")
 
 
+async def test_preview_names_organisations_with_an_address_but_no_person(cluster: World):
+    lines = ["Gamma Zed Quill zed@example.org", "ООО Лад, Анна Орлова, a@example.org", "АО Обь"]
+    await paste_list(cluster, "\n".join(lines))
+
+    assert has_text(cluster.unfolded(ORGANISER), "import-no-person-name", names="Gamma Zed Quill")
+
+
 @pytest.mark.parametrize(
     ("title", "answer", "values"),
     [

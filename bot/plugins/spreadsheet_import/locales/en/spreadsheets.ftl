@@ -40,6 +40,7 @@ import-count-completed = Cards completed
 import-count-unchanged = Unchanged
 import-count-skipped = Rows left out
 import-warnings = What to check
+import-no-person-name = An address, but no person’s name: <b>{ $names }</b>. If the list has one, put a comma before it and send the list again.
 import-authorities-vote = ⚠️ <b>{ $count ->
         [1] A public authority gets
        *[other] Public authorities get

@@ -40,6 +40,7 @@ import-count-completed = Дополнено карточек
 import-count-unchanged = Без изменений
 import-count-skipped = Пропущено строк
 import-warnings = На что обратить внимание
+import-no-person-name = Есть адрес, но нет имени человека: <b>{ $names }</b>. Если имя в списке есть, отделите его запятой и пришлите список заново.
 import-authorities-vote = ⚠️ <b>{ $count ->
         [1] Орган власти получит
        *[other] Органы власти получат
