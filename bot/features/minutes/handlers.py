@@ -280,7 +280,10 @@ def sign(request: Request, minutes: Meeting, number: int, fingerprint: int) -> S
 
 
 def check_takes_scan(request: Request, minutes: Meeting, number: int) -> Answers:
+    """Refuse a nameless sender too: the roll is told who sent a scan (product rule 2)."""
     signing.get_scannable(load_state(request, minutes), number)
+    if not name_person(request, request.actor.id).name:
+        raise Refusal("minutes-scan-needs-name")
     return {}
 
 

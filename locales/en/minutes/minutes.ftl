@@ -284,6 +284,7 @@ minutes-ballot-is-open = First count or cancel the ballot “{ $question }”.
 minutes-are-replaced = There is a newer edition of the minutes, so this one was not signed.
 minutes-are-outdated = The results, resolutions or attendance have changed since the minutes were issued. They must be corrected and signed again.
 minutes-are-signed = The minutes are already signed.
+minutes-scan-needs-name = A scan goes out with its sender’s name. First open “Account” and press “Give your name”.
 minutes-have-scan = This edition already has a scan. Another needs a new edition: open the minutes and press “Correct the minutes” and “Include changed records”.
 minutes-scan-failed = One of the scan’s files could not be received. Press “Replace the scan” and send all its pages again, as a PDF or photos.
 minutes-not-signer = The chair of a meeting may sign, or a representative of an organisation that took part who was listed before the issue. Whoever issued the minutes may not.

@@ -13,8 +13,9 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.models import BallotKind, Meeting
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.minutes import signing
-from bot.features.minutes.callbacks import CloseWithoutMinutes, SignMinutes
+from bot.features.minutes.callbacks import AddMinutesScan, CloseWithoutMinutes, SignMinutes
 from bot.features.minutes.content import fingerprint
+from bot.features.people.callbacks import EditOwnName
 from bot.features.people.models import ListingRole
 from bot.features.people.privacy.services import erase_person
 from bot.framework.i18n import Language
@@ -728,6 +729,18 @@ async def test_signer_has_resolutions_in_view_and_assignments_folded(
     assert QUESTION in world.unfolded(CHAIR)
     assert "Подать заявку на стенд" in world.screen(CHAIR)
     assert "Подать заявку на стенд" not in world.unfolded(CHAIR)
+
+
+async def test_scan_is_not_sent_without_its_senders_name(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    organiser_id = await person_id(world, ORGANISER)
+    await world.execute(f"UPDATE people SET name = '', full_name = NULL WHERE id = {organiser_id}")
+    upload = AddMinutesScan(meeting.id, 1)
+    assert ru("minutes-scan-needs-name") in await press(world, ORGANISER, upload)
+
+    await press(world, ORGANISER, EditOwnName())
+    await world.says(ORGANISER, "Ольга Орлова")
+    assert ru("minutes-scan-needs-name") not in await press(world, ORGANISER, upload)
 
 
 async def test_file_dropped_into_the_chat_can_become_the_scan(world: World, meeting: Meeting):
