@@ -736,11 +736,12 @@ async def test_scan_is_not_sent_without_its_senders_name(world: World, meeting: 
     organiser_id = await person_id(world, ORGANISER)
     await world.execute(f"UPDATE people SET name = '', full_name = NULL WHERE id = {organiser_id}")
     upload = AddMinutesScan(meeting.id, 1)
-    assert ru("minutes-scan-needs-name") in await press(world, ORGANISER, upload)
+    await press(world, ORGANISER, upload)
+    assert world.alert(ORGANISER) == ru("minutes-scan-needs-name")
 
     await press(world, ORGANISER, EditOwnName())
     await world.says(ORGANISER, "Ольга Орлова")
-    assert ru("minutes-scan-needs-name") not in await press(world, ORGANISER, upload)
+    assert ru("question-minutes_scan").splitlines()[0] in await press(world, ORGANISER, upload)
 
 
 async def test_file_dropped_into_the_chat_can_become_the_scan(world: World, meeting: Meeting):
