@@ -269,7 +269,7 @@ minutes-you-may-sign = You can sign the minutes
 minutes-sign-effect = By signing you confirm that all this is recorded correctly. The decisions then become final.
 minutes-sign-is-optional = This is optional: a signature only confirms that all this is recorded correctly.
 minutes-reminder = A reminder that the minutes await your signature.
-minutes-entered = <b>Entered for your organisation ({ $name }):</b>
+minutes-entered = <b>Entered by hand for your organisation ({ $name }):</b>
     { $lines }
     If anything is wrong, tell the organisers.
 minutes-entered-presence = • present, { $name }
