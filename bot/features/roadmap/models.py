@@ -79,7 +79,7 @@ class ActionItem:
     notified_due: date | None = None
     """The due date of which people last heard."""
     is_move_public: bool = False
-    """Whether staff chose to tell everybody of the new date that is still to be told."""
+    """Whether staff chose to tell everybody of a new date or a corrected result, not yet told."""
     changed_by: int | None = None
     """Who made the last change, and so need not hear of it."""
 

@@ -122,11 +122,22 @@ def paragraph(event: Event, items: Sequence[ActionItem]) -> Text:
 
 def caption(event: Event, items: Sequence[ActionItem]) -> Text:
     """Say what has happened to these items, such as "Milestones reached"."""
+    if _is_correction(event, items):
+        return Text("news-milestone-corrected")
     keys = _MILESTONE_HEADING_KEYS if items[0].is_milestone else _ACTION_HEADING_KEYS
     return Text.of(keys[event], count=len(items))
 
 
+def _is_correction(event: Event, items: Sequence[ActionItem]) -> bool:
+    """Return whether people already know that these are reached; see `services.tell_everybody`."""
+    return event is Event.DONE and all(
+        item.is_move_public and item.notified_stage is Stage.REPORTED for item in items
+    )
+
+
 def _sentence(event: Event, items: Sequence[ActionItem]) -> Text:
+    if _is_correction(event, items):
+        return Text("record-changed-opening")
     keys = _MILESTONE_SENTENCE_KEYS if items[0].is_milestone else _ACTION_SENTENCE_KEYS
     return Text.of(keys[event], count=len(items))
 
@@ -228,7 +239,8 @@ def _describe_in_chat(
     if event in _DATED_NEWS_KEYS:
         first_line = Text.of(_DATED_NEWS_KEYS[event], day=item.due)
     elif event is Event.DONE and item.is_milestone:
-        first_line = None
+        if not _is_correction(event, [item]):
+            first_line = None
         title = Text.of("news-reached", title=title)
         day = joined(Text("menu-roadmap"), item.done_on)
     elif item.is_open and not _is_reopened_in_public(event, item):

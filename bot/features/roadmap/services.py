@@ -104,7 +104,8 @@ def tell_everybody(request: Request, old: ActionItem, changed: Answers) -> None:
     if _is_moved(request, old, changed):
         request.store.action_items.update(replace(item, is_move_public=True))
     elif _corrects_news(old, changed):
-        request.store.action_items.update(replace(item, notified_stage=Stage.REPORTED))
+        to_tell_again = replace(item, notified_stage=Stage.REPORTED, is_move_public=True)
+        request.store.action_items.update(to_tell_again)
 
 
 def _is_moved(context: Context, item: ActionItem, changed: Answers) -> bool:
