@@ -281,7 +281,7 @@ news-milestone-assigned = { $count ->
         [1] You are responsible for a milestone
        *[other] You are responsible for these milestones
     }
-news-milestone-corrected = Correction to earlier news
+news-milestone-corrected = { $news } (corrected)
 news-milestone-done = { $count ->
         [1] Milestone reached
        *[other] Milestones reached

@@ -283,7 +283,7 @@ news-milestone-assigned = { $count ->
         [1] Вы отвечаете за пункт дорожной карты
        *[other] Вы отвечаете за пункты дорожной карты
     }
-news-milestone-corrected = Исправление к прошлому сообщению
+news-milestone-corrected = { $news } (исправлено)
 news-milestone-done = { $count ->
         [1] Пункт дорожной карты выполнен
        *[other] Пункты дорожной карты выполнены

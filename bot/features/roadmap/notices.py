@@ -123,7 +123,9 @@ def paragraph(event: Event, items: Sequence[ActionItem]) -> Text:
 def caption(event: Event, items: Sequence[ActionItem]) -> Text:
     """Say what has happened to these items, such as "Milestones reached"."""
     if _is_correction(event, items):
-        return Text("news-milestone-corrected")
+        return Text.of(
+            "news-milestone-corrected", news=Text.of("news-milestone-done", count=len(items))
+        )
     keys = _MILESTONE_HEADING_KEYS if items[0].is_milestone else _ACTION_HEADING_KEYS
     return Text.of(keys[event], count=len(items))
 

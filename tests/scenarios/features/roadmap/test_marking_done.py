@@ -123,9 +123,9 @@ async def test_a_corrected_result_goes_to_everybody_if_she_says_so(planned: Worl
     await planned.presses(ORGANISER, ru("action-correct"), ru("label-action_achieved_result"))
     await planned.says(ORGANISER, EXPECTED)
 
-    assert ru("news-milestone-corrected") not in planned.screen(OTHER)
+    assert f"{ru('news-milestone-done', count=1)} (исправлено)" not in planned.screen(OTHER)
     await planned.presses(ORGANISER, ru("record-save-and-tell"))
     await wait(planned, minutes=10)
 
-    assert ru("news-milestone-corrected") in planned.screen(OTHER)
+    assert f"{ru('news-milestone-done', count=1)} (исправлено)" in planned.screen(OTHER)
     assert EXPECTED in planned.screen(OTHER)
