@@ -213,12 +213,21 @@ def _classify_digits(digits: str) -> str:
     return "inn"
 
 
-def _split_words(text: str) -> Iterator[_Part]:
-    """Yield the organisations, people and job titles in a text without numbers and addresses."""
+def _split_pieces(text: str) -> Iterator[str]:
+    """Yield the texts between separators. A bracket that is closed in a later one separates too."""
     for piece in _PIECE.findall(text):
         words = piece.strip(" -–/")
         if words.count("(") != words.count(")"):
             words = words.strip("() ")
+        if "(" in words and ")" not in piece:
+            yield from map(str.strip, words.split("("))
+        else:
+            yield words
+
+
+def _split_words(text: str) -> Iterator[_Part]:
+    """Yield the organisations, people and job titles in a text without numbers and addresses."""
+    for words in _split_pieces(text):
         if not has_letters(words):
             if re.search(r"\d.*\d.*\d", words):  # perhaps a telephone without its area code
                 yield "rest", words

@@ -397,6 +397,7 @@ PHONE = {"phone": "+79130000001"}
         ("Gamma Institute (Орлова Анна) director@lad.ru", "Gamma Institute", ORLOVA),
         ("Лад (Орлова Анна, director@lad.ru)", "Лад", ORLOVA),
         ("Лад (директор Ким Я.П.)", "Лад", {"name": "Ким Я.П.", "position": "директор"}),
+        ("АО Лад (контакт — Орлова Анна, director@lad.ru)", "АО Лад", ORLOVA),
         ("Lad Ltd, Anna Orlova, CEO", "Lad Ltd", {"name": "Anna Orlova", "position": "CEO"}),
     ],
 )
