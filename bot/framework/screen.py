@@ -36,6 +36,7 @@ from bot.framework.screen_parts.blocks import (
 )
 from bot.framework.screen_parts.buttons import Button, ButtonKind
 from bot.framework.screen_parts.message import Screen, TextInput, screen
+from bot.framework.screen_parts.reply_kinds import ReplyKind
 from bot.framework.screen_parts.tables import Column, Look, Row, SortOrder, Table
 from bot.framework.screen_parts.values import (
     Avatar,
@@ -103,6 +104,7 @@ __all__ = [
     "Options",
     "Placement",
     "Quoted",
+    "ReplyKind",
     "Row",
     "Screen",
     "Section",

@@ -19,7 +19,7 @@ from bot.features.groups.models import GroupCommand, GroupPress
 from bot.framework.callbacks import ShowPage, mark_permanent
 from bot.framework.i18n import Translator
 from bot.framework.rendered import RenderedScreen
-from bot.framework.screen import LazyFile, Text, TextFile
+from bot.framework.screen import LazyFile, ReplyKind, Text, TextFile
 from bot.lib.address import telegram_address
 from bot.lib.threads import await_for_future
 from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError, SendOutcome
@@ -174,7 +174,7 @@ class ReplySender:
         log.error("reply failed", update_id=pending.incoming.update_id, code=code, **cause)
         language = pending.reply.language
         text = self.translator.to_html(Text.of("error-reply-refused", code=code), language)
-        apology = Reply(RenderedScreen(text), language=language, keeps_previous_buttons=True)
+        apology = Reply(RenderedScreen(text), ReplyKind.NOTE, language=language)
         await self._send(pending.follow_up(apology))
         return False
 
@@ -191,10 +191,7 @@ class ReplySender:
         """Show the reply and then, even if that fails, the only copy of a secret vote's code."""
         if line := pending.reply.keyboard_removal:
             removal = Reply(
-                line,
-                language=pending.reply.language,
-                contact_keyboard=(),
-                keeps_previous_buttons=True,
+                line, ReplyKind.NOTE, language=pending.reply.language, contact_keyboard=()
             )
             with _log_delivery_failure(pending.incoming):
                 await self._send(pending.follow_up(removal))
@@ -215,7 +212,7 @@ class ReplySender:
         elif rendered.has_only_buttons:
             await self._replace_buttons(pending, event.message_id)
         elif rendered.html and not await self._try_edit_pressed_message(pending, event):
-            if pending.reply.erases_pressed and event.message_id:
+            if pending.reply.kind is ReplyKind.SECRET_CARD and event.message_id:
                 await self._erase(pending, event.message_id)
             await self._send(pending)
 
@@ -241,7 +238,7 @@ class ReplySender:
         message_id = event.message_id
         if message_id is None or not pending.reply.can_replace_message(event):
             return False
-        chart = None if pending.reply.edit_in_place else pending.reply.rendered.chart
+        chart = None if pending.reply.kind.redraws else pending.reply.rendered.chart
         if chart and await self.sender.charts.send(chat_id, chart, unless_above=message_id):
             await self._send(pending)  # the message moves below its chart
             with suppress(DeliveryError):
@@ -353,7 +350,7 @@ class ReplySender:
 
     async def _remove_previous_buttons(self, pending: PendingReply) -> None:
         """Remove the previous screen's buttons, unless that makes more than two API calls."""
-        if isinstance(pending.incoming.event, ButtonPress) or pending.reply.keeps_previous_buttons:
+        if isinstance(pending.incoming.event, ButtonPress) or pending.reply.kind.is_note:
             return
         previous = self._keyboard_messages.pop(pending.incoming.chat_id, None)
         rendered = pending.reply.rendered
@@ -369,8 +366,9 @@ class ReplySender:
     def _remember_message(self, pending: PendingReply, message_id: int) -> None:
         chat_id = pending.incoming.chat_id
         self.throttle.grant_free_press(chat_id, message_id)
-        is_redrawn_notice = pending.reply.permanent and pending.reply.edit_in_place
-        if pending.reply.rendered.buttons and not is_redrawn_notice:
+        reply = pending.reply
+        is_redrawn_notice = reply.kind.redraws and reply.is_permanent_after(pending.incoming.event)
+        if reply.rendered.buttons and not is_redrawn_notice:
             self._keyboard_messages[chat_id] = KeyboardMessage(message_id, pending.album)
 
     async def _retry(self, pending: PendingReply, call: Callable[[], Awaitable[T]]) -> T:

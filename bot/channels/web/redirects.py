@@ -84,7 +84,7 @@ def _is_receipt(request: Request, reply: Reply) -> bool:
     if reply.file or rendered.files or any(block.kind == "table" for block in rendered.blocks):
         return False
     has_only_links = all(_is_link(request, button) for button in rendered.actions)
-    is_final = reply.permanent or (has_only_links and not rendered.title)
+    is_final = reply.kind.is_permanent or (has_only_links and not rendered.title)
     return is_final and len(rendered.html) <= _MAX_RECEIPT_CHARS
 
 

@@ -59,6 +59,7 @@ from bot.framework.screen import (
     Closing,
     Heading,
     Marker,
+    ReplyKind,
     Row,
     Screen,
     Table,
@@ -118,7 +119,9 @@ def _in_place(card: Screen, ballot: Ballot, choice: str) -> Screen:
     """
     if not choice:
         return card
-    return replace(card, edit_in_place=True, erases_pressed=ballot.is_secret)
+    if ballot.is_secret:
+        return card.shown_as(ReplyKind.SECRET_CARD)
+    return card.shown_as(ReplyKind.CARD)
 
 
 def _check_is_not_over(ballot: Ballot, acting_for: ActingFor) -> None:
@@ -272,7 +275,7 @@ def _show_saved_vote(
     if not request.is_in_chat:
         steps = list_next_steps(request, meeting, ballot, box, voter)
         status = _receipt_screen(ballot, receipt).prepend_buttons(*steps)
-        return replace(status, permanent=True, has_secret=ballot.is_secret)
+        return replace(status, kind=ReplyKind.RECEIPT, has_secret=ballot.is_secret)
 
     card = voter_card(request, ballot, box, voter).with_toast(Text("ballot-vote-recorded"))
     if not ballot.is_secret:
@@ -280,7 +283,7 @@ def _show_saved_vote(
     code = Text.of("ballot-secret-code", code=receipt.vote.tracking_code)
     message = _news(Text("ballot-keep-code"), ballot, code)
     message = replace(message, source=callbacks.ShowBallot(ballot.id))
-    return replace(card, has_secret=True, erases_pressed=True, secret_receipt=message)
+    return replace(card, kind=ReplyKind.SECRET_CARD, has_secret=True, secret_receipt=message)
 
 
 def _news(news: Text, ballot: Ballot, text: Text | None) -> Screen:

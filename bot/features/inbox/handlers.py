@@ -40,6 +40,7 @@ from bot.framework.screen import (
     Icon,
     Marker,
     Meta,
+    ReplyKind,
     Row,
     Screen,
     Table,
@@ -180,7 +181,7 @@ def show_item(request: Request, inbox_item: InboxItem) -> Screen:
 
 
 def _show_changed(request: Request, item: InboxItem) -> Screen:
-    return replace(show_item(request, ITEM.get(request, item.id)), edit_in_place=True)
+    return show_item(request, ITEM.get(request, item.id)).shown_as(ReplyKind.CARD)
 
 
 @routes.button(callbacks.SetItemClosed, refresh=show_item)
@@ -324,7 +325,7 @@ def show_offer(request: Request, inbox_item: InboxItem) -> Screen:
         shown = views.offer(request, inbox_item)
     else:
         shown = views.receipt(request, inbox_item).append_buttons(menu_button())
-    return replace(shown, edit_in_place=True)
+    return shown.shown_as(ReplyKind.CARD)
 
 
 @routes.button(
@@ -333,7 +334,7 @@ def show_offer(request: Request, inbox_item: InboxItem) -> Screen:
 def send_held(request: Request, inbox_item: InboxItem) -> Screen:
     if inbox_item.state is ItemState.HELD:
         receipt = views.receipt(request, services.send(request, inbox_item))
-        redrawn = replace(receipt.append_buttons(menu_button()), edit_in_place=True)
+        redrawn = receipt.append_buttons(menu_button()).shown_as(ReplyKind.CARD)
         shown = _above_open_form(request, receipt) or redrawn
         return shown.with_toast(Text("inbox-sent-toast"))
     return show_offer(request, inbox_item)

@@ -23,7 +23,7 @@ from bot.framework.records.declaration import type_of
 from bot.framework.records.editing import created
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, JobContext, Request
-from bot.framework.screen import Screen, Text, screen
+from bot.framework.screen import ReplyKind, Screen, Text, screen
 from bot.lib.address import EMAIL, TELEGRAM
 from bot.lib.parsing.rich_text import RichText, reveal_links, sanitise_html, strip_html
 from bot.lib.parsing.text import shorten
@@ -177,7 +177,7 @@ def offer(request: Request, message: FreeMessage) -> Screen:
 
     The offer stays in the chat, so that one can answer an invitation first and send it afterwards.
     """
-    return replace(views.offer(request, hold(request, message)), permanent=True)
+    return views.offer(request, hold(request, message)).shown_as(ReplyKind.HANDOUT)
 
 
 def is_held(record: object) -> bool:
@@ -188,7 +188,7 @@ def is_held(record: object) -> bool:
 def mend_held(request: Request, held: InboxItem, html: str) -> Screen:
     """Give a held message the words to which its sender has edited it, and offer it again."""
     mended = request.store.inbox.save(replace(held, html=html))
-    return replace(views.offer(request, mended), permanent=True)
+    return views.offer(request, mended).shown_as(ReplyKind.HANDOUT)
 
 
 def offer_in_form(request: Request, message: FreeMessage) -> Screen:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.features.assembly import callbacks
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.features.polls import cards, forms, rules, services, views
@@ -40,7 +38,7 @@ from bot.framework.records.editing import created
 from bot.framework.records.filing import Filing
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Heading, Icon, Marker, Screen, Text
+from bot.framework.screen import Heading, Icon, Marker, ReplyKind, Screen, Text
 from bot.lib.refusal import Refusal, refuse_if_cancelled
 
 
@@ -191,7 +189,7 @@ def _confirm_closing(request: Request, poll: Poll) -> Confirmation | None:
 def close_poll(request: Request, poll: Poll) -> Screen:
     if poll.is_open(request.now):
         services.close(request, poll)
-    return replace(show_poll(request, POLL.get(request, poll.id)), edit_in_place=True)
+    return show_poll(request, POLL.get(request, poll.id)).shown_as(ReplyKind.CARD)
 
 
 def describe_sending(request: Request, answers: Answers) -> Review:

@@ -16,7 +16,7 @@ from bot.framework.forms.rehearsal import Outgoing, rehearse
 from bot.framework.i18n import match_label, refusal_text
 from bot.framework.policies import authorise_form
 from bot.framework.request import Request
-from bot.framework.screen import Button, Closing, Screen, Text
+from bot.framework.screen import Button, Closing, ReplyKind, Screen, Text
 from bot.lib.parsing.datetimes import HourNeededError
 from bot.lib.refusal import Refusal, is_refused
 
@@ -80,7 +80,10 @@ def open_form_with_defaults(
         draft = saved  # as after a double tap: the question in the chat keeps its buttons
     else:
         draft = replace(draft, version=_initial_version(request))
-    return replace(save_and_show_step(request, draft), send_as_new=bool(subject))
+    first_step = save_and_show_step(request, draft)
+    if subject:  # the card on which the form was opened stays
+        return first_step.as_note()
+    return first_step.shown_as(ReplyKind.STEP)
 
 
 def prepare_draft(request: Request, form_name: str, subject: int, answers: engine.Answers) -> Draft:
@@ -207,7 +210,7 @@ def save_and_show_step(request: Request, draft: Draft, *, refusal: Refusal | Non
     interrupted_another = save_draft(request, draft)
     response = show_step(request, draft, refusal=refusal)
     if interrupted_another:
-        return replace(response, send_as_new=True)
+        return response.as_note()
     return response
 
 

@@ -22,6 +22,7 @@ from bot.framework.screen_parts.blocks import (
     select_for_page,
 )
 from bot.framework.screen_parts.buttons import Button, ButtonKind
+from bot.framework.screen_parts.reply_kinds import ReplyKind
 from bot.framework.screen_parts.tables import Table
 from bot.framework.screen_parts.values import (
     Marker,
@@ -56,9 +57,6 @@ class Screen:
 
     Build one with the function `screen`. It is immutable: its methods return copies, and
     `dataclasses.replace` sets any other field.
-
-    By default, the response to a button replaces the message with that button. A permanent message
-    is not replaced: the response appears below it. Outbox messages and receipts are permanent.
     """
 
     blocks: tuple[Block, ...]
@@ -80,8 +78,8 @@ class Screen:
     """A toast shown in response to the button press."""
     marker: Marker | None = None
     """The emoji that begins a chat message. By default a reply has that of its source's route."""
-    send_as_new: bool = False
-    """Whether to send a new message and leave the previous one unchanged, with its buttons."""
+    kind: ReplyKind = ReplyKind.STEP
+    """Where a chat shows it as a reply: by default, in place of the pressed message."""
     is_refusal: bool = False
     """Whether the screen explains why the user's input was rejected."""
     field_errors: Mapping[str, Refusal] = field(default_factory=dict)
@@ -94,8 +92,6 @@ class Screen:
     A card sent as a direct reply is refreshed periodically; one sent through the outbox is
     refreshed on `Request.redraw_cards`. Only the first page of a list is live.
     """
-    permanent: bool = False
-    """Whether later screens leave it in the chat. It is a new message, unless `edit_in_place`."""
     has_secret: bool = False
     """Whether this is the receipt of a secret vote.
 
@@ -103,10 +99,6 @@ class Screen:
     """
     secret_receipt: Screen | None = None
     """A second chat message, with a secret vote's code. It is sent directly and never stored."""
-    erases_pressed: bool = False
-    """Whether the pressed message may show a secret choice, and must go if it cannot be edited."""
-    edit_in_place: bool = False
-    """Whether this is the pressed card, updated, and so replaces even a permanent message."""
     has_marks: bool = False
     """Whether a ballot's marks have changed, so that the message's earlier buttons are outdated."""
     version: int = 0
@@ -146,6 +138,14 @@ class Screen:
         if self.email_body is None:
             return extended
         return replace(extended, email_body=(*self.email_body, *blocks))
+
+    def shown_as(self, kind: ReplyKind) -> Screen:
+        """Return a copy of this `kind`."""
+        return replace(self, kind=kind)
+
+    def as_note(self) -> Screen:
+        """Return a copy that a chat shows below the present screen, which stays usable."""
+        return replace(self, kind=self.kind.as_note())
 
     def marked(self, marker: Marker | None) -> Screen:
         """Return a copy with this `marker`."""

@@ -21,6 +21,7 @@ from bot.framework.screen import (
     LazyFile,
     Marker,
     NotInChat,
+    ReplyKind,
     Screen,
     Text,
     screen,
@@ -85,7 +86,9 @@ def download_dossier(request: Request) -> Screen:
     contents = load_contents(request, request.language)
     file = LazyFile(file_name(contents.name, ".zip"), lambda: pack(contents).content)
     back = Button(Text("form-back"), callbacks.ShowDossier()).as_back()
-    return Screen((Heading(contents.name), Text("dossier-archive"), file), (back,), permanent=True)
+    return Screen(
+        (Heading(contents.name), Text("dossier-archive"), file), (back,), kind=ReplyKind.HANDOUT
+    )
 
 
 @routes.form(

@@ -13,7 +13,7 @@ from bot.framework.feature import QueryBox
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Icon, Row, Screen, Text, screen
+from bot.framework.screen import Button, Icon, ReplyKind, Row, Screen, Text, screen
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
 from bot.plugins.search import services, views
@@ -66,7 +66,7 @@ def show_results(request: Request, inbox_item: InboxItem, callback: SearchForIte
         shown = shown.append_buttons(send_button(inbox_item).as_fallback())
     # The offer that it replaces is permanent, and such a message has no row for the way back.
     shown = shown.append_buttons(menu_button().as_fallback())
-    return replace(shown, source=callback, edit_in_place=True)
+    return replace(shown, source=callback, kind=ReplyKind.CARD)
 
 
 @routes.part(SendToOrganisers)

@@ -18,7 +18,7 @@ from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Marker, Screen, Text, screen
+from bot.framework.screen import Marker, ReplyKind, Screen, Text, screen
 from bot.lib.parsing.rich_text import RichText, strip_html
 from bot.lib.parsing.shapes import looks_like_organisation
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
@@ -137,7 +137,7 @@ def change_layout(request: Request, import_id: int, answers: Answers) -> Screen:
 
 def _save_and_show(request: Request, pending: Import) -> Screen:
     request.store.use(ImportRepository).save(pending)
-    return replace(services.show(request, pending), edit_in_place=True)
+    return services.show(request, pending).shown_as(ReplyKind.CARD)
 
 
 @routes.button(AnswerAboutAddress, refresh=show_import)
@@ -194,13 +194,13 @@ def confirm_import(request: Request, import_id: int, fingerprint: int) -> Screen
     request.store.use(ImportRepository).delete_of_person(request.actor.id)
     preview = preview_button(request.app.renderer.codec, callbacks.WelcomeEverybody())
     result = views.result_screen(plan, len(list_unwelcomed_ids(request)), task_count, preview)
-    return replace(result, edit_in_place=True, permanent=True)
+    return result.shown_as(ReplyKind.OUTCOME)
 
 
 @routes.button(DiscardImport, refresh=show_import)
 def discard_import(request: Request) -> Screen:
     request.store.use(ImportRepository).delete_of_person(request.actor.id)
-    return replace(_show_home(request).prepend(Text("import-discarded")), edit_in_place=True)
+    return _show_home(request).prepend(Text("import-discarded")).shown_as(ReplyKind.CARD)
 
 
 @routes.button(AddLeftOutRow, refresh=_show_home)
@@ -218,7 +218,7 @@ def add_left_out_row(request: Request, number: int) -> Screen:
 @routes.button(DismissImportTask, refresh=_show_home)
 def dismiss_task(request: Request, number: int) -> Screen:
     request.store.use(ImportRepository).delete_task(number)
-    return replace(show_tasks(request).prepend(Text("import-task-dismissed")), edit_in_place=True)
+    return show_tasks(request).prepend(Text("import-task-dismissed")).shown_as(ReplyKind.CARD)
 
 
 _POLICY = Policy(only_if={Permission.MANAGE: Condition(_is_sender, "import-gone")}, load=_load)

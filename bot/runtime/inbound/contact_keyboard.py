@@ -28,7 +28,7 @@ def adjust_reply(request: Request, earlier: Draft | None, response: Screen, repl
         others = [tuple(button.label for button in row) for row in reply.rendered.buttons]
         rendered = replace(reply.rendered, buttons=())
         keyboard = ((share,), *others)
-        return replace(reply, rendered=rendered, contact_keyboard=keyboard, send_as_new=True)
+        return replace(reply, rendered=rendered, contact_keyboard=keyboard)
 
     question = _find_contact_question(request, earlier)
     if earlier is None or question is None:
@@ -39,7 +39,7 @@ def adjust_reply(request: Request, earlier: Draft | None, response: Screen, repl
     draft = drafts.find(request.actor.id, earlier.form, earlier.subject) or earlier
     line = views.answer_line(question, draft.answers.get(question.key, ""))
     removal = request.render(screen(line), request.language)
-    return replace(reply, keyboard_removal=removal, send_as_new=True, keeps_previous_buttons=True)
+    return replace(reply.as_note(), keyboard_removal=removal)
 
 
 def _find_contact_question(request: Request, draft: Draft | None) -> Question | None:

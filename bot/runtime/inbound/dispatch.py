@@ -23,7 +23,7 @@ from bot.framework.permissions import Actor, Permission, load_actor
 from bot.framework.records.copies import reopen_address
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context, Request, Sender
-from bot.framework.screen import Marker, Screen, Text, screen
+from bot.framework.screen import Marker, ReplyKind, Screen, Text, screen
 from bot.lib.address import EMAIL, Address, telegram_address
 from bot.runtime.inbound import contact_keyboard
 from bot.runtime.inbound.cards import keep_receipt
@@ -44,8 +44,8 @@ from bot.runtime.inbound.recent_dict import RecentDict
 from bot.runtime.inbound.reply import (
     Reply,
     build_secret_receipt,
+    choose_kind,
     describe_card,
-    is_permanent_reply,
     track_cards,
     track_text_target,
 )
@@ -200,7 +200,7 @@ class Dispatcher:
             return None
         rendered = request.render(response, Language(response.language or request.language))
         rendered = replace(rendered, alert=rendered.alert[:MAX_ALERT_CHARS])
-        return Reply(rendered, send_as_new=True, keeps_previous_buttons=True)
+        return Reply(rendered, ReplyKind.NOTE)
 
     def _process_email(
         self, request: Request, incoming: IncomingUpdate, email: EmailReceived
@@ -241,7 +241,7 @@ class Dispatcher:
         limit = max_text_length(incoming.event)
         if text_length(incoming.event) > limit:
             too_long = Text.of("text-too-long", limit=limit)
-            return Screen((too_long,), send_as_new=True, is_refusal=True)
+            return Screen((too_long,), kind=ReplyKind.NOTE, is_refusal=True)
         response = self._router.route(request, incoming, draft, is_new=is_new and not haste)
         if response and haste:
             return replace(response, alert=Text("press-marks-changed"), is_refusal=True)
@@ -294,7 +294,7 @@ class Dispatcher:
         reply = self._quick_presses.protect_permanent(incoming, unguarded_reply)
         if not incoming.is_from_web:  # a page leaves the chat as it is
             reply = contact_keyboard.adjust_reply(request, draft, response, reply)
-            card = describe_card(request, response, reply)
+            card = describe_card(request, incoming.event, response, reply)
             if card and draft:
                 card = keep_receipt(request, card)
             reply = replace(reply, card=card)
@@ -418,31 +418,27 @@ class Dispatcher:
         language = Language(response.language or request.language)
         viewport = self._viewports.follow(request, event, response)
         rendered = request.render(response, language, viewport)
-        permanent = is_permanent_reply(request, response, rendered, event)
-        if permanent:
-            rendered = rendered.as_permanent()
         secret_receipt = None
         if response.secret_receipt:
             secret_receipt = build_secret_receipt(request, response.secret_receipt, language)
-        return Reply(
+        reply = Reply(
             rendered=rendered,
-            send_as_new=response.send_as_new or (response.permanent and not response.edit_in_place),
+            kind=choose_kind(request, response),
             file=response.file,
             receipt_ids=tuple(request.receipt_ids),
             roles=request.actor.roles,
             language=language,
-            permanent=permanent,
             has_secret=response.has_secret,
             secret_receipt=secret_receipt,
             first_item=viewport.start,
-            erases_pressed=response.erases_pressed,
-            edit_in_place=response.edit_in_place,
             has_marks=response.has_marks,
             refused=response.is_refusal,
             field_errors=response.field_errors,
-            keeps_previous_buttons=response.send_as_new and (response.permanent or not permanent),
             takes_text=response.text_input is not None,
         )
+        if reply.is_permanent_after(event):
+            return replace(reply, rendered=rendered.as_permanent())
+        return reply
 
     def _handle_error(
         self, incoming: IncomingUpdate, error: Exception, store: Store
@@ -483,7 +479,7 @@ class Dispatcher:
         language = language_from_code(incoming.sender.language_code, self._app.default_language)
         text = Text.of("error-reply", code=error_code)
         rendered = self._app.renderer.render(screen(text).marked(Marker.ERROR), language)
-        return Reply(rendered, send_as_new=True, language=language, refused=True)
+        return Reply(rendered, ReplyKind.NOTE, language=language, refused=True)
 
 
 def _apology_screen(request: Request, incoming: IncomingUpdate, error_code: str) -> Screen:
@@ -492,7 +488,7 @@ def _apology_screen(request: Request, incoming: IncomingUpdate, error_code: str)
     if incoming.is_from_group or not request.is_in_chat:
         return _alert_or_message(text, incoming.event)
     buttons = request.app.list_ways_out(request)
-    return Screen((text,), buttons, marker=Marker.ERROR, send_as_new=True, is_refusal=True)
+    return Screen((text,), buttons, marker=Marker.ERROR, kind=ReplyKind.NOTE, is_refusal=True)
 
 
 def _alert_or_message(text: Text, event: InboundEvent) -> Screen:

@@ -39,7 +39,7 @@ def handle_edit(request: Request, message: TextMessage) -> Screen:
     if typed is None:
         raise Refusal("edit-ignored")
     if typed.form is None:
-        return replace(_edit_saved(request, typed, message), send_as_new=True)
+        return _edit_saved(request, typed, message).as_note()
 
     try:
         draft = get_resumable_draft(request, typed.form, typed.subject or 0)

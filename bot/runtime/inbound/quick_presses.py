@@ -130,8 +130,9 @@ class QuickPressGuard:
     def protect_permanent(self, incoming: IncomingUpdate, reply: Reply) -> Reply:
         """Keep a reply off a message that became permanent while the press was on its way."""
         press = _find_chat_press(incoming)
-        if press and (incoming.chat_id, press.message_id) in self._permanent_messages:
-            return replace(reply, send_as_new=reply.send_as_new or not reply.edit_in_place)
+        is_permanent = press and (incoming.chat_id, press.message_id) in self._permanent_messages
+        if is_permanent and not reply.kind.redraws:
+            return reply.as_note()
         return reply
 
     def remember(self, incoming: IncomingUpdate, reply: Reply) -> None:
@@ -148,7 +149,7 @@ class QuickPressGuard:
             button=self._identify(press.data),
             alert=reply.rendered.alert,
             has_succeeded=not reply.refused,
-            has_redrawn_card=reply.edit_in_place,
+            has_redrawn_card=reply.kind.redraws,
             successors=self._list_successors(press, keyboard),
         )
         message = (incoming.chat_id, press.message_id)
@@ -157,7 +158,7 @@ class QuickPressGuard:
             self._drawings[message] = _Drawing(now, buttons)
         elif reply.rendered.html and reply.can_replace_message(press):
             self._drawings.pop(message, None)
-            if reply.permanent:
+            if reply.is_permanent_after(press):
                 self._permanent_messages[message] = True
 
     def _list_successors(self, press: ButtonPress, keyboard: Keyboard) -> set[int]:

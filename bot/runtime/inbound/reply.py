@@ -15,7 +15,7 @@ from bot.framework.permissions import Role
 from bot.framework.records.models import Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Request
-from bot.framework.screen import LazyFile, Screen, TextFile
+from bot.framework.screen import LazyFile, ReplyKind, Screen, TextFile
 from bot.lib.address import Address
 from bot.lib.parsing.rich_text import fits_in_message
 from bot.lib.refusal import Refusal, require_target
@@ -38,24 +38,17 @@ class Reply:
     """A rendered screen with instructions for the channel that shows it."""
 
     rendered: RenderedScreen
-    send_as_new: bool = False
-    """Whether to send a new message instead of editing the one whose button was pressed."""
+    kind: ReplyKind = ReplyKind.STEP
     file: TextFile | LazyFile | None = None
     receipt_ids: tuple[int, ...] = ()
     """Queued outbox messages to cancel once this reply has arrived."""
     roles: frozenset[Role] = frozenset()
     """The user's roles, which with `language` select the command menu that they should see."""
     language: Language = Language.RU
-    permanent: bool = False
-    """Whether later screens must leave this message as it is."""
     has_secret: bool = False
     """Whether this is the receipt of a secret vote; see `Screen.has_secret`."""
     secret_receipt: Reply | None = None
     """A message to send after this one; see `Screen.secret_receipt`."""
-    erases_pressed: bool = False
-    """Whether to delete the pressed message if the reply cannot replace it."""
-    edit_in_place: bool = False
-    """Whether this is the pressed card, updated, and so may replace a permanent message."""
     field_errors: Mapping[str, Refusal] = field(default_factory=dict)
     """Why fields of a posted form were rejected, by question key."""
     refused: bool = False
@@ -64,8 +57,6 @@ class Reply:
     """See `Screen.has_marks`."""
     is_for_hasty_press: bool = False
     """Whether it answers a press that `QuickPressGuard` has kept from its handler."""
-    keeps_previous_buttons: bool = False
-    """Whether this is a side note that leaves the previous screen usable."""
     takes_text: bool = False
     """Whether the screen has a `TextInput`."""
     contact_keyboard: tuple[tuple[str, ...], ...] | None = None
@@ -77,37 +68,52 @@ class Reply:
     card: NewCard | None = None
     """What to remember of the message, apart from its id, if it is to follow a record."""
 
+    def as_note(self) -> Reply:
+        """Return a copy that is sent below the present screen, which stays usable."""
+        return replace(self, kind=self.kind.as_note())
+
     def can_replace_message(self, press: ButtonPress) -> bool:
         """Return whether the reply can be shown by editing the message that was pressed.
 
-        Files, long texts and `send_as_new` need a new message. A permanent message
-        is replaced only with `edit_in_place`.
+        Whatever its kind, a file, a long text or a keyboard under the input field needs a new one.
         """
-        if press.is_on_permanent and not self.edit_in_place:
+        if self.kind.needs_new_message or self.contact_keyboard:
+            return False
+        if press.is_on_permanent and not self.kind.redraws:
             return False
         rendered = self.rendered
-        has_new_files = rendered.document and not self.edit_in_place
+        has_new_files = rendered.document and not self.kind.redraws
         has_file = has_new_files or self.file or press.is_on_file
-        return not (self.send_as_new or has_file or exceeds_message_limit(rendered))
+        return not (has_file or exceeds_message_limit(rendered))
+
+    def is_permanent_after(self, event: InboundEvent | None) -> bool:
+        """Return whether later screens must not overwrite the message that answers `event`.
+
+        A permanent message stays so when it is redrawn, or when only its buttons change.
+        """
+        if self.kind.is_permanent:
+            return True
+        is_same_message = self.kind.redraws or not self.rendered.html
+        return is_same_message and isinstance(event, ButtonPress) and event.is_on_permanent
 
 
-def is_permanent_reply(
-    request: Request, response: Screen, rendered: RenderedScreen, event: InboundEvent | None
-) -> bool:
-    """Return whether later screens must not overwrite the message showing `response`.
+def choose_kind(request: Request, response: Screen) -> ReplyKind:
+    """Return the screen's kind, or a permanent one if the reply stands in for a queued receipt.
 
-    That holds for screens marked permanent and for receipts that are not cards. A permanent
-    message also stays so when it is refreshed or only its buttons change.
+    A card needs no such protection: it goes on showing what was saved.
     """
-    if response.permanent or (
-        request.receipt_ids and not (response.live or response.edit_in_place)
-    ):
-        return True
-    updates_same_message = response.edit_in_place or not rendered.html
-    return updates_same_message and isinstance(event, ButtonPress) and event.is_on_permanent
+    if not request.receipt_ids or response.live:
+        return response.kind
+    if response.kind is ReplyKind.STEP:
+        return ReplyKind.RECEIPT
+    if response.kind is ReplyKind.NOTE:
+        return ReplyKind.HANDOUT
+    return response.kind
 
 
-def describe_card(request: Request, response: Screen, reply: Reply) -> NewCard | None:
+def describe_card(
+    request: Request, event: InboundEvent, response: Screen, reply: Reply
+) -> NewCard | None:
     """Return `Reply.card`: None unless the reply is live, or shows a record."""
     rendered = reply.rendered
     page = response.live or response.source
@@ -118,11 +124,12 @@ def describe_card(request: Request, response: Screen, reply: Reply) -> NewCard |
         subject = Subject("organisation", page.organisation_id)
     if subject == NO_SUBJECT:
         subject = _find_answered_subject(request, rendered)
-    is_plain = not (reply.file or response.permanent)
+    is_plain = not (reply.file or response.kind.is_permanent)
     shows_record = is_plain and subject != NO_SUBJECT
     if not (shows_record or rendered.live or response.has_marks):
         return None
-    is_left_alone = reply.permanent or response.has_marks or rendered.page > 0
+    is_permanent = reply.is_permanent_after(event)
+    is_left_alone = is_permanent or response.has_marks or rendered.page > 0
     return NewCard(
         person_id=request.actor.id,
         message_id=0,
@@ -130,7 +137,7 @@ def describe_card(request: Request, response: Screen, reply: Reply) -> NewCard |
         subject_id=subject.id,
         page=request.app.renderer.codec.encode(page),
         digest="" if response.has_marks else rendered.content_hash(),
-        is_permanent=reply.permanent,
+        is_permanent=is_permanent,
         is_live=bool(rendered.live) or (request.actor.is_organiser and not is_left_alone),
         is_watched=bool(rendered.live) and request.actor.is_organiser,
         has_marks=response.has_marks,
@@ -171,7 +178,7 @@ def track_cards(request: Request, event: InboundEvent, reply: Reply) -> None:
     """
     if not (reply.rendered.html or reply.rendered.buttons):
         return
-    is_side_note = reply.keeps_previous_buttons and not isinstance(event, ButtonPress)
+    is_side_note = reply.kind.is_note and not isinstance(event, ButtonPress)
     if is_side_note or request.actor.person_id is None:
         return
     cards = request.store.cards
@@ -252,7 +259,7 @@ class PendingReply:
     @property
     def album(self) -> str:
         """The album whose files share this reply; "" for the rejection of one, which must stay."""
-        if self.reply.refused and self.reply.permanent:
+        if self.reply.refused and self.reply.kind.is_permanent:
             return ""
         return self.incoming.album
 
@@ -281,7 +288,7 @@ class PendingReply:
     def _is_transient(self) -> bool:
         """Return whether the next screen would merely remove this one's buttons."""
         reply = self.reply
-        must_be_sent = reply.send_as_new or reply.file or reply.receipt_ids
+        must_be_sent = reply.kind.needs_new_message or reply.file or reply.receipt_ids
         return self._is_new_screen() and not (must_be_sent or reply.rendered.document)
 
     def _is_for_same_album(self, newer: PendingReply) -> bool:

@@ -18,7 +18,7 @@ from bot.framework.i18n import refusal_text
 from bot.framework.permissions import is_allowed
 from bot.framework.policies import authorise_form, decode_and_authorise
 from bot.framework.request import Request
-from bot.framework.screen import Screen, Text
+from bot.framework.screen import ReplyKind, Screen, Text
 from bot.framework.stamps import acting_as_shown
 from bot.lib.refusal import Refusal
 from bot.runtime.file_store import MAX_FILE_BYTES, is_program_name
@@ -144,8 +144,8 @@ class Router:
         response = self._run_route(request, route, callback, data, is_new=is_new)
         # Only the card may take a notice's place. The menu stands in for one that is gone.
         is_card = not isinstance(response.source, (PickOrganisation, type(self._app.menu)))
-        if route.is_answer and is_card:
-            return replace(response, edit_in_place=True)
+        if route.is_answer and is_card and response.kind is ReplyKind.STEP:
+            return response.shown_as(ReplyKind.CARD)
         return response
 
     def _run_route(
@@ -177,10 +177,10 @@ class Router:
         message = refusal_text(refusal)
         plain_text = self._app.renderer.translator.to_plain_text(message, request.language)
         fits_alert = len(plain_text) <= MAX_ALERT_CHARS
-        if current is None:
-            current = Screen((), send_as_new=not fits_alert)
         if fits_alert:
-            return replace(current, alert=message, is_refusal=True)
+            return replace(current or Screen(()), alert=message, is_refusal=True)
+        if current is None:
+            return _refusal_screen(refusal).as_note()
         return replace(current.prepend(message), is_refusal=True)
 
     def _show_or_home(self, request: Request, handler: Handler, callback: Callback) -> Screen:
@@ -231,7 +231,7 @@ class Router:
         response = _first_response(request, (handle(request, message) for handle in handlers))
         if response is None:
             return None
-        return replace(response, send_as_new=True)
+        return response.as_note()
 
     def _handle_message(
         self, request: Request, event: InboundEvent, draft: Draft | None, *, is_new: bool
@@ -302,15 +302,15 @@ class Router:
         if not is_new:
             return self._app.show_home(request, None)
         if message is None:
-            return replace(answer_before_consent(request), send_as_new=True, is_refusal=True)
+            return replace(answer_before_consent(request).as_note(), is_refusal=True)
         if inbox.find_earlier_parts(request, message):
             return _add_part(request, event, message)
         response = _first_response(request, self._try_handlers(request, event, message))
         is_album = isinstance(event, FileMessage) and bool(event.album) and not message.quote
         # The files of an album share one reply, unless that must stay as it is.
-        if response is None or (is_album and not response.permanent):
+        if response is None or (is_album and not response.kind.is_permanent):
             return response
-        return replace(response, send_as_new=True)  # the screen above keeps its buttons
+        return response.as_note()  # the screen above keeps its buttons
 
     def _try_handlers(
         self, request: Request, event: InboundEvent, message: FreeMessage
@@ -360,12 +360,12 @@ class Router:
 def _handle_edit(request: Request, edit: MessageEdit) -> Screen:
     """Answer an edited message. If that changes nothing, the screen above keeps its buttons."""
     if request.actor.person_id is None:
-        return Screen((Text("edit-ignored"),), send_as_new=True)
+        return Screen((Text("edit-ignored"),), kind=ReplyKind.NOTE)
     try:
         with request.savepoint():
             return message_edits.handle_edit(request, edit.message)
     except Refusal as refusal:
-        return replace(_refusal_screen(refusal), send_as_new=True)
+        return _refusal_screen(refusal).as_note()
 
 
 def _with_author_of_forward(request: Request, event: InboundEvent, form: Form) -> InboundEvent:
@@ -434,7 +434,7 @@ def _rejected_file_screen(event: InboundEvent) -> Screen | None:
     if not isinstance(event, FileMessage) or not is_program_name(event.name):
         return None
     text = Text.of("file-wrong-content", name=event.name)
-    return Screen((text,), send_as_new=True, permanent=True, is_refusal=True)
+    return Screen((text,), kind=ReplyKind.PERMANENT_NOTE, is_refusal=True)
 
 
 def _first_response(request: Request, responses: Iterator[Screen | None]) -> Screen | None:

@@ -28,7 +28,7 @@ class ViewportTracker:
         is_notice = False
         if isinstance(event, ButtonPress):
             callback = request.app.renderer.codec.find(event.data)
-            is_notice = event.is_on_permanent and response.edit_in_place
+            is_notice = event.is_on_permanent and response.kind.redraws
         if isinstance(callback, ShowPage):
             self._pages[address] = (response.source, response.version, callback.first_item)
         elif isinstance(event, Command) or callback == request.app.menu:

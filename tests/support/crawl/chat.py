@@ -333,7 +333,7 @@ class ChatCrawler:
             visits = [visit, *self._complete_new_form(visit)]
         if visit.is_accepted:
             self._observer.try_again(visit)
-        if visit.is_accepted and visit.reply.edit_in_place:
+        if visit.is_accepted and visit.reply.kind.redraws:
             with self._rolled_back():
                 show_card = partial(self._send, role, action, route, is_repeat=True)
                 self._layout.check_answer(visit, show_card)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
@@ -72,6 +71,7 @@ from bot.framework.screen import (
     Linkified,
     Marker,
     NotInChat,
+    ReplyKind,
     Row,
     Screen,
     Table,
@@ -148,7 +148,9 @@ def _with_advice(card: Screen, advice: Text) -> Screen:
 
 def redraw_for_guest(request: Request, meeting: Meeting, guest: int) -> Screen:
     """Redraw a guest's invitation, but not the inbox message under which staff pressed."""
-    return replace(show_card(request, meeting), edit_in_place=not guest)
+    if guest:
+        return show_card(request, meeting)
+    return show_card(request, meeting).shown_as(ReplyKind.CARD)
 
 
 @routes.button(
@@ -288,7 +290,7 @@ def _ask_who_came(request: Request, meeting: Meeting, arrived: Sequence[Seat]) -
     question = open_form_with_defaults(
         request, forms.ATTENDEE_FORM, subject, answers, step=forms.ATTENDEE
     )
-    return replace(question, send_as_new=False)
+    return question.shown_as(ReplyKind.STEP)
 
 
 def default_ticks(request: Request, meeting: Meeting) -> Answers:

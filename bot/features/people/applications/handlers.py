@@ -45,6 +45,7 @@ from bot.framework.screen import (
     Icon,
     Marker,
     NotInChat,
+    ReplyKind,
     Screen,
     Table,
     Text,
@@ -100,7 +101,7 @@ def invite_applicants(request: Request) -> Screen:
         invitation,
         buttons=(back.not_in_chat(),),
         source=callbacks.InviteApplicants(),
-        permanent=True,
+        kind=ReplyKind.HANDOUT,
     )
     return shown.with_toast(Text("applicants-invite-toast"))
 
@@ -176,7 +177,7 @@ def submit_application(request: Request, answers: Answers) -> Screen:
     receipt = screen(
         views.news_heading(Text("application-waits"), application), body, buttons=buttons
     )
-    return replace(receipt, permanent=True, edit_in_place=True, marker=Marker.ORGANISATION)
+    return replace(receipt, kind=ReplyKind.OUTCOME, marker=Marker.ORGANISATION)
 
 
 def start_from_message(request: Request, message: FreeMessage) -> Screen | None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.home.views import menu_button
@@ -26,6 +25,7 @@ from bot.framework.screen import (
     Heading,
     Linkified,
     Marker,
+    ReplyKind,
     Screen,
     Text,
     by_channel,
@@ -73,7 +73,7 @@ def make_invitations(request: Request, listings: Sequence[Listing]) -> list[Text
 def invite(request: Request, listing: Listing) -> Screen:
     """Make an invitation. Its text has no buttons, so that it can be forwarded as it is."""
     [text] = make_invitations(request, [listing])
-    return replace(screen(Heading(Text("invitation-title")), text), permanent=True)
+    return screen(Heading(Text("invitation-title")), text).shown_as(ReplyKind.HANDOUT)
 
 
 def _load(request: Request, code: str) -> tuple[Invitation, Listing]:

@@ -29,6 +29,7 @@ from bot.framework.screen import (
     Callout,
     Heading,
     Linkified,
+    ReplyKind,
     Row,
     Screen,
     Status,
@@ -212,7 +213,7 @@ def make_link(request: Request) -> Screen:
         links=Linkified("\n".join(links.list_urls(request.app, code))),
         until=request.now + links.LIFETIME,
     )
-    return replace(screen(Heading(Text("staff-link-title")), text), permanent=True)
+    return screen(Heading(Text("staff-link-title")), text).shown_as(ReplyKind.HANDOUT)
 
 
 def take_link(request: Request, code: str) -> Screen | None:

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.framework.forms.engine import Answers
 from bot.framework.request import Request
-from bot.framework.screen import Button, Heading, LazyFile, Screen, Text, screen
+from bot.framework.screen import Button, Heading, LazyFile, ReplyKind, Screen, Text, screen
 from bot.lib.archives import file_name
 from bot.plugins.dossier import callbacks
 from bot.plugins.dossier.annual_report import document, forms
@@ -27,7 +25,7 @@ def make_report(request: Request, answers: Answers, initial_answers: Answers) ->
     gap = None
     if report.uncompared_names:
         gap = Text.of("annual-not-compared", names="; ".join(report.uncompared_names))
-    return replace(screen(Heading(name), summary, gap, file, buttons=[back]), permanent=True)
+    return screen(Heading(name), summary, gap, file, buttons=[back]).shown_as(ReplyKind.HANDOUT)
 
 
 def _save_texts(request: Request, answers: Answers, initial_answers: Answers) -> None:
