@@ -75,7 +75,7 @@ class BlockRenderer:
             live=self.encode(screen.live),
             actions=self._actions(screen),
             source=self.encode(screen.source),
-            calendar=screen.calendar,
+            calendar=screen.email.calendar,
         )
 
     def _actions(self, screen: Screen) -> tuple[RenderedButton, ...]:

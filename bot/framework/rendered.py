@@ -221,7 +221,7 @@ class RenderedScreen:
     """The page of rows that is shown, counted from 0."""
     page_count: int = 1
     calendar: str = ""
-    """See `Screen.calendar`."""
+    """See `EmailVersion.calendar`."""
     topic_id: int | None = None
     """The forum topic to send it to. It is set just before sending."""
     is_silent: bool = False
@@ -229,10 +229,10 @@ class RenderedScreen:
     row_count: int = 0
     """The rows on all pages together."""
     email_subject: str = ""
-    """The HTML of `Screen.email_subject`."""
+    """The HTML of `EmailVersion.subject`."""
     is_email_signed: bool = True
     is_resent: bool = False
-    """See `Screen.is_resent`."""
+    """See `EmailVersion.is_resent`."""
     language: str = ""
     """That of a queued message; "" in a direct reply."""
     sender_id: int = 0

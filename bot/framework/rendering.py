@@ -120,14 +120,14 @@ class Renderer:
             self.translator.with_full_dates(), self.codec, language, is_available, self.stamp
         )
         for_email = _PageRendering(parts, FIRST_PAGE).render(_as_email(screen.for_page()))
-        subject = self.translator.to_html(screen.email_subject, language)
+        subject = self.translator.to_html(screen.email.subject, language)
         return replace(
             for_chat,
             blocks=for_email.blocks,
             actions=for_email.actions,
             email_subject=subject,
-            is_email_signed=screen.is_email_signed,
-            is_resent=screen.is_resent,
+            is_email_signed=screen.email.is_signed,
+            is_resent=screen.email.is_resent,
             language=language.value,
             sender_id=sender_id,
         )
@@ -135,14 +135,14 @@ class Renderer:
 
 def _as_email(screen: Screen) -> Screen:
     """Return the screen with the heading and the blocks of its email."""
-    heading = screen.email_heading or screen.heading
+    heading = screen.email.heading or screen.heading
     if heading is None:
         return screen
     heading = replace(heading, meta=[_under_label(fact) for fact in heading.meta])
-    if screen.email_body is not None:
+    if screen.email.body is not None:
         options = [block for block in screen.blocks if isinstance(block, Options)]
         body = [
-            block for block in select_for_page(screen.email_body) if not isinstance(block, Options)
+            block for block in select_for_page(screen.email.body) if not isinstance(block, Options)
         ]
         return replace(screen, blocks=(heading, *body, *options))
     if screen.heading is None:

@@ -80,7 +80,7 @@ class Notification:
         Raises:
             TypeError: If its kind is checked before sending, but it is about no record.
         """
-        is_new = self.replaces_message_id is None and not self.screen.is_resent
+        is_new = self.replaces_message_id is None and not self.screen.email.is_resent
         message: NewMessage = {
             "person_id": self.recipient.person_id,
             "kind": self.kind.name,

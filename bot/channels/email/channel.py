@@ -131,7 +131,7 @@ class EmailChannel:
             text = Text("start-not-open")
         language = self.app.default_language
         message = screen(Heading(Text("email-from-stranger-subject")), text)
-        message = replace(message, email_subject=Text("email-from-stranger-subject"))
+        message = message.amend_email(subject=Text("email-from-stranger-subject"))
         rendered = self.app.renderer.render_message(message, language)
         email = render_email(rendered, Frame.of_cluster(self.app, language))
         await self.mailer.send(to, replace(email, in_reply_to=in_reply_to))

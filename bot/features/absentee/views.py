@@ -233,7 +233,7 @@ def notice(context: Context, vote: AbsenteeVote) -> Screen:
         opening = Text("email-vote-is-over")
     email_heading = replace(title, eyebrow=email_kind(context, vote))
     if len(vote.ballots) == 1:
-        return replace(message, email_subject=subject, email_heading=email_heading)
+        return message.amend_email(subject=subject, heading=email_heading)
     email_title = Text.of("email-title-questions", count=len(vote.ballots))
     email_heading = replace(email_heading, text=email_title)
     questions = [Heading(Text("email-questions")), *part.blocks]
@@ -287,7 +287,7 @@ def add_questions_to_email(vote: AbsenteeVote, part: Screen) -> Screen:
     if len(vote.ballots) == 1:
         return part
     questions = [_numbered_question(*numbered) for numbered in enumerate(vote.ballots, 1)]
-    return replace(part, email_body=(Heading(Text("email-questions")), *questions, *part.blocks))
+    return part.amend_email(body=(Heading(Text("email-questions")), *questions, *part.blocks))
 
 
 def _name_questions(vote: AbsenteeVote) -> Text:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.features.announcements import callbacks, rules
 from bot.features.announcements.callbacks import Place
 from bot.features.announcements.models import Announcement, Headline
@@ -66,7 +64,7 @@ def notice(_context: Context, announcement: Announcement, place: Place = Place.N
             NotInChat(Text.of("announcement-remarks", remarks=in_email)),
             Options(prompt, [button.chat_only()]),
         )
-    return replace(message, email_subject=heading.text)
+    return message.amend_email(subject=heading.text)
 
 
 def acknowledge_button(announcement: Announcement, place: Place) -> Button:

@@ -6,7 +6,6 @@ Correcting the notice is not enough: nobody notices an edit in a chat, and an em
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
@@ -75,4 +74,4 @@ def _build_message(
         Text("absentee-other-votes-stand"),
         buttons=[Button(Text("ballot-to-card"), callbacks.ShowAbsenteeVote(vote.id))],
     )
-    return replace(message, email_subject=title, marker=Marker.BALLOT)
+    return message.amend_email(subject=title).marked(Marker.BALLOT)

@@ -93,7 +93,7 @@ def build_note(request: Request) -> Screen | None:
         Aside(Text("note-why")),
         buttons=[main_button.as_primary().not_in_chat(), _all_tasks_button()],
     )
-    return replace(note, email_subject=subject, is_email_signed=False)
+    return note.amend_email(subject=subject, is_signed=False)
 
 
 def _all_tasks_button() -> Button:

@@ -403,7 +403,7 @@ def amend_recall(context: Context, meeting: Meeting, message: Screen) -> Screen:
     title = context.app.in_default_language(Text("record-name-meeting"))
     event = replace(_calendar_event(context, meeting), title=title, is_cancelled=True)
     message = message.append(Text.of("meeting-recalled", at=meeting.starts_at))
-    return replace(message, calendar=render_ical(event))
+    return message.amend_email(calendar=render_ical(event))
 
 
 def _calendar_event(context: Context, meeting: Meeting) -> CalendarEvent:

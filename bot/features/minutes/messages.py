@@ -52,10 +52,9 @@ def notice(edition: Edition, content: Content) -> Screen:
     )
     minutes = title(edition, content.day)
     opening = Text.of("email-minutes-opening", title=show_question(content.title))
-    message = replace(
-        message,
-        email_subject=_email_subject(minutes, content),
-        email_heading=Heading(minutes, eyebrow=content.body, summary=opening),
+    message = message.amend_email(
+        subject=_email_subject(minutes, content),
+        heading=Heading(minutes, eyebrow=content.body, summary=opening),
     )
     if edition.is_signed:
         return message.append(signature_receipt(edition, content))
@@ -74,7 +73,7 @@ def ask_to_sign(context: Context, message: Screen, edition: Edition, content: Co
     request = Callout("warning", Text("minutes-you-are-asked"))
     prompt = Closing(sign_prompt(context, edition, content))
     message = message.amend_heading(text=chat_heading(edition, content, is_asked=True).text)
-    return replace(message.append(NotInChat(request), ChatOnly(prompt)), email_subject=subject)
+    return message.append(NotInChat(request), ChatOnly(prompt)).amend_email(subject=subject)
 
 
 def reminder(context: Context, edition: Edition, content: Content) -> Screen:
@@ -86,7 +85,7 @@ def reminder(context: Context, edition: Edition, content: Content) -> Screen:
         _email_subject(title(edition, content.day), content),
         eyebrow=joined(Text("email-kind-reminder"), content.body),
     )
-    return replace(message, email_subject=subject, email_heading=heading)
+    return message.amend_email(subject=subject, heading=heading)
 
 
 def outdated_request(edition: Edition, content: Content) -> Screen:

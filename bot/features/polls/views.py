@@ -181,10 +181,9 @@ def notice(context: Context, poll: Poll) -> Screen:
     if not poll.is_open(context.now):
         return message.append_buttons(_open_button(poll))
     day = short_day(context, local_day(context, poll.closes_at))
-    return replace(
-        message.append(options(poll)),
-        email_subject=Text.of("email-subject-poll", day=day, question=poll.question),
-        email_heading=replace(head, summary=Text("email-poll-opening"), status=None),
+    return message.append(options(poll)).amend_email(
+        subject=Text.of("email-subject-poll", day=day, question=poll.question),
+        heading=replace(head, summary=Text("email-poll-opening"), status=None),
     )
 
 

@@ -407,7 +407,7 @@ def _plan_update(
 
     @cache
     def render(identity: int, language: str, sender_id: int, *, is_resent: bool) -> str:
-        message = replace(by_identity[identity], is_resent=is_resent)
+        message = by_identity[identity].amend_email(is_resent=is_resent)
         rendered = context.renderer.render_message(
             message, Language(language), today=context.today, sender_id=sender_id
         )
@@ -475,7 +475,7 @@ def _queue_again(
     for copy in copies:
         identity = id(screens[copy.id])
         if identity not in resent:
-            resent[identity] = replace(screens[copy.id], is_resent=True)
+            resent[identity] = screens[copy.id].amend_email(is_resent=True)
         new_screen = resent[identity]
         old_files = set(parse(copy.body).files)
         new_files = set(new_screen.attached_files)

@@ -67,14 +67,15 @@ def build_correction(
     if news is None:
         rest.insert(0, ChatOnly(was_now))
     subject = Text.of(
-        "record-changed-subject", kind=kind, title=notice.email_subject or record_type.title(record)
+        "record-changed-subject", kind=kind, title=notice.email.subject or record_type.title(record)
     )
-    message = replace(message, blocks=(first_line, heading, letter, *rest), email_subject=subject)
+    message = replace(message, blocks=(first_line, heading, letter, *rest))
+    message = message.amend_email(subject=subject)
     message = record_type.messages.amend_correction(context, record, changes, message)
-    if notice.email_heading is None:
+    if notice.email.heading is None:
         return message
-    email_heading = replace(message.heading or heading, meta=notice.email_heading.meta)
-    return replace(message, email_heading=email_heading)
+    email_heading = replace(message.heading or heading, meta=notice.email.heading.meta)
+    return message.amend_email(heading=email_heading)
 
 
 def correction_key(changes: Sequence[Change]) -> str:

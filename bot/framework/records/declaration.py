@@ -234,7 +234,7 @@ class Responding(Generic[R]):
     """Returns the blocks and buttons that a reminder has besides those of the notice.
 
     A chat shows the whole notice, so wrap what repeats it in `NotInChat`.
-    The eyebrow of its `email_heading`, if it has one, replaces the type's label in the email.
+    The eyebrow of its `email.heading`, if it has one, replaces the type's label in the email.
     """
     describe_remainder: Callable[[Context, Sequence[Response]], Text | None] = (
         lambda _context, _awaited: None

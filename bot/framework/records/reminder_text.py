@@ -50,13 +50,13 @@ def build_reminder(
         reminder = reminder.amend_heading(meta=meta)
 
     kind: Value = record_type.label
-    if addition.email_heading:
-        kind = addition.email_heading.eyebrow
+    if addition.email.heading:
+        kind = addition.email.heading.eyebrow
     opening = remainder or Text.of("email-reminder", type=record_type.name)
     return reminder.reworded_for_email(
         _email_heading(context, record, notice, due_at, kind=kind, opening=opening),
         *facts[:1],
-        *(addition.email_body or addition.blocks),
+        *(addition.email.body or addition.blocks),
         subject=Text.of("reminder-title", title=record_type.title(record)),
     )
 
@@ -105,9 +105,9 @@ def _email_heading(
     record_type = type_of(context, record)
     title: Value = record_type.title(record)
     meta: list[Meta] = []
-    if notice.email_heading:
-        title = notice.email_heading.text
-        meta += notice.email_heading.meta
+    if notice.email.heading:
+        title = notice.email.heading.text
+        meta += notice.email.heading.meta
     elif notice.heading:
         meta += notice.heading.meta
 

@@ -52,6 +52,24 @@ class TextInput:
 
 
 @dataclass(frozen=True)
+class EmailVersion:
+    """What the email of a screen has in place of its parts, or besides them."""
+
+    subject: Value = None
+    """Needed only if `Heading.eyebrow` and the title do not make a good one."""
+    heading: Heading | None = None
+    """Replaces the first heading, or heads the email of a message that has none."""
+    body: tuple[Block, ...] | None = None
+    """Replaces all the other blocks, except `Options`. It needs `heading`."""
+    calendar: str = ""
+    """An .ics file to attach, where no button can lead to it any more."""
+    is_signed: bool = True
+    """False if it must have no signature, because the reader is the secretariat."""
+    is_resent: bool = False
+    """Whether it replaces a message that went out. The email says so: the old one stays."""
+
+
+@dataclass(frozen=True)
 class Screen:
     """One message to a user, shown in the chat, as a web page or as an email.
 
@@ -103,18 +121,8 @@ class Screen:
     """Whether a ballot's marks have changed, so that the message's earlier buttons are outdated."""
     version: int = 0
     """Tells apart the steps of a form, which share a `source`: each opens on its first page."""
-    calendar: str = ""
-    """An .ics file for an email to attach, where no button can lead to it any more."""
-    email_subject: Value = None
-    """The subject of its email, if `Heading.eyebrow` and the title do not make a good one."""
-    email_heading: Heading | None = None
-    """Replaces the first heading in an email, or heads the email of a message that has none."""
-    email_body: tuple[Block, ...] | None = None
-    """Replaces all the other blocks in an email, except `Options`. It needs `email_heading`."""
-    is_email_signed: bool = True
-    """False if its email must have no signature, because the reader is the secretariat."""
-    is_resent: bool = False
-    """Whether it replaces a message that went out. Its email says so: the old one stays."""
+    email: EmailVersion = field(default_factory=EmailVersion)
+    """What differs when it goes out as an email."""
     is_checklist: bool = False
     """Whether it lists things to mend, so that the site returns to it after each edit begun here.
 
@@ -126,18 +134,18 @@ class Screen:
     """How many tasks the user has, if the screen lists them: the site's menu takes this count."""
 
     def prepend(self, *blocks: Block) -> Screen:
-        """Return a copy with these blocks first, also in `email_body` if that is set."""
+        """Return a copy with these blocks first, also in its email's own body, if any."""
         extended = replace(self, blocks=(*blocks, *self.blocks))
-        if self.email_body is None:
+        if self.email.body is None:
             return extended
-        return replace(extended, email_body=(*blocks, *self.email_body))
+        return extended.amend_email(body=(*blocks, *self.email.body))
 
     def append(self, *blocks: Block) -> Screen:
-        """Return a copy with these blocks last, also in `email_body` if that is set."""
+        """Return a copy with these blocks last, also in its email's own body, if any."""
         extended = replace(self, blocks=(*self.blocks, *blocks))
-        if self.email_body is None:
+        if self.email.body is None:
             return extended
-        return replace(extended, email_body=(*self.email_body, *blocks))
+        return extended.amend_email(body=(*self.email.body, *blocks))
 
     def shown_as(self, kind: ReplyKind) -> Screen:
         """Return a copy of this `kind`."""
@@ -183,9 +191,13 @@ class Screen:
                 blocks.append(block)
         return replace(self, blocks=tuple(blocks))
 
+    def amend_email(self, **changes: Any) -> Screen:  # noqa: ANN401 - fields of `EmailVersion`
+        """Return a copy in which these fields of `email` are replaced."""
+        return replace(self, email=replace(self.email, **changes))
+
     def titled_for_email(self, title: Value, *, kind: Value = None) -> Screen:
         """Return a copy with a title that only its email has. A chat's short message needs none."""
-        return replace(self, email_heading=Heading(title, eyebrow=kind))
+        return self.amend_email(heading=Heading(title, eyebrow=kind))
 
     def introduced_for_email(self, opening: Text | None = None, *, kind: Value = None) -> Screen:
         """Return a copy whose email keeps the title, but begins differently.
@@ -197,16 +209,16 @@ class Screen:
         heading = self.heading or Heading(None)
         heading = replace(heading, summary=lines(opening, heading.summary))
         if kind is None:
-            return replace(self, email_heading=heading)
+            return self.amend_email(heading=heading)
         heading = replace(heading, eyebrow=kind)
-        return replace(self, email_heading=heading, email_subject=heading.text)
+        return self.amend_email(heading=heading, subject=heading.text)
 
     def reworded_for_email(
         self, heading: Heading, *body: Block | None, subject: Value = None
     ) -> Screen:
         """Return a copy whose email has other blocks. The options and buttons stay."""
         blocks = tuple(block for block in body if block)
-        return replace(self, email_heading=heading, email_body=blocks, email_subject=subject)
+        return self.amend_email(heading=heading, body=blocks, subject=subject)
 
     def prepend_buttons(self, *buttons: Button) -> Screen:
         """Return a copy with these buttons before its own."""

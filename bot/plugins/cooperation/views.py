@@ -200,7 +200,7 @@ def link_notice(_context: Context, link: Link) -> Screen:
         buttons=[_details_button(link)],
     ).marked(Marker.ORGANISATION)
     subject = Text.of("link-notice-subject", news=news, subject=link.subject)
-    return replace(notice, email_heading=_link_email_heading(link), email_subject=subject)
+    return notice.amend_email(heading=_link_email_heading(link), subject=subject)
 
 
 def _link_email_heading(link: Link) -> Heading:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import replace
 
 from bot.features.home.views import menu_button
 from bot.features.people import callbacks
@@ -205,7 +204,7 @@ def code_email(cluster_name: str, code: str, purpose: Text) -> Screen:
         purpose,
         Text.of("code-email-warning", minutes=rules.CODE_MINUTES),
     )
-    return replace(message, email_subject=Text.of("code-email-subject", cluster=cluster_name))
+    return message.amend_email(subject=Text.of("code-email-subject", cluster=cluster_name))
 
 
 def long_job_screen(

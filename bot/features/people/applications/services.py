@@ -130,7 +130,7 @@ def _staff_notice(context: Context, application: Application) -> Screen:
     email_heading = Heading(
         title, eyebrow=heading.eyebrow, summary=Text("email-application"), meta=[sent, trade]
     )
-    return replace(notice, email_heading=email_heading)
+    return notice.amend_email(heading=email_heading)
 
 
 def send(request: Request, answers: Answers) -> Application:

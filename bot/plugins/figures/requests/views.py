@@ -90,7 +90,7 @@ def notice(context: Context, figure_request: FigureRequest) -> Screen:
     )
     day = short_day(context, local_day(context, figure_request.due_at))
     subject = Text.of("figures-email-subject", title=title(figure_request), day=day)
-    return replace(message, email_subject=subject, marker=Marker.DOCUMENT)
+    return message.amend_email(subject=subject).marked(Marker.DOCUMENT)
 
 
 def answer_button(figure_request: FigureRequest) -> Button:
