@@ -6,7 +6,7 @@
 #   make test-all      the unit tests and all scenarios but the `nightly`; with either, ARGS=tests/unit runs just those
 #   make test-system   route crawl, browser, subprocess and fuzz tests; CONTRIBUTING.md lists what they need
 #   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
-#   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
+#   make check         size, formatting, lint, types, import contracts, coverage of the rules, dependency audit
 #   make ci            check, docs-site, test-all, test-postgres-essential and test-system, each with its time
 #   make ci-full       the same, then test-nightly, test-postgres-rest and test-plugins
 #   make wheel         build dist/veche-*.whl
@@ -111,6 +111,7 @@ screenshots: .venv/.dev
 	@$(IN_VENV) tests.support.screenshots
 
 check: .venv/.dev
+	@$(IN_VENV) tests.support.size
 	@$(IN_VENV) ruff format --check .
 	@$(IN_VENV) ruff check .
 	@$(IN_VENV) mypy
