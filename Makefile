@@ -133,7 +133,7 @@ docs-site: .venv/.docs
 audit: .venv/.dev
 	@mkdir -p build && rm -f build/audit.json
 	@if $(IN_VENV) pip_audit --progress-spinner off --timeout 15 --disable-pip --require-hashes \
-		--requirement requirements-dev.txt --format json --output build/audit.json \
+		--requirement requirements/dev.txt --format json --output build/audit.json \
 		> build/audit.log 2>&1; then \
 		grep -q '"vulns"' build/audit.json && exit 0; \
 	elif test -s build/audit.json; then \
@@ -146,14 +146,14 @@ audit: .venv/.dev
 .venv/.run: requirements.txt
 	$(call install,requirements.txt,.venv/.run)
 
-.venv/.test: requirements-test.txt requirements.txt
-	$(call install,requirements-test.txt,.venv/.run .venv/.test)
+.venv/.test: requirements/test.txt requirements.txt
+	$(call install,requirements/test.txt,.venv/.run .venv/.test)
 
-.venv/.dev: requirements-dev.txt requirements-test.txt requirements.txt
-	$(call install,requirements-dev.txt,.venv/.run .venv/.test .venv/.dev)
+.venv/.dev: requirements/dev.txt requirements/test.txt requirements.txt
+	$(call install,requirements/dev.txt,.venv/.run .venv/.test .venv/.dev)
 
-.venv/.docs: requirements-docs.txt
-	$(call install,requirements-docs.txt,.venv/.docs)
+.venv/.docs: requirements/docs.txt
+	$(call install,requirements/docs.txt,.venv/.docs)
 
 # $(1) is the lock file, $(2) the stamp files to create on success. build/installing holds the PID
 # of the installer. If that process is gone, the installation was interrupted and starts over.
@@ -201,8 +201,8 @@ define find_python
 	fi
 endef
 
-# All lock files get the same versions and contain no index URL. requirements-postgres.txt has only
-# the driver, which the image installs beside requirements.txt, and requirements-docs.txt only the
+# All lock files get the same versions and contain no index URL. requirements/postgres.txt has only
+# the driver, which the image installs beside requirements.txt, and requirements/docs.txt only the
 # tools of `make docs-site`.
 UPGRADE := --upgrade
 LOCK := uv pip compile --quiet $(UPGRADE) --universal --python-version 3.11 --generate-hashes \
@@ -211,10 +211,10 @@ LOCK := uv pip compile --quiet $(UPGRADE) --universal --python-version 3.11 --ge
 lock:
 	@command -v uv > /dev/null || { echo 'make lock needs uv: run "pipx install uv".' >&2; exit 1; }
 	@$(LOCK) pyproject.toml --extra postgres --extra test --group dev \
-		--output-file requirements-dev.txt
-	@$(LOCK) pyproject.toml --extra test --constraint requirements-dev.txt \
-		--output-file requirements-test.txt
-	@$(LOCK) pyproject.toml --constraint requirements-dev.txt --output-file requirements.txt
-	@echo 'psycopg[binary]' | $(LOCK) - --constraint requirements-dev.txt \
-		--output-file requirements-postgres.txt
-	@$(LOCK) --group docs --constraint requirements-dev.txt --output-file requirements-docs.txt
+		--output-file requirements/dev.txt
+	@$(LOCK) pyproject.toml --extra test --constraint requirements/dev.txt \
+		--output-file requirements/test.txt
+	@$(LOCK) pyproject.toml --constraint requirements/dev.txt --output-file requirements.txt
+	@echo 'psycopg[binary]' | $(LOCK) - --constraint requirements/dev.txt \
+		--output-file requirements/postgres.txt
+	@$(LOCK) --group docs --constraint requirements/dev.txt --output-file requirements/docs.txt

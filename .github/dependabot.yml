@@ -1,7 +1,8 @@
 version: 2
 updates:
-  # Dependabot finds the lock files only while their names end in .txt. It changes each pin on its
-  # own, so run `make lock UPGRADE=` on its branch to make them fit together.
+  # Dependabot finds the lock files only while their names end in .txt, and while they are in the
+  # root or one folder below it. It changes each pin on its own, so run `make lock UPGRADE=` on its
+  # branch to make them fit together.
   - package-ecosystem: pip
     directory: /
     schedule:

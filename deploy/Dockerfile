@@ -6,10 +6,11 @@ ARG BASE_IMAGE=docker.io/library/python:3.14-slim-trixie
 
 FROM ${BASE_IMAGE} AS build
 WORKDIR /src
-COPY requirements.txt requirements-postgres.txt ./
+COPY requirements.txt ./
+COPY requirements/postgres.txt requirements/
 RUN python3 -m venv /opt/veche \
     && /opt/veche/bin/pip install --no-cache-dir --no-deps --require-hashes \
-        -r requirements.txt -r requirements-postgres.txt
+        -r requirements.txt -r requirements/postgres.txt
 COPY . .
 RUN /opt/veche/bin/pip install --no-cache-dir --no-deps .
 
