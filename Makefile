@@ -4,7 +4,7 @@
 #   make quick         the tests of one area, such as AREA=meetings
 #   make test          the unit tests and the scenarios marked `essential`: run it for every commit
 #   make test-all      the unit tests and all scenarios but the `nightly`; with either, ARGS=tests/unit runs just those
-#   make test-system   route crawl, browser, subprocess and fuzz tests; CONTRIBUTING.md lists what they need
+#   make test-system   route crawl, browser, subprocess and fuzz tests; docs/contributing/checks.md lists what they need
 #   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
 #   make check         size, formatting, lint, types, import contracts, coverage of the rules, dependency audit
 #   make ci            check, docs-site, test-all, test-postgres-essential and test-system, each with its time
@@ -14,7 +14,7 @@
 #   make bench         benchmarks
 #   make docs          regenerate .env.example and the references of settings, commands and the framework
 #   make docs-site     build the documentation's site in build/site; a dead link fails it
-#   make screenshots   take docs/pictures anew; CONTRIBUTING.md says what it needs
+#   make screenshots   take docs/pictures anew; docs/contributing/documentation.md says what it needs
 #   make lock          upgrade the locked dependencies, or one with UPGRADE='-P pydantic'; needs uv
 #
 # PYTHON=/path/to/python3 selects the interpreter for a new .venv.

@@ -1,7 +1,7 @@
 """A screen after translation: what channels show and what the outbox stores as JSON.
 
 The outbox outlives an upgrade. A new field therefore needs a default and, in a named tuple, the
-last place: see "Data of released versions" in CONTRIBUTING.md.
+last place: see docs/contributing/released-data.md.
 """
 
 from __future__ import annotations

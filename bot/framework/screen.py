@@ -1,8 +1,9 @@
 """The channel-independent response of a handler: typed blocks and buttons.
 
 A view returns whole lists and all its buttons, marked by purpose. `rendering.py` translates and
-pages them, and each channel lays out the result in its own way. "Building a screen" in
-CONTRIBUTING.md shows what each part looks like on the website, in the chat and in an email.
+pages them, and each channel lays out the result in its own way.
+docs/contributing/building-a-screen.md shows what each part looks like on the website, in the chat
+and in an email.
 """
 
 from bot.framework.screen_parts.blocks import (

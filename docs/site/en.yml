@@ -56,3 +56,16 @@ nav:
       - framework.md
       - glossary.md
       - benchmarks.md
+      - Recipes:
+          - contributing/adding-a-field.md
+          - contributing/adding-a-command.md
+          - contributing/adding-a-plugin.md
+          - contributing/building-a-screen.md
+          - contributing/writing-a-test.md
+          - contributing/checks.md
+          - contributing/style.md
+          - contributing/changing-the-schema.md
+          - contributing/released-data.md
+          - contributing/dependencies.md
+          - contributing/documentation.md
+          - contributing/releasing.md

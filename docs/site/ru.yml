@@ -56,3 +56,16 @@ nav:
       - Справочник по фреймворку (англ.): framework.md
       - Словарь терминов (англ.): glossary.md
       - Замеры скорости (англ.): benchmarks.md
+      - Инструкции (англ.):
+          - Новое поле: contributing/adding-a-field.md
+          - Новая команда в чате: contributing/adding-a-command.md
+          - Новый модуль: contributing/adding-a-plugin.md
+          - Устройство экрана: contributing/building-a-screen.md
+          - Как написать тест: contributing/writing-a-test.md
+          - Проверки: contributing/checks.md
+          - Стиль кода: contributing/style.md
+          - Изменение схемы: contributing/changing-the-schema.md
+          - Данные выпущенных версий: contributing/released-data.md
+          - Зависимости: contributing/dependencies.md
+          - Документация: contributing/documentation.md
+          - Выпуск версии: contributing/releasing.md

@@ -1,4 +1,4 @@
--- All changes of release 1.3, by subject. Change only its comments; see "Changing the schema" in CONTRIBUTING.md.
+-- All changes of release 1.3, by subject. Change only its comments; see docs/contributing/changing-the-schema.md.
 
 -- =============================================================================
 -- Forms

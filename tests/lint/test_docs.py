@@ -15,6 +15,7 @@ from tests.support.plugins import ALL_FEATURES
 
 DOCS = ROOT / "docs"
 DOCUMENTS = [*ROOT.glob("*.md"), *DOCS.rglob("*.md")]
+RECIPES = sorted(DOCS.glob("contributing/*.md"))
 # Named without the language, such as "organisers/polls".
 TASK_PAGES = sorted({page_name(path) for path in DOCS.glob("organisers/*.md")})
 
@@ -36,6 +37,13 @@ def test_readme_lists_the_main_make_commands():
 @pytest.mark.parametrize("name", ["README.md", "README.ru.md"])
 def test_readme_is_short(name):
     assert len(read(ROOT / name).splitlines()) <= 130
+
+
+def test_contributing_is_short_and_links_to_every_recipe():
+    guide = read(ROOT / "CONTRIBUTING.md")
+    assert len(guide.split()) <= 600
+    assert RECIPES
+    assert [path for path in RECIPES if f"](docs/contributing/{path.name})" not in guide] == []
 
 
 # Commands

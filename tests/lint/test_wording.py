@@ -1,4 +1,7 @@
-"""The rules of wording that a program can check. CONTRIBUTING.md has the others."""
+"""The rules of wording that a program can check.
+
+docs/contributing/building-a-screen.md has the others.
+"""
 
 from __future__ import annotations
 

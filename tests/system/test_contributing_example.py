@@ -1,4 +1,4 @@
-"""The example in CONTRIBUTING.md, added to a copy of the project, passes the general tests."""
+"""The recipe's example of a plug-in, added to a copy of the project, passes the general tests."""
 
 from __future__ import annotations
 
@@ -11,13 +11,14 @@ from storage.migrate import list_migrations
 from tests.support.paths import ROOT
 from tests.support.project_copy import assert_passes, copy_project
 
+RECIPE = ROOT / "docs/contributing/adding-a-plugin.md"
 CODE_BLOCK = re.compile(r'^```\w+ title="([^"]+)"\n(.*?)^```', re.MULTILINE | re.DOTALL)
 
 
 def add_example(project: Path) -> None:
     """Do what the text says: each block is a new file."""
     last_number = list_migrations()[-1][0]
-    guide = (ROOT / "CONTRIBUTING.md").read_text("utf-8").replace("NNNN", f"{last_number + 1:04}")
+    guide = RECIPE.read_text("utf-8").replace("NNNN", f"{last_number + 1:04}")
     for name, content in CODE_BLOCK.findall(guide):
         for path in {project / name, project / name.replace("locales/en", "locales/ru")}:
             path.parent.mkdir(parents=True, exist_ok=True)

@@ -2,7 +2,7 @@
 
 The order is: the covering text, a box of facts, one main button with the other actions as links,
 and then the lists and notes. Without facts or answers, the lists come before the button.
-"Building a screen" in CONTRIBUTING.md says what becomes what.
+docs/contributing/building-a-screen.md says what becomes what.
 """
 
 from __future__ import annotations

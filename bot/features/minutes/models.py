@@ -2,7 +2,7 @@
 
 `Content` is stored as JSON and has no words of the interface, so it prints in any language. A
 field that is added to it, or to a record inside it, needs a default, and no field can be renamed:
-see "Data of released versions" in CONTRIBUTING.md.
+see docs/contributing/released-data.md.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """The present code goes on with the data of every released version, on both engines.
 
-If one of these tests fails, see "Data of released versions" in CONTRIBUTING.md.
+If one of these tests fails, see docs/contributing/released-data.md.
 """
 
 from __future__ import annotations
