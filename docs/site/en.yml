@@ -53,6 +53,7 @@ nav:
   - For contributors:
       - contributing.md
       - architecture.md
+      - product-rules.md
       - framework.md
       - glossary.md
       - benchmarks.md
