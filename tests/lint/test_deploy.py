@@ -47,7 +47,6 @@ def test_compose_file_sets_the_variables_of_the_caddyfile(name):
 
 @pytest.mark.parametrize("name", COMPOSE_FILES)
 def test_every_container_rotates_its_log(name):
-    """O5."""
     text = read(name)
     assert re.search(r"&logging\n.*\n.*max-size.*max-file", text)
     assert text.count("logging: *logging") == len(re.findall(r"^ +image:", text, re.MULTILINE))

@@ -1,4 +1,4 @@
-"""O1, O2: a real process tells its operator of each failure once, and once when it is over."""
+"""A real process tells its operator of each failure once, and once when it is over."""
 
 from __future__ import annotations
 
@@ -230,7 +230,6 @@ async def test_a_start_that_keeps_failing_is_told_after_ten_minutes_and_daily(
 
 
 async def test_a_refused_token_leaves_the_website_and_email_working(server: Server) -> None:
-    """O2."""
     process = server.start(BOT_TOKEN="1:revoked")
     await server.pass_minutes_until(server.emails)
     assert "the token is refused" in server.emails()[0]

@@ -296,7 +296,7 @@ def test_an_erasure_outlives_the_schema_and_the_data_folder(demo: Cluster, demo_
 def test_a_copy_of_the_backups_folder_is_complete(
     cluster: Cluster, demo_backup: Path, uses_postgres: bool
 ):
-    """O3: with the erasure and the stop that came after the newest archive."""
+    """It includes the erasure and the stop that came after the newest archive."""
     cluster = cluster if uses_postgres else Cluster(cluster.folder)
     cluster.run("restore", demo_backup)
     archive = cluster.back_up()
@@ -496,7 +496,6 @@ def behind_pgbouncer(cluster: Cluster, server: PostgresServer, options: str) -> 
 def test_pooling_by_transaction_is_refused_in_one_line(
     cluster: Cluster, server: PostgresServer, round_robin: int
 ):
-    """O6."""
     options = f"pool_mode = transaction\nserver_round_robin = {round_robin}"
     with behind_pgbouncer(cluster, server, options) as pooled:
         with pooled_transaction(pooled), pooled_transaction(pooled):
@@ -515,7 +514,6 @@ def pooled_transaction(cluster: Cluster) -> Iterator[None]:
 
 
 async def test_pooling_by_session_works(cluster: Cluster, server: PostgresServer):
-    """O6."""
     with behind_pgbouncer(cluster, server, "pool_mode = session") as pooled:
         database = await open_configured_database(pooled.settings)
         try:
@@ -604,7 +602,7 @@ async def test_earlier_versions_of_secret_votes_leave_the_tables_file(
 
 
 def test_init_generates_the_key_and_a_lost_schema_is_not_replaced(cluster: Cluster) -> None:
-    """O3, with no backups in the data folder to show the loss."""
+    """The data folder has no backups to show the loss."""
     cluster.secret_key = ""
     values = ("BOT_TOKEN=1:a", "TELEGRAM_API_URL=http://127.0.0.1:1", f"HTTP_PORT={free_port()}")
     assert "/start " in cluster.run("init", "--no-check", *(f"--set={each}" for each in values))

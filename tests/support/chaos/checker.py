@@ -1,4 +1,4 @@
-"""Checks the delivery invariants I1 to I15 against a chaos run's database and call log."""
+"""Checks the delivery invariants against a chaos run's database and call log."""
 
 from __future__ import annotations
 
@@ -118,34 +118,38 @@ class InvariantChecker:
         ids = [call["message_id"] for call in self.accepted_calls(row)]
         if row["state"] == "sent":
             was_accepted = ids if row["channel"] == EMAIL else row["message_id"] in ids
-            assert was_accepted, f"I1: marked as sent but never accepted: {row}"
-        assert not self.lost_deliveries(), "I2: lost"
-        assert not self.unmarked_duplicates(), "I3: a duplicate is not marked"
+            assert was_accepted, f"marked as sent but never accepted: {row}"
+        assert not self.lost_deliveries(), "a message was lost"
+        assert not self.unmarked_duplicates(), "a duplicate is not marked"
 
     def check_expiry_and_cancellation(self, row: Row) -> None:
         if row["state"] == "expired":
-            assert not self.calls_of(row), f"I5: a call for an expired message: {row}"
+            assert not self.calls_of(row), f"a call for an expired message: {row}"
         cancelled_at = self.run.cancelled_at.get(row["id"])
         if cancelled_at:
-            assert row["state"] == "cancelled", f"I13: a cancellation was undone: {row}"
+            assert row["state"] == "cancelled", f"a cancellation was undone: {row}"
             later = [call for call in self.calls_of(row) if call["time"] > cancelled_at]
-            assert not later, f"I5: a call after cancellation: {row}"
+            assert not later, f"a call after cancellation: {row}"
 
     def check_states(self, row: Row) -> None:
-        assert row["state"] in FINAL_STATES, f"I11: not in a final state: {row}"
+        assert row["state"] in FINAL_STATES, f"not in a final state: {row}"
         outcomes = self.outcomes(row)
         allowed = ALLOWED_LAST_OUTCOMES.get(row["state"])
         if allowed:
             last = outcomes[-1] if outcomes else None
-            assert last in allowed, f"I13: {row} after {outcomes}"
-        assert outcomes.count("done") == (row["state"] == "sent"), f"I13: {row} after {outcomes}"
-        is_poison = outcomes.count("crashed") == 3
-        assert is_poison <= (row["state"] == "quarantined"), f"I13: {row}"
-        if row["state"] == "failed":
-            assert not self.is_reachable(row), f"I2: failed for a reachable person: {row}"
-            assert row["person_id"] in self.unreachable_ids, (
-                f"I13: failed without a rejection: {row}"
+            assert last in allowed, (
+                f"the state contradicts the last attempt: {row} after {outcomes}"
             )
+        assert outcomes.count("done") == (row["state"] == "sent"), (
+            f"the state contradicts the successful attempts: {row} after {outcomes}"
+        )
+        is_poison = outcomes.count("crashed") == 3
+        assert is_poison <= (row["state"] == "quarantined"), (
+            f"not quarantined after three crashes: {row}"
+        )
+        if row["state"] == "failed":
+            assert not self.is_reachable(row), f"failed for a reachable person: {row}"
+            assert row["person_id"] in self.unreachable_ids, f"failed without a rejection: {row}"
 
     def check_unreachable_recipients(self) -> None:
         for process, next_process in pairwise(self.run.processes):
@@ -155,9 +159,9 @@ class InvariantChecker:
                     c for c in self.calls if c["chat"] == chat and self.was_made_by(next_process, c)
                 ]
                 if person["unreachable_since"]:
-                    assert not calls, f"I6: {chat} was called though marked unreachable"
+                    assert not calls, f"{chat} was called though marked unreachable"
                 if chat in self.blocked_chats:
-                    assert len(calls) <= 1, f"I6: {chat} was called twice by one process"
+                    assert len(calls) <= 1, f"{chat} was called twice by one process"
 
     @staticmethod
     def was_made_by(process: ProcessRecord, call: Row) -> bool:
@@ -178,7 +182,7 @@ class InvariantChecker:
                 start = rate_limited["time"]
                 end = start + rate_limited["pause"]
                 calls_by_chat = Counter(c["chat"] for c in calls if start < c["time"] < end)
-                violation = f"I7: calls in the pause of {rate_limited}: {calls_by_chat}"
+                violation = f"calls in the pause of {rate_limited}: {calls_by_chat}"
                 assert rate_limited["chat"] not in calls_by_chat, violation
                 if self.is_global_pause(rate_limited, calls):
                     assert all(count == 1 for count in calls_by_chat.values()), violation
@@ -197,23 +201,23 @@ class InvariantChecker:
                 queues[row["person_id"], row["priority"]].append(row)
         for queue_key, rows in queues.items():
             times = [self.accepted_calls(row)[0]["time"] for row in rows]
-            assert times == sorted(times), f"I10: out of order for (person, priority) {queue_key}"
+            assert times == sorted(times), f"out of order for (person, priority) {queue_key}"
 
     def check_deliveries_are_unique_and_complete(self) -> None:
         keys = Counter((row["kind"], row["key"], row["person_id"]) for row in self.deliveries)
-        assert max(keys.values()) == 1, "I8: queued twice"
+        assert max(keys.values()) == 1, "queued twice"
         counts = Counter(row["subject_id"] for row in self.deliveries if row["subject_id"])
         expected = dict.fromkeys(range(1, ANNOUNCEMENT_COUNT + 1), self.run.recipient_count)
-        assert counts == expected, "I9: an announcement lacks deliveries"
+        assert counts == expected, "an announcement lacks deliveries"
 
     def check_restart(self, earlier: ProcessRecord, later: ProcessRecord) -> None:
         """Assert that a process kept its predecessor's results and closed its open attempts."""
         later_rows = {row["id"]: row for row in later.tables["outbox"]}
         for row in earlier.tables["outbox"]:
             if row["state"] in FINAL_STATES:
-                assert later_rows[row["id"]] == row, f"I13: a final state changed: {row}"
+                assert later_rows[row["id"]] == row, f"a final state changed: {row}"
             assert later_rows[row["id"]]["uncertain_attempts"] >= row["uncertain_attempts"], (
-                f"I13: `uncertain_attempts` decreased: {row}"
+                f"`uncertain_attempts` decreased: {row}"
             )
         attempts = {attempt["id"]: attempt for attempt in later.tables["outbox_attempts"]}
         has_new_attempts = len(later.tables["outbox_attempts"]) > len(
@@ -221,10 +225,10 @@ class InvariantChecker:
         )
         for attempt in earlier.tables["outbox_attempts"]:
             if attempt["ended_at"] is not None:
-                assert attempts[attempt["id"]] == attempt, f"I12: rewritten: {attempt}"
+                assert attempts[attempt["id"]] == attempt, f"rewritten: {attempt}"
             elif has_new_attempts:
                 ended_at = attempts[attempt["id"]]["ended_at"]
-                assert ended_at is not None, f"I11: an interrupted attempt is still open: {attempt}"
+                assert ended_at is not None, f"an interrupted attempt is still open: {attempt}"
 
     async def check_report(self) -> None:
         """Assert that each announcement's card counts exactly those to whom it was sent."""
@@ -240,7 +244,7 @@ class InvariantChecker:
                     for row in self.deliveries
                     if row["subject_id"] == number
                 ]
-                assert reported == expected, "I14: the report differs from the outbox"
+                assert reported == expected, "the report differs from the outbox"
         finally:
             await database.close()
 
@@ -248,4 +252,4 @@ class InvariantChecker:
         secret = TOKEN.partition(":")[2].encode()
         for path in self.run.folder.rglob("*"):
             if path.is_file():
-                assert secret not in path.read_bytes(), f"I15: the token is in {path.name}"
+                assert secret not in path.read_bytes(), f"the token is in {path.name}"

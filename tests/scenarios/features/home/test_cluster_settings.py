@@ -107,7 +107,7 @@ async def test_somebody_in_the_organisers_setting_is_led_to_the_form(tmp_path: P
 
 
 async def test_members_are_not_greeted_as_newcomers_by_an_empty_database(tmp_path: Path) -> None:
-    """O3: the data folder is lost, and the settings describe the cluster."""
+    """The data folder is lost, and the settings describe the cluster."""
     world = await start_for_the_first_time(tmp_path)
     try:
         for text in ("/start", "/start A" + "b" * 21, "Где собрание?"):
@@ -124,7 +124,7 @@ async def test_members_are_not_greeted_as_newcomers_by_an_empty_database(tmp_pat
 
 
 async def test_settings_are_only_initial_values(world: World) -> None:
-    """O4: changing TIME_ZONE moves nothing, in the bot or in a console command."""
+    """Changing TIME_ZONE moves nothing, in the bot or in a console command."""
     changed = {"time_zone": ZoneInfo("Europe/Moscow"), "cluster_name": "Х", "operator_name": "Х"}
     stored = world.app.context.cluster.get()
     world.settings = world.settings.model_copy(update=changed)
@@ -220,7 +220,7 @@ async def test_the_logo_is_shown_to_the_signed_out_until_it_is_removed(world: Wo
 async def test_a_called_meeting_keeps_its_hour_in_a_new_zone_and_people_are_told(
     world: World,
 ) -> None:
-    """O4: 10:00 does not turn into 06:00."""
+    """10:00 does not turn into 06:00."""
     await set_up_members(world)
     await call_meeting(world)
     await send_poll(world)

@@ -115,7 +115,6 @@ async def test_manual_backups_do_not_prevent_expiry(world: World, worker: Backup
 async def test_a_wrong_clock_deletes_no_backups_and_holds_up_none(
     world: World, error: timedelta
 ) -> None:
-    """O3."""
     app, settings, right_time = world.app, world.settings, world.clock.now()
     earlier = add_archives(world, *LAST_WEEK)
     now = right_time + error
@@ -132,7 +131,6 @@ async def test_a_wrong_clock_deletes_no_backups_and_holds_up_none(
 
 
 def test_backups_that_a_slow_clock_puts_into_the_future_are_kept() -> None:
-    """O3."""
     days = {TODAY + timedelta(days=offset) for offset in range(-6, 4)}
     assert days_to_retain(days, TODAY) == days
 
@@ -140,7 +138,7 @@ def test_backups_that_a_slow_clock_puts_into_the_future_are_kept() -> None:
 async def test_a_cluster_leaves_the_archives_of_another_alone(
     world: World, worker: BackupWorker
 ) -> None:
-    """O3: this one may have been started empty by mistake."""
+    """The cluster may have been started empty by mistake."""
     add_archives(world, *LAST_WEEK)
     others = add_archives(world, timedelta(), timedelta(days=40), cluster_uid="0123abcd")
     await worker._run_once()

@@ -102,7 +102,6 @@ def test_the_backup_of_another_cluster_is_refused_unless_forced(
 
 
 def test_a_renamed_cluster_restores_its_backups(settings: Settings) -> None:
-    """O4."""
     appoint(settings, 7)
     backup = create_backup(settings, None)
     appoint(settings, 8)
@@ -113,7 +112,7 @@ def test_a_renamed_cluster_restores_its_backups(settings: Settings) -> None:
 def test_a_restore_without_the_erasure_log_is_a_problem_until_it_is_repeated_with_it(
     settings: Settings, tmp_path: Path
 ) -> None:
-    """O3: also if an empty cluster was started first, and has made a log of its own."""
+    """Also if an empty cluster was started first, and has made a log of its own."""
     appoint(settings, 7)
     archive = Path(shutil.copy(create_backup(settings, None).path, tmp_path))
     (tmp_path / "new").mkdir(mode=0o700)

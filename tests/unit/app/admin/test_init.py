@@ -202,7 +202,6 @@ async def test_copy_of_the_example_is_completed(answer, start):
 
 
 async def test_lost_data_folder_is_not_silently_replaced(answer):
-    """O3."""
     await init(BOT_TOKEN=TOKEN)
     settings = read_settings()
     archive = await asyncio.to_thread(create_backup, settings, Path("copy.zip"))

@@ -90,7 +90,7 @@ async def test_api_error_is_classified(
 async def test_a_wrong_path_is_blamed_on_the_address_and_retried(
     server: StubHttpServer, sender: TelegramSender
 ) -> None:
-    """O6: the library takes Telegram's own 404 for a refusal of the token."""
+    """The library takes Telegram's own 404 for a refusal of the token."""
     server.queue_error(404, "Not Found")
     failure = await expect_send_failure(sender)
     assert (failure.outcome, failure.reason) == (SendOutcome.NOT_SENT, "")
