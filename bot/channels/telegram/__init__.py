@@ -10,8 +10,10 @@
   `failures` says what an error means.
 * `startup` checks the token and sets the webhook and the bot's profile.
 
-python-telegram-bot is used only as the API client. Its `Updater` acknowledges updates before they
-are handled, so a crash would lose them. Our own loop acknowledges an update after its commit.
+python-telegram-bot is used only as the API client. Even if its `Updater` is made to wait for the
+handlers, it acknowledges an update whose commit failed, handles a batch one by one, and handles
+nothing while a malformed update waits. Our own loop acknowledges only after the commit, serves
+different people concurrently, and parses each update by itself.
 
 Only Telegram's own JSON refusal is final. Any other answer, such as a relay's HTML page with
 status 403, counts as an outage and is retried: it closes no address, fails no message and does not
