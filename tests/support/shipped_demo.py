@@ -192,10 +192,8 @@ async def submit(site: Page) -> None:
 
 
 async def open_website_from_chat(chat: Chat) -> Page:
-    label = chat.demo.label
-    if label("menu-website") not in await chat.labels():
-        await chat.press(label("more-button"))
-    await chat.press(label("menu-website"))
+    """Press the button that the chat's last message must show, and sign in."""
+    await chat.press(chat.demo.label("menu-website"))
     site = await open_tab(chat.screen.get_by_role("link"))
     await submit(site)
     await site.wait_for_url(lambda url: "/login" not in url)

@@ -182,6 +182,7 @@ async def announcements(tour: Tour) -> None:
     site = tour.site
     await tour.opens("/announcements")
     await site.presses("announcement-new")
+    await site.opens_more_settings()
     await site.fills(
         announcement_text=tour.texts.announcement,
         announcement_subject=tour.texts.announcement_subject,

@@ -87,10 +87,7 @@ async def apply_in_the_chat(story: Story, director: ChatDirector) -> None:
     person = director.person
     await chat.presses("newcomer-apply")
     await chat.send(person.short_name)
-    role = story.label(f"cluster-role-{person.cluster_role}")
-    if role not in await chat.labels():
-        await chat.presses("more-button")
-    await chat.press(role)
+    await chat.presses(f"cluster-role-{person.cluster_role}")
     await chat.write(f"{person.name}, {person.position}")  # the next buttons are under the field
     await chat.receives(story.label("question-applicant_phone").splitlines()[0])
     await chat.send(person.phone)
@@ -118,6 +115,7 @@ async def confirm_an_email_address(story: Story) -> None:
 async def apply_on_the_site(story: Story) -> None:
     site = story.site_director.site
     person = story.site_director.person
+    await site.opens_more_settings()
     await site.fills(
         applicant_organisation=person.short_name,
         applicant_name=person.name,
@@ -206,6 +204,7 @@ async def call_the_meeting(story: Story) -> None:
         meeting_place=story.demo_texts.meeting_place,
         meeting_agenda=f"{texts.first_item} — {chair} — 30\n{texts.second_item} — {speaker} — 30",
     )
+    await secretary.opens_more_settings()
     await secretary.chooses(chair)
     await story.camera.site("call-meeting-site", secretary)
     await secretary.presses("page-next")
@@ -302,6 +301,7 @@ async def count_the_votes(story: Story) -> None:
 async def issue_the_minutes(story: Story) -> None:
     secretary = story.secretary
     await secretary.presses("item-issue")
+    await secretary.opens_more_settings()
     await secretary.chooses(story.chair.person.name)
     await secretary.presses("page-next")
     await secretary.presses("form-send-minutes_issue")
@@ -348,6 +348,7 @@ async def announce_what_comes_next(story: Story) -> None:
     texts = story.texts
     await secretary.opens_section("menu-messages")
     await secretary.presses("announcement-new")
+    await secretary.opens_more_settings()
     await secretary.fills(announcement_text=texts.announcement, announcement_subject=texts.subject)
     await secretary.presses("page-next", "form-send-announcement")
     for director in story.chat_directors:

@@ -1,4 +1,7 @@
-"""The browser tabs of the story's people. Buttons are named by locale key, and all calls wait."""
+"""The browser tabs of the story's people. Buttons are named by locale key, and all calls wait.
+
+No call looks for a hidden control: the story opens each menu and fold itself.
+"""
 
 from __future__ import annotations
 
@@ -73,21 +76,17 @@ class Site:
     async def opens_other_actions(self) -> None:
         await self.main.locator(".menu > summary").first.click()
 
+    async def opens_more_settings(self) -> None:
+        """Open the fold in which a form keeps the questions that have defaults."""
+        await self.main.locator(".defaults:not([open]) > summary").click()
+
     async def fills(self, **answers: str) -> None:
         """Type into fields, which are named as the form's questions are."""
         for name, answer in answers.items():
-            await self._unfold(self.page.locator(f"[name={name}]"))
             await self.main.locator(f"[name={name}]:visible").fill(answer)
 
     async def chooses(self, label: str) -> None:
-        await self._unfold(self.page.locator("label", has_text=label))
         await self.main.get_by_role("radio", name=label).first.check()
-
-    async def _unfold(self, control: Locator) -> None:
-        """Open the fold of a form's defaults, if the control is in it."""
-        fold = self.main.locator(".defaults:not([open])", has=control)
-        if await fold.count():
-            await fold.locator("summary").first.click()
 
     async def sees(self, *texts: str) -> None:
         for text in texts:

@@ -83,9 +83,16 @@ async def sign_in_by_mailbox(chat: Chat) -> Page:
     return site
 
 
+async def find_and_open_website(chat: Chat) -> Page:
+    """The menus of some roles have the button under "More"."""
+    if chat.demo.label("menu-website") not in await chat.labels():
+        await chat.press(chat.demo.label("more-button"))
+    return await open_website_from_chat(chat)
+
+
 async def check_both_ways_in(chat: Chat) -> None:
     """The link from the chat and the mailbox's code must open one and the same account."""
-    site = await open_website_from_chat(chat)
+    site = await find_and_open_website(chat)
     account = await read_account(site)
     await site.close()
     site = await sign_in_by_mailbox(chat)
@@ -96,7 +103,7 @@ async def check_both_ways_in(chat: Chat) -> None:
 
 async def check_newcomer_gets_in(chat: Chat) -> None:
     """The bot does not know a newcomer's mailbox, so the website asks for consent again."""
-    site = await open_website_from_chat(chat)
+    site = await find_and_open_website(chat)
     await read_account(site)
     await site.close()
     site = await sign_in_by_mailbox(chat)
