@@ -9,6 +9,7 @@ from tempfile import TemporaryDirectory
 from typing import Concatenate, ParamSpec, TypeVar
 
 from bot.config.settings import Settings
+from tests.support import strictness
 from tests.support.steps.emails import EmailWorld
 from tests.support.web_client import FakeMailer
 from tests.support.world import Snapshot, World, make_settings
@@ -36,13 +37,12 @@ def cached_step(
 
     The step runs once per process in a temporary world, and callers get the resulting snapshot.
     In-memory state of the caller's application is not updated, as if the step had preceded a
-    restart. Arguments must be hashable.
+    restart. Arguments must be hashable. The step only arranges, so its driver is never strict.
     Worlds with Telegram listeners and subclasses of `World` bypass the cache. An `EmailWorld`
     does so only for a step that sends email, which its SMTP server must receive.
     """
 
-    @wraps(step)
-    async def wrapper(world: World, *args: P.args, **kwargs: P.kwargs) -> T:
+    async def run_or_restore(world: World, *args: P.args, **kwargs: P.kwargs) -> T:
         if type(world) not in {World, EmailWorld} or world.telegram.change_listeners:
             return await step(world, *args, **kwargs)
         before = await world.take_snapshot()
@@ -62,6 +62,11 @@ def cached_step(
         after, result = _CACHE[key]
         await world.restore_snapshot(after)
         return world if result is _WORLD_PLACEHOLDER else result
+
+    @wraps(step)
+    async def wrapper(world: World, *args: P.args, **kwargs: P.kwargs) -> T:
+        with strictness.set_to(strict=False):  # or it would matter which test fills the cache
+            return await run_or_restore(world, *args, **kwargs)
 
     return wrapper
 

@@ -6,6 +6,7 @@ import itertools
 import re
 from collections import ChainMap, defaultdict
 from collections.abc import MutableMapping
+from dataclasses import dataclass
 from html import unescape
 from html.parser import HTMLParser
 from typing import TYPE_CHECKING, Self
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
 
     from bot.channels.email.rendering import OutgoingEmail
     from bot.lib.address import Address
+from tests.support import strictness
 from tests.support.labels import SAVE_KEYS, ru
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import World
@@ -109,7 +111,8 @@ class WebSite:
 class WebClient:
     """A browser session without JavaScript.
 
-    Actions follow redirects, assert status 200 and return the text of the new page.
+    Actions follow redirects, assert status 200 and return the text of the new page. In an essential
+    test, a control in a closed menu or fold can be used only after `unfolds`.
     """
 
     def __init__(self, site: WebSite, headers: dict[str, str]) -> None:
@@ -125,6 +128,7 @@ class WebClient:
         self.url = ""
         self.forms: list[HtmlForm] = []
         self.links: list[HtmlForm] = []
+        self._folds: list[Fold] = []
 
     async def opens(self, path: str, *, status: int = httpx.codes.OK) -> str:
         return self._load(await self.client.get(path), status)
@@ -134,6 +138,9 @@ class WebClient:
 
     async def submits(self, form: HtmlForm, **values: str) -> str:
         """Submit a form with its current values and `values`, or follow a link."""
+        _check_unfolded(f"the button {form.label!r}", form.folds)
+        for name in values:
+            _check_unfolded(f"the field {name!r}", form.input_folds.get(name, ()))
         if form.is_link:
             return await self.opens(form.action)
         return self._load(await self.client.post(form.action, data={**form.fields, **values}))
@@ -141,7 +148,14 @@ class WebClient:
     async def posts(self, **values: str) -> str:
         """Submit the form of the page's buttons with a `data` or a `command` of any kind."""
         form = next(form for form in self.forms if form.action == "/press")
-        return await self.submits(form, **values)
+        return self._load(await self.client.post(form.action, data={**form.fields, **values}))
+
+    def unfolds(self, label: str) -> None:
+        """Open the page's menus or folds whose label begins with this."""
+        folds = [fold for fold in self._folds if fold.label.startswith(plain_spaces(label))]
+        assert folds, f"no fold {label!r} among {[fold.label for fold in self._folds]}"
+        for fold in folds:
+            fold.is_open = True
 
     async def searches(self, text: str) -> str:
         """Submit a text in the header's search box."""
@@ -181,6 +195,8 @@ class WebClient:
         """Submit files with these names, all with the same content, in the first file field."""
         form = self.input_form
         field = next(name for name, kind in form.inputs.items() if kind == "file")
+        for name in (field, *values):
+            _check_unfolded(f"the field {name!r}", form.input_folds.get(name, ()))
         files = [(field, (name, content)) for name in names]
         options = {"data": {**form.fields, **values}, "files": files}
         return self._load(await self.client.post(form.action, **options))
@@ -208,7 +224,7 @@ class WebClient:
         controls = [*self.forms, *self.links]
         matches = [form for form in controls if form.label == plain_spaces(label)]
         assert matches, f"no button {label!r} among {[f.label for f in controls]}"
-        return matches[0]
+        return next((form for form in matches if form.is_in_reach), matches[0])
 
     @property
     def input_form(self) -> HtmlForm:
@@ -238,10 +254,25 @@ class WebClient:
         self.url = str(response.url).removeprefix(self.site.address)
         self.client.headers["referer"] = str(response.url).partition("#")[0]
         self.html = plain_spaces(response.text)
-        controls = _parse_forms_and_links(response.text)
-        self.forms = [form for form in controls if not form.is_link]
-        self.links = [form for form in controls if form.is_link]
+        page = _parse_page(response.text)
+        self.forms = [form for form in page.forms if not form.is_link]
+        self.links = [form for form in page.forms if form.is_link]
+        self._folds = page.folds
         return self.text
+
+
+@dataclass
+class Fold:
+    """A `<details>` element: a "…" menu, a cell's editor or a folded part of a form."""
+
+    is_open: bool
+    label: str = ""
+
+
+def _check_unfolded(control: str, folds: tuple[Fold, ...]) -> None:
+    closed = [fold.label for fold in folds if not fold.is_open]
+    if strictness.is_strict and closed:
+        raise LookupError(f"{control} is folded under {closed[0]!r}; call `unfolds` first")
 
 
 class HtmlForm:
@@ -253,6 +284,15 @@ class HtmlForm:
         self.fields: MutableMapping[str, str] = {}
         self.inputs: dict[str, str] = {}
         self.label = ""
+        self.folds: tuple[Fold, ...] = ()
+        """The folds that it is in, the outermost first."""
+        self.input_folds: dict[str, tuple[Fold, ...]] = {}
+        """The same for each of `inputs`."""
+
+    @property
+    def is_in_reach(self) -> bool:
+        """False if it is in a closed fold, and the test may use only what is on the screen."""
+        return not strictness.is_strict or all(fold.is_open for fold in self.folds)
 
 
 class _FormParser(HTMLParser):
@@ -263,8 +303,10 @@ class _FormParser(HTMLParser):
         self.forms: list[HtmlForm] = []
         self.by_id: dict[str, HtmlForm] = {}
         self.current_form: HtmlForm | None = None
-        self.label_target: HtmlForm | None = None
+        self.label_target: HtmlForm | Fold | None = None
         self.textarea_name = ""
+        self.folds: list[Fold] = []
+        self.current_folds: tuple[Fold, ...] = ()
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         attributes = {name: value or "" for name, value in attrs}
@@ -274,9 +316,17 @@ class _FormParser(HTMLParser):
             self.forms.append(self.current_form)
         elif tag == "a":
             self.label_target = HtmlForm(attributes.get("href", ""), is_link=True)
+            self.label_target.folds = self.current_folds
             self.forms.append(self.label_target)
         elif tag == "button":
             self.label_target = self._form_for_button(attributes)
+            self.label_target.folds = self.current_folds
+        elif tag == "details":
+            self.folds.append(Fold(is_open="open" in attributes))
+            self.current_folds += (self.folds[-1],)
+        elif tag == "summary":
+            self.label_target = self.folds[-1]
+            self.label_target.label = plain_spaces(attributes.get("aria-label", ""))
         elif tag == "small" and attributes.get("class") == "hint":  # the label ends before it
             self.label_target = None
         elif tag in {"input", "textarea"}:
@@ -288,6 +338,7 @@ class _FormParser(HTMLParser):
         name = attributes["name"]
         if kind != "hidden":
             form.inputs[name] = kind
+            form.input_folds.setdefault(name, self.current_folds)
         if kind not in {"radio", "checkbox", "file"} or "checked" in attributes:
             form.fields[name] = form.fields.get(name) or attributes.get("value", "")
         self.textarea_name = name if kind == "textarea" else ""
@@ -312,24 +363,26 @@ class _FormParser(HTMLParser):
 
     def handle_endtag(self, tag: str) -> None:
         self.textarea_name = ""
-        if tag in {"a", "button"}:
+        if tag in {"a", "button", "summary"}:
             self.label_target = None
+        elif tag == "details":
+            self.current_folds = self.current_folds[:-1]
         elif tag == "form":
             self.current_form = None
 
 
 def parse_forms(page: str) -> list[HtmlForm]:
-    return [form for form in _parse_forms_and_links(page) if not form.is_link]
+    return [form for form in _parse_page(page).forms if not form.is_link]
 
 
 def parse_links(page: str) -> list[HtmlForm]:
-    return [form for form in _parse_forms_and_links(page) if form.is_link]
+    return [form for form in _parse_page(page).forms if form.is_link]
 
 
-def _parse_forms_and_links(page: str) -> list[HtmlForm]:
+def _parse_page(page: str) -> _FormParser:
     parser = _FormParser()
     parser.feed(page)
-    return parser.forms
+    return parser
 
 
 async def find_saved_file(browser: WebClient, response: httpx.Response) -> str:

@@ -6,6 +6,7 @@ import pickle
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
+from enum import StrEnum
 from pathlib import Path
 from random import Random
 from typing import Self
@@ -17,25 +18,50 @@ from bot.app.composition import build_app
 from bot.channels.email.channel import Mailer
 from bot.channels.telegram.client import create_client
 from bot.config.settings import Settings
+from bot.framework.callbacks import ShowMoreButtons
+from bot.framework.forms.callbacks import ShowAnswers
 from bot.framework.i18n import restore_links
 from bot.framework.request import Context
 from bot.lib.address import telegram_address
 from bot.lib.plugins import list_installed
 from bot.runtime.delivery.rate_limit import RateLimiter
 from bot.runtime.file_store import FILES_FOLDER
-from bot.sandbox.demo.driver import ChatDriver, InstantClock, button_label, name_buttons
+from bot.sandbox.demo.driver import (
+    ChatDriver,
+    InstantClock,
+    _match_button,
+    button_label,
+    name_buttons,
+)
 from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.sandbox.telegram.models import Json
 from bot.sandbox.telegram.text import plain_spaces
 from storage.database import Database
 from storage.store import Store
-from tests.support import engines
+from tests.support import engines, strictness
 from tests.support.extended_telegram import ExtendedTelegram
 from tests.support.labels import SAVE_KEYS, en, has_text, ru
 
 TOKEN = "4200000000:AAtest-token-of-the-stand-in-opens-nothing"
 TELEGRAM_STATE_ATTRIBUTES = ("data", "log", "accepted_messages", "faults", "rate_limits")
 START_TIME = datetime(2026, 3, 2, 3, 0, tzinfo=UTC)  # a Monday, 10:00 in Novosibirsk
+
+
+class Opener(StrEnum):
+    """A button that reveals others, given to `presses` in place of a label.
+
+    An essential test presses it, and fails if it is not there. The other tests skip it, since their
+    driver looks under it anyway. So one step serves both kinds, whatever screen they come to.
+    """
+
+    MORE = "more-button"
+    EDIT = "form-correct"
+    """The "Edit" or "Edit the rest" of a form's review, not the "Edit" of a record's card."""
+
+
+MORE = Opener.MORE
+EDIT = Opener.EDIT
+_OPENER_CALLBACKS = {MORE: ShowMoreButtons, EDIT: ShowAnswers}
 
 
 class Clock:
@@ -77,6 +103,9 @@ class World(ChatDriver):
 
     The base class provides the user actions. This class adds restarts, snapshots and database
     access.
+
+    In an essential test, `presses` sees only the buttons that the newest message shows. The test
+    names the way to any other: `MORE`, `EDIT`, `turns_to` or `presses_under`.
     """
 
     clock: Clock
@@ -175,6 +204,29 @@ class World(ChatDriver):
         self.clock.current_time = snapshot.current_time
         _write_stored_files(self.settings.data_dir, snapshot.files)
 
+    async def presses(self, user_id: int, *labels: str) -> str:
+        if not strictness.is_strict:
+            buttons = [label for label in labels if not isinstance(label, Opener)]
+            return await super().presses(user_id, *buttons)
+        for label in labels:
+            await self._press(user_id, *await self._find_button(user_id, label))
+        return self.screen(user_id)
+
+    async def presses_under(self, user_id: int, text: str, label: str) -> str:
+        """Press a button that an earlier message shows: the newest with this text and button."""
+        for message in self._newest_first(user_id):
+            data = self._find_shown(message, label)
+            if text in message["text"] and data is not None:
+                await self._press(user_id, message["message_id"], data)
+                return self.screen(user_id)
+        raise LookupError(f"{user_id} has no message with {text!r} and the button {label!r}")
+
+    async def turns_to(self, user_id: int, label: str) -> None:
+        """Press "→" until a list shows this row. Like an `Opener`, only in an essential test."""
+        if strictness.is_strict:
+            while self._find_shown(next(self._newest_first(user_id)), label) is None:
+                await self.presses_keys(user_id, "page-later-arrow")
+
     async def all_press_keys(self, user_ids: Collection[int], *keys: str) -> None:
         """Have all the users press the button with each of these locale keys in turn."""
         for key in keys:
@@ -248,7 +300,47 @@ class World(ChatDriver):
             if label == translate("record-save"):
                 offered = set(self.labels(user_id))
                 label = next((each for each in map(translate, SAVE_KEYS) if each in offered), label)
-        return await super()._find_button(user_id, label)
+        if not strictness.is_strict:
+            return await super()._find_button(user_id, label)
+        newest = next(self._newest_first(user_id))
+        data = self._find_shown(newest, label)
+        if data is None:
+            place = await self._describe_hiding_place(user_id, label)
+            raise LookupError(
+                f"{user_id} sees no button '{label}'. {place}\n"
+                f"The screen has {self.labels(user_id)} under:\n{newest['text']}"
+            )
+        return newest["message_id"], data
+
+    def _find_shown(self, message: Json, label: str) -> str | None:
+        """Return the data of the button with this label among those that a message shows."""
+        buttons = self._buttons(message["message_id"])
+        if not isinstance(label, Opener):
+            return _match_button(plain_spaces(label), [(message["text"], buttons)])
+        for _label, data in buttons:
+            if isinstance(self.app.context.renderer.codec.find(data), _OPENER_CALLBACKS[label]):
+                return data
+        return None
+
+    async def _describe_hiding_place(self, user_id: int, label: str) -> str:
+        newest, *earlier = self._newest_first(user_id)
+        for text, buttons in await self._hidden_parts(user_id, newest["message_id"]):
+            if _match_button(plain_spaces(label), [(text, buttons)]) is None:
+                continue
+            if not text:  # "More" changes only the buttons
+                return 'It is under "More": press `MORE` first.'
+            if self._find_shown(newest, EDIT):
+                return 'It is under "Edit": press `EDIT` first.'
+            return "It is on another page, or back from this one: see `turns_to`."
+        for message in earlier:
+            if self._find_shown(message, label) is not None:
+                return f"It is under the earlier {message['text'][:60]!r}: see `presses_under`."
+        return "Nor is it hidden there."
+
+    async def _press(self, user_id: int, message_id: int, data: str) -> None:
+        if data:  # a link has none
+            self.telegram.press(user_id, message_id, data)
+        await self.settle()
 
     def find_message_with_button(self, user_id: int, label: str) -> int:
         """Return the id of the newest message that shows a button containing `label`."""

@@ -9,7 +9,7 @@ from tests.support.labels import ru
 from tests.support.steps.files import last_file
 from tests.support.users import ORGANISER
 from tests.support.word_text import text_lines
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 
 class Archive:
@@ -29,6 +29,7 @@ class Archive:
 
 async def open_dossier(world: World, account: int = ORGANISER) -> str:
     await world.says(account, "/menu")
+    await world.presses(account, MORE)
     return await world.presses_keys(account, "menu-documents", "dossier")
 
 

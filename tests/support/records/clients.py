@@ -29,6 +29,7 @@ from bot.framework.records.declaration import RecordType
 from bot.framework.request import Request, Sender
 from bot.lib.address import telegram_address
 from bot.sandbox.telegram.models import Json
+from tests.support import strictness
 from tests.support.records import samples
 from tests.support.records.samples import Sample, Samples
 from tests.support.records.setup import MEMBERS
@@ -55,7 +56,7 @@ class Client(ABC):
         self.text = ""
         """What the last action showed, with any alert, and with whitespace collapsed."""
         self.buttons: list[Callback] = []
-        """What that screen offers, including links and what is under "More"."""
+        """What that screen offers, including links and what is hidden, unless strict."""
         self.seen_buttons: set[Callback] = set()
         self.writer = MEMBERS[-1]
         """The account that sends the inbox item which a new answer needs."""
@@ -198,6 +199,8 @@ class ChatClient(Client):
         parts = [(message["text"], self.world._buttons(message["message_id"]))]
         parts += await self.world._hidden_parts(self.account, message["message_id"])
         text = " ".join([alert, *(text for text, _ in parts)])
+        if strictness.is_strict:
+            parts = parts[:1]
         return self._show(text, [data for _, buttons in parts for _, data in buttons])
 
     async def fill(self, answers: Samples) -> None:
@@ -296,9 +299,11 @@ class PageClient(Client):
 
     async def _read_page(self) -> str:
         await self.world.settle()
-        paths = (unquote(urlsplit(link.action).path) for link in self.page.links)
+        paths = (
+            unquote(urlsplit(link.action).path) for link in self.page.links if link.is_in_reach
+        )
         links = [urls.to_callback_data(self.codec, path) for path in paths]
-        posts = [form.fields.get("data", "") for form in self.page.forms]
+        posts = [form.fields.get("data", "") for form in self.page.forms if form.is_in_reach]
         return self._show(self.page.text, posts + links)
 
     async def find_draft(self) -> Draft | None:

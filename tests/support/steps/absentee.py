@@ -12,7 +12,7 @@ from tests.support.labels import has_text, ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
 from tests.support.users import ORGANISER
-from tests.support.world import World
+from tests.support.world import EDIT, World
 
 QUESTION = "Утвердить смету на 2026 год"
 
@@ -62,6 +62,7 @@ async def send_vote(
     else:
         await compose_vote(world, text)
     for field, value in fields.items():
+        await world.presses(ORGANISER, EDIT)
         await answer(world, field, value)
     await start_vote(world)
     return await latest_vote(world)

@@ -9,7 +9,7 @@ from pathlib import Path
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.web_client import PUBLIC_URL, FakeMailer, find_emailed_code
-from tests.support.world import World, make_settings
+from tests.support.world import MORE, World, make_settings
 
 
 @asynccontextmanager
@@ -38,7 +38,7 @@ async def request_code(world: World, account: int, email: str) -> str:
     """Ask in Telegram, after consent, to add an address; return the code that it got, or ""."""
     sent_count = len(mailbox(world, email))
     await world.says(account, "/menu")
-    await world.presses(account, ru("menu-preferences"), ru("menu-account"))
+    await world.presses(account, MORE, ru("menu-preferences"), ru("menu-account"))
     has_email = ru("account-change-email") in world.labels(account)
     await world.presses(
         account, ru("account-change-email") if has_email else ru("account-add-email")

@@ -6,7 +6,7 @@ from tests.support import users
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import admit_organisation, register_organisers
-from tests.support.world import World
+from tests.support.world import EDIT, World
 
 ORGANISER, SECOND_ORGANISER, ANNA, BORIS = (
     users.ORGANISER,
@@ -46,7 +46,7 @@ async def send_announcement(
 async def schedule_announcement(world: World, when: str, text: str = ANNOUNCEMENT_TEXT) -> str:
     """Write an announcement to be sent at the typed time, and return the card."""
     await compose_announcement(world, text)
-    await world.presses(ORGANISER, ru("label-announcement_send_at"))
+    await world.presses(ORGANISER, EDIT, ru("label-announcement_send_at"))
     await world.says(ORGANISER, when)
     return await world.presses(ORGANISER, ru("form-send-announcement"))
 

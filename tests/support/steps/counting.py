@@ -9,7 +9,7 @@ from tests.support.world import World
 
 @dataclass
 class CountedChat:
-    """Unlike `World.presses`, it does not look under "More" or on other pages."""
+    """It never looks under "More" or on other pages, even if the test is not essential."""
 
     world: World
     account: int

@@ -5,7 +5,7 @@ from __future__ import annotations
 from tests.support.labels import ru
 from tests.support.steps.records import wait
 from tests.support.users import ORGANISER
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 WRITE, SEND = ru("inbox-write"), ru("inbox-send")
 
@@ -25,7 +25,7 @@ async def reply_to_newest(world: World, person: int, text: str) -> str:
 
 async def write_to_organisers(world: World, person: int, text: str) -> str:
     await world.says(person, "/menu")
-    await world.presses(person, WRITE)
+    await world.presses(person, MORE, WRITE)
     return await world.says(person, text)
 
 
@@ -38,4 +38,4 @@ async def answer_item(world: World, text: str, organiser: int = ORGANISER) -> st
 
 async def open_inbox(world: World, *labels: str) -> str:
     await world.says(ORGANISER, "/menu")
-    return await world.presses(ORGANISER, ru("menu-messages"), ru("menu-inbox"), *labels)
+    return await world.presses(ORGANISER, MORE, ru("menu-messages"), ru("menu-inbox"), *labels)

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from tests.support import users
+from tests.support import strictness, users
 from tests.support.labels import has_text, ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.users import ORGANISER
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 TITLE = "Общее собрание участников"
 PLACE = "Медицинский технопарк, конференц-зал"
@@ -73,8 +73,12 @@ async def call_meeting(world: World, **answers: str) -> str:
 async def open_meeting(
     world: World, person: int = ORGANISER, *labels: str, title: str = TITLE
 ) -> str:
-    """Open a meeting's card, press these buttons and return the last screen."""
-    if title not in await world.says(person, "/meetings") and not _has_next_page(world, person):
+    """Open a meeting's card, press these buttons and return the last screen.
+
+    Unless the test is essential, the meeting may also be among the past ones.
+    """
+    is_listed = title in await world.says(person, "/meetings") or _has_next_page(world, person)
+    if not is_listed and not strictness.is_strict:
         await world.presses(person, ru("meetings-past"))
     return await world.presses(person, title, *labels)
 
@@ -92,6 +96,6 @@ async def edit_meeting(world: World, field: str, *texts: str, title: str = TITLE
 
 async def cancel_meeting(world: World, person: int = ORGANISER) -> str:
     """Cancel a meeting to which somebody has replied, with the reason «Зал занят»."""
-    await open_meeting(world, person, ru("meeting-cancel"))
+    await open_meeting(world, person, MORE, ru("meeting-cancel"))
     await world.says(person, "Зал занят")
     return await world.presses(person, ru("meeting-cancel-yes"))

@@ -14,7 +14,7 @@ from bot.sandbox.telegram.text import plain_spaces
 from tests.support.labels import ru
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, ORGANISER, ending_with_save
 from tests.support.steps.people import as_organiser
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 ANNAS_ORGANISATION, BORISS_ORGANISATION = "ООО «Обь-Имплант»", "ООО «СтериУпак»"
 """Those of `set_up_audience`."""
@@ -91,7 +91,7 @@ async def edit(world: World, *labels: str, text: str = "", person: int = ORGANIS
 
 async def delete(world: World) -> str:
     """Delete announcement 1, let the recall finish and return what its history then shows."""
-    await open_card(world, ru("record-delete"), ru("record-delete-yes"))
+    await open_card(world, MORE, ru("record-delete"), ru("record-delete-yes"))
     await wait(world)
     return world.screen(ORGANISER)
 

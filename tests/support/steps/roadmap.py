@@ -81,6 +81,7 @@ async def add_item(
 async def open_item(world: World, person: int, title: str) -> str:
     """Open the item whose text starts with `title` from the roadmap, and return its card."""
     await world.says(person, "/roadmap")
+    await world.turns_to(person, title[:20])
     return await world.presses(person, title[:20])
 
 

@@ -8,6 +8,7 @@ from typing import Any
 from bot.features.assembly.callbacks import ShowBallot
 from bot.features.assembly.models import Ballot
 from bot.features.ballots.callbacks import ShowBallotDetails
+from tests.support import strictness
 from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
@@ -42,7 +43,8 @@ async def open_details(world: World, account: int, ballot: Ballot) -> str:
 async def vote(world: World, account: int, ballot: Ballot, *labels: str) -> str:
     """Press these choices on the card, confirm if that is asked, and return the receipt."""
     await open_card(world, account, ballot)
-    if ru("ballot-go-vote") in world.labels(account) and labels[0] not in world.labels(account):
+    shown = world.labels(account)
+    if ru("ballot-go-vote") in shown and labels[0] not in shown and not strictness.is_strict:
         await world.presses_keys(account, "ballot-go-vote")  # staff's card has no choices
     await world.presses(account, *labels)
     if CONFIRM in world.labels(account):

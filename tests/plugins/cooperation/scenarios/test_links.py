@@ -71,7 +71,7 @@ async def test_link_counts_only_after_one_press_of_the_other_side(cluster: World
     assert f"Не подтверждены\n1. {SUPPLIER_NAME}" in await show_connectedness(cluster)
     assert SUBJECT in await cluster.says(CUSTOMER, "/desk")
 
-    await cluster.presses(CUSTOMER, ru("link-confirm"))
+    await cluster.presses_under(CUSTOMER, SUBJECT, ru("link-confirm"))
 
     assert cluster.screen(SUPPLIER).startswith("Связь подтверждена")
     assert ru("link-dispute") not in cluster.labels(SUPPLIER)

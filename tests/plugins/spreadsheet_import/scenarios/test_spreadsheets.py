@@ -65,7 +65,7 @@ async def count_emails(world: World) -> int:
 async def test_list_is_imported_and_welcomed_in_the_chat(mailing: World, is_file: bool) -> None:
     """Four actions from the list of participants."""
     await mailing.says(ORGANISER, "/participants")
-    await mailing.presses(ORGANISER, ru("directory-import"))
+    await mailing.presses(ORGANISER, ru("directory-import"), ru("long-job-continue"))
     if is_file:
         preview = await upload_spreadsheet(mailing, participants_xlsx(2, 3))
     else:

@@ -146,7 +146,7 @@ async def test_own_votes_give_a_final_result_and_minutes_in_one_message(cluster:
         assert "Решение принято" in result["text"]
         assert ru("ballot-minutes") in cluster.labels(person)
     assert await register(cluster) == [QUESTION]
-    await cluster.presses(GLEB, ru("ballot-choice-against"))
+    await cluster.presses_under(GLEB, QUESTION, ru("ballot-choice-against"))
     assert cluster.alert(GLEB) == ru("ballot-is-over")
     assert "срок прошёл" not in await cluster.says(ORGANISER, "/desk")
 

@@ -31,7 +31,7 @@ from tests.support.steps.records import (
     wait,
 )
 from tests.support.users import STRANGER
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 
 @pytest.fixture
@@ -112,7 +112,8 @@ async def test_an_entry_is_told_to_the_organisation_and_can_be_undone(asked: Wor
     assert asked.screen(ANNA).startswith(ENTERED)
     assert "Внесено" not in await asked.presses(ORGANISER, ru("announcement-undo"))
     assert "Прочитали 0 из 2" in await asked.presses(ORGANISER, ru("form-back"))
-    assert ru("record-delete") in await asked.all_labels(ORGANISER)
+    await asked.presses(ORGANISER, MORE)
+    assert ru("record-delete") in asked.labels(ORGANISER)
 
 
 async def test_an_entry_that_is_undone_before_its_message_goes_is_not_told(asked: World) -> None:

@@ -23,7 +23,7 @@ from tests.support.steps.meetings import call_meeting, edit_meeting, open_meetin
 from tests.support.steps.polls import send_poll
 from tests.support.steps.records import NOTICE, announce, delete, edit, texts, wait
 from tests.support.users import STRANGER
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 IN_GROUP = (ru("label-announcement_groups"), TITLE, ru("form-complete"))
 FAILED = "Бот не может писать"
@@ -51,7 +51,7 @@ async def test_any_administrator_connects_a_group_and_it_gets_the_current_events
         TITLE, [STRANGER, ORGANISER], kind="supergroup", with_bot=False
     )
     await cluster.says(ORGANISER, "/menu")
-    await cluster.presses(ORGANISER, ru("menu-preferences"), ru("group-chats"))
+    await cluster.presses(ORGANISER, MORE, ru("menu-preferences"), ru("group-chats"))
     link = cluster.messages(ORGANISER)[-1]["buttons"][0][0]["url"]
 
     await open_link(cluster, STRANGER, link, chat.id, anonymously=anonymously)

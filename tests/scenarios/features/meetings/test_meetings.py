@@ -203,6 +203,7 @@ async def test_a_meeting_is_called_and_moved_on_the_page(cluster: World) -> None
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/meetings")
     await page.presses(ru("meeting-new"))
+    page.unfolds(ru("form-defaults"))
     await page.fills(
         meeting_title=TITLE,
         meeting_start="2026-03-17T10:00",

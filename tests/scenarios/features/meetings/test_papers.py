@@ -38,7 +38,7 @@ from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
 from tests.support.web_client import WebSite, telegram_user_browser
 from tests.support.word_text import text_lines
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 MEMBER = REPRESENTATIVES[MANUFACTURER]
 INVITATION = "Приглашение 16.03.2026.docx"
@@ -76,11 +76,8 @@ async def read_invitation(world: World) -> str:
 async def test_the_card_gives_a_letter_that_needs_no_retyping(cluster: World):
     await call_meeting(cluster)
     assert ru("papers-all-short") not in await cluster.all_labels(ORGANISER)
-    [label] = [
-        each for each in await cluster.all_labels(ORGANISER) if ru("papers-invitation") in each
-    ]
 
-    await cluster.presses(ORGANISER, label)
+    await cluster.presses(ORGANISER, MORE, ru("papers-invitation"))
 
     text = "\n".join(text_lines(last_file(cluster, ORGANISER)))
     expected = [

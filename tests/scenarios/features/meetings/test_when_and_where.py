@@ -28,7 +28,7 @@ from tests.support.steps.people import as_organiser
 from tests.support.steps.records import wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
-from tests.support.world import World
+from tests.support.world import EDIT, World
 
 MEMBER = VOTER_BASE + 2
 GROUP = "Рабочая группа"
@@ -122,7 +122,7 @@ async def test_a_meeting_is_moved_to_the_same_hour_by_video(cluster: World) -> N
     await open_meeting(cluster, ORGANISER, ru("record-edit"), ru("label-meeting_start"))
     await cluster.says(ORGANISER, "9 марта в то же время")
     await cluster.presses(ORGANISER, ru("form-hour-as-before", time="14:30"))
-    await cluster.presses(ORGANISER, ru("label-meeting_format"), ru("meeting-mode-online"))
+    await cluster.presses(ORGANISER, EDIT, ru("label-meeting_format"), ru("meeting-mode-online"))
     await cluster.says(ORGANISER, LINK)
     await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster, minutes=11)

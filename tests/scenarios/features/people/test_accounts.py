@@ -61,7 +61,7 @@ async def sign_in(world: World, email: str = EMAIL) -> WebClient:
 async def test_welcome_link_leads_through_consent_and_a_code_to_the_listing(world: World) -> None:
     await world.starts(VERA, "email")
     await world.says(VERA, "да")
-    await world.presses(VERA, ru("consent-agree"))
+    await world.presses_under(VERA, world.settings.cluster_name, ru("consent-agree"))
     assert "Напишите адрес своей почты" in str(world.messages(VERA))
     assert "Введите здесь код" in await world.says(VERA, " Orlova@Lad.example")
     assert f"Анна Демидова, ID {VERA}" in mailbox(world, EMAIL)[-1]
@@ -69,7 +69,7 @@ async def test_welcome_link_leads_through_consent_and_a_code_to_the_listing(worl
     menu = await world.says(VERA, f"вот код: {code[:4]} {code[4:]}")
     assert f"Почта {EMAIL} подтверждена" in menu
     assert ORGANISATION in menu
-    assert ru("menu-ballots") in await world.all_labels(VERA)
+    assert ru("menu-ballots") in world.labels(VERA)
     assert ru("newcomer-sign-in") not in await world.all_labels(VERA)
 
 

@@ -20,7 +20,7 @@ from tests.support.steps.people import (
     submit_application,
 )
 from tests.support.users import APPLICANT, COLLEAGUE, ORGANISER, SECOND_ORGANISER, STRANGER
-from tests.support.world import World
+from tests.support.world import EDIT, World
 
 MAKER = users.participant(2)
 ORGANISATIONS = "SELECT short_name, inn, status FROM organisations ORDER BY id"
@@ -256,7 +256,7 @@ async def test_refused_application_is_corrected_and_sent_again(cluster: World) -
     assert "Причина: Неверный адрес" in cluster.screen(APPLICANT)
     assert cluster.screen(APPLICANT) in review
     assert MAKER.inn in await cluster.presses(APPLICANT, ru("application-edit"))
-    await cluster.presses(APPLICANT, ru("label-applicant_address"))
+    await cluster.presses(APPLICANT, EDIT, ru("label-applicant_address"))
     await cluster.says(APPLICANT, "г. Бердск, ул. Новая, 5")
     assert "заявка № 2" in await cluster.presses(APPLICANT, ru("form-send-application"))
     await cluster.presses(ORGANISER, ru("application-accept"))

@@ -47,7 +47,7 @@ from tests.support.users import (
     participant,
 )
 from tests.support.web_client import WebSite, telegram_user_browser
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 ANNA, IMPLANT = APPLICANT, participant(2)
 LAD, LUCH, OFFICE = "ООО «Лад»", "ООО «Луч»", "office@example.org"
@@ -69,7 +69,11 @@ def emails_to(world: EmailWorld, address: str) -> list[str]:
 
 
 async def add_person(world: World, organisation: str, text: str, *, person: int = ORGANISER) -> str:
-    await open_organisation(world, organisation, ru("listing-add"), person=person)
+    """The card of staff has the button under "More", and that of a member shows it."""
+    await open_organisation(world, organisation, person=person)
+    if person == ORGANISER:
+        await world.presses(person, MORE)
+    await world.presses(person, ru("listing-add"))
     await world.says(person, text)
     if ru("form-skip") in world.labels(person):
         await world.presses(person, ru("form-skip"))
@@ -227,7 +231,7 @@ async def test_the_activity_log_has_names_but_no_addresses_or_telephones(
     cluster: EmailWorld,
 ) -> None:
     await add_person(cluster, LAD, "Ким Олег, kim@example.org, +7 913 123-45-67")
-    await open_person(cluster, LAD, ORLOVA, ru("record-delete"), ru("record-delete-yes"))
+    await open_person(cluster, LAD, ORLOVA, MORE, ru("record-delete"), ru("record-delete-yes"))
     log = await open_organisation(cluster, ru("activity-log"), person=ANNA)
     assert f"{LAD}: в списке Ким Олег, представитель" in log
     assert f"{LAD}: {ORLOVA} больше не в списке" in log
@@ -242,7 +246,7 @@ async def test_the_activity_log_has_names_but_no_addresses_or_telephones(
 async def test_the_main_representative_lists_and_removes_colleagues(cluster: EmailWorld) -> None:
     await add_person(cluster, IMPLANT.short_name, "Ким Олег, kim@example.org", person=ANNA)
     assert len(await list_people(cluster, "Имплант")) == 2
-    await cluster.presses(ANNA, ru("record-delete"), ru("record-delete-yes"))
+    await cluster.presses(ANNA, MORE, ru("record-delete"), ru("record-delete-yes"))
     assert len(await list_people(cluster, "Имплант")) == 1
 
 
@@ -444,7 +448,8 @@ async def test_merging_people_moves_listings_but_no_address_or_staff_rights(
     await add_colleague(cluster, IMPLANT, person=ORGANISER)
     await add_colleague(cluster, participant(3), person=COLLEAGUE)
     await link_email(cluster, ORGANISER, OFFICE, is_only_channel=False)
-    await open_person(cluster, LAD, ORLOVA, ru("merge-button"), IMPLANT.name, ru("merge-yes"))
+    await open_person(cluster, LAD, ORLOVA, MORE, ru("merge-button"), ru("long-job-continue"))
+    await cluster.presses(ORGANISER, IMPLANT.name, ru("merge-yes"))
     assert await list_people(cluster, LAD) == [(IMPLANT.name, "main", None)]
     other = await ChatClient.connect(cluster, SECOND_ORGANISER)
     await other.send(callbacks.MergePeople(3, 3))

@@ -18,7 +18,7 @@ from tests.support.steps.people import (
 from tests.support.steps.voting import open_remote_ballot, vote
 from tests.support.users import APPLICANT, ORGANISER, STRANGER, participant
 from tests.support.web_client import telegram_user_browser
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 ANNA = APPLICANT
 BORIS = STRANGER
@@ -44,11 +44,12 @@ async def cluster(world: World) -> World:
 async def test_only_staff_learn_who_has_not_joined_and_who_has_left(cluster: World) -> None:
     register = await cluster.says(ORGANISER, "/participants")
     assert "В кластере 3 организации\n2 с правом голоса и 1 наблюдатель" in register
-    assert "Не подключились · 1" in await cluster.all_labels(ORGANISER)
+    await cluster.presses(ORGANISER, MORE)
+    assert "Не подключились · 1" in cluster.labels(ORGANISER)
     not_joined = await cluster.presses(ORGANISER, ru("directory-filter-not-joined"))
     assert ABSENT in not_joined
     assert IMPLANT.short_name not in not_joined
-    assert FORMER in await cluster.presses(ORGANISER, ru("directory-filter-former"))
+    assert FORMER in await cluster.presses(ORGANISER, MORE, ru("directory-filter-former"))
 
     page = await telegram_user_browser(cluster, BORIS)
     whole_register = await page.opens("/participants")

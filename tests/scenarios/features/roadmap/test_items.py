@@ -39,7 +39,7 @@ from tests.support.steps.roadmap import (
 from tests.support.steps.voters import VOTER_BASE
 from tests.support.users import ORGANISER, SECOND_ORGANISER, STRANGER
 from tests.support.web_client import telegram_user_browser
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 THIRD = VOTER_BASE + 4
 STATES = "SELECT state FROM action_items"
@@ -160,7 +160,7 @@ async def test_item_with_a_report_is_cancelled_and_can_be_reopened(cluster: Worl
     await open_item(cluster, OWNER, "Каталог")
     await send_report(cluster, OWNER)
     await open_item(cluster, ORGANISER, "Каталог")
-    await cluster.presses(ORGANISER, ru("record-cancel"))
+    await cluster.presses(ORGANISER, MORE, ru("record-cancel"))
     await cluster.says(ORGANISER, "Нет бумаги")
     await cluster.presses(ORGANISER, ru("record-cancel-yes"))
 

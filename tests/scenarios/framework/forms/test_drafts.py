@@ -42,7 +42,7 @@ async def test_cancel_discards_the_draft_and_offers_it_back(world: World) -> Non
     assert ru("form-discarded") in await world.presses(APPLICANT, ru("form-cancel"))
     assert "никому не ушло" in await world.says(APPLICANT, "Анна Демидова")
     assert ru("task-draft") not in await world.says(APPLICANT, "/menu")
-    await world.presses(APPLICANT, ru("form-restore"))
+    await world.presses_under(APPLICANT, ru("form-discarded"), ru("form-restore"))
     assert prompt in [message["text"] for message in world.messages(APPLICANT)]
     assert "телефон" in await world.says(APPLICANT, "Анна Демидова")
 

@@ -12,7 +12,7 @@ from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.voters import VOTER_BASE, add_voters
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 VOTER = VOTER_BASE + 2
 
@@ -84,6 +84,7 @@ async def test_reply_arrives_after_a_429(world: World) -> None:
 
 async def test_uneditable_message_is_answered_with_a_new_one(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
+    await world.presses(users.STRANGER, MORE)
     before = len(world.messages(users.STRANGER))
     world.telegram.faults.add(
         Fault("400", method="editmessagetext", description="Bad Request: message can't be edited")

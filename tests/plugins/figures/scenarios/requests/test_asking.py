@@ -59,21 +59,13 @@ async def test_a_dozen_columns_take_no_more_actions(cluster: World):
 
 
 @pytest.mark.essential
-async def test_six_presses_in_the_chat_ask_all_voters_for_two_figures(cluster: World):
+async def test_five_presses_in_the_chat_ask_all_voters_for_two_figures(cluster: World):
     for name in ("Взнос", "Доля", "Долг"):
         await add_column(cluster, name)
     await cluster.says(ORGANISER, "/participants")
-    press_count = 0
-    labels = (ru("figures-ask"), REVENUE, EMPLOYEES, f"{ru('form-complete')} · 2")
-    for label in (*labels, ru("form-send-figure_request")):
-        if label not in cluster.labels(ORGANISER):
-            await cluster.presses(ORGANISER, "Ещё")
-            press_count += 1
-        assert label in cluster.labels(ORGANISER)
-        await cluster.presses(ORGANISER, label)
-        press_count += 1
+    await cluster.presses(ORGANISER, ru("figures-ask"), REVENUE, EMPLOYEES)
+    await cluster.presses(ORGANISER, f"{ru('form-complete')} · 2", ru("form-send-figure_request"))
 
-    assert press_count <= 6
     notice = cluster.screen(FIRST)
     assert TITLE in notice
     assert f"Выручка за 2025 год, млн руб.\n{ru('figures-promise-total')}" in notice

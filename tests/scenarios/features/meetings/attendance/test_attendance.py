@@ -43,7 +43,7 @@ from tests.support.steps.people import add_colleague, as_organiser
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.users import COLLEAGUE, ORGANISER, STRANGER
 from tests.support.web_client import telegram_user_browser
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 PARK, IMPLANT, CERAMICS, CARDIO = 501, 502, 503, 504
 WHO_CAME = "Кто пришёл от организации?"
@@ -76,7 +76,7 @@ async def list_present(world: World, meeting: Meeting) -> list[int]:
 
 async def read_attendees(world: World, meeting: Meeting) -> str:
     await open_list(world, meeting)
-    return await world.presses(ORGANISER, ru("attendance-correct"))
+    return await world.presses(ORGANISER, MORE, ru("attendance-correct"))
 
 
 async def add_guest(world: World, meeting: Meeting) -> None:

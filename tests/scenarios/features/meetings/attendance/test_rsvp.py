@@ -44,10 +44,10 @@ async def list_answers(world: World, meeting: Meeting) -> list[Rsvp | None]:
 async def test_rsvp_takes_one_press_and_can_be_changed(world: World, meeting: Meeting) -> None:
     assert "Ответить до" in await press(world, IMPLANT, ShowTasks())
     count = len(world.messages(IMPLANT))
-    await world.presses(IMPLANT, ru("rsvp-coming"))
+    await world.presses_under(IMPLANT, meeting.title, ru("rsvp-coming"))
     assert world.alert(IMPLANT) == ru("rsvp-saved")
     assert len(world.messages(IMPLANT)) == count
-    await world.presses(IMPLANT, ru("rsvp-online"))
+    await world.presses_under(IMPLANT, meeting.title, ru("rsvp-online"))
     assert ticked(ru("rsvp-receipt-online")) in await open_card(world, meeting, IMPLANT)
     assert ticked(ru("rsvp-online")) in world.labels(IMPLANT)
     assert "Ответить до" not in await press(world, IMPLANT, ShowTasks())
@@ -144,7 +144,7 @@ async def test_staff_enter_and_correct_a_phoned_answer(world: World, meeting: Me
     await world.presses(ORGANISER, ru("rsvp-change"), ru("rsvp-is-not_coming"))
     assert "Не смогут\nОтвет внесли организаторы" in await open_list(world, meeting)
 
-    await world.presses(IMPLANT, ru("rsvp-online"))
+    await world.presses_under(IMPLANT, meeting.title, ru("rsvp-online"))
     assert ru("rsvp-is-entered") not in await open_list(world, meeting)
     assert await list_answers(world, meeting) == [None, Rsvp.ONLINE, None]
 

@@ -23,7 +23,7 @@ from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER, SECOND_ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 NUMBERS = range(1, 8)
 PRESENT = range(1, 7)
@@ -136,7 +136,7 @@ async def test_a_vote_reaches_those_present_at_night_and_a_latecomer_but_no_resu
     assert not world.messages(VOTER_BASE + PRESENT[0])[-1]["is_silent"]
     await send_callback(world, ORGANISER, callbacks.ShowAttendance(late.id))
     absent_count = len(NUMBERS) - len(PRESENT)
-    await world.presses(ORGANISER, ru("attendance-all-everybody", count=absent_count))
+    await world.presses(ORGANISER, MORE, ru("attendance-all-everybody", count=absent_count))
     assert await list_informed(world) == [*NUMBERS]
     before = count_messages(world)
     await open_item(world, late)
