@@ -35,7 +35,6 @@ def set_up_cluster(
     """Run `init` with its options, and return the exit code."""
     can_ask = not (no_input or as_json) and _has_terminal()
     draft = SettingsDraft(overrides)
-    draft.check_folders()
     # The checks report failures themselves, so the warnings of the mail client would repeat them.
     configure_logging(Settings.from_values({"log_level": "ERROR"}))
     try:

@@ -19,7 +19,6 @@ from typing import TYPE_CHECKING, NoReturn
 import click
 
 from bot.config.errors import FatalError, SettingsError
-from bot.config.named_clusters import MOVE_ADVICE, refuse_removed_settings
 from bot.lib.garbage import loading_code
 from bot.lib.platform_support import prepare_process
 from bot.lib.version import VERSION
@@ -60,7 +59,6 @@ def main(arguments: Sequence[str] | None = None) -> int:
     os.umask(0o077)  # files we create are accessible only to their owner
     prepare_process()
     try:
-        _refuse_cluster_option(sys.argv[1:] if arguments is None else arguments)
         return veche.main(arguments, standalone_mode=False) or 0
     except click.ClickException as usage_error:
         usage_error.show()
@@ -71,11 +69,6 @@ def main(arguments: Sequence[str] | None = None) -> int:
     except click.Abort:
         click.echo("Interrupted: the command did not finish. Run it again.", err=True)
         return 1
-
-
-def _refuse_cluster_option(arguments: Sequence[str]) -> None:
-    if any(argument.partition("=")[0] == "--cluster" for argument in arguments):
-        raise SettingsError(f"--cluster: this option was removed: {MOVE_ADVICE}")
 
 
 @click.group(
@@ -103,7 +96,6 @@ def _parse_assignments(
     values = {}
     for assignment in assignments:
         name, separator, value = assignment.partition("=")
-        refuse_removed_settings({name: value})
         if not separator or name not in allowed_env_names():
             # The message does not quote the argument, which may be a secret.
             raise click.BadParameter("allowed: NAME=VALUE, with the name of a setting")

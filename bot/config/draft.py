@@ -14,8 +14,7 @@ from bot.config.env_file import (
     read_filled_values,
     resolve_secret_files,
 )
-from bot.config.errors import FatalError, SettingsError
-from bot.config.named_clusters import refuse_removed_settings
+from bot.config.errors import FatalError
 from bot.config.settings import (
     Settings,
     allowed_env_names,
@@ -38,9 +37,8 @@ class SettingsDraft:
         """Read `.env`, then the environment, then `overrides`, whose names are in upper case.
 
         Raises:
-            SettingsError: If the file has a line that is not a setting, or a removed one is set.
+            SettingsError: If the file has a line that is not a setting.
         """
-        refuse_removed_settings(os.environ)
         self._values = _read(ENV_FILE)
         self._changed: set[str] = set()
         names = [name for name in allowed_env_names() if name not in UNSAVED_VARIABLES]
@@ -60,16 +58,6 @@ class SettingsDraft:
         """Return the settings, with defaults for the names `without`; or raise SettingsError."""
         values = {name: value for name, value in self._resolve().items() if name not in without}
         return Settings.from_values(values)
-
-    def check_folders(self) -> None:
-        """Run `Settings.check_folders`, whatever is wrong with the other settings."""
-        try:
-            settings = self.validate(
-                without=Settings.model_fields.keys() - {"data_dir", "database_url"}
-            )
-        except SettingsError:
-            return  # `validate` reports it
-        settings.check_folders()
 
     def save(self) -> None:
         """Write what has changed, keeping all other lines; raise FatalError if that fails."""

@@ -12,7 +12,6 @@ from pathlib import Path
 from dotenv.parser import Binding, parse_stream
 
 from bot.config.errors import SettingsError
-from bot.config.named_clusters import REMOVED_SETTINGS, refuse_removed_settings
 from bot.lib.platform_support import GROUP_AND_WORLD_BITS
 
 WORLD_BITS = GROUP_AND_WORLD_BITS & stat.S_IRWXO
@@ -25,6 +24,9 @@ FREE_TEXT_SETTINGS = frozenset({"CLUSTER_NAME", "OPERATOR_NAME", "OPERATOR_ADDRE
 """Settings in which any # may be part of the value."""
 SUFFIXES_OF_SETTINGS_WITH_SPACES = ("_URL", "_KEY", "_DIR", "_FILE", "_FROM")
 """Passwords, paths and the sender's name. Here "a #b" may be a value, and "a # b" has a comment."""
+
+_REMOVED_NAMES = frozenset({"CLUSTERS_DIR", "WORKER_URL"})
+"""A `.env` that was copied from the example of 1.2 has them, empty. 1.3.0 ran with such a file."""
 
 _DOUBLE_QUOTED = re.compile(r'"((?:\\.|[^"\\])*)"', re.DOTALL)
 
@@ -71,7 +73,6 @@ def check_env_file(path: Path, *, allowed_names: Collection[str], secrets: Colle
     """
     if not path.is_file():
         return
-    refuse_removed_settings(read_env_file(path))
     bindings = _parse(path)
     for binding in bindings:
         _check_name(binding, path=path, allowed_names=allowed_names)
@@ -117,7 +118,7 @@ def _check_name(binding: Binding, *, path: Path, allowed_names: Collection[str])
         raise SettingsError(
             f"{location}: is not a setting; allowed: NAME=value, or # and a comment"
         )
-    if name in allowed_names or name in REMOVED_SETTINGS:
+    if name in allowed_names or (name in _REMOVED_NAMES and not binding.value):
         return
     suggestions = get_close_matches(name.upper(), allowed_names, n=1)
     if suggestions:

@@ -30,7 +30,6 @@ from pydantic_settings import (
 from bot.config import validators
 from bot.config.env_file import check_env_file, read_filled_values, resolve_secret_files
 from bot.config.errors import SettingsError, program_name
-from bot.config.named_clusters import refuse_named_folder, refuse_removed_settings
 from bot.lib.address import EMAIL, TELEGRAM
 from bot.lib.vocabulary.organisations import DEFAULT_CLUSTER_NAME
 
@@ -283,11 +282,6 @@ class Settings(BaseSettings):
         except ValidationError as error:
             raise _settings_error(error) from None
 
-    def check_folders(self) -> None:
-        """Raise SettingsError if the data folder or the SQLite file is that of a named cluster."""
-        refuse_named_folder("DATA_DIR", self.data_dir)
-        refuse_named_folder("DATABASE_URL", self.database_path.parent)
-
     def check_secret_key(self) -> None:
         """Raise SettingsError if PostgreSQL is used without the key that its processes share."""
         if self.uses_postgres and not self.secret_key.get_secret_value():
@@ -357,14 +351,11 @@ class Settings(BaseSettings):
 
 def read_settings(env_file: Path = Path(".env")) -> Settings:
     """Read the environment and `.env`; raise SettingsError with a line per invalid value."""
-    refuse_removed_settings(os.environ)
     check_env_file(env_file, allowed_names=allowed_env_names(), secrets=secret_field_names())
     try:
-        settings = Settings(_env_file=env_file)
+        return Settings(_env_file=env_file)
     except ValidationError as error:
         raise _settings_error(error) from None
-    settings.check_folders()
-    return settings
 
 
 def describe_missing_channel(settings: Settings) -> str:

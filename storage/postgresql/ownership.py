@@ -28,11 +28,6 @@ JOIN pg_namespace n ON n.oid = l.objid AND n.nspname = :name
 JOIN pg_stat_activity a ON a.pid = l.pid AND a.datname = current_database()
 WHERE l.locktype = 'advisory' AND l.granted AND CAST(l.classid AS BIGINT) = :lock_class
 """
-_LIST_NAMED_SCHEMAS = """
-SELECT schemaname FROM pg_tables
-WHERE tablename = 'schema_version' AND starts_with(schemaname, 'veche_') AND schemaname <> :name
-ORDER BY schemaname
-"""
 _CAN_USE = """
 SELECT COALESCE(
     (SELECT has_schema_privilege(oid, 'USAGE') FROM pg_namespace WHERE nspname = :name),
@@ -84,12 +79,6 @@ def find_owner(connection: Adapter) -> str | None:
     }
     row = connection.execute(_FIND_OWNER, params).fetchone()
     return str(row[0]) if row else None
-
-
-def list_named_schemas(connection: Adapter) -> list[str]:
-    """Return the database's other schemas `veche_<name>` that have a cluster's tables."""
-    rows = connection.execute(_LIST_NAMED_SCHEMAS, {"name": connection.location.schema})
-    return [row[0] for row in rows]
 
 
 def can_use_schema(connection: Adapter) -> bool:

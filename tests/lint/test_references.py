@@ -6,7 +6,6 @@ import re
 
 import pytest
 
-from bot.config.named_clusters import REMOVED_SETTINGS
 from bot.config.settings import allowed_env_names
 from tests.support import references
 from tests.support.paths import ROOT
@@ -34,4 +33,4 @@ def test_references_are_up_to_date():
 def test_operators_guides_name_only_existing_settings(guide, language):
     text = (ROOT / "docs" / f"{guide}.{language}.md").read_text(encoding="utf-8")
     named = set(re.findall(r"`([A-Z]+(?:_[A-Z]+)+)[`=]", text))
-    assert named - {*allowed_env_names(), *REMOVED_SETTINGS, *OTHER_UPPER_CASE_NAMES} == set()
+    assert named - {*allowed_env_names(), *OTHER_UPPER_CASE_NAMES} == set()

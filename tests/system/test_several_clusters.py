@@ -1,12 +1,11 @@
-"""Two clusters run side by side behind Caddy, and are moved by the guide's own commands."""
+"""Two clusters run side by side behind Caddy, which is set up as the guide says."""
 
 from __future__ import annotations
 
 import os
 import re
 import signal
-import subprocess
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack
 from datetime import UTC, datetime
 from functools import partial
@@ -14,16 +13,14 @@ from multiprocessing.context import ForkServerProcess
 from pathlib import Path
 
 import httpx
-import psycopg
 import pytest
 
 from bot.sandbox.telegram.bot_api import create_bot_api_app
 from bot.sandbox.telegram.fake import FakeTelegram
 from tests.support import fork_server
-from tests.support.bot_process import free_port, kill_and_wait, wait_for_exit, wait_until
+from tests.support.bot_process import free_port, kill_and_wait, wait_until
 from tests.support.http_server import serve_asgi
 from tests.support.paths import ROOT
-from tests.support.postgres_server import USER, PostgresServer, run_postgres
 from tests.support.proxies import run_proxy
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.website_link import ask_for_website_link
@@ -43,18 +40,11 @@ def find_code_block(fragment: str) -> str:
     return block
 
 
-def follow_guide(fragment: str, **variables: object) -> None:
-    environment = {name: str(value) for name, value in variables.items()}
-    command = ["/bin/sh", "-ec", find_code_block(fragment)]
-    subprocess.run(command, env=os.environ | environment, check=True)
-
-
 class Cluster:
-    """A cluster with a bot of its own, whose data begin where version 1.2 kept a named one's."""
+    """A cluster with a bot of its own."""
 
     def __init__(self, name: str, root: Path, resources: AsyncExitStack) -> None:
         self.name = name
-        self.root = root
         self.folder = root / name
         self.folder.mkdir()
         self.output = self.folder / "output.txt"
@@ -80,8 +70,8 @@ class Cluster:
         assert process.is_alive(), self.output.read_text()
         return process
 
-    async def create(self, client: httpx.AsyncClient, database_url: str) -> None:
-        """Sign an organiser in, stop, and put the settings and the data under the name."""
+    async def create(self, client: httpx.AsyncClient) -> None:
+        """Write the settings, start the bot and sign an organiser in."""
         token = f"{self.port}:AAtest-token-of-{self.name}"
         telegram = FakeTelegram(now=partial(datetime.now, UTC), token=token)
         telegram.add_person("Ольга", person_id=ORGANISER)
@@ -95,37 +85,15 @@ class Cluster:
         env_file = self.folder / ".env"
         env_file.touch(mode=0o600)
         env_file.write_text(SHARED_SETTINGS + own_settings)
-        process = await self.serve(
-            HTTP_PORT=str(self.port), SECRET_KEY_SALT=self.name, DATABASE_URL=database_url
-        )
+        process = await self.serve(HTTP_PORT=str(self.port), SECRET_KEY_SALT=self.name)
         os.kill(process.pid, signal.SIGHUP)  # what "systemctl reload" sends with an old unit
         path = await ask_for_website_link(telegram, ORGANISER)
         response = await client.post(f"http://127.0.0.1:{self.port}{path}", data={"confirm": "1"})
         self.cookie = response.headers["set-cookie"].partition(";")[0]
-        process.terminate()
-        assert await wait_for_exit(process) == 0
-
-        (self.root / f"{self.name}.env").write_text(f"{own_settings}SECRET_KEY=\n")
-        (self.folder / "data").rename(self.root / "clusters" / self.name)
-
-    def copy_data_and_settings(self) -> None:
-        (self.folder / ".env").unlink()  # the new service has none, and the guide overwrites none
-        follow_guide(
-            "SECRET_KEY_SALT",
-            NAME=self.name,
-            PORT=self.port,
-            OLD_ENV=self.root / ".env",
-            OLD_FILE=self.root / f"{self.name}.env",
-            OLD_DATA=self.root,
-            NEW_ENV=self.folder / ".env",
-            NEW_DATA=self.folder / "data",
-        )
 
 
 @pytest.fixture
 async def clusters(tmp_path: Path) -> AsyncIterator[list[Cluster]]:
-    (tmp_path / "clusters").mkdir()
-    (tmp_path / ".env").write_text(f"CLUSTERS_DIR=.\n{SHARED_SETTINGS}")
     async with AsyncExitStack() as resources:
         yield [Cluster(name, tmp_path, resources) for name in ("north", "south-east")]
 
@@ -137,20 +105,12 @@ async def client() -> AsyncIterator[httpx.AsyncClient]:
         yield client
 
 
-@pytest.fixture
-def server() -> Iterator[PostgresServer]:
-    with run_postgres("fsync=off") as server:
-        yield server
-
-
-async def test_moved_clusters_run_side_by_side_and_keep_their_own_sessions(
+async def test_clusters_run_side_by_side_and_keep_their_own_sessions(
     clusters: list[Cluster], client: httpx.AsyncClient, tmp_path: Path
 ) -> None:
     port = free_port()
     for cluster in clusters:
-        await cluster.create(client, "")
-        cluster.copy_data_and_settings()
-        await cluster.serve()
+        await cluster.create(client)
         site = find_code_block("import website").replace("8081", str(cluster.port))
         address = f"http://{cluster.name}.example.org:{port} {{\nbind 127.0.0.1"
         (tmp_path / f"{cluster.name}.caddy").write_text(
@@ -168,43 +128,3 @@ async def test_moved_clusters_run_side_by_side_and_keep_their_own_sessions(
                     assert "/login" in page.headers["location"]
             direct = await client.get(f"http://127.0.0.1:{cluster.port}/metrics", headers=headers)
             assert direct.status_code == 404
-
-
-async def test_named_schema_is_refused_until_it_is_moved(
-    server: PostgresServer, clusters: list[Cluster], client: httpx.AsyncClient
-) -> None:
-    def execute(url: str, sql: str) -> list[tuple[object, ...]]:
-        with psycopg.connect(url, autocommit=True) as connection:
-            cursor = connection.execute(sql)
-            return cursor.fetchall() if cursor.description else []
-
-    cluster = clusters[1]
-    old_url = server.url.removesuffix("postgres") + "veche"
-    execute(server.url, "CREATE DATABASE veche")
-    await cluster.create(client, old_url)
-    execute(
-        old_url,
-        """ALTER SCHEMA veche_default RENAME TO "veche_south-east";
-        DELETE FROM veche.erasures;
-        INSERT INTO veche.erasures VALUES ('veche_south-east', 'own'), ('veche_north', 'other')""",
-    )
-    for command in ("run", "check", "init --no-check", "restore output.txt"):
-        assert await wait_for_exit(cluster.start(*command.split(), DATABASE_URL=old_url)) == 1
-        assert "Move a named cluster" in cluster.output.read_text()
-    assert execute(old_url, "SELECT to_regnamespace('veche_default')") == [(None,)]
-
-    cluster.copy_data_and_settings()
-    follow_guide("pg_dump", NAME=cluster.name, PGHOST="127.0.0.1", PGPORT=server.port, PGUSER=USER)
-    new_url = f"{old_url}_{cluster.name}"
-    assert execute(new_url, "SELECT * FROM veche.erasures") == [("veche_default", "own")]
-    await cluster.serve(DATABASE_URL=new_url)
-    page = await client.get(
-        f"http://127.0.0.1:{cluster.port}/tasks", headers={"Cookie": cluster.cookie}
-    )
-    assert f"Cluster {cluster.name}" in page.text
-
-
-@pytest.mark.parametrize("command", ["--cluster north", "smoke-test --cluster=north"])
-async def test_cluster_option_points_to_the_guide(clusters: list[Cluster], command: str) -> None:
-    assert await wait_for_exit(clusters[0].start(*command.split())) == 2
-    assert "Move a named cluster" in clusters[0].output.read_text()

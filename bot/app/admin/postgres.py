@@ -16,7 +16,6 @@ from bot.app.admin.database_errors import check_folder_is_unused, unsupported_sc
 from bot.app.admin.erasure_log import append_to_log, read_log
 from bot.config.data_dir import ensure_private_dir
 from bot.config.errors import FatalError
-from bot.config.named_clusters import MOVE_ADVICE
 from bot.config.settings import POSTGRES_SCHEMA, Settings
 from bot.features.people.accounts.rules import RemovedAddress
 from storage.database import Database, DatabaseUnavailableError, ReadOnlyError, load_queries
@@ -26,12 +25,7 @@ from storage.postgresql import erasures, transfer
 from storage.postgresql.adapter import Adapter, Location, SqlError, connect
 from storage.postgresql.database import BEGIN_SNAPSHOT, open_postgres
 from storage.postgresql.migrate import check_schema, schema_version
-from storage.postgresql.ownership import (
-    can_use_schema,
-    list_named_schemas,
-    release_ownership,
-    take_ownership,
-)
+from storage.postgresql.ownership import can_use_schema, release_ownership, take_ownership
 from storage.readonly import read_cluster_uid, read_log_entries
 from storage.sql import Sql
 from storage.store import Store
@@ -52,15 +46,6 @@ def locate(settings: Settings) -> Location:
 def describe_unavailable(error: Exception | str) -> str:
     reason = str(error) or "it is read-only"
     return f"PostgreSQL is unavailable ({reason}): check the address and the server"
-
-
-def refuse_named_schemas(connection: Adapter) -> None:
-    """Raise FatalError if the database has a named cluster, which the operator may have meant."""
-    if names := list_named_schemas(connection):
-        raise FatalError(
-            f"DATABASE_URL: the database holds named clusters ({', '.join(names)}): {MOVE_ADVICE}. "
-            'If such a schema is only a copy that you set aside, give it a name without "veche_"'
-        )
 
 
 async def open_database(settings: Settings, *, owner_name: str) -> Database:
@@ -187,7 +172,6 @@ class PostgresEngine:
         settings = {"application_name": CONSOLE_NAME, **_NO_TIMEOUTS}
         try:
             with connect(self._location, settings) as connection:
-                refuse_named_schemas(connection)
                 if not can_use_schema(connection):
                     raise FatalError(
                         f"DATABASE_URL: permission denied for the {self.name}: "

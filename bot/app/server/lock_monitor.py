@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 import structlog
 
-from bot.app.admin.postgres import CONSOLE_NAME, describe_unavailable, locate, refuse_named_schemas
+from bot.app.admin.postgres import CONSOLE_NAME, describe_unavailable, locate
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.lib.threads import wait_for_event
@@ -56,10 +56,9 @@ class LockMonitor:
         return self._is_cut_off or self.is_served_elsewhere()
 
     async def connect(self) -> None:
-        """Raise FatalError if the server is unusable, or the database has a named cluster."""
+        """Raise FatalError if the server is unusable."""
         try:
             await self._connection.call(self._connection.raw.connect)
-            await self._connection.call(lambda: refuse_named_schemas(self._connection.raw))
         except DatabaseUnavailableError as error:
             raise FatalError(f"DATABASE_URL: {describe_unavailable(error)}") from None
         await self._refresh()
