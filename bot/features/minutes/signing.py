@@ -8,7 +8,6 @@ from datetime import timedelta
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.cards import redraw_business
-from bot.features.assembly.operations.corrections import check_may_become_final
 from bot.features.minutes import notices, register, signers
 from bot.features.minutes.content import fingerprint, list_dissents
 from bot.features.minutes.models import AwaitedScan, Content, Edition
@@ -47,7 +46,6 @@ def sign(request: Request, meeting: Meeting, number: int, seen: int) -> None:
         raise Refusal("minutes-not-signer")
     if fingerprint(content, list_dissents(request, meeting.id, content)) != seen:
         raise Refusal("minutes-have-new-dissent")
-    check_may_become_final(request, state.ballots)
     actor = request.actor
     name = signers.identify(request, actor.id)
     edition = replace(edition, signed_at=request.now, signed_by=actor.id, signer_name=name)
@@ -72,7 +70,6 @@ def add_scan(request: Request, meeting: Meeting, number: int, references: str) -
     """
     state = load_state(request, meeting)
     edition, _content = get_scannable(state, number)
-    check_may_become_final(request, state.ballots)
     if request.store.files.has_any_failed(references.split()):
         raise Refusal("minutes-scan-failed")
     scan = AwaitedScan(references, request.actor.id)
