@@ -228,16 +228,8 @@ def finalise_if_decided(
 
 
 def awaits_earlier_round(context: Context, ballot: Ballot) -> bool:
-    """Return whether a round cannot be final yet (product rule 2).
-
-    1.2.0 let an earlier round be cancelled. That stands in the way only if it had elected somebody.
-    """
-    for earlier in list_earlier_rounds(context, ballot):
-        if earlier.holds_up_next_round or (
-            earlier.cancel_reason and count(context, earlier).winners
-        ):
-            return True
-    return False
+    """Return whether a round cannot be final yet (product rule 2)."""
+    return any(earlier.holds_up_next_round for earlier in list_earlier_rounds(context, ballot))
 
 
 def _refresh_cards(context: Context, ballot: Ballot) -> None:
