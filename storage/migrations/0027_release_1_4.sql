@@ -11,3 +11,7 @@
 -- =============================================================================
 -- What only the data of release 1.2 needed
 -- =============================================================================
+
+-- The key of the road map's news ends with a fingerprint of its items and their ids; see bot/features/roadmap/news.py.
+-- The keys of 1.2.0 have neither. They get the fingerprint of no items, so that their messages keep their words.
+UPDATE outbox SET key = key || ' 223132457' WHERE kind IN ('roadmap news', 'milestones soon') AND key NOT LIKE '% %';

@@ -61,10 +61,7 @@ def fingerprint(items: Sequence[ActionItem]) -> str:
 
 def _restate_several(request: Request, _subject: Subject, key: str) -> Screen | None:
     """List the items of a message as they are now, if one has changed or gone since it was sent."""
-    _ref, _, about = key.partition(" ")
-    if not about:  # it was sent by version 1.2
-        return None
-    sent_fingerprint, *ids = about.split()
+    _ref, sent_fingerprint, *ids = key.split()
     found = [request.store.action_items.find(int(item_id)) for item_id in ids]
     items = [item for item in found if item]
     if fingerprint(items) == sent_fingerprint:
