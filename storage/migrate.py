@@ -1,7 +1,7 @@
 """Upgrades the database schema by applying each numbered .sql file once.
 
-A database's schema version is the number of the last file applied to it. The numbers begin at 25,
-the version of the databases of release 1.2.0, so those are upgraded like any other.
+A database's schema version is the number of the last file applied to it. A new database gets all
+the files, whose numbers begin at 25. An existing one is upgraded only from OLDEST_VERSION on.
 """
 
 from __future__ import annotations
@@ -17,8 +17,8 @@ from storage.sql import RawConnection
 MIGRATIONS_DIR = Path(__file__).parent / "migrations"
 FIRST_VERSION = 25
 """The number of the file with the whole schema."""
-_OLDEST_VERSION = 24
-"""It counts as FIRST_VERSION: they differ in two indexes, which the next migration builds anew."""
+OLDEST_VERSION = 26
+"""The version of the databases that release 1.3.0 created or has served."""
 _APPLICATION_ID = 936127192
 """Marks the databases of all releases, so that each release recognises a newer one's."""
 
@@ -40,7 +40,7 @@ class UnsupportedSchemaError(SchemaError):
 
 
 class ObsoleteSchemaError(UnsupportedSchemaError):
-    """The database comes from a release that is older than the first migration."""
+    """The database comes from a release before 1.3.0."""
 
 
 def list_migrations(folder: Path = MIGRATIONS_DIR) -> list[tuple[int, Path]]:
@@ -132,24 +132,24 @@ def schema_version(connection: sqlite3.Connection, folder: Path = MIGRATIONS_DIR
         return 0
     if connection.execute("PRAGMA application_id").fetchone()[0] != _APPLICATION_ID:
         raise UnsupportedSchemaError
-    return accept_version(connection, version, folder)
+    check_version(connection, version, folder)
+    return int(version)
 
 
-def accept_version(connection: RawConnection, stored_version: int, folder: Path) -> int:
-    """Return the version from which a database of either engine goes on. It may be a newer one.
+def check_version(connection: RawConnection, stored_version: int, folder: Path) -> None:
+    """Refuse a database of either engine that cannot be upgraded. A newer one is let through.
 
     Raises:
         ObsoleteSchemaError: If it is too old.
         UnsupportedSchemaError: If a migration has been edited since it was applied.
     """
-    if stored_version < _OLDEST_VERSION:
+    if stored_version < OLDEST_VERSION:
         raise ObsoleteSchemaError
     latest_version, _path = list_migrations(folder)[-1]
-    if FIRST_VERSION < stored_version <= latest_version:
+    if stored_version <= latest_version:
         version, checksum = connection.execute("SELECT * FROM schema_checksum").fetchone()
         if checksum != _checksum(version, folder):
             raise UnsupportedSchemaError
-    return max(stored_version, FIRST_VERSION)
 
 
 def record_checksum(connection: RawConnection, version: int, folder: Path) -> None:

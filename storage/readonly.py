@@ -13,11 +13,9 @@ from bot.features.people.accounts.rules import RemovedAddress
 from storage.database import load_queries
 from storage.files import FileRepository
 from storage.migrate import (
-    MIGRATIONS_DIR,
     UnsupportedSchemaError,
     check_schema,
     schema_version,
-    split_statements,
 )
 from storage.people.accounts import AccountRepository
 from storage.sql import EPOCH, RawConnection, Sql
@@ -133,16 +131,6 @@ def list_tables(connection: RawConnection) -> list[str]:
 
 def count_rows(connection: RawConnection, table: str) -> int:
     return int(connection.execute(f'SELECT COUNT(*) FROM "{table}"').fetchone()[0])  # noqa: S608 - schema names
-
-
-def list_confidential_records(connection: RawConnection) -> list[str]:
-    """Return "name (path of its page)" for each record with a value that upgrading would expose."""
-    select = "SELECT 1 FROM pragma_table_info('organisations') WHERE name = 'share_disclosure'"
-    if not connection.execute(select).fetchall():
-        return []
-    query = (MIGRATIONS_DIR / "confidential_values.sql").read_text(encoding="utf-8")
-    [statement] = split_statements(query)
-    return [row[0] for row in connection.execute(statement).fetchall()]
 
 
 def find_journal_head(connection: RawConnection) -> str:

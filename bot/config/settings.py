@@ -113,6 +113,7 @@ class Settings(BaseSettings):
     )
     """The signing key, required with PostgreSQL: openssl rand -hex 32.
     Ключ подписей, обязателен с PostgreSQL: openssl rand -hex 32."""
+    # It stays because links and sessions are signed with the keys that it selects.
     secret_key_salt: str = Field("default", max_length=40, description="up to 40 characters")
     """Mixed into SECRET_KEY. For a cluster that had a name in 1.2, that name; otherwise leave it.
     Добавка к SECRET_KEY. Если в версии 1.2 у кластера было имя, укажите его; иначе не меняйте."""

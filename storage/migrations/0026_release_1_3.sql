@@ -14,7 +14,7 @@ ALTER TABLE drafts ADD COLUMN is_discarded BIGINT NOT NULL DEFAULT 0 CHECK (is_d
 -- Papers print every contract and share of output
 -- =============================================================================
 
--- confidential_values.sql has let only two kinds of confidential contracts through: those of ended links, and the
+-- A check in release 1.3 let only two kinds of confidential contracts through: those of ended links, and the
 -- demo's. They move to the link's history, which no paper prints. The dossier still says that there is a contract.
 -- The entry takes the time of the link's last one, because the annual report reads from the history when a link changed.
 INSERT INTO changes (subject_type, subject_id, action, field, old_value, new_value, at)

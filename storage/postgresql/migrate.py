@@ -17,7 +17,7 @@ from storage.migrate import (
     MIGRATIONS_DIR,
     OlderSchemaError,
     UnsupportedSchemaError,
-    accept_version,
+    check_version,
     list_migrations_after,
     record_checksum,
 )
@@ -73,7 +73,8 @@ def schema_version(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> int:
     version, *others = connection.execute("SELECT * FROM schema_version").fetchone()
     if others != [_APPLICATION_ID]:
         raise UnsupportedSchemaError
-    return accept_version(connection, version, folder)
+    check_version(connection, version, folder)
+    return int(version)
 
 
 def _pending_migrations(connection: Adapter, folder: Path) -> list[tuple[int, Path]]:

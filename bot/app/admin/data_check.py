@@ -12,26 +12,12 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.lib.plugins import list_installed
 from storage.plugin_tables import list_plugins_with_data
-from storage.readonly import connect_read_only, find_unsupported_schema, list_confidential_records
+from storage.readonly import connect_read_only, find_unsupported_schema
 from storage.sql import RawConnection
 
 
 class RefusedDataError(FatalError):
     """The data are intact, but the operator has to do something before they can be used."""
-
-
-def check_data(connection: RawConnection, settings: Settings) -> None:
-    """Raise RefusedDataError if the bot must not run on this database. Only reads it.
-
-    The database can be of either engine and of any schema version, so any table may be missing.
-    """
-    if records := list_confidential_records(connection):
-        raise RefusedDataError(
-            "the data have contracts or shares of output that were given in confidence, which "
-            "this version would print: in version 1.2.0 (commit 59770e862), clear them or have "
-            f"their organisations enter them again, on the cards of {', '.join(records)}"
-        )
-    _check_plugins(connection, settings)
 
 
 def check_data_file(path: Path, settings: Settings) -> None:
@@ -42,8 +28,11 @@ def check_data_file(path: Path, settings: Settings) -> None:
         check_data(connection, settings)
 
 
-def _check_plugins(connection: RawConnection, settings: Settings) -> None:
-    """Refuse the records of a plug-in that is not loaded: ballots and jobs may refer to them."""
+def check_data(connection: RawConnection, settings: Settings) -> None:
+    """Raise RefusedDataError for the records of a plug-in that is not loaded. Only reads.
+
+    Ballots and jobs may refer to them. The database can be of either engine, and not yet migrated.
+    """
     missing = list_plugins_with_data(connection) - set(settings.plugins)
     if deleted := missing - set(list_installed()):
         raise RefusedDataError(

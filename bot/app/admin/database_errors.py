@@ -30,8 +30,8 @@ def unsupported_schema_message(name: str, error: migrate.UnsupportedSchemaError)
     """Return the refusal of a database or backup that no migration can upgrade."""
     if isinstance(error, migrate.ObsoleteSchemaError):
         return (
-            f"{name} is older than version 1.2.0: "
-            "first upgrade the data with that version (commit 59770e862)"
+            f"{name} is older than version 1.3.0: first start that version (commit 651f7c659) "
+            "on the data, or restore the backup with it"
         )
     return (
         f"{name} was made by a development version whose data this version cannot read: "

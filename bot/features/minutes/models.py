@@ -22,7 +22,11 @@ from bot.features.people.models import PowerOfAttorney
 from bot.lib.parsing.text import join_filled
 
 FORMAT = 2
-"""The `Content.format` of new editions."""
+"""The `Content.format` of new editions.
+
+Upgraded clusters still have editions in format 1. They are read as they are, and never converted,
+because they were signed.
+"""
 
 
 @dataclass(frozen=True)

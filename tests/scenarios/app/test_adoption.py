@@ -3,24 +3,36 @@
 from __future__ import annotations
 
 import asyncio
+import shutil
 import sqlite3
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
+from bot.app.admin.archives import list_backups, name_archive
+from bot.app.admin.backups import ensure_daily_backup
 from bot.app.admin.checks import find_damage
 from bot.app.admin.engine import select_engine
-from bot.app.admin.restore import restore_backup
+from bot.app.admin.restore import rehearse_restore, restore_backup
 from bot.app.admin.startup import open_configured_database
 from bot.app.registry import build_app_context
 from bot.config.errors import FatalError
 from bot.config.settings import POSTGRES_SCHEMA, Settings
 from storage.readonly import list_tables
 from storage.sql import RawConnection
-from tests.support.releases.saved import RELEASE, cluster_settings, install_release
+from tests.support.releases.saved import (
+    RELEASE,
+    TOO_OLD,
+    TOO_OLD_DIR,
+    cluster_settings,
+    every_release,
+    install_release,
+    unpack,
+)
 from tests.support.world import START_TIME
 
 POSTGRES_CATALOGUE = """
@@ -36,8 +48,6 @@ UNION SELECT proname || prosrc FROM pg_proc WHERE pronamespace = to_regnamespace
 UNION SELECT table_name FROM last_deleted_ids
 UNION SELECT CAST(v AS text) FROM schema_version v
 """
-CONFIDENTIAL_SHARE = "UPDATE organisations SET share_disclosure = 'confidential' WHERE id = 2"
-TOO_OLD = r"is older than version 1\.2\.0: first upgrade"
 
 
 @pytest.fixture
@@ -102,9 +112,11 @@ def assert_refused_unchanged(settings: Settings, message: str) -> None:
 
 
 @pytest.mark.essential
+@every_release
 def test_adopted_database_has_all_its_rows_and_the_schema_of_a_new_one(
-    settings: Settings, tmp_path: Path
+    release: Path, tmp_path: Path
 ):
+    settings, _facts = install_release(release, tmp_path / "saved")
     new = cluster_settings(tmp_path)
     start(new)
     before = read_rows(settings)
@@ -113,15 +125,13 @@ def test_adopted_database_has_all_its_rows_and_the_schema_of_a_new_one(
 
     assert read_schema(settings) == read_schema(new)
     after = read_rows(settings)
-    for table in ("journal", "jobs", "outbox"):
+    for table in ("journal", "jobs"):
         assert after[table] == before[table], table
-    del before["drafts"]  # their forms have changed
-    assert after["cards"].total() >= before.pop("live_cards").total()
     for table, rows in before.items():
         assert after[table].total() >= rows.total(), table
     last_ids = dict(after["sqlite_sequence"].keys())
     for table, last_id in before["sqlite_sequence"]:
-        assert table == "live_cards" or last_ids[table] >= last_id, table
+        assert last_ids[table] >= last_id, table
 
 
 def test_backup_that_is_taken_before_adoption_can_be_restored(settings: Settings, tmp_path: Path):
@@ -134,7 +144,7 @@ def test_backup_that_is_taken_before_adoption_can_be_restored(settings: Settings
 
 @pytest.mark.essential
 def test_older_database_is_refused(settings: Settings):
-    for version in (1, 23):
+    for version in (1, 24, 25):
         if settings.uses_postgres:
             execute(settings, f"UPDATE schema_version SET version = {version}")
         else:
@@ -143,41 +153,48 @@ def test_older_database_is_refused(settings: Settings):
 
 
 @pytest.mark.essential
-def test_confidential_values_are_refused_until_none_could_be_printed(settings: Settings):
-    execute(settings, CONFIDENTIAL_SHARE)
-    execute(settings, "UPDATE links SET contract = 'Secret' WHERE id = 4")  # marked by the demo
-    assert_refused_unchanged(settings, r"in confidence.*\(/links/4\), [^/]*\(/participants/2\)$")
-
-    execute(settings, "UPDATE organisations SET cluster_share = NULL WHERE id = 2")
-    execute(settings, "UPDATE links SET state = 'ended' WHERE id = 4")
-    execute(
-        settings,
-        """INSERT INTO drafts
-            (person_id, form, subject, step, answers, version, is_open, changed_at)
-        VALUES (1, 'link', 0, 'secret', '{"preset": "confidential"}', 1, 0, 0),
-            (1, 'link_edit', 4, 'secret', '{}', 1, 0, 0),
-            (1, 'organisation_edit', 2, 'secret', '{}', 1, 0, 0)""",
-    )
+def test_older_backup_is_refused(settings: Settings):
     start(settings)
+    before = read_rows(settings)
 
-    assert execute(settings, "SELECT contract FROM links WHERE id IN (4, 18)") == [(None,)] * 2
-    assert execute(settings, "SELECT subject_id FROM changes WHERE old_value = 'Secret'") == [(4,)]
-    assert execute(settings, "SELECT form FROM drafts WHERE step = 'secret'") == []
+    for restore in (rehearse_restore, restore_backup):
+        with pytest.raises(FatalError, match=TOO_OLD):
+            restore(settings, TOO_OLD_DIR / "backup.zip", force=True)
+    assert read_rows(settings) == before
+
+
+def test_older_database_file_is_not_moved_to_either_engine(tmp_path: Path):
+    unpack(TOO_OLD_DIR / "demo.tar.xz", tmp_path)
+    file = tmp_path / "sandbox" / "veche.db"
+    before = file.read_bytes()
+
+    with pytest.raises(FatalError, match=TOO_OLD):
+        restore_backup(cluster_settings(tmp_path / "target"), file, force=True)
+    assert file.read_bytes() == before
 
 
 @pytest.mark.sqlite_only
-@pytest.mark.parametrize(
-    ("statement", "message"),
-    [("PRAGMA user_version = 19", TOO_OLD), (CONFIDENTIAL_SHARE, "in confidence")],
-    ids=["older", "confidential"],
-)
-def test_such_data_can_be_backed_up_but_not_restored(
-    settings: Settings, tmp_path: Path, statement: str, message: str
-):
-    execute(settings, statement)
-    backup = select_engine(settings).back_up(tmp_path / "backup.zip", START_TIME)
-    target = cluster_settings(tmp_path / "target")
+def test_older_database_can_still_be_backed_up(tmp_path: Path):
+    unpack(TOO_OLD_DIR / "demo.tar.xz", tmp_path)
+    settings = cluster_settings(tmp_path / "sandbox")
+    assert_refused_unchanged(settings, TOO_OLD)
 
-    with pytest.raises(FatalError, match=message):
-        restore_backup(target, backup.path)
-    assert not target.database_path.exists()
+    assert select_engine(settings).back_up(tmp_path / "backup.zip", START_TIME).totals.rows
+
+
+def test_older_backup_in_the_folder_does_no_harm_and_expires(settings: Settings):
+    start(settings)
+    name = name_archive(START_TIME - timedelta(days=1), select_engine(settings).find_cluster_uid())
+    settings.backups_dir.mkdir()
+    old_backup = shutil.copy(TOO_OLD_DIR / "backup.zip", settings.backups_dir / name)
+
+    ensure_daily_backup(settings, START_TIME)
+    assert old_backup in list_backups(settings)
+    assert find_damage(settings, build_app_context(settings), START_TIME) == []
+
+    for days in range(400, 407):  # a week of later backups
+        day = START_TIME + timedelta(days=days)
+        name = name_archive(day, select_engine(settings).find_cluster_uid())
+        (settings.backups_dir / name).touch()
+    ensure_daily_backup(settings, day)
+    assert not old_backup.exists()

@@ -122,6 +122,22 @@ async def test_coming_meeting_is_answered_on_its_old_invitation_and_reminded_of(
     await assert_nothing_failed(world)
 
 
+async def test_news_that_has_not_changed_keeps_its_words_when_it_is_redrawn(upgraded: World):
+    world = upgraded
+    await deliver_queue(world)
+    news = "SELECT message_id FROM cards WHERE subject_type = 'roadmap'"
+    messages = [world.telegram.data.messages[id_] for (id_,) in await world.rows(news)]
+    texts = [message.text for message in messages]
+    assert texts
+
+    await world.execute("UPDATE cards SET due_at = 0 WHERE subject_type = 'roadmap'")
+    for _ in messages:
+        await deliver_queue(world)
+
+    assert await world.rows(f"{news} AND due_at IS NOT NULL") == []
+    assert [message.text for message in messages] == texts
+
+
 async def test_polls_keep_their_kinds(upgraded: World):
     """The demo's poll is on dates, and the one that was added to it asks an opinion."""
     for poll_id, button in ((1, "poll-grid"), (2, "poll-answers")):
@@ -353,7 +369,7 @@ def count_documents(world: World) -> int:
 
 
 async def press_send_under_old_draft(world: World) -> None:
-    """The forms have changed, so the upgrade drops the drafts, and their buttons send nothing."""
+    """Version 1.3.0 deleted the drafts of 1.2.0, so their buttons send nothing."""
     codec = world.app.context.renderer.codec
     old_buttons = map(codec.find, list_old_buttons(world, SECOND_SECRETARY))
     [submit] = [button for button in old_buttons if isinstance(button, SubmitForm)]

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import sqlite3
-from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -19,7 +17,7 @@ from bot.sandbox.demo.cluster import REPRESENTATIVE_ID_BASE
 from bot.sandbox.run import Sandbox
 from storage.store import Store
 from tests.support.bot_process import wait_until
-from tests.support.releases.saved import RELEASE, every_release, unpack
+from tests.support.releases.saved import TOO_OLD, TOO_OLD_DIR, every_release, unpack
 from tests.support.world import make_settings
 
 VOTER = REPRESENTATIVE_ID_BASE + 22
@@ -61,12 +59,10 @@ async def test_visitor_votes_in_the_demo_of_a_released_version(release: Path, tm
 
 @pytest.mark.sqlite_only
 async def test_demo_that_is_too_old_is_refused_and_kept(tmp_path: Path):
-    unpack(RELEASE / "demo.tar.xz", tmp_path)
+    unpack(TOO_OLD_DIR / "demo.tar.xz", tmp_path)
     settings = sandbox_settings(make_settings(tmp_path, organisers=()))
-    with closing(sqlite3.connect(settings.database_path)) as connection:
-        connection.execute("PRAGMA user_version = 19")
     before = settings.database_path.read_bytes()
 
-    with pytest.raises(FatalError, match=r"older than version.*--fresh"):
+    with pytest.raises(FatalError, match=f"{TOO_OLD}.*--fresh"):
         await Sandbox(settings, is_empty=False)._start_bot()
     assert settings.database_path.read_bytes() == before

@@ -34,8 +34,12 @@ from tests.support.world import TOKEN, Clock, World, make_settings
 RELEASES_DIR = FIXTURES / "releases"
 RELEASES = sorted(RELEASES_DIR.iterdir())
 """The folder of each released version."""
-RELEASE = RELEASES_DIR / "1.2.0"
-"""The release whose schema is the first migration."""
+RELEASE = RELEASES_DIR / "1.2.0-served-by-1.3.0"
+"""The oldest data that are upgraded."""
+TOO_OLD_DIR = FIXTURES / "too_old"
+"""A demo and a backup that 1.3.0 has never opened."""
+TOO_OLD = r"is older than version 1\.3\.0: first start that version \(commit 651f7c659\)"
+"""The pattern of their refusal."""
 
 SAVED_PLUGINS = set(read_owners().values())
 """The saved data have rows of these plug-ins, and are refused without them."""
