@@ -2,8 +2,8 @@
 
 A button that acts ends with a stamp: a checksum of the `RecordType.wording` of each record that it
 names, and of whatever else its route `rests_on`. Rendering adds it in every channel, and the press
-is refused if the stamp would now be another. It protects the person who presses and grants nothing,
-so a button without one, such as those that 1.2.0 sent, is taken as it is.
+is refused if the stamp would now be another, or is missing. It protects the person who presses and
+grants nothing.
 """
 
 from __future__ import annotations
@@ -52,6 +52,11 @@ def _find_stamp(context: Context, callback: Callback) -> str:
     return make_stamp(grounds) if grounds else ""
 
 
+def encode_stamped(context: Context, callback: Callback) -> str:
+    """Return the data that the callback's button would have if it were shown now."""
+    return context.app.renderer.codec.encode(callback) + _find_stamp(context, callback)
+
+
 def stamping_renderer(context: Context) -> Renderer:
     """Return the renderer for one screen. Its buttons for one record share the reading of it."""
     stamps: dict[Hashable, str] = {}
@@ -69,13 +74,12 @@ def stamping_renderer(context: Context) -> Renderer:
 
 @contextmanager
 def acting_as_shown(request: Request, callback: Callback, data: str) -> Iterator[None]:
-    """Run a press in a savepoint; undo it and raise Refusal if its stamp was outdated.
+    """Run a press in a savepoint; undo it and raise Refusal if its stamp is outdated or missing.
 
     The block runs first because its own refusal, such as "Voting has closed", says more. A press
     that rests on nothing any more is left to it altogether.
     """
-    stamp = read_stamp(data)
-    is_outdated = stamp and _find_stamp(request, callback) not in {stamp, ""}
+    is_outdated = _find_stamp(request, callback) not in {read_stamp(data), ""}
     with request.savepoint():
         yield
         if is_outdated:

@@ -7,8 +7,8 @@ import itertools
 import time
 
 from bot.features.assembly.callbacks import CastVote, ShowBallot
-from bot.framework.callbacks import CallbackCodec
-from tests.bench.cluster import BALLOT_ID, ORGANISATIONS, ORGANISER, account_of
+from bot.framework.callbacks import CallbackCodec, make_stamp
+from tests.bench.cluster import BALLOT_ID, BALLOT_WORDING, ORGANISATIONS, ORGANISER, account_of
 from tests.bench.results import Pair, p99
 from tests.bench.stub_api import StubApi
 from tests.support.labels import ru
@@ -69,7 +69,7 @@ async def open_ballot(api: StubApi, organisation_id: int) -> float:
 async def cast_vote(api: StubApi, organisation_id: int) -> float:
     """Press "For"; return the milliseconds until the receipt, which follows the commit."""
     data = CODEC.encode(CastVote(BALLOT_ID, organisation_id, version=0, choice="for"))
-    return await api.press(account_of(organisation_id), data)
+    return await api.press(account_of(organisation_id), data + make_stamp([BALLOT_WORDING]))
 
 
 async def compare_reply_latency(busy: StubApi, idle: StubApi, seconds: float) -> Pair:

@@ -8,17 +8,17 @@ from collections import Counter
 from pathlib import Path
 
 from bot.features.absentee.callbacks import CloseEarly
-from bot.framework.callbacks import CallbackCodec
+from bot.framework.callbacks import CallbackCodec, make_stamp
 from tests.bench.actions import cast_vote
 from tests.bench.broadcasts import BURST, CROWD_SIZE, LIMIT_PER_SECOND
-from tests.bench.cluster import ORGANISER, count_rows, create_cluster
+from tests.bench.cluster import BALLOT_WORDING, ORGANISER, count_rows, create_cluster
 from tests.bench.effort import Effort
 from tests.bench.processes import run_bot
 from tests.bench.results import Pair, Result, compare
 from tests.bench.stub_api import RateLimitedApi
 from tests.support.labels import ru
 
-CLOSE = CallbackCodec([CloseEarly]).encode(CloseEarly(1))
+CLOSE = CallbackCodec([CloseEarly]).encode(CloseEarly(1)) + make_stamp([[BALLOT_WORDING]])
 
 
 async def measure_closing(effort: Effort) -> list[Result]:

@@ -72,7 +72,7 @@ async def _check_in(world: World, organisation_id: int) -> float:
     """Return the milliseconds of processor time that a representative's own check-in takes."""
     account = account_of(organisation_id)
     callback = CheckIn(MEETING, Presence.IN_PERSON, organisation_id)
-    press = ButtonPress(world.app.context.renderer.codec.encode(callback), "")
+    press = ButtonPress(await world.button_data(account, callback), "")
     sender = Sender(telegram_address(account), "Анна Демидова", "ru")
     update = IncomingUpdate(next(_update_ids), account, sender, press)
     started_at = time.process_time()

@@ -60,6 +60,9 @@ INSERT_STATEMENTS = (
     SELECT id, id, id, 'main', 'директор', '+73830000000', 0 FROM n""",
 )
 
+BALLOT_WORDING = Ballot(meeting_id=1, agenda_item_id=1, question=QUESTION).words_and_stage
+"""What the stamps of the open ballot's buttons are made of."""
+
 
 def account_of(organisation_id: int) -> int:
     """Return the Telegram account of an organisation's representative."""

@@ -11,7 +11,6 @@ from pathlib import Path
 from bot.features.assembly.models import ASSEMBLY_ID, Meeting, Rsvp
 from bot.features.groups import services as groups
 from bot.features.meetings.attendance.callbacks import RecordRsvp
-from bot.framework.callbacks import CallbackCodec
 from bot.framework.records import responses
 from bot.framework.request import Context
 from tests.bench.actions import WARM_UP_PRESSES
@@ -117,8 +116,8 @@ async def _post_meeting(database: Path) -> tuple[int, int, str]:
     finally:
         await world.close()
     [card] = [m for m in world.telegram.history(owner, chat) if meeting.title in m["text"]]
-    return (
-        chat,
-        card["message_id"],
-        CallbackCodec([RecordRsvp]).encode(RecordRsvp(meeting_id, Rsvp.COMING)),
+    [coming, *_others] = card["buttons"][0]
+    assert world.app.context.renderer.codec.find(coming["data"]) == RecordRsvp(
+        meeting_id, Rsvp.COMING
     )
+    return chat, card["message_id"], coming["data"]

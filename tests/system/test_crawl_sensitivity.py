@@ -67,15 +67,18 @@ async def test_the_crawl_fails_if_a_route_loads_organisations_one_by_one(tmp_pat
 
 
 @pytest.mark.parametrize(
-    ("owner", "mechanism", "finding"),
-    [(QuickPressGuard, "find_haste", "second tap"), (stamps, "read_stamp", "unseen words")],
+    ("owner", "mechanism", "result", "finding"),
+    [
+        (QuickPressGuard, "find_haste", None, "second tap"),
+        (stamps, "make_stamp", "", "unseen words"),
+    ],
 )
 async def test_the_crawl_fails_without_a_guard_of_presses(
-    tmp_path: Path, owner: object, mechanism: str, finding: str
+    tmp_path: Path, owner: object, mechanism: str, result: object, finding: str
 ) -> None:
     routes = [route for route in ALL_FEATURES.routes if route.trigger in {ShowPoll, AnswerPoll}]
     async with Cluster.build(tmp_path, is_imported=False) as cluster:
         presses = PressCheck(cluster, is_thorough=False)
-        with patch.object(owner, mechanism, return_value=None):
+        with patch.object(owner, mechanism, return_value=result):
             list(ChatCrawler(cluster, roles=[Role.MAIN], observer=presses).crawl(routes))
     assert any(each.startswith(finding) for each in presses.findings)

@@ -137,7 +137,7 @@ async def test_every_form_is_completed_on_its_page(tmp_path: Path) -> None:
                     with cluster.rolled_back():
                         await page.opens("/help")
                         press = next(form for form in page.forms if form.action == "/press")
-                        await page.submits(press, data=cluster.to_event(visit.request).data)
+                        await page.submits(press, data=visit.event.data)
                         assert page.url.startswith(f"/forms/{name}")
                         if await complete(page):
                             completed.add(name)

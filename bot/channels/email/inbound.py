@@ -31,6 +31,7 @@ from bot.framework.permissions import is_outsider
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context, Sender
 from bot.framework.screen import Text, screen
+from bot.framework.stamps import encode_stamped
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text import normalise_text
 from bot.runtime.delivery.channel import DeliveryError
@@ -158,21 +159,22 @@ class EmailReceiver:
         Returns whether it was recorded, and a line that tells staff what the calendar said.
         """
 
-        def load(store: Store) -> tuple[Meeting | None, list[Callback]]:
+        def load(store: Store) -> tuple[Meeting | None, dict[Callback, str]]:
             context = Context(self.now(), store, self.app)
             meeting = find_calendar_meeting(context, email.calendar_uid)
             if meeting is None or not email.is_verified:
-                return meeting, []
+                return meeting, {}
             if has_moved_since(context, meeting, email.calendar_version):
-                return meeting, []
-            return meeting, list_calendar_rsvps(context, meeting, person_id, email.calendar_status)
+                return meeting, {}
+            rsvps = list_calendar_rsvps(context, meeting, person_id, email.calendar_status)
+            return meeting, {rsvp: encode_stamped(context, rsvp) for rsvp in rsvps}
 
         meeting, rsvps = await self.database.read(load)
         is_recorded = bool(rsvps)
-        for position, rsvp in enumerate(rsvps):
+        for position, (rsvp, data) in enumerate(rsvps.items()):
             sender = Sender(email.sender, "", link_subject=subject_of(rsvp))
             key = self._hash_for(email, f"{email.message_id} rsvp {position}")
-            press = ButtonPress(self.app.renderer.codec.encode(rsvp), "")
+            press = ButtonPress(data, "")
             reply = await self.dispatcher.handle(
                 IncomingUpdate(derive_update_id(key), 0, sender, press)
             )

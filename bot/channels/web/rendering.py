@@ -123,7 +123,6 @@ class PageRenderer:
             "screen.html",
             card=shown_card,
             unpressed=unpressed,
-            unpressed_data=data,
             **self._text_field_variables(card),
         )
 

@@ -22,12 +22,16 @@ from bot.framework.callbacks import (
 from bot.framework.forms.callbacks import ShowAnswers
 from bot.framework.i18n import Language, html_to_plain_text, restore_links
 from bot.framework.permissions import load_actor
+from bot.framework.policies import authorise_callback
 from bot.framework.rendering import Viewport
 from bot.framework.request import Request, Sender
 from bot.framework.screen import Marker, Screen, Text
+from bot.framework.stamps import encode_stamped
 from bot.lib.address import telegram_address
 from bot.lib.parsing.text import join_filled
+from bot.lib.refusal import Refusal
 from bot.runtime.delivery.outbox import MAX_DATETIME
+from bot.runtime.inbound.dispatch import Dispatcher
 from bot.runtime.inbound.reply import Reply
 from bot.runtime.inbound.router import Router
 from bot.sandbox.telegram.fake import FakeTelegram
@@ -123,11 +127,16 @@ class ChatDriver:
     async def all_trigger(self, callbacks: Mapping[int, Callback]) -> None:
         """Send a callback for each user id at once, as if from a button on the newest message."""
         for user_id, callback in callbacks.items():
-            data = self.app.context.renderer.codec.encode(callback)
+            data = await self.button_data(user_id, callback)
             message_id = next(self._newest_first(user_id))["message_id"]
             self.app.throttle.grant_free_press(user_id, message_id)
             self.telegram.press(user_id, message_id, data)
         await self.settle()
+
+    async def button_data(self, user_id: int, callback: Callback) -> str:
+        """Return the data of the callback's button, as if it had just been shown to the user."""
+        sender = Sender(telegram_address(user_id), "")
+        return await self._reader().read_as(sender, lambda request: encode_press(request, callback))
 
     async def all_say(self, texts: Mapping[int, str]) -> None:
         """Send a text for each user id at once."""
@@ -275,10 +284,21 @@ class ChatDriver:
                 yield plain_spaces(html_to_plain_text(part.html)), buttons
 
         sender = Sender(telegram_address(user_id), "")
-        dispatcher = self.app.create_dispatcher(
+        return await self._reader().read_as(sender, lambda request: list(render(request)))
+
+    def _reader(self) -> Dispatcher:
+        return self.app.create_dispatcher(
             now=self.telegram.now, bot_id=0, metrics=self.app.metrics.for_updates("web")
         )
-        return await dispatcher.read_as(sender, lambda request: list(render(request)))
+
+
+def encode_press(request: Request, callback: Callback) -> str:
+    """Return a button's data with its stamp; without one if the user may not press it anyway."""
+    try:
+        authorise_callback(request, callback)
+    except Refusal:
+        return request.app.renderer.codec.encode(callback)
+    return encode_stamped(request, callback)
 
 
 class StepRefusedError(Exception):

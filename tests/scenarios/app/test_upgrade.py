@@ -104,11 +104,16 @@ async def test_open_work_is_finished_and_everything_verifies(upgraded: World, re
     await assert_nothing_failed(world)
 
 
-async def test_coming_meeting_is_answered_on_its_old_invitation_and_reminded_of(upgraded: World):
+async def test_coming_meeting_is_answered_on_its_old_invitation_and_reminded_of(
+    upgraded: World, release: Path
+):
     world = upgraded
     invitation_id = world.find_message_with_button(CHAIR, ru("rsvp-online"))
     await deliver_queue(world)
 
+    if release == RELEASE:  # its buttons have no stamps
+        await world.presses(CHAIR, ru("rsvp-online"))
+        assert world.alert(CHAIR) == ru("press-outdated")
     await world.presses(CHAIR, ru("rsvp-online"))
     [card] = [each for each in world.messages(CHAIR) if each["message_id"] == invitation_id]
     assert COMING_MEETING in card["text"]

@@ -13,6 +13,7 @@ import pytest
 from bot.channels.web.email_links import MAX_OPEN_DOWNLOADS
 from bot.features.assembly.callbacks import CastVote
 from bot.features.people.privacy.services import erase_person
+from bot.framework.callbacks import read_stamp
 from tests.support import users
 from tests.support.bot_process import wait_until
 from tests.support.labels import ru
@@ -82,8 +83,9 @@ async def test_forwarded_email_cannot_vote(cluster: EmailWorld, browser: WebClie
     await absentee.send_vote(cluster)
     await browser.opens(links(cluster)[ru("ballot-go-vote")])
     [(organisation_id,)] = await cluster.rows("SELECT max(id) FROM organisations")
+    button = browser.button(ru("ballot-choice-for"))
     data = cluster.app.context.renderer.codec.encode(CastVote(1, organisation_id, 0, "for"))
-    await browser.submits(browser.button(ru("ballot-choice-for")), data=data)
+    await browser.submits(button, data=data + read_stamp(button.fields["data"]))
     assert browser.url.startswith("/login")
     assert await cluster.rows("SELECT 1 FROM votes") == []
 

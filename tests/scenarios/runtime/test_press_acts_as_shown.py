@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.assembly.callbacks import NextRoundInHall, ShowAttendance
+from bot.channels.web.urls import to_path
+from bot.features.assembly.callbacks import CastVote, NextRoundInHall, ShowAttendance
 from bot.features.assembly.models import BallotKind, Option, Procedure, Rsvp
 from bot.features.meetings.attendance.callbacks import RecordRsvp
 from bot.features.meetings.hall.callbacks import EnterHand
+from bot.framework.callbacks import read_stamp
 from bot.framework.records.callbacks import EditRecord
 from tests.support.labels import has_text, ru
 from tests.support.steps import absentee, agenda, assembly, meetings, minutes, polls, voting
@@ -63,6 +65,30 @@ async def test_confirm_does_not_cast_the_mark_that_she_has_just_changed(cluster:
     await tap(cluster, confirm, confirm, quick=True)
     assert cluster.alert(ANNA) == ru("ballot-vote-recorded")
     assert "against" in str(await cluster.rows("SELECT * FROM secret_votes"))
+
+
+@pytest.mark.essential
+async def test_vote_without_a_stamp_is_not_cast_and_the_present_card_works(cluster: World) -> None:
+    await voting.open_card(cluster, ANNA, await voting.open_remote_ballot(cluster))
+    person, message_id, data = await hold(cluster, ANNA, FOR)
+
+    await tap(cluster, (person, message_id, data.removesuffix(read_stamp(data))))
+    assert cluster.alert(ANNA) == ru("press-outdated")
+    assert await cluster.rows("SELECT 1 FROM votes") == []
+
+    await cluster.presses(ANNA, FOR)
+    assert await cluster.rows("SELECT choice FROM votes") == [("for",)]
+
+
+async def test_link_without_a_stamp_leads_to_a_button_that_works(cluster: World) -> None:
+    ballot = await voting.open_remote_ballot(cluster)
+    codec = cluster.app.context.renderer.codec
+    browser = await telegram_user_browser(cluster, ANNA)
+
+    await browser.opens(to_path(codec, codec.encode(CastVote(ballot.id, 0, 0, "for"))))
+    await browser.presses(FOR)
+
+    assert await cluster.rows("SELECT choice FROM votes") == [("for",)]
 
 
 async def test_marks_that_never_arrived_are_asked_for_again(cluster: World) -> None:
@@ -240,14 +266,14 @@ async def test_quick_hands_do_not_meet_the_flood_limit(world: World) -> None:
     ballot = await assembly.add_ballot(world, meeting, "Взнос 5000")
     await agenda.open_hands(world, ballot)
     _, message_id, _ = await hold(world, ORGANISER, ru("form-back"))
-    encode = world.app.context.renderer.codec.encode
     world.app.throttle.grant_free_press = lambda *_: None  # no redrawing arrives in between
 
     roll = await world.app.database.read(lambda store: store.votes.list_roll(ballot.id))
     for mark in ("abstain", "against"):
         for entry in roll:
             hand = EnterHand(ballot.id, entry.organisation_id, 1, mark)
-            await tap(world, (ORGANISER, message_id, encode(hand)))
+            data = await world.button_data(ORGANISER, hand)
+            await tap(world, (ORGANISER, message_id, data))
 
     assert await world.rows("SELECT choice FROM votes") == [("against",)] * 21
 

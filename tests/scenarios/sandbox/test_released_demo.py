@@ -14,6 +14,7 @@ from bot.config.settings import sandbox_settings
 from bot.features.assembly.callbacks import CastVote
 from bot.features.assembly.models import BallotBox
 from bot.sandbox.demo.cluster import REPRESENTATIVE_ID_BASE
+from bot.sandbox.demo.driver import ChatDriver
 from bot.sandbox.run import Sandbox
 from storage.store import Store
 from tests.support.bot_process import wait_until
@@ -46,7 +47,7 @@ async def test_visitor_votes_in_the_demo_of_a_released_version(release: Path, tm
             return store.votes.load_box(ballot)
 
         before = await app.database.read(load_box)
-        data = app.context.renderer.codec.encode(CastVote(ballot.id, 0, 0, "A"))
+        data = await ChatDriver(app, telegram).button_data(VOTER, CastVote(ballot.id, 0, 0, "A"))
         query_id = telegram.press(VOTER, next(telegram.newest_first(VOTER))["message_id"], data)
         await wait_until(lambda: telegram.callback_answer(query_id) is not None)
 

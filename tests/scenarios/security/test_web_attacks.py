@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 
 from bot.features.assembly.callbacks import CastVote
-from bot.framework.callbacks import CallbackCodec
 from tests.support.labels import ru
 from tests.support.steps.absentee import QUESTION, send_vote
 from tests.support.steps.accounts import emailed_code
@@ -24,7 +23,7 @@ from tests.support.world import World
 
 VERA_EMAIL = "vera@ministry.example"
 LINK_PATTERN = re.compile(r"https://\S+")
-VOTE_FOR_CALLBACK = CallbackCodec([CastVote]).encode(CastVote(1, 1, 0, "for"))
+VOTE_FOR = CastVote(1, 1, 0, "for")
 
 
 @pytest.fixture
@@ -61,11 +60,12 @@ async def test_forwarded_email_does_not_allow_voting(
     for link in LINK_PATTERN.findall(ballot_email):
         await stranger.opens(link)
         assert "Получить код" in await stranger.opens("/ballots/1")
-    await stranger.client.post("/press", data={"data": VOTE_FOR_CALLBACK, "page": "1.1"})
+    vote = await world.button_data(ANNA, VOTE_FOR)
+    await stranger.client.post("/press", data={"data": vote, "page": "1.1"})
     vera = await anna.site.new_client().logs_in(VERA_EMAIL)
     await vera.presses(ru("consent-agree"))
     form = vera.button(ru("menu-apply"))
-    form.fields["data"] = VOTE_FOR_CALLBACK
+    form.fields["data"] = vote
     await vera.submits(form)
     assert await world.rows("SELECT * FROM votes") == []
 
@@ -90,7 +90,7 @@ async def test_csrf_attempts_are_rejected(world: World, anna: WebClient, ballot_
     vera = await anna.site.new_client().logs_in(VERA_EMAIL)
     await anna.opens("/c/help")
     form = anna.button(ru("inbox-write"))
-    own_token, form.fields["data"] = form.fields["page"], VOTE_FOR_CALLBACK
+    own_token, form.fields["data"] = form.fields["page"], await world.button_data(ANNA, VOTE_FOR)
     for token in ("1.forged", vera.forms[0].fields["page"]):
         form.fields["page"] = token
         assert "Страница устарела" in await anna.submits(form)

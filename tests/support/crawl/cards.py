@@ -76,7 +76,7 @@ class CardCrawler(ChatCrawler):
     def _open_cards(self, route: Route, role: Role) -> Iterator[Reply]:
         for action in self._actions(route, role):
             if subject_of(action) != NO_SUBJECT:
-                update = make_update(role, self._cluster.to_event(action))
+                update = make_update(role, self._cluster.to_event(self._store, role, action))
                 with self._rolled_back():
                     reply = self._cluster.dispatcher._process(self._store, update)
                 if reply.card and not reply.refused:

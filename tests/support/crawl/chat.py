@@ -392,8 +392,9 @@ class ChatCrawler:
 
     def _send(self, role: Role, action: Action, route: str, *, is_repeat: bool = False) -> Visit:
         dispatcher = self._cluster.dispatcher
-        update = make_update(role, self._cluster.to_event(action))
-        visit = Visit(role, route, action, history=self._history, is_repeat=is_repeat)
+        event = self._cluster.to_event(self._store, role, action)
+        update = make_update(role, event)
+        visit = Visit(role, route, action, history=self._history, is_repeat=is_repeat, event=event)
         visit.confirmed_route = self._cluster.name_confirmed_route(action)
         if is_repeat:
             self._store.handled_updates.mark_handled(

@@ -59,6 +59,8 @@ from bot.runtime.inbound.events import (
     TextMessage,
 )
 from bot.sandbox.demo.cluster import requisites_text
+from bot.sandbox.demo.driver import encode_press
+from storage.store import Store
 from tests.support import users
 from tests.support.crawl.assembly import add_assembly
 from tests.support.crawl.roles import (
@@ -187,10 +189,18 @@ class Cluster(World):
     def dispatcher(self) -> Dispatcher:
         return self.app.update_receiver._dispatcher
 
-    def to_event(self, action: Action) -> InboundEvent:
-        """Turn a callback into a button press and a string into a message."""
+    async def read_event(self, role: Role, action: Action) -> InboundEvent:
+        """Return `to_event` for the database's present state."""
+        return await self.app.database.read(lambda store: self.to_event(store, role, action))
+
+    def to_event(self, store: Store, role: Role, action: Action) -> InboundEvent:
+        """Turn a callback into the press of a button just shown, and a string into a message."""
         if isinstance(action, Callback):
-            return ButtonPress(self.app.context.renderer.codec.encode(action), "")
+            data = self.app.context.renderer.codec.encode(action)
+            if self.app.context.routes[type(action)].acts:
+                request = self.dispatcher._build_request(store, role.sender, self.clock.now())
+                data = encode_press(request, action)
+            return ButtonPress(data, "")
         if isinstance(action, str):
             return TextMessage(action, self.clock.now(), action)
         return action
@@ -208,7 +218,9 @@ class Cluster(World):
         """
         codec, buttons = self.app.context.renderer.codec, {}
         for action in actions:
-            event = self.to_event(buttons[action] if isinstance(action, type) else action)
+            event = await self.read_event(
+                role, buttons[action] if isinstance(action, type) else action
+            )
             reply = await self.dispatcher.handle(make_update(role, event))
             if reply:
                 assert not reply.refused, (action, reply.rendered)
@@ -301,7 +313,7 @@ async def _add_people(cluster: Cluster) -> None:
 
 async def _give_consent(cluster: Cluster, role: Role) -> None:
     sender = replace(role.sender, session="proven" if role.sender.address.channel == EMAIL else "")
-    press = cluster.to_event(people.GiveConsent(Language.RU, ""))
+    press = await cluster.read_event(role, people.GiveConsent(Language.RU, ""))
     await cluster.dispatcher.handle(replace(make_update(role, press), sender=sender))
     address = role.sender.address
     person = await cluster.app.database.read(lambda store: store.people.find_by_address(address))

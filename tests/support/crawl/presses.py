@@ -98,7 +98,7 @@ class PressCheck(ChatCrawler, Observer):
 
     def _tap_again(self, visit: Visit) -> None:
         """Tap the same button, and any other: the first may have stood in any of their rows."""
-        first = self._codec.encode(visit.request)
+        first = visit.event.data
         if visit.changes and self._is_new("repeat", self._name(visit.request), visit):
             self._tap_second(visit, 0, first)
         for row_number, row in enumerate(visit.reply.rendered.buttons):
@@ -110,7 +110,7 @@ class PressCheck(ChatCrawler, Observer):
                     self._tap_second(visit, row_number, button.data)
 
     def _tap_second(self, visit: Visit, row_number: int, data: str) -> None:
-        first = self._codec.encode(visit.request)
+        first = visit.event.data
         press = ButtonPress(first, "query", 1, keyboard=((),) * row_number + ((first,),))
         guard = QuickPressGuard(self._app, clock=lambda: 0)
         guard.remember(make_update(visit.role, press), visit.reply)

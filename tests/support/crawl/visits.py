@@ -18,6 +18,7 @@ from bot.framework.forms.engine import Draft
 from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import LazyFile, TextFile
 from bot.lib.charts.chart import Chart
+from bot.runtime.inbound.events import InboundEvent
 from bot.runtime.inbound.reply import Reply
 from bot.sandbox.telegram.text import plain_spaces
 from tests.support.crawl.roles import Role
@@ -63,6 +64,8 @@ class Visit:
     """Whether this was a duplicate update or a GET, which must only show the current state."""
     reply: Reply | None = None
     """The reply in the chat; None on the web."""
+    event: InboundEvent | None = None
+    """What the bot received in the chat, such as a press with its stamp; None on the web."""
     draft: Draft | None = None
     """The open draft, if the request saved or resumed one in the chat."""
     known: str = ""

@@ -210,7 +210,7 @@ class WebCrawler:
         if isinstance(action, Command):
             words = [word for word in (action.name, action.payload) if word]
             return "/".join(["/c", *words]), {"command": " ".join(words)}
-        data = self._cluster.to_event(action).data
+        data = self._cluster.app.context.renderer.codec.encode(action)
         return urls.to_path(self._cluster.app.context.renderer.codec, data), {"data": data}
 
     async def _get_all(self, requests: Sequence[tuple[Role, str, str]]) -> list[Visit]:
@@ -227,7 +227,10 @@ class WebCrawler:
         return visit
 
     async def _press(self, role: Role, route: str, action: Callback | Command) -> Visit:
-        visit = await self._post(role, route, "/press", self._address(action)[1])
+        _path, fields = self._address(action)
+        if isinstance(action, Callback):
+            fields["data"] = (await self._cluster.read_event(role, action)).data
+        visit = await self._post(role, route, "/press", fields)
         visit.confirmed_route = self._cluster.name_confirmed_route(action)
         return visit
 

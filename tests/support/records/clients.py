@@ -183,7 +183,8 @@ class ChatClient(Client):
 
     async def send(self, callback: Callback) -> str:
         message_id = (await self._find_reply())["message_id"]
-        query_id = self.world.telegram.press(self.account, message_id, self.codec.encode(callback))
+        data = await self.world.button_data(self.account, callback)
+        query_id = self.world.telegram.press(self.account, message_id, data)
         await self.world.settle()
         answer = self.world.telegram.callback_answer(query_id) or {}
         return await self._read_chat(alert=answer.get("text") or "")
@@ -282,7 +283,8 @@ class PageClient(Client):
         return client
 
     async def send(self, callback: Callback) -> str:
-        data, page = self.codec.encode(callback), self.page
+        data = await self.world.button_data(self.account, callback)
+        page = self.page
         path = urls.to_path(self.codec, data)
         is_link = self.world.app.context.routes[type(callback)].is_read_only
         if is_link or path.startswith(urls.FILES_PATH):

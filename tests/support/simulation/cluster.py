@@ -43,6 +43,7 @@ from bot.runtime.inbound.events import (
     TextMessage,
 )
 from bot.runtime.inbound.reply import Reply
+from bot.sandbox.demo.driver import encode_press
 from storage.store import Store
 from tests.support.labels import has_text
 from tests.support.true_buttons import ButtonJudge, HeldButton
@@ -248,7 +249,12 @@ class Cluster:
 
     def press(self, user: int, callback: Callback) -> Reply:
         """Press a button, whether or not the user was shown it, and agree if that is asked."""
-        reply = self.send(user, ButtonPress(self.codec.encode(callback), query_id=""))
+        sender = Sender(telegram_address(user), name="")
+        dispatcher = self._app.update_receiver._dispatcher
+        data = self._run(
+            dispatcher.read_as(sender, lambda request: encode_press(request, callback))
+        )
+        reply = self.send(user, ButtonPress(data, query_id=""))
         confirm = None if reply.refused else self.find_button(reply, Confirm)
         if confirm is None:
             return reply

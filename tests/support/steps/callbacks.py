@@ -38,7 +38,7 @@ async def dispatch_callbacks(
 
 async def send_callback(world: World, account: int, callback: Callback) -> str:
     """Press a button, offered or not, as if it were on the newest message; return the screen."""
-    data = world.app.context.renderer.codec.encode(callback)
+    data = await world.button_data(account, callback)
     world.telegram.press(account, world.messages(account)[-1]["message_id"], data)
     await world.settle()
     return world.screen(account)
@@ -52,7 +52,5 @@ async def press(world: World, account: int, callback: Callback) -> str:
 
 async def press_old(world: World, person: int, callback: Callback) -> str:
     """Press a button that is no longer offered, and return the reply with its alert."""
-    [reply] = await dispatch_callbacks(
-        world, person, [world.app.context.renderer.codec.encode(callback)]
-    )
+    [reply] = await dispatch_callbacks(world, person, [await world.button_data(person, callback)])
     return " ".join(reply)

@@ -7,7 +7,6 @@ from itertools import count, cycle, islice
 from typing import TYPE_CHECKING
 
 from bot.features.assembly.callbacks import CastVote
-from bot.framework.callbacks import CallbackCodec
 from tests.support import users
 from tests.support.steps.accounts import request_code
 from tests.support.steps.people import admit_organisation, register_organisers
@@ -19,7 +18,6 @@ if TYPE_CHECKING:
 
 ANNA, PARTICIPANT = users.APPLICANT, users.participant(2)
 PRESSES_PER_ROUND = 20
-_CODEC = CallbackCodec([CastVote])
 
 
 async def open_two_channel_world(folder: Path) -> World:
@@ -42,7 +40,8 @@ async def log_in_by_email(world: World) -> WebClient:
 async def vote_concurrently(world: World, client: WebClient, *, presses: int) -> None:
     """Press every choice of ballot 1 in concurrent rounds, half in Telegram, half on the web."""
     payloads = [
-        _CODEC.encode(CastVote(1, 1, 0, choice)) for choice in ("for", "against", "abstain")
+        await world.button_data(ANNA, CastVote(1, 1, 0, choice))
+        for choice in ("for", "against", "abstain")
     ]
     for _ in range(presses // PRESSES_PER_ROUND):
         message_id = world.messages(ANNA)[-1]["message_id"]

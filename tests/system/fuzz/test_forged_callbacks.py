@@ -78,7 +78,7 @@ async def send_callbacks(world: World, person: int, payloads: list[str | Callbac
     """Send each callback as if it came from the bot's latest message."""
     message_id = world.messages(person)[-1]["message_id"]
     for payload in payloads:
-        data = payload if isinstance(payload, str) else encode(world, payload)
+        data = payload if isinstance(payload, str) else await world.button_data(person, payload)
         world.telegram.press(person, message_id, data)
     await world.settle()
 

@@ -238,7 +238,7 @@ async def test_a_secret_vote_asks_once_is_final_and_is_shown_to_nobody(cluster: 
 async def test_a_lost_reply_and_a_redelivered_update_say_that_the_vote_counted(
     cluster: World,
 ) -> None:
-    data = cluster.app.context.renderer.codec.encode(CastVote(1, 1, 0, "against"))
+    data = await cluster.button_data(VOTER_2, CastVote(1, 1, 0, "against"))
     sender = Sender(telegram_address(VOTER_2), "")
     update = IncomingUpdate(10**9, VOTER_2, sender, ButtonPress(data, "", 1))
     await cluster.app.update_receiver._dispatcher.handle(update)

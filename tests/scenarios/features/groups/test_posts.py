@@ -131,10 +131,11 @@ async def test_forged_presses_act_for_nobody_else(cluster: World, group: int) ->
     await call_meeting(cluster)
     await send_poll(cluster)
     await wait(cluster)
-    before, encode = list_messages(cluster, group), cluster.app.context.renderer.codec.encode
+    before = list_messages(cluster, group)
     forged = [RecordRsvp(1, Rsvp.COMING, acting_for=1), ClosePoll(1), RecordRsvp(9, Rsvp.COMING)]
+    payloads = [await cluster.button_data(ORGANISER, each) for each in forged]
     for person in (ORGANISER, STRANGER):
-        for data in [*map(encode, forged), "nonsense"]:
+        for data in [*payloads, "nonsense"]:
             query = cluster.telegram.press(person, before[-1]["message_id"], data, chat_id=group)
             await cluster.settle()
             assert cluster.telegram.callback_answer(query)
