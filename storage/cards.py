@@ -50,7 +50,7 @@ class NewCard:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Card(NewCard):
+class ChatCard(NewCard):
     """A stored card, with all that is needed to draw it."""
 
     id: int
@@ -181,20 +181,20 @@ class CardRepository(Repository):
         """Record that a person's watched cards have lost their buttons."""
         self._sql.change("mark_card_buttons_removed", person_id=person_id)
 
-    def list_to_draw(self, now: datetime, *, limit: int) -> list[Card]:
+    def list_to_draw(self, now: datetime, *, limit: int) -> list[ChatCard]:
         """Return the watched cards and, unless a message waits to go, up to `limit` stale ones."""
         if self._sql.value("is_chat_message_due", now=now):
             limit = 0
-        return self._sql.list_of("list_cards_to_draw", Card, now=now, limit=limit)
+        return self._sql.list_of("list_cards_to_draw", ChatCard, now=now, limit=limit)
 
     def is_any_stale(self) -> bool:
         return bool(self._sql.value("is_any_card_stale"))
 
-    def is_unchanged(self, card: Card) -> bool:
+    def is_unchanged(self, card: ChatCard) -> bool:
         """Return whether the card's row still exists and is as it was when `card` was read."""
         return bool(self._sql.value("is_card_unchanged", id=card.id, version=card.version))
 
-    def save_drawing(self, card: Card) -> None:
+    def save_drawing(self, card: ChatCard) -> None:
         """Save `digest`, `due_at` and `is_watched`. A card that was marked again stays stale."""
         self._sql.change(
             "save_card_drawing",
@@ -205,7 +205,7 @@ class CardRepository(Repository):
             is_watched=card.is_watched,
         )
 
-    def delete(self, card: Card) -> None:
+    def delete(self, card: ChatCard) -> None:
         """Forget a card, unless it has changed since `card` was read."""
         self._sql.change("delete_card", id=card.id, version=card.version)
 

@@ -250,7 +250,7 @@ def _column_converters(
 def _choose_converter(cls: type, annotation: str) -> Callable[[Any], object]:
     """Return the function that turns a column's value, unless NULL, into that of a field.
 
-    The annotation is text, such as "Stage | None". A name that is not a basic type is looked up
+    The annotation is text, such as "Phase | None". A name that is not a basic type is looked up
     in the module of the dataclass.
     """
     if annotation == "str | None":

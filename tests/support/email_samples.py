@@ -41,7 +41,7 @@ from bot.features.people.organisations import services as organisations
 from bot.features.people.staff import services as staff
 from bot.features.polls import services as polls
 from bot.features.roadmap import news
-from bot.features.roadmap.models import ActionItem, Stage
+from bot.features.roadmap.models import ActionItem, ActionItemStage
 from bot.features.roadmap.rules import Event
 from bot.framework.acting import ActingFor
 from bot.framework.i18n import Language
@@ -345,19 +345,19 @@ def _tell(request: Request, *events: tuple[Event, ActionItem]) -> None:
     news._send(_job(request), {READER_ID: events})
 
 
-def _list_milestones(request: Request, stage: Stage) -> list[ActionItem]:
+def _list_milestones(request: Request, stage: ActionItemStage) -> list[ActionItem]:
     """Return the milestones of the cluster's own plan that are at this stage."""
     milestones = request.store.action_items.list_milestones()
     return [item for item in milestones if item.phase and item.stage(request.today) is stage]
 
 
 def _due_in_a_week(request: Request) -> ActionItem:
-    item = _list_milestones(request, Stage.PLANNED)[0]
+    item = _list_milestones(request, ActionItemStage.PLANNED)[0]
     return replace(item, due=request.today + timedelta(days=7))
 
 
 def _moved(request: Request) -> ActionItem:
-    item = _list_milestones(request, Stage.PLANNED)[-1]
+    item = _list_milestones(request, ActionItemStage.PLANNED)[-1]
     return replace(item, notified_due=item.due, due=item.due + timedelta(days=14))
 
 
@@ -366,11 +366,11 @@ def _announce_milestone(request: Request) -> None:
 
 
 def _reach_milestone(request: Request) -> None:
-    _tell(request, (Event.DONE, _list_milestones(request, Stage.DONE)[-1]))
+    _tell(request, (Event.DONE, _list_milestones(request, ActionItemStage.DONE)[-1]))
 
 
 def _miss_milestone(request: Request) -> None:
-    _tell(request, (Event.OVERDUE, _list_milestones(request, Stage.OVERDUE)[0]))
+    _tell(request, (Event.OVERDUE, _list_milestones(request, ActionItemStage.OVERDUE)[0]))
 
 
 def _move_milestone(request: Request) -> None:
@@ -380,7 +380,7 @@ def _move_milestone(request: Request) -> None:
 def _tell_of_several_milestones(request: Request) -> None:
     _tell(
         request,
-        (Event.DONE, _list_milestones(request, Stage.DONE)[-1]),
+        (Event.DONE, _list_milestones(request, ActionItemStage.DONE)[-1]),
         (Event.SOON, _due_in_a_week(request)),
         (Event.MOVED, _moved(request)),
     )

@@ -21,7 +21,7 @@ from bot.runtime.delivery.rate_limit import RateLimiter
 from bot.runtime.inbound.cards import draw_card
 from bot.runtime.inbound.dispatch import Dispatcher
 from bot.runtime.workers.base import SleepingWorker, earliest
-from storage.cards import Card, NewCard
+from storage.cards import ChatCard, NewCard
 from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 
@@ -104,7 +104,7 @@ class LiveCardUpdater(SleepingWorker):
         # Taken before anything is read, so that a commit during this pass leads to another.
         state = _ClusterState(self._database.change_count, now.replace(second=0, microsecond=0))
 
-        def read(store: Store) -> tuple[list[Card], bool]:
+        def read(store: Store) -> tuple[list[ChatCard], bool]:
             return store.cards.list_to_draw(
                 now, limit=MAX_CARDS_PER_PASS
             ), store.cards.is_any_stale()
@@ -132,16 +132,16 @@ class LiveCardUpdater(SleepingWorker):
         check_times = [self._last_seen_at(card) + REFRESH_INTERVAL for card in cards_to_check]
         return earliest(state.minute + CLOCK_STEP, *check_times)
 
-    def _last_seen_at(self, card: Card) -> datetime:
+    def _last_seen_at(self, card: ChatCard) -> datetime:
         return max(card.shown_at, self._checked_at.get(card.id, card.shown_at))
 
-    def _is_due(self, card: Card, now: datetime) -> bool:
+    def _is_due(self, card: ChatCard, now: datetime) -> bool:
         """Return whether it is time to refresh the card again."""
         if not card.is_watched:
             return True
         return abs(now - self._last_seen_at(card)) >= REFRESH_INTERVAL  # the clock can go back
 
-    async def _refresh_or_close(self, card: Card, now: datetime, state: _ClusterState) -> None:
+    async def _refresh_or_close(self, card: ChatCard, now: datetime, state: _ClusterState) -> None:
         """Refresh a card; close it after an unexpected error, which would recur on every pass."""
         try:
             await self._refresh(card, now, state)
@@ -153,7 +153,7 @@ class LiveCardUpdater(SleepingWorker):
             )
             await self._close(card)
 
-    async def _refresh(self, card: Card, now: datetime, state: _ClusterState) -> None:
+    async def _refresh(self, card: ChatCard, now: datetime, state: _ClusterState) -> None:
         chat_id = card.telegram_id
         if delay := self._rate_limiter.edit_delay(chat_id):
             if card.is_watched:
@@ -170,7 +170,7 @@ class LiveCardUpdater(SleepingWorker):
         else:
             self._up_to_date_in[card.id] = state
 
-    async def _update_message(self, card: Card, content: RenderedScreen) -> None:
+    async def _update_message(self, card: ChatCard, content: RenderedScreen) -> None:
         """Edit the message, unless a reply is in progress or has replaced the card."""
         if self.edit_locks.is_replying(card.telegram_id):
             return
@@ -193,21 +193,21 @@ class LiveCardUpdater(SleepingWorker):
                     card = replace(card, digest="", due_at=self._now() + REFRESH_INTERVAL)
         await self._save(card)
 
-    async def _edit(self, card: Card, content: RenderedScreen) -> None:
+    async def _edit(self, card: ChatCard, content: RenderedScreen) -> None:
         if card.has_secret_code:
             await self._sender.replace_buttons(card.telegram_id, card.message_id, content)
         else:
             await self._sender.edit_text_or_caption(card.telegram_id, card.message_id, content)
 
-    async def _save(self, card: Card) -> None:
+    async def _save(self, card: ChatCard) -> None:
         await self._database.transaction(
             lambda store: store.cards.save_drawing(card), is_quiet=True
         )
 
-    async def _close(self, card: Card) -> None:
+    async def _close(self, card: ChatCard) -> None:
         await self._database.transaction(lambda store: store.cards.delete(card))
 
-    def _on_refresh_done(self, card: Card, task: asyncio.Task[None]) -> None:
+    def _on_refresh_done(self, card: ChatCard, task: asyncio.Task[None]) -> None:
         del self._refresh_tasks[card.id]
         if task.cancelled():
             return

@@ -12,7 +12,7 @@ from functools import partial
 from starlette.requests import Request
 from starlette.responses import Response
 
-from bot.channels.web.cards import Card
+from bot.channels.web.cards import PageCard
 from bot.channels.web.form_view import without_chat_step
 from bot.channels.web.navigation import Viewer, basic_viewer
 from bot.channels.web.redirects import (
@@ -193,7 +193,7 @@ class WebActions:
             screens.set_status(visitor.session_key, status)
         else:
             url = screens.add(visitor.session_key, SavedReply(reply, viewer.access, origin))
-            if download_path := Card(reply.rendered, url, reply.file).download_path:
+            if download_path := PageCard(reply.rendered, url, reply.file).download_path:
                 no_text = Reply(RenderedScreen(""))
                 status = SavedReply(no_text, viewer.access, download_path=download_path)
                 screens.set_status(visitor.session_key, status)

@@ -28,7 +28,7 @@ MAX_ROW_QUERY_CHARS = 200
 
 
 @dataclass(frozen=True)
-class Card:
+class PageCard:
     """A screen as part of a page."""
 
     rendered: RenderedScreen
@@ -39,7 +39,7 @@ class Card:
     """The text in the search box."""
     anchor: str = ""
     """The HTML id of a section; "" for the page's main card."""
-    sections: tuple[Card, ...] = ()
+    sections: tuple[PageCard, ...] = ()
     text_input: TextInput | None = None
     field_targets: tuple[str, ...] = ()
     """The encoded target of `text_input` if the page has a field for it; otherwise none."""
@@ -107,14 +107,14 @@ def _home_path(request: Request) -> str:
     return f"{urls.COMMAND_PATH}start"
 
 
-def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:
+def load_card(request: Request, path: str, query: Mapping[str, str]) -> PageCard:
     """Render the screen at a path with the sections that the user may see; see `load_screen`.
 
     The parameters `page` and `find` apply to the section named by `in`, or else to the main card.
     """
     request = replace(request, query=query.get("q", "").strip())
     screen = load_screen(request, path)
-    card = _render_card(request, screen, Card(RenderedScreen(""), path), query)
+    card = _render_card(request, screen, PageCard(RenderedScreen(""), path), query)
     if screen.source:
         card = replace(card, parent_title=_load_parent_title(request, card.rendered))
 
@@ -130,7 +130,7 @@ def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:
         section_screen = Router(request.app).refresh_screen(request, data)
         if section_screen is None or not section_screen.blocks:
             continue
-        section = Card(
+        section = PageCard(
             RenderedScreen(""),
             urls.to_path(codec, data),
             anchor=urls.to_anchor(codec, data),
@@ -143,13 +143,13 @@ def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:
     return card
 
 
-def load_page(request: Request, path: str, query: Mapping[str, str]) -> tuple[Viewer, Card]:
+def load_page(request: Request, path: str, query: Mapping[str, str]) -> tuple[Viewer, PageCard]:
     """Load a card and the frame around it."""
     card = load_card(request, path, query)
     return load_card_viewer(request, card), card
 
 
-def load_card_viewer(request: Request, card: Card) -> Viewer:
+def load_card_viewer(request: Request, card: PageCard) -> Viewer:
     files = list(card.rendered.files)
     for section in card.sections:
         files += section.rendered.files
@@ -167,10 +167,10 @@ def load_card_viewer(request: Request, card: Card) -> Viewer:
 def _render_card(
     request: Request,
     screen: Screen,
-    card: Card,
+    card: PageCard,
     query: Mapping[str, str],
     max_rows: int | None = None,
-) -> Card:
+) -> PageCard:
     """Fill in a card that has only its address."""
     viewport = Viewport(rows_per_page=max_rows or ROWS_PER_PAGE)
     if query.get("in", "") == card.anchor:
@@ -190,7 +190,7 @@ def _render_card(
     )
 
 
-def _without_caption_link(card: Card, section: Card) -> Card:
+def _without_caption_link(card: PageCard, section: PageCard) -> PageCard:
     """Remove the page's loose button that a section has beside its caption."""
     heading = section.rendered.heading
     if heading is None:
@@ -263,7 +263,7 @@ def find_linked_button(
     return matches.get(linked)
 
 
-def without_offered(card: Card, offered: RenderedButton) -> Card:
+def without_offered(card: PageCard, offered: RenderedButton) -> PageCard:
     """Remove the button that the page offers separately, unless it is one of several options."""
     if offered.kind == ButtonKind.OPTION:
         return card

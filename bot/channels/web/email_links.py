@@ -24,7 +24,7 @@ from starlette.routing import Route
 from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
 from bot.channels.web.cards import (
-    Card,
+    PageCard,
     find_linked_button,
     load_card,
     load_screen,
@@ -170,7 +170,7 @@ class EmailLinkPages:
         if subject_page := find_subject_page(self._app, link.subject):
             paths.append(self._ordinary_path(self._codec.encode(subject_page)))
 
-        def load(bot_request: Request) -> Card | None:
+        def load(bot_request: Request) -> PageCard | None:
             for path in paths:
                 with suppress(Refusal, ReadOnlyError):
                     card = load_card(bot_request, path, request.query_params)
@@ -197,7 +197,7 @@ class EmailLinkPages:
         reply = await self._dispatch(link, data)
         source = reply.rendered.source
         if reply.rendered.title and not self._is_open(link, source):
-            card = Card(reply.rendered, self._ordinary_path(data), reply.file)
+            card = PageCard(reply.rendered, self._ordinary_path(data), reply.file)
             return await self._render(link, card)
         return await self._show_page(request, link, source, to_status(reply))
 
@@ -260,7 +260,12 @@ class EmailLinkPages:
         return Reply(RenderedScreen("", alert=alert), refused=True)
 
     async def _render(
-        self, link: EmailLink, card: Card | None, *, wanted: str = "", status: Reply | None = None
+        self,
+        link: EmailLink,
+        card: PageCard | None,
+        *,
+        wanted: str = "",
+        status: Reply | None = None,
     ) -> Response:
         """Render a card; None if the link may read nothing. `wanted` is the email's button."""
         prefix = LINK_PATH + link.token
@@ -279,7 +284,7 @@ class EmailLinkPages:
         def is_code_needed(data: str) -> bool:
             return bool(data) and not self._is_open(link, data)
 
-        def load_parts(request: Request) -> list[Card]:
+        def load_parts(request: Request) -> list[PageCard]:
             return [_for_link_page(request, part, prefix, is_plain_link) for part in cards]
 
         parts = await self._read_as(link.sender, load_parts)
@@ -352,7 +357,7 @@ class EmailLinkPages:
         return response
 
 
-def _join_parts(parts: list[Card]) -> Card | None:
+def _join_parts(parts: list[PageCard]) -> PageCard | None:
     """Return the first card with the others as its sections; None if there are none."""
     if not parts:
         return None
@@ -361,8 +366,8 @@ def _join_parts(parts: list[Card]) -> Card | None:
 
 
 def _for_link_page(
-    request: Request, card: Card, prefix: str, is_open: Callable[[str], bool]
-) -> Card:
+    request: Request, card: PageCard, prefix: str, is_open: Callable[[str], bool]
+) -> PageCard:
     """Link a card's files, and drop its charts, its field and navigation that needs a session."""
     rendered = card.rendered
     stored_files = request.store.files.list_by_reference(rendered.files)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from bot.channels.web.cards import Card
+from bot.channels.web.cards import PageCard
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
 from bot.framework.screen import ButtonKind
@@ -21,7 +21,7 @@ class Group:
 
     caption: RenderedBlock | None = None
     blocks: list[RenderedBlock] = field(default_factory=list)
-    section: Card | None = None
+    section: PageCard | None = None
 
     @property
     def is_panel(self) -> bool:
@@ -50,7 +50,7 @@ class Actions:
     tabs: list[RenderedButton]
 
 
-def arrange_body(card: Card) -> Body:
+def arrange_body(card: PageCard) -> Body:
     """Group the blocks below a card's title. A section without a block of its own comes last."""
     blocks = card.rendered.body
     aside_positions = [position for position, block in enumerate(blocks) if block.is_aside]
@@ -73,7 +73,7 @@ def arrange_body(card: Card) -> Body:
     )
 
 
-def group_blocks(blocks: Sequence[RenderedBlock], sections: Sequence[Card] = ()) -> list[Group]:
+def group_blocks(blocks: Sequence[RenderedBlock], sections: Sequence[PageCard] = ()) -> list[Group]:
     """Put each block under the caption before it, and texts that follow each other together.
 
     The sections among the blocks are taken from `sections`. One that is not there is left out.
@@ -95,7 +95,7 @@ def group_blocks(blocks: Sequence[RenderedBlock], sections: Sequence[Card] = ())
     return groups
 
 
-def _list_section_groups(block: RenderedBlock, sections: Sequence[Card]) -> list[Group]:
+def _list_section_groups(block: RenderedBlock, sections: Sequence[PageCard]) -> list[Group]:
     targets = [button.data for button in block.buttons]
     return [Group(section=section) for section in sections if section.section_data in targets]
 

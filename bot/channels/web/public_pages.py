@@ -10,7 +10,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
-from bot.channels.web.cards import ROWS_PER_PAGE, Card
+from bot.channels.web.cards import ROWS_PER_PAGE, PageCard
 from bot.channels.web.redirects import local_referrer
 from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.security_headers import redirect
@@ -99,7 +99,7 @@ class PublicPages:
         return self.pages.render_template(
             "public_screen.html",
             language,
-            card=Card(rendered),
+            card=PageCard(rendered),
             is_cover=is_cover,
             has_session=self.pages.auth.read_session_cookie(request) is not None,
         )

@@ -16,7 +16,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import HTMLResponse, Response
 
 from bot.channels.web import layout, urls
-from bot.channels.web.cards import Card, find_linked_button, find_way_back, without_offered
+from bot.channels.web.cards import PageCard, find_linked_button, find_way_back, without_offered
 from bot.channels.web.files import is_inline_image, recording_type, start_download
 from bot.channels.web.markup import name_sections, split_prompt, to_page_html
 from bot.channels.web.navigation import Viewer
@@ -101,7 +101,7 @@ class PageRenderer:
     throttle: Throttle
     screens: ScreenCache = field(default_factory=ScreenCache, init=False)
 
-    def render_card(self, visitor: Visitor, viewer: Viewer, card: Card) -> Response:
+    def render_card(self, visitor: Visitor, viewer: Viewer, card: PageCard) -> Response:
         """Render a card and its sections; for a step of a form, redirect to the form's page.
 
         A screen reached through a link to a state-changing button says that the button still has
@@ -126,7 +126,7 @@ class PageRenderer:
             **self._text_field_variables(card),
         )
 
-    def _text_field_variables(self, card: Card) -> dict[str, object]:
+    def _text_field_variables(self, card: PageCard) -> dict[str, object]:
         """Return the template's variables for a card with a text field; {} for any other.
 
         All its actions except Back and the tabs are then posted, because a link would drop the

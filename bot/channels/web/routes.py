@@ -17,7 +17,7 @@ from starlette.routing import Mount, Route
 
 from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
-from bot.channels.web.cards import Card, load_card_viewer, load_page, load_screen
+from bot.channels.web.cards import PageCard, load_card_viewer, load_page, load_screen
 from bot.channels.web.files import (
     detect_image_type,
     download_response,
@@ -136,7 +136,9 @@ class WebRoutes:
         signature = hmac.new(self._version_key, state.encode(), "sha256").hexdigest()
         return f'W/"{signature}"'
 
-    async def _download_card_file(self, request: Request, visitor: Visitor, card: Card) -> Response:
+    async def _download_card_file(
+        self, request: Request, visitor: Visitor, card: PageCard
+    ) -> Response:
         if card.file:
             return await self._render_file(request, visitor, card.file)
         access = (await self.pages.read_as(visitor, basic_viewer)).access
@@ -198,7 +200,7 @@ class WebRoutes:
         saved = self.screens.find(visitor.session_key, viewer.access, path)
         if saved is None:
             return redirect("/")
-        card = Card(saved.reply.rendered, path, saved.reply.file)
+        card = PageCard(saved.reply.rendered, path, saved.reply.file)
         viewer = await self.pages.read_as(visitor, partial(load_card_viewer, card=card))
         return self.pages.render_card(visitor, viewer, card)
 

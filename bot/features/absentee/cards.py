@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.features.absentee import forms, services, views
 from bot.features.absentee.callbacks import AddQuestion, CloseEarly, SendNow
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import AbsenteeVote, Ballot, Outcome, Stage
+from bot.features.assembly.models import AbsenteeVote, Ballot, MeetingStage, Outcome
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.views import body_name, covering_text
 from bot.features.ballots import ballot_page, question_heading, record, status_and_terms
@@ -83,7 +83,7 @@ def _describe_delivery(request: Request, vote_card: Screen) -> list[Block]:
 
 def _explain_closing(request: Request, vote: AbsenteeVote) -> list[Block]:
     """Tell staff how an open vote ends, since they look for a button that closes it."""
-    is_open = vote.stage(request.now) is Stage.RUNNING and not vote.cancel_reason
+    is_open = vote.stage(request.now) is MeetingStage.RUNNING and not vote.cancel_reason
     if is_open and request.actor.is_organiser:
         return [Text("absentee-how-it-closes")]
     return []
@@ -96,7 +96,7 @@ def _list_staff_buttons(request: Request, vote: AbsenteeVote) -> list[Button]:
     if vote.cancel_reason:
         return [record.corrected_button(vote.ballots[0]).as_primary()]
     buttons = []
-    if vote.stage(request.now) is Stage.BEFORE:
+    if vote.stage(request.now) is MeetingStage.BEFORE:
         if not any(ballots.must_be_edited(request, ballot) for ballot in vote.ballots):
             send_now = SendNow(vote.id)
             buttons.append(Button(Text("send-now"), send_now).as_primary())
@@ -166,7 +166,7 @@ _ANSWERED = Status(Text("ballots-has-voted"), "good")
 
 def _find_own_states(request: Request, vote: AbsenteeVote) -> dict[int, Status]:
     """Return, by ballot id, whether the user's organisations have voted where they have a vote."""
-    if vote.stage(request.now) is not Stage.RUNNING:
+    if vote.stage(request.now) is not MeetingStage.RUNNING:
         return {}
     acting_ids = request.list_acting_ids()
     states = {}

@@ -16,7 +16,7 @@ from bot.features.assembly.ballot_words import (
     show_stored_title,
     show_wording,
 )
-from bot.features.assembly.models import Ballot, Meeting, Stage, filter_open
+from bot.features.assembly.models import Ballot, Meeting, MeetingStage, filter_open
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.policies import may_see
 from bot.features.assembly.views import join_texts
@@ -159,7 +159,7 @@ def show_ballots(request: Request) -> Screen:
         blocks.append(_empty_callout(request))
     all_votes = store.meetings.list_all(is_remote=True)
     for vote in all_votes:
-        if vote.stage(request.now) is Stage.BEFORE and may_see(request, vote):
+        if vote.stage(request.now) is MeetingStage.BEFORE and may_see(request, vote):
             rows.append(replace(_to_row(request, vote), group=Text("ballots-unsent")))
     rows += _list_unsigned_rows(request, all_votes)
     blocks.append(Table(rows, lambda row: row, in_chat=Table(rows, _for_chat)))
@@ -252,7 +252,7 @@ def _list_staff_tasks(request: Request) -> list[Task]:
         tasks.append(Task(None, text, next_round, detail=question, icon=Icon.VOTE))
     for vote in request.store.absentee_votes.list_running():
         is_last_day = vote.ends_at - request.now <= rules.LAST_DAY
-        if not is_last_day or vote.stage(request.now) is not Stage.RUNNING:
+        if not is_last_day or vote.stage(request.now) is not MeetingStage.RUNNING:
             continue
         awaited = sum(not response.answered_at for response in responses.list_for(request, vote))
         if awaited:

@@ -13,8 +13,8 @@ from bot.features.assembly.models import (
     AbsenteeVote,
     AgendaItem,
     Ballot,
+    MeetingStage,
     Outcome,
-    Stage,
 )
 from bot.features.assembly.operations import absentee, ballots, meetings
 from bot.features.assembly.operations.roll import build_roll
@@ -37,11 +37,11 @@ CATCH_UP_JOB = "catch up with absentee votes"
 
 
 def _is_running(context: Context, _person_id: int, subject: Subject) -> bool:
-    return context.store.meetings.get(subject.id).stage(context.now) is Stage.RUNNING
+    return context.store.meetings.get(subject.id).stage(context.now) is MeetingStage.RUNNING
 
 
 def _is_unsent(context: Context, _person_id: int, subject: Subject) -> bool:
-    return context.store.meetings.get(subject.id).stage(context.now) is Stage.BEFORE
+    return context.store.meetings.get(subject.id).stage(context.now) is MeetingStage.BEFORE
 
 
 RESULT = MessageKind("absentee result", is_bulk=True, keeps_words=True)
@@ -237,7 +237,7 @@ def _schedule_or_open(context: Context, vote: AbsenteeVote) -> None:
 
 
 def check_is_unsent(context: Context, vote: AbsenteeVote) -> None:
-    if vote.stage(context.now) is not Stage.BEFORE:
+    if vote.stage(context.now) is not MeetingStage.BEFORE:
         raise Refusal("absentee-is-sent")
 
 
@@ -265,7 +265,7 @@ def open_vote(context: Context, vote: AbsenteeVote) -> AbsenteeVote:
 def open_on_schedule(job: JobContext) -> None:
     """Open a vote and send its notice. If that is refused, undo it and tell staff why."""
     vote = find(job, int(job.key))
-    if vote is None or vote.stage(job.now) is not Stage.BEFORE:
+    if vote is None or vote.stage(job.now) is not MeetingStage.BEFORE:
         return
     try:
         _check_not_missed(job, vote)
@@ -296,7 +296,7 @@ def catch_up(job: JobContext) -> None:
     """Send running votes to those who were listed since, and give a new voter the buttons."""
     for running in job.store.absentee_votes.list_running():
         vote = find(job, running.id)
-        if vote and vote.stage(job.now) is Stage.RUNNING:
+        if vote and vote.stage(job.now) is MeetingStage.RUNNING:
             copies.update_copies(job, vote)
             copies.catch_up(job, vote)
 
@@ -328,7 +328,7 @@ def watch(job: JobContext) -> None:
     vote = replace(vote, down_minutes=vote.down_minutes + lost_minutes)
     if lost_minutes:
         job.store.absentee_votes.save_progress(vote)
-    if vote.stage(job.now) is Stage.RUNNING:
+    if vote.stage(job.now) is MeetingStage.RUNNING:
         _schedule_watch(job, vote)
     elif vote.down_minutes > rules.TOLERATED_DOWNTIME_MINUTES and not vote.is_extended:
         _extend(job, vote)
@@ -363,7 +363,7 @@ def _with_staff(context: Context, others: Audience) -> Audience:
 
 def may_close_early(context: Context, vote: AbsenteeVote) -> bool:
     """Return whether every organisation has cast its own vote on every question."""
-    if vote.stage(context.now) is not Stage.RUNNING:
+    if vote.stage(context.now) is not MeetingStage.RUNNING:
         return False
     for ballot in views.list_standing(vote):
         if not has_every_own_vote(context.store.votes.count_roll(ballot.id)):

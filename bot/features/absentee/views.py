@@ -17,8 +17,8 @@ from bot.features.assembly.models import (
     AbsenteeVote,
     Ballot,
     Meeting,
+    MeetingStage,
     Outcome,
-    Stage,
     Verdict,
     filter_standing,
 )
@@ -87,9 +87,9 @@ def open_button(vote: Meeting) -> Button:
 def status(context: Context, vote: Meeting) -> Status:
     if vote.cancel_reason:
         return Status(Text("ballot-state-cancelled"))
-    if vote.stage(context.now) is Stage.BEFORE:
+    if vote.stage(context.now) is MeetingStage.BEFORE:
         return status_and_terms.unsent_status(context, vote)
-    if vote.stage(context.now) is Stage.RUNNING:
+    if vote.stage(context.now) is MeetingStage.RUNNING:
         return Status(Text("ballot-state-open"), "active")
     day = dates.local_day(context, vote.closed_at or vote.ends_at)
     return Status(Text.of("absentee-state-closed", at=dates.short_day(context, day)))

@@ -155,7 +155,7 @@ class MeetingFormat(StrEnum):
     BOTH = "both"
 
 
-class Stage(StrEnum):
+class MeetingStage(StrEnum):
     """Where a meeting or an absentee vote stands at a given moment."""
 
     BEFORE = "before"
@@ -240,17 +240,17 @@ class Meeting:
             return []
         return [person_id for person_id in (self.chair_id, self.secretary_id) if person_id]
 
-    def stage(self, now: datetime) -> Stage:
+    def stage(self, now: datetime) -> MeetingStage:
         """Return the stage at `now`.
 
         A meeting is RUNNING from the opening of check-in until it is closed or cancelled. If nobody
         closes it, it ends OVERRUN after its announced end.
         """
         if self.is_finished or now >= self.ends_at + OVERRUN:
-            return Stage.AFTER
+            return MeetingStage.AFTER
         if now < self.starts_at - CHECK_IN_LEAD:
-            return Stage.BEFORE
-        return Stage.RUNNING
+            return MeetingStage.BEFORE
+        return MeetingStage.RUNNING
 
     @property
     def is_remote_or_cancelled(self) -> bool:
@@ -277,15 +277,15 @@ class AbsenteeVote(Meeting):
     def is_remote(self) -> bool:
         return True
 
-    def stage(self, now: datetime) -> Stage:
+    def stage(self, now: datetime) -> MeetingStage:
         """Return RUNNING from its notice until the deadline, even if the closing job is late."""
         if self.is_finished:
-            return Stage.AFTER
+            return MeetingStage.AFTER
         if self.called_at is None:
-            return Stage.BEFORE
+            return MeetingStage.BEFORE
         if now < self.ends_at + CLOSING_GRACE:
-            return Stage.RUNNING
-        return Stage.AFTER
+            return MeetingStage.RUNNING
+        return MeetingStage.AFTER
 
 
 @dataclass(frozen=True)

@@ -11,7 +11,7 @@ from bot.features.assembly.models import (
     AgendaItem,
     Body,
     Meeting,
-    Stage,
+    MeetingStage,
 )
 from bot.framework.callbacks import Callback
 from bot.framework.screen import (
@@ -42,9 +42,9 @@ def meeting_status(meeting: Meeting, now: datetime) -> Status | None:
     if meeting.cancel_reason:
         return Status(Text("meeting-status-cancelled"))
     stage = meeting.stage(now)
-    if stage is Stage.AFTER:
+    if stage is MeetingStage.AFTER:
         return Status(Text("meeting-status-over"))
-    if stage is Stage.BEFORE:
+    if stage is MeetingStage.BEFORE:
         return None
     if now < meeting.starts_at and not meeting.began_at:
         return Status(Text("meeting-status-check-in"), "active")

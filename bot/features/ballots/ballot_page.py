@@ -8,7 +8,7 @@ from datetime import date
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.rules import is_unsettled, may_have_next_round
-from bot.features.assembly.models import AbsenteeVote, Ballot, BallotBox, Meeting, Stage
+from bot.features.assembly.models import AbsenteeVote, Ballot, BallotBox, Meeting, MeetingStage
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import body_name, covering_text, lines
@@ -149,7 +149,7 @@ def _heading(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox)
             Text.of("ballot-closed-on", day=day), request.store.bodies.get(meeting.body_id).name
         )
         heading = replace(heading, meta=[_describe_own_vote(request, ballot, box)])
-    if meeting.is_remote and meeting.stage(request.now) is Stage.BEFORE:
+    if meeting.is_remote and meeting.stage(request.now) is MeetingStage.BEFORE:
         return replace(heading, status=status_and_terms.unsent_status(request, meeting))
     return replace(
         heading, status=replace(status, text=by_channel(chat=in_chat, elsewhere=status.text))
@@ -272,7 +272,7 @@ def _next_round_button(request: Request, meeting: Meeting, ballot: Ballot) -> Bu
     if not ballot.verdict or request.store.ballots.find_next_round(ballot.id):
         return None
     outcome = ballots.count(request, ballot)
-    if meeting.is_remote or meeting.stage(request.now) is Stage.AFTER:
+    if meeting.is_remote or meeting.stage(request.now) is MeetingStage.AFTER:
         if request.actor.is_organiser and may_have_next_round(ballot, outcome):
             return Button(Text("ballot-call-next-round"), callbacks.NextRound(ballot.id))
     elif is_unsettled(ballot, outcome):

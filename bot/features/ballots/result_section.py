@@ -13,8 +13,8 @@ from bot.features.assembly.models import (
     BallotKind,
     Decision,
     Meeting,
+    MeetingStage,
     Outcome,
-    Stage,
 )
 from bot.features.assembly.operations.ballots import check_may_be_shown, get_summary
 from bot.features.assembly.views import altered_callout, lines, sentences
@@ -95,7 +95,7 @@ def result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
     buttons = [
         Button(each.label, each.callback, row=each.row).chat_only() for each in verdict.buttons
     ]
-    if meeting.stage(request.now) is Stage.AFTER and not meeting.cancel_reason:
+    if meeting.stage(request.now) is MeetingStage.AFTER and not meeting.cancel_reason:
         buttons.append(Button(Text("ballot-to-minutes"), callbacks.ShowMinutes(meeting.id)))
     if decision:
         buttons.append(Button(Text("ballot-to-decision"), callbacks.ShowDecision(decision.id)))

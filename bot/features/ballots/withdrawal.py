@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
-from bot.features.assembly.models import Ballot, Meeting, Stage
+from bot.features.assembly.models import Ballot, Meeting, MeetingStage
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.ballots import question_heading
 from bot.framework import dates
@@ -20,7 +20,7 @@ from bot.framework.screen import Button, Heading, Marker, Screen, Text, lines, s
 
 def list_told_ids(context: Context, vote: Meeting) -> set[int]:
     """Return those who may have read the notice of a vote that is running, except the user."""
-    if not vote.is_remote or vote.stage(context.now) is not Stage.RUNNING:
+    if not vote.is_remote or vote.stage(context.now) is not MeetingStage.RUNNING:
         return set()
     person_ids = set()
     for notice in copies.list_notices(context, vote):

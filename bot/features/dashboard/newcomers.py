@@ -6,7 +6,7 @@ from datetime import datetime
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
-from bot.features.assembly.models import Ballot, Meeting, RollEntry, Stage
+from bot.features.assembly.models import Ballot, Meeting, MeetingStage, RollEntry
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.people.models import Organisation
 from bot.framework.dates import by_time, until_time, weekday_and_time
@@ -106,7 +106,7 @@ def _poll_blocks(context: Context, body_ids: set[int]) -> list[Block]:
 
 def _find_next_meeting(context: Context, body_ids: set[int]) -> Meeting | None:
     for meeting in context.store.meetings.list_unclosed():
-        if meeting.body_id in body_ids and meeting.stage(context.now) is not Stage.AFTER:
+        if meeting.body_id in body_ids and meeting.stage(context.now) is not MeetingStage.AFTER:
             return meeting
     return None
 
@@ -118,7 +118,11 @@ def _list_open_ballots(context: Context, body_ids: set[int]) -> list[tuple[Ballo
         if not ballot.is_open:
             continue
         vote = context.store.meetings.get(ballot.meeting_id)
-        if vote.is_remote and vote.body_id in body_ids and vote.stage(context.now) is Stage.RUNNING:
+        if (
+            vote.is_remote
+            and vote.body_id in body_ids
+            and vote.stage(context.now) is MeetingStage.RUNNING
+        ):
             ballots.append((ballot, vote))
     return ballots
 

@@ -11,7 +11,7 @@ from datetime import date, datetime
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question, show_wording
 from bot.features.assembly.counting.majorities import quorum_needed
-from bot.features.assembly.models import ASSEMBLY_ID, Ballot, Decision, Meeting, Stage
+from bot.features.assembly.models import ASSEMBLY_ID, Ballot, Decision, Meeting, MeetingStage
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.decisions.wording import decision_source, decision_title
 from bot.features.meetings.attendance.cards import own_answer
@@ -118,7 +118,7 @@ def _describe_meeting(request: Request, meeting: Meeting, quorum: Quorum) -> Tex
     days = (local_day(request, meeting.starts_at) - request.today).days
     time = clock_time(request, meeting.starts_at)
     when = Text.of("overview-meeting-in", meeting=name, days=days, time=time)
-    if quorum.stage is not Stage.BEFORE or not quorum.eligible:
+    if quorum.stage is not MeetingStage.BEFORE or not quorum.eligible:
         return when
     return Text.of("overview-meeting-summary", when=when, missing=quorum.missing)
 
@@ -178,15 +178,19 @@ def _vote_figure(request: Request, vote: Meeting, questions: Sequence[Ballot]) -
 
 
 def _meeting_figure(meeting: Meeting, quorum: Quorum) -> Figure:
-    unit = Text("overview-promised") if quorum.stage is Stage.BEFORE else Text("overview-present")
+    unit = (
+        Text("overview-promised")
+        if quorum.stage is MeetingStage.BEFORE
+        else Text("overview-present")
+    )
     link = callbacks.ShowMeeting(meeting.id)
     figure = _turnout(meeting.title, unit, quorum.count, quorum.eligible, link)
-    if quorum.stage is Stage.BEFORE and quorum.count:
+    if quorum.stage is MeetingStage.BEFORE and quorum.count:
         in_person = quorum.count - quorum.promised_online
         ways = Text.of("overview-promised-ways", in_person=in_person, online=quorum.promised_online)
         figure = replace(figure, without_total=ways)
     figure = _with_quorum(figure, quorum.needed)
-    if quorum.stage is Stage.BEFORE and 0 < quorum.needed <= quorum.count:
+    if quorum.stage is MeetingStage.BEFORE and 0 < quorum.needed <= quorum.count:
         return replace(figure, note=Text("overview-quorum-expected"))  # promises are no quorum yet
     return figure
 

@@ -18,7 +18,7 @@ from bot.features.announcements import views as announcement_views
 from bot.features.announcements.callbacks import Place
 from bot.features.announcements.models import Announcement
 from bot.features.assembly.ballot_words import show_wording
-from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meeting, Stage
+from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meeting, MeetingStage
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.views import lines
 from bot.features.ballots.status_and_terms import round_note
@@ -164,7 +164,7 @@ def _meeting_card(context: Context, meeting: Meeting) -> Screen:
 
     quorum = count_quorum(context, meeting)
     figures = [_turnout(context, meeting, "group-answered")]
-    if quorum.stage is Stage.BEFORE:
+    if quorum.stage is MeetingStage.BEFORE:
         figures.append(quorum_sentence(quorum))
     post = post.append(Text.of("lines", lines=tuple(figures)))
     return post.append(rsvp_options(meeting))
@@ -212,7 +212,7 @@ def _vote_card(context: Context, vote: AbsenteeVote) -> Screen | None:
     subject = _numbered(questions) if len(questions) > 1 else None
 
     post = screen(Heading(_vote_title(vote)), subject, round_note(context, vote.ballots[0]))
-    if vote.stage(context.now) is Stage.AFTER:
+    if vote.stage(context.now) is MeetingStage.AFTER:
         post = post.amend_heading(summary=Text("absentee-is-over"))
         return post.append_buttons(_open_button(context, vote))
     post = post.amend_heading(
@@ -365,7 +365,7 @@ POSTS: Mapping[str, Posts[Any]] = {
     "absentee_vote": Posts[AbsenteeVote](
         card=_vote_card,
         new_date=_new_vote_deadline,
-        is_news=lambda context, vote: vote.stage(context.now) is Stage.RUNNING,
+        is_news=lambda context, vote: vote.stage(context.now) is MeetingStage.RUNNING,
         result=_results,
     ),
     "poll": Posts[Poll](

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Meeting, Stage
+from bot.features.assembly.models import Meeting, MeetingStage
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import covering_text
 from bot.features.home.views import menu_button
@@ -39,13 +39,13 @@ from bot.framework.screen import (
     screen,
 )
 
-_EDIT_ROWS = {Stage.BEFORE: 2, Stage.RUNNING: 2, Stage.AFTER: 0}
+_EDIT_ROWS = {MeetingStage.BEFORE: 2, MeetingStage.RUNNING: 2, MeetingStage.AFTER: 0}
 """After the meeting no row is fixed: the buttons depend on the state of its minutes."""
 
 
 def meeting_card(request: Request, meeting: Meeting) -> Screen:
     stage = meeting.stage(request.now)
-    is_ahead = stage is Stage.BEFORE
+    is_ahead = stage is MeetingStage.BEFORE
     lead = _leading_part(request, meeting)
     attendees = None
     has_list = not meeting.cancel_reason and request.actor.link_subject is None
@@ -89,13 +89,13 @@ def _list_section_buttons(
 ) -> list[Button]:
     """Return the sections as a chat has them: ahead of the card's own buttons, and in their row."""
     stage = meeting.stage(request.now)
-    if stage is Stage.BEFORE and not request.actor.is_organiser:
+    if stage is MeetingStage.BEFORE and not request.actor.is_organiser:
         return views.invitation_buttons(meeting)
     sections = [attendees]
-    if not (stage is Stage.RUNNING and runs_meeting(request, meeting)):
+    if not (stage is MeetingStage.RUNNING and runs_meeting(request, meeting)):
         sections.append(agenda_section(meeting))
     buttons = [section.button.chat_only() for section in sections if section]
-    if stage is Stage.AFTER:
+    if stage is MeetingStage.AFTER:
         return buttons
     return [button.in_row(1) for button in buttons]
 
@@ -128,13 +128,13 @@ def _leading_part(request: Request, meeting: Meeting) -> Screen:
     stage = meeting.stage(request.now)
     own_answer = attendance.own_answer(request, meeting)
     turnout: Block = attendance.turnout(request, meeting)
-    if stage is Stage.BEFORE:
+    if stage is MeetingStage.BEFORE:
         if not runs_meeting(request, meeting):
             turnout = NotInChat(turnout)
         return screen(NotInChat(covering_text(meeting)), own_answer, turnout)
 
     item_part = current_item_part(request, meeting)
-    if stage is Stage.RUNNING:
+    if stage is MeetingStage.RUNNING:
         projector = attendance.projector_button(request, meeting)
         buttons = [projector and projector.in_row(1)]
         if runs_meeting(request, meeting):
@@ -147,7 +147,9 @@ def _leading_part(request: Request, meeting: Meeting) -> Screen:
 
     if attendance.is_entry_next_step(request, meeting):
         who_came = attendance.who_came_button(meeting).as_primary()
-        return _without_primary(part, row=int(stage is Stage.RUNNING)).prepend_buttons(who_came)
+        return _without_primary(part, row=int(stage is MeetingStage.RUNNING)).prepend_buttons(
+            who_came
+        )
     return part
 
 

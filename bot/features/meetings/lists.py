@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Body, Meeting, MeetingFormat, Rsvp, Stage
+from bot.features.assembly.models import Body, Meeting, MeetingFormat, MeetingStage, Rsvp
 from bot.features.assembly.views import meeting_status
 from bot.features.home.views import menu_button
 from bot.features.meetings.attendance.labels import RSVP_LABELS
@@ -100,7 +100,7 @@ def _is_upcoming(request: Request, meeting: Meeting) -> bool:
     """Count a cancelled meeting as coming until its time, since people look for it there."""
     if meeting.cancel_reason:
         return meeting.ends_at > request.now
-    return meeting.stage(request.now) is not Stage.AFTER
+    return meeting.stage(request.now) is not MeetingStage.AFTER
 
 
 def _own_answer(answers: set[Rsvp]) -> Status | None:
@@ -159,7 +159,7 @@ def _table(
 def _details(request: Request, meeting: Meeting, body: Body) -> Text | None:
     weekday = Capitalised(ShortDate(local_day(request, meeting.starts_at), "EEEE"))
     when = Text.of("day-and-time", day=weekday, time=clock_time(request, meeting.starts_at))
-    if meeting.stage(request.now) is Stage.AFTER:
+    if meeting.stage(request.now) is MeetingStage.AFTER:
         return joined(when, body.name)
     if meeting.format is MeetingFormat.ONLINE:
         return joined(when, body.name, Text("meeting-format-online"))

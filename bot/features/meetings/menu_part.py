@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly.callbacks import NewAbsenteeVote, NewBallot, ShowBallots
-from bot.features.assembly.models import AgendaItem, Meeting, Stage
+from bot.features.assembly.models import AgendaItem, Meeting, MeetingStage
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.policies import runs_meeting
 from bot.features.home.callbacks import ShowMenu
@@ -28,7 +28,9 @@ routes = Routes(Permission.MANAGE, section=ShowBallots, marker=Marker.BALLOT)
 def find_running(request: Request) -> Meeting | None:
     """Return the user's running meeting. One that is past its end gives way to the next."""
     upcoming = services.list_visible_upcoming(request)
-    running = [meeting for meeting in upcoming if meeting.stage(request.now) is Stage.RUNNING]
+    running = [
+        meeting for meeting in upcoming if meeting.stage(request.now) is MeetingStage.RUNNING
+    ]
     return min(running, key=lambda meeting: meeting.ends_at < request.now, default=None)
 
 

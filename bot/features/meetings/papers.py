@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from bot.features.assembly.models import Meeting, Stage
+from bot.features.assembly.models import Meeting, MeetingStage
 from bot.features.assembly.policies import runs_meeting
 from bot.features.meetings.invitation import Invitation, is_still_ahead, load_invitation
 from bot.features.meetings.materials import Material, list_materials, name_in_archive
@@ -36,7 +36,7 @@ MAX_ARCHIVE_BYTES = 200 * 1024 * 1024
 
 def is_on_card(request: Request, meeting: Meeting) -> bool:
     """Return whether a page has the downloads on the card, rather than beside the agenda."""
-    return runs_meeting(request, meeting) and meeting.stage(request.now) is Stage.BEFORE
+    return runs_meeting(request, meeting) and meeting.stage(request.now) is MeetingStage.BEFORE
 
 
 def download_table(request: Request, meeting: Meeting) -> Table[Row] | None:

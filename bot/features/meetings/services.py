@@ -10,7 +10,14 @@ from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from textwrap import shorten
 
-from bot.features.assembly.models import OVERRUN, Guest, Meeting, Rsvp, Stage, filter_standing
+from bot.features.assembly.models import (
+    OVERRUN,
+    Guest,
+    Meeting,
+    MeetingStage,
+    Rsvp,
+    filter_standing,
+)
 from bot.features.assembly.operations import meetings
 from bot.features.assembly.operations.hall_numbers import fix_numbers
 from bot.features.assembly.operations.roll import list_invited_ids, list_seats
@@ -90,7 +97,9 @@ def list_upcoming(request: Request) -> list[Meeting]:
     """Return the user's meetings that are not over, the nearest first. Staff get all of them."""
     repository = request.store.meetings
     unclosed = repository.list_unclosed()
-    upcoming = [meeting for meeting in unclosed if meeting.stage(request.now) is not Stage.AFTER]
+    upcoming = [
+        meeting for meeting in unclosed if meeting.stage(request.now) is not MeetingStage.AFTER
+    ]
     if request.actor.is_organiser or not upcoming:
         return upcoming
     body_ids = repository.list_body_ids_of(request.actor.id)
@@ -334,7 +343,7 @@ def _save_guests(
         if person.id in new_officer_ids and not person.is_insider:
             person_ids.append(person.id)
     repository.replace_guests(meeting.id, person_ids, request.now)
-    if meeting.stage(request.now) is Stage.RUNNING:
+    if meeting.stage(request.now) is MeetingStage.RUNNING:
         fix_numbers(request, meeting, repository.list_guests(meeting.id))
 
 
@@ -438,7 +447,7 @@ def _ask_for_rsvps(context: Context, meeting: Meeting) -> None:
 
 def _takes_invitations(context: Context, meeting: Meeting) -> bool:
     """Return whether a meeting was called, and has neither been closed nor reached its end."""
-    is_over = meeting.stage(context.now) is Stage.AFTER or meeting.ends_at <= context.now
+    is_over = meeting.stage(context.now) is MeetingStage.AFTER or meeting.ends_at <= context.now
     return meeting.called_at is not None and not is_over
 
 

@@ -13,7 +13,7 @@ from bot.features.assembly.models import (
     AgendaItem,
     Meeting,
     MeetingFormat,
-    Stage,
+    MeetingStage,
 )
 from bot.features.assembly.operations.times import calendar_version
 from bot.features.assembly.views import card_status, covering_text
@@ -149,7 +149,7 @@ def _name_other_body(context: Context, meeting: Meeting) -> str | None:
 def _list_card_meta(context: Context, meeting: Meeting) -> list[Meta]:
     """Return the plan. Once the meeting is over, its hours and its link would only mislead."""
     when: Value = short_period(context, meeting)
-    if not meeting.cancel_reason and meeting.stage(context.now) is Stage.AFTER:
+    if not meeting.cancel_reason and meeting.stage(context.now) is MeetingStage.AFTER:
         when = weekday_and_day(context, local_day(context, meeting.held_at))
         meeting = replace(meeting, link=None, format=None)
     return [_time_meta(when, in_chat=Capitalised(when)), *_list_place_meta(context, meeting)]

@@ -11,7 +11,7 @@ from bot.features.assembly.counting.ballot_file import check_code
 from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.models import ABSTAIN, BUILT_IN_CHOICES, Ballot, BallotKind, VoteSource
 from bot.features.minutes import wording
-from bot.features.minutes.models import Attendance, Content, NamedVote, Result, Section
+from bot.features.minutes.models import Attendance, Content, MinutedItem, NamedVote, Result
 from bot.features.minutes.phrases import Phrases, upper_first
 from bot.features.minutes.voting_part import BUILT_IN_CHOICE_TEXT_KEYS
 from bot.features.people.models import PowerOfAttorney
@@ -156,7 +156,7 @@ class Appendices:
                     blocks += [self._vote_caption(section, result), self._vote_table(result)]
         return blocks
 
-    def _vote_caption(self, section: Section, result: Result) -> Paragraph:
+    def _vote_caption(self, section: MinutedItem, result: Result) -> Paragraph:
         """Return a line such as "Item 2, round 1:", followed by the question."""
         translate = self.phrases.translate
         subject_key = "minutes-doc-question" if self.content.is_remote else "minutes-doc-item"

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.features.decisions.typed import match_resolutions, split_resolutions
-from bot.features.minutes.models import FORMAT, Content, Resolution, Section
+from bot.features.minutes.models import FORMAT, Content, MinutedItem, Resolution
 from bot.features.minutes.wording import is_resolution
 
 
@@ -27,7 +27,7 @@ def add_resolutions(
 
     sections = []
     for section in content.sections:
-        earlier = earlier_sections.get(section.item.id, Section(section.item))
+        earlier = earlier_sections.get(section.item.id, MinutedItem(section.item))
         typed_texts = []
         if content.has_quorum and not content.is_remote:
             typed_texts = split_resolutions(section.item)
@@ -36,7 +36,7 @@ def add_resolutions(
     return replace(content, sections=tuple(sections))
 
 
-def list_resolutions(content: Content) -> list[tuple[Section, Resolution]]:
+def list_resolutions(content: Content) -> list[tuple[MinutedItem, Resolution]]:
     """Return all that an edition resolves.
 
     An edition in format 1 has no clauses, so its resolutions get the numbers of their items.
@@ -50,7 +50,7 @@ def list_resolutions(content: Content) -> list[tuple[Section, Resolution]]:
     return pairs
 
 
-def _list_unnumbered(section: Section) -> list[Resolution]:
+def _list_unnumbered(section: MinutedItem) -> list[Resolution]:
     number = str(section.item.number)
     resolutions = []
     for result in section.results:
@@ -61,7 +61,9 @@ def _list_unnumbered(section: Section) -> list[Resolution]:
     return resolutions
 
 
-def _add_voted(section: Section, earlier: Section, typed: list[Resolution]) -> list[Resolution]:
+def _add_voted(
+    section: MinutedItem, earlier: MinutedItem, typed: list[Resolution]
+) -> list[Resolution]:
     """Put what each ballot adopted after what was typed before it. A new one has no number yet."""
     clauses = {resolution.ballot_id: resolution.clause for resolution in earlier.resolutions}
     lines = section.item.decided.splitlines()
@@ -79,7 +81,7 @@ def _add_voted(section: Section, earlier: Section, typed: list[Resolution]) -> l
 
 
 def _list_typed(
-    texts: Sequence[str], earlier: Section, final_texts: Mapping[str, str]
+    texts: Sequence[str], earlier: MinutedItem, final_texts: Mapping[str, str]
 ) -> list[Resolution]:
     """Return the typed resolutions. One that is new has no number yet."""
     clauses = match_resolutions(earlier.typed_texts, texts)
@@ -99,7 +101,9 @@ def _list_typed(
     return resolutions
 
 
-def _number_new(section: Section, resolutions: Sequence[Resolution], earlier: Section) -> Section:
+def _number_new(
+    section: MinutedItem, resolutions: Sequence[Resolution], earlier: MinutedItem
+) -> MinutedItem:
     """Return the section with these resolutions, giving the new ones the next unused numbers.
 
     The item keeps its number too, although an absentee vote may have lost a question before it.

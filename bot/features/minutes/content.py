@@ -34,10 +34,10 @@ from bot.features.minutes.models import (
     Attendance,
     Content,
     EarlierRound,
+    MinutedItem,
     NamedVote,
     Participant,
     Result,
-    Section,
 )
 from bot.features.roadmap.models import ActionItem
 from bot.framework.records.models import Subject
@@ -128,7 +128,7 @@ def list_final_texts(context: Context, meeting_id: int) -> dict[str, str]:
 
 def _list_sections(
     context: Context, meeting: Meeting, results: Sequence[Result]
-) -> tuple[Section, ...]:
+) -> tuple[MinutedItem, ...]:
     """Return a section for each agenda item; in an absentee vote, only for those with a result."""
     assignments = _list_assignments(context, meeting)
     sections = []
@@ -138,7 +138,7 @@ def _list_sections(
             continue
         printed_item = replace(item, files="", duration_minutes=None)
         item_assignments = assignments.get(item.id, [])
-        sections.append(Section(printed_item, tuple(item_results), tuple(item_assignments)))
+        sections.append(MinutedItem(printed_item, tuple(item_results), tuple(item_assignments)))
     return tuple(sections)
 
 

@@ -27,10 +27,10 @@ from bot.features.minutes.models import (
     Assignment,
     Content,
     Edition,
+    MinutedItem,
     Participant,
     Resolution,
     Result,
-    Section,
 )
 from bot.features.minutes.phrases import (
     BLANK,
@@ -115,7 +115,7 @@ class MinutesDocument:
         title = self._translate("minutes-doc-copy-signed")
         return render_process.render(SignedCopy(stored, title, text))
 
-    def render_extract(self, section: Section, present_dissents: Sequence[Dissent]) -> bytes:
+    def render_extract(self, section: MinutedItem, present_dissents: Sequence[Dissent]) -> bytes:
         """Return the DOCX file of one item, for the secretary to certify.
 
         Unlike the minutes it is built anew each time, so it can say whether they are signed, and
@@ -314,7 +314,7 @@ class MinutesDocument:
             return []
         return [heading(self._translate("minutes-doc-agenda")), *paragraphs]
 
-    def _title(self, section: Section) -> str:
+    def _title(self, section: MinutedItem) -> str:
         if not self.content.is_remote:
             return section.item.title
         result = section.results[-1]
@@ -326,7 +326,7 @@ class MinutesDocument:
 
     # Agenda items
 
-    def _item_heading(self, section: Section) -> list[Paragraph]:
+    def _item_heading(self, section: MinutedItem) -> list[Paragraph]:
         """Return the heading of an item. An absentee question can be long, and is left out."""
         if not self.content.is_remote:
             return [_numbered(section.item.number, section.item.title, Style.NUMBERED_ITEM)]
@@ -335,7 +335,7 @@ class MinutesDocument:
         title = self._translate("minutes-doc-question", number=section.item.number)
         return [paragraph(title, style=Style.NUMBERED_ITEM)]
 
-    def _section(self, section: Section, dissents: Sequence[Dissent]) -> list[Block]:
+    def _section(self, section: MinutedItem, dissents: Sequence[Dissent]) -> list[Block]:
         """Return what was reported, said, voted on, resolved and assigned under one item."""
         item = section.item
         item_dissents = self._dissents_to(item, dissents)
@@ -376,14 +376,14 @@ class MinutesDocument:
             return [paragraph(Strong(self._translate(label_key)), f" {lines[0]}")]
         return [self._label(label_key), *(paragraph(line) for line in lines)]
 
-    def _voted_resolution(self, section: Section, result: Result) -> list[Paragraph]:
+    def _voted_resolution(self, section: MinutedItem, result: Result) -> list[Paragraph]:
         """Return "Resolved" with the clause that a ballot adopted; nothing if it adopted none."""
         for resolution in section.resolutions:
             if resolution.ballot_id == result.ballot.id:
                 return [self._label("minutes-doc-decided"), *self._clause(section, resolution)]
         return []
 
-    def _typed_resolutions(self, section: Section) -> list[Paragraph]:
+    def _typed_resolutions(self, section: MinutedItem) -> list[Paragraph]:
         """Return what was typed under "Decided". Without a quorum it is no decision."""
         decided = section.item.decided
         if section.typed_texts:
@@ -393,7 +393,7 @@ class MinutesDocument:
         note = paragraph(self._translate("minutes-doc-understanding-note"))
         return [*self._labelled("minutes-doc-understanding", decided), note]
 
-    def _typed_clauses(self, section: Section, next_ballot_id: int | None) -> list[Paragraph]:
+    def _typed_clauses(self, section: MinutedItem, next_ballot_id: int | None) -> list[Paragraph]:
         """Return the resolutions that were typed just before a ballot or, for None, after all."""
         paragraphs = []
         for resolution in section.typed_resolutions:
@@ -403,7 +403,7 @@ class MinutesDocument:
             return []
         return [self._label("minutes-doc-agreed"), *paragraphs]
 
-    def _clause(self, section: Section, resolution: Resolution) -> list[Paragraph]:
+    def _clause(self, section: MinutedItem, resolution: Resolution) -> list[Paragraph]:
         """Return a numbered resolution, in bold if it is all that an absentee vote was about."""
         words = self.phrases.plain(wording.clause_text(section, resolution))
         first_line, *other_lines = filled_lines(words)
@@ -440,7 +440,7 @@ class MinutesDocument:
 
     # The closing part
 
-    def _legal_force(self, sections: Sequence[Section]) -> list[Paragraph]:
+    def _legal_force(self, sections: Sequence[MinutedItem]) -> list[Paragraph]:
         """Return the limits of these items' decisions. Minutes never claim any legal force."""
         forces = []
         founds_entity = False

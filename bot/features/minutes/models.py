@@ -141,7 +141,7 @@ class Resolution:
 
 
 @dataclass(frozen=True)
-class Section:
+class MinutedItem:
     """An agenda item with what came of it."""
 
     item: AgendaItem
@@ -219,7 +219,7 @@ class Content:
     attendance: tuple[Attendance, ...] = ()
     guests: tuple[Participant, ...] = ()
     """Those who came."""
-    sections: tuple[Section, ...] = ()
+    sections: tuple[MinutedItem, ...] = ()
     dissents: tuple[Dissent, ...] = ()
 
     @property
@@ -232,7 +232,7 @@ class Content:
 
     @property
     def typed_texts(self) -> dict[str, str]:
-        """`Section.typed_texts` of all sections."""
+        """`MinutedItem.typed_texts` of all sections."""
         texts = {}
         for section in self.sections:
             texts.update(section.typed_texts)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.features.assembly.models import Ballot, Meeting, Stage, Verdict
+from bot.features.assembly.models import Ballot, Meeting, MeetingStage, Verdict
 from bot.features.minutes.content import collect, list_results
 from bot.features.minutes.models import FORMAT, AwaitedScan, Content, Edition, Result
 from bot.framework.request import Context
@@ -95,7 +95,7 @@ class MinutesState:
             return Refusal("record-is-cancelled")
         if meeting.is_remote and not meeting.closed_at:
             return Refusal("minutes-voting-runs")
-        if meeting.stage(now) is Stage.BEFORE:
+        if meeting.stage(now) is MeetingStage.BEFORE:
             return Refusal("minutes-too-early")
         if ballot := self.open_ballot:
             return Refusal("minutes-ballot-is-open", question=ballot.question)

@@ -19,7 +19,7 @@ from bot.features.ballots.status_and_terms import mark_if_procedural
 from bot.features.decisions.wording import typed_resolution
 from bot.features.minutes import wording
 from bot.features.minutes.clauses import list_resolutions
-from bot.features.minutes.models import FORMAT, Content, Resolution, Result, Section
+from bot.features.minutes.models import FORMAT, Content, MinutedItem, Resolution, Result
 from bot.framework.screen import (
     Block,
     Capitalised,
@@ -75,7 +75,7 @@ def summarise(content: Content, dissents: Sequence[Dissent]) -> list[Block]:
     ]
 
 
-def _chat_clause(section: Section, resolution: Resolution) -> Text:
+def _chat_clause(section: MinutedItem, resolution: Resolution) -> Text:
     """Return a resolution under a line with its number and how it was adopted."""
     verdict = Text("minutes-carried-without-vote")
     note = None
@@ -88,7 +88,7 @@ def _chat_clause(section: Section, resolution: Resolution) -> Text:
     return lines(caption, words, note)
 
 
-def _short_verdict(result: Result, section: Section) -> Text:
+def _short_verdict(result: Result, section: MinutedItem) -> Text:
     outcome = result.outcome
     if unfilled := wording.count_unfilled_seats(result, section):
         elected = len(result.earlier_winners) + len(outcome.winners)
@@ -141,7 +141,7 @@ def _titled(caption: Text, rows: list[Row]) -> list[Table[Row]]:
     return [Table(rows, lambda row: row, caption=caption, look=Look.CLAUSES)]
 
 
-def _resolution_row(section: Section, resolution: Resolution) -> Row:
+def _resolution_row(section: MinutedItem, resolution: Resolution) -> Row:
     if resolution.ballot_id is None:
         words = typed_resolution(resolution.text, resolution.correction)
         return Row(Text.of("minutes-clause", clause=resolution.clause, text=words))

@@ -19,7 +19,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.views import join_texts
 from bot.features.minutes import wording
-from bot.features.minutes.models import Result, Section
+from bot.features.minutes.models import MinutedItem, Result
 from bot.features.minutes.phrases import Phrases, upper_first
 from bot.lib.parsing.text import join_filled
 from bot.lib.reports.docx_model import Block, Column, Strong, Table, paragraph
@@ -41,7 +41,7 @@ class VotingPart:
     """The part of minutes from "Voted" up to the resolution, which it does not include."""
 
     phrases: Phrases
-    section: Section
+    section: MinutedItem
     result: Result
     item_title: str
     """The title of the item as it is printed. A question that only repeats it is left out."""

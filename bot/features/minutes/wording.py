@@ -26,7 +26,7 @@ from bot.features.assembly.models import (
 from bot.features.assembly.views import join_texts
 from bot.features.ballots.verdict_and_bars import count_unfilled
 from bot.features.decisions.wording import voted_resolution
-from bot.features.minutes.models import Content, Resolution, Result, Section
+from bot.features.minutes.models import Content, MinutedItem, Resolution, Result
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import TableDate, Text
 
@@ -111,7 +111,7 @@ def question_text(ballot: Ballot) -> str:
     return question
 
 
-def clause_text(section: Section, resolution: Resolution) -> Text:
+def clause_text(section: MinutedItem, resolution: Resolution) -> Text:
     """Return the words of a resolution, without its number and any correction."""
     if resolution.ballot_id is None:
         return Text.of("as-is", text=with_full_stop(resolution.text))
@@ -242,7 +242,7 @@ def count_empty_seats(result: Result) -> int:
     return 0
 
 
-def count_unfilled_seats(result: Result, section: Section) -> int:
+def count_unfilled_seats(result: Result, section: MinutedItem) -> int:
     """Return the seats that an election left empty, and that no later round was held for."""
     if has_next_round(result, section.results):
         return 0

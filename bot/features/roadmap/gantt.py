@@ -9,17 +9,17 @@ from functools import partial
 
 from bot.features.roadmap import callbacks, rules, views
 from bot.features.roadmap.lateness import stage_on_paper, visible_stages
-from bot.features.roadmap.models import ActionItem, Stage
+from bot.features.roadmap.models import ActionItem, ActionItemStage
 from bot.framework.request import Request
 from bot.framework.screen import Button, Heading, Screen, ShortDate, TableDate, Text, Value, screen
 from bot.lib.charts.gantt import Gantt, GanttRow, Mark, split_into_pages
 
 _MARKS = {
-    Stage.PLANNED: Mark.AHEAD,
-    Stage.SOON: Mark.UNDER_WAY,
-    Stage.OVERDUE: Mark.LATE,
-    Stage.REPORTED: Mark.REPORTED,
-    Stage.DONE: Mark.DONE,
+    ActionItemStage.PLANNED: Mark.AHEAD,
+    ActionItemStage.SOON: Mark.UNDER_WAY,
+    ActionItemStage.OVERDUE: Mark.LATE,
+    ActionItemStage.REPORTED: Mark.REPORTED,
+    ActionItemStage.DONE: Mark.DONE,
 }
 """As on the road map's page, SOON is "in progress". So is another's late milestone."""
 MARK_LABELS = {
@@ -37,7 +37,7 @@ def mark_on_paper(milestone: ActionItem, today: date) -> Mark:
     stage = stage_on_paper(milestone, today)
     if stage is None:
         return Mark.DATE_ONLY
-    if stage is Stage.SOON:
+    if stage is ActionItemStage.SOON:
         return Mark.AHEAD
     return _MARKS[stage]
 

@@ -29,7 +29,7 @@ from bot.features.roadmap.cards import item_card
 from bot.features.roadmap.coming import build_overview
 from bot.features.roadmap.labels import STAGE_LABELS
 from bot.features.roadmap.lateness import stage_on_paper
-from bot.features.roadmap.models import ActionItem, Report, Stage, State
+from bot.features.roadmap.models import ActionItem, ActionItemStage, Report, State
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.dates import local_day, short_day
 from bot.framework.email_preview import EmailPreview
@@ -275,8 +275,8 @@ def show_milestones_in_progress(request: Request) -> Screen:
 
     def to_row(item: ActionItem) -> Row:
         stage = item.stage(request.today)
-        if stage is Stage.SOON:  # "in progress" is true of them all
-            stage = Stage.PLANNED
+        if stage is ActionItemStage.SOON:  # "in progress" is true of them all
+            stage = ActionItemStage.PLANNED
         return views.short_row(request, item, stage)
 
     return screen(

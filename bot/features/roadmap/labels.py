@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.features.roadmap.models import Phase, Stage
+from bot.features.roadmap.models import ActionItemStage, Phase
 from bot.framework.screen import Text
 
 PHASE_LABELS = {
@@ -16,11 +16,11 @@ PHASE_LABELS = {
 }
 
 STAGE_LABELS = {
-    Stage.PLANNED: Text("action-stage-planned"),
-    Stage.SOON: Text("action-stage-soon"),
-    Stage.OVERDUE: Text("action-stage-overdue"),
-    Stage.REPORTED: Text("action-stage-reported"),
-    Stage.DONE: Text("action-stage-done"),
-    Stage.CANCELLED: Text("action-stage-cancelled"),
+    ActionItemStage.PLANNED: Text("action-stage-planned"),
+    ActionItemStage.SOON: Text("action-stage-soon"),
+    ActionItemStage.OVERDUE: Text("action-stage-overdue"),
+    ActionItemStage.REPORTED: Text("action-stage-reported"),
+    ActionItemStage.DONE: Text("action-stage-done"),
+    ActionItemStage.CANCELLED: Text("action-stage-cancelled"),
 }
 """As the spreadsheet of the road map words them. Screens have `views.status`."""

@@ -9,20 +9,20 @@ from collections.abc import Callable
 from datetime import date
 from functools import cache
 
-from bot.features.roadmap.models import ActionItem, Stage
+from bot.features.roadmap.models import ActionItem, ActionItemStage
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
 
-StageFinder = Callable[[ActionItem], Stage]
+StageFinder = Callable[[ActionItem], ActionItemStage]
 
 
-def stage_on_paper(item: ActionItem, today: date) -> Stage | None:
+def stage_on_paper(item: ActionItem, today: date) -> ActionItemStage | None:
     """Return the stage for a paper of the staff; None if the paper shows the date alone.
 
     That is so for an observer's past-due item, which is neither called late nor still planned.
     """
     stage = item.stage(today)
-    if stage is Stage.OVERDUE and item.is_for_observer:
+    if stage is ActionItemStage.OVERDUE and item.is_for_observer:
         return None
     return stage
 
@@ -51,10 +51,10 @@ def visible_stages(request: Request) -> StageFinder:
             return False
         return item.organisation_id in list_own_ids()
 
-    def find_stage(item: ActionItem) -> Stage:
+    def find_stage(item: ActionItem) -> ActionItemStage:
         stage = item.stage(request.today)
-        if stage is not Stage.OVERDUE or request.actor.is_organiser or is_owner(item):
+        if stage is not ActionItemStage.OVERDUE or request.actor.is_organiser or is_owner(item):
             return stage
-        return Stage.SOON
+        return ActionItemStage.SOON
 
     return find_stage

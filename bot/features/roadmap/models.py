@@ -23,14 +23,14 @@ class Phase(StrEnum):
 
 
 class State(StrEnum):
-    """The stored state of an action item. `Stage` adds what follows from its date and reports."""
+    """The stored state. `ActionItemStage` adds what follows from the date and the reports."""
 
     OPEN = "open"
     DONE = "done"
     CANCELLED = "cancelled"
 
 
-class Stage(StrEnum):
+class ActionItemStage(StrEnum):
     """The state on a given day, with an open item told apart by its reports and its date."""
 
     PLANNED = "planned"
@@ -74,7 +74,7 @@ class ActionItem:
 
     is_assignee_notified: bool = False
     """Whether its present assignees have been told that it is theirs."""
-    notified_stage: Stage | None = None
+    notified_stage: ActionItemStage | None = None
     """The stage of which people last heard. Their next message tells the difference."""
     notified_due: date | None = None
     """The due date of which people last heard."""
@@ -138,16 +138,16 @@ class ActionItem:
         is_past = self.published_on is not None and self.due < self.published_on
         return is_past and (self.is_milestone or not self.agenda_item_id)
 
-    def stage(self, today: date) -> Stage:
+    def stage(self, today: date) -> ActionItemStage:
         if not self.is_open:
-            return Stage(self.state)
+            return ActionItemStage(self.state)
         if self.is_reported:
-            return Stage.REPORTED
+            return ActionItemStage.REPORTED
         if self.due < today:
-            return Stage.OVERDUE
+            return ActionItemStage.OVERDUE
         if self.due <= today + SOON:
-            return Stage.SOON
-        return Stage.PLANNED
+            return ActionItemStage.SOON
+        return ActionItemStage.PLANNED
 
 
 @dataclass(frozen=True, kw_only=True)

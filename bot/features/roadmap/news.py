@@ -16,7 +16,7 @@ from zlib import crc32
 
 from bot.features.people.models import Listing
 from bot.features.roadmap import callbacks, forms, notices, rules, views
-from bot.features.roadmap.models import ActionItem, Stage, State
+from bot.features.roadmap.models import ActionItem, ActionItemStage, State
 from bot.features.roadmap.notices import News, Reader
 from bot.features.roadmap.rules import Event
 from bot.framework import dates, sending_time
@@ -78,7 +78,7 @@ def _restate_several(request: Request, _subject: Subject, key: str) -> Screen | 
 
 def _describe_now(context: Context, item: ActionItem) -> Group:
     """Say whose an item is and by when, but not that it is late: any member may read this."""
-    stage = Stage.CANCELLED if item.state is State.CANCELLED else Stage.PLANNED
+    stage = ActionItemStage.CANCELLED if item.state is State.CANCELLED else ActionItemStage.PLANNED
     details = joined(views.assignee_on_paper(item), views.state_text(context, item, stage))
     return Group(Text.of("news-line", text=item.text, details=details))
 
@@ -325,7 +325,7 @@ def _list_public_ids(context: Context, event: Event) -> set[int]:
 
 def _is_reminder_due(job: JobContext, item: ActionItem) -> bool:
     """Return whether a milestone's reminder falls on this morning, or was missed in downtime."""
-    if item.stage(job.today) not in {Stage.PLANNED, Stage.SOON}:
+    if item.stage(job.today) not in {ActionItemStage.PLANNED, ActionItemStage.SOON}:
         return False
     times = responses.reminder_times(job, rules.deadline(item, job.app.zone)).values()
     return any(job.due_at <= at <= job.now for at in times)
@@ -340,7 +340,7 @@ def _find_private_events(context: Context, item: ActionItem) -> dict[int, Event]
     if event is Event.OVERDUE:
         for_staff = dict.fromkeys(context.store.organisers.list_ids(), event)
         return for_staff | _for_owner_or_staff(context, item, event)
-    if event is Event.DONE and item.notified_stage is Stage.REPORTED:
+    if event is Event.DONE and item.notified_stage is ActionItemStage.REPORTED:
         return dict.fromkeys(context.store.organisers.list_ids(), event)
     if not item.is_assignee_notified:
         return {}
@@ -389,7 +389,7 @@ def _build_message(context: Context, news: News, reader: Reader) -> Screen:
     return notices.news_notice(context, news, reason_lines, reader)
 
 
-def _mark_notified(context: Context, item: ActionItem, stage: Stage) -> None:
+def _mark_notified(context: Context, item: ActionItem, stage: ActionItemStage) -> None:
     notified = replace(
         item,
         is_assignee_notified=not item.is_backdated,

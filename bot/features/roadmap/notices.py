@@ -13,7 +13,7 @@ from enum import Enum, auto
 from functools import partial
 
 from bot.features.roadmap import callbacks, overview, past_events, rules, views
-from bot.features.roadmap.models import ActionItem, Stage
+from bot.features.roadmap.models import ActionItem, ActionItemStage
 from bot.features.roadmap.rules import Event
 from bot.features.roadmap.views import (
     assignee_in_sentence,
@@ -133,7 +133,7 @@ def caption(event: Event, items: Sequence[ActionItem]) -> Text:
 def _is_correction(event: Event, items: Sequence[ActionItem]) -> bool:
     """Return whether people already know that these are reached; see `services.tell_everybody`."""
     return event is Event.DONE and all(
-        item.is_move_public and item.notified_stage is Stage.REPORTED for item in items
+        item.is_move_public and item.notified_stage is ActionItemStage.REPORTED for item in items
     )
 
 
@@ -161,12 +161,16 @@ def _names_owner(item: ActionItem) -> bool:
 
 def _names_old_date(event: Event, item: ActionItem) -> bool:
     """Return whether the date has changed. A missed one is not repeated once it is moved."""
-    return event is Event.MOVED and item.notified_stage is not Stage.OVERDUE
+    return event is Event.MOVED and item.notified_stage is not ActionItemStage.OVERDUE
 
 
 def _is_reopened_in_public(event: Event, item: ActionItem) -> bool:
     """Return whether everybody reads of it. They get no date, which may be new or missed."""
-    return event is Event.REOPENED and item.is_milestone and item.notified_stage is Stage.DONE
+    return (
+        event is Event.REOPENED
+        and item.is_milestone
+        and item.notified_stage is ActionItemStage.DONE
+    )
 
 
 def group_by_event(news: News) -> dict[Event, list[ActionItem]]:

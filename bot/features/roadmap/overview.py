@@ -8,7 +8,7 @@ from datetime import date
 
 from bot.features.roadmap import callbacks, rules, views
 from bot.features.roadmap.lateness import visible_stages
-from bot.features.roadmap.models import ActionItem, Stage, State
+from bot.features.roadmap.models import ActionItem, ActionItemStage, State
 from bot.framework.forms.questions import list_participants
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
@@ -90,7 +90,7 @@ def _under_way_figure(request: Request, milestones: Sequence[ActionItem]) -> Fig
     count = len(milestones)
     figure = Figure(Text("action-status-active"), count, Text.of("roadmap-unit", count=count))
     find_stage = visible_stages(request)
-    late_count = sum(find_stage(milestone) is Stage.OVERDUE for milestone in milestones)
+    late_count = sum(find_stage(milestone) is ActionItemStage.OVERDUE for milestone in milestones)
     if late_count:
         return replace(figure, note=Text.of("roadmap-late-count", count=late_count))
     return figure
@@ -105,7 +105,7 @@ def timeline(request: Request, items: Sequence[ActionItem]) -> Table[ActionItem]
     if request.actor.is_organiser:
         owner_labels = _list_owner_labels(request, items)
 
-    def find_shown_stage(item: ActionItem) -> Stage:
+    def find_shown_stage(item: ActionItem) -> ActionItemStage:
         return views.shown_stage(item, find_stage(item), milestones, today)
 
     def to_row(item: ActionItem) -> Row:
@@ -119,7 +119,10 @@ def timeline(request: Request, items: Sequence[ActionItem]) -> Table[ActionItem]
             group=views.group_label(item, today),
             span=_find_span(item, milestones, today),
         )
-        if stage not in {Stage.PLANNED, Stage.DONE}:  # the row's mark and date say these
+        if stage not in {
+            ActionItemStage.PLANNED,
+            ActionItemStage.DONE,
+        }:  # the row's mark and date say these
             row = replace(row, status=status)
         if request.actor.is_organiser:
             request.keep_loaded(item)  # its buttons are stamped

@@ -9,7 +9,7 @@ from datetime import date, datetime, time, timedelta, tzinfo
 from enum import StrEnum
 from itertools import chain
 
-from bot.features.roadmap.models import SOON, ActionItem, Phase, Stage
+from bot.features.roadmap.models import SOON, ActionItem, ActionItemStage, Phase
 from bot.lib.work_calendar import WorkCalendar
 
 END_OF_DAY = time(23, 59)
@@ -185,7 +185,7 @@ def in_timeline_order(items: Sequence[ActionItem], today: date) -> list[ActionIt
 
 def is_under_way(item: ActionItem, milestones: Sequence[ActionItem], today: date) -> bool:
     """Return whether the time for an open item has come. For an action item it always has."""
-    if not item.is_milestone or item.stage(today) is not Stage.PLANNED:
+    if not item.is_milestone or item.stage(today) is not ActionItemStage.PLANNED:
         return True
     return start_date(item, milestones) <= today
 
@@ -264,15 +264,19 @@ def find_event(item: ActionItem, today: date) -> Event | None:
     """
     stage = item.stage(today)
     notified_stage = item.notified_stage
-    if is_history(item) or notified_stage is None or stage is Stage.REPORTED:
+    if is_history(item) or notified_stage is None or stage is ActionItemStage.REPORTED:
         return None
     if not item.is_open:
         return None if stage is notified_stage else Event(stage)
-    if notified_stage in {Stage.REPORTED, Stage.DONE, Stage.CANCELLED}:
+    if notified_stage in {
+        ActionItemStage.REPORTED,
+        ActionItemStage.DONE,
+        ActionItemStage.CANCELLED,
+    }:
         return Event.REOPENED
-    if item.due != item.notified_due and stage is not Stage.OVERDUE:
+    if item.due != item.notified_due and stage is not ActionItemStage.OVERDUE:
         return Event.MOVED
-    if item.is_milestone and stage is not notified_stage and stage is not Stage.PLANNED:
+    if item.is_milestone and stage is not notified_stage and stage is not ActionItemStage.PLANNED:
         return Event(stage)  # it is now due soon, or overdue
     return None
 
@@ -289,34 +293,36 @@ def find_public_event(item: ActionItem, today: date) -> Event | None:
         return None
     if event is Event.DONE:
         return event
-    if event is Event.REOPENED and item.notified_stage is Stage.DONE:
+    if event is Event.REOPENED and item.notified_stage is ActionItemStage.DONE:
         return event
     if event is Event.MOVED and item.is_move_public:
         return event
-    has_come_near = item.stage(today) is Stage.SOON and item.notified_stage is Stage.PLANNED
+    has_come_near = (
+        item.stage(today) is ActionItemStage.SOON and item.notified_stage is ActionItemStage.PLANNED
+    )
     if has_come_near and item.concerns_everybody:
         return Event.SOON
     return None
 
 
-def stage_to_remember(item: ActionItem, today: date) -> Stage:
+def stage_to_remember(item: ActionItem, today: date) -> ActionItemStage:
     """Return the `notified_stage` of an item of which nobody has heard yet.
 
     A milestone that is entered less than a week before its date has still to be announced.
     """
     stage = item.stage(today)
-    if stage is Stage.SOON and item.is_milestone:
-        return Stage.PLANNED
+    if stage is ActionItemStage.SOON and item.is_milestone:
+        return ActionItemStage.PLANNED
     return stage
 
 
-def stage_after_change(item: ActionItem, today: date) -> Stage:
+def stage_after_change(item: ActionItem, today: date) -> ActionItemStage:
     """Return the `notified_stage` of an item once people have heard what somebody did to it.
 
     That a milestone has become near or late meanwhile has still to be announced.
     """
     stage = item.stage(today)
-    is_near_or_late = item.is_milestone and stage in {Stage.SOON, Stage.OVERDUE}
-    if is_near_or_late and item.notified_stage in (Stage.PLANNED, Stage.SOON):
+    is_near_or_late = item.is_milestone and stage in {ActionItemStage.SOON, ActionItemStage.OVERDUE}
+    if is_near_or_late and item.notified_stage in (ActionItemStage.PLANNED, ActionItemStage.SOON):
         return item.notified_stage
     return stage

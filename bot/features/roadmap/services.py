@@ -7,7 +7,7 @@ from datetime import date
 
 from bot.features.people.reachability import warn_of_unreached
 from bot.features.roadmap import forms, lifecycle, news, rules
-from bot.features.roadmap.models import ActionItem, Report, Stage, State
+from bot.features.roadmap.models import ActionItem, ActionItemStage, Report, State
 from bot.framework.acting import ActingFor
 from bot.framework.email_preview import EmailPreview
 from bot.framework.forms.engine import Answers, Draft
@@ -74,11 +74,13 @@ def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
     if new.is_open and not has_same_owner:
         request.store.responses.delete_all(Subject.of(old))
         new = replace(new, is_reported=False, has_owner_left_project=False)
-        if new.notified_stage is Stage.REPORTED:
+        if new.notified_stage is ActionItemStage.REPORTED:
             new = replace(new, notified_stage=new.stage(request.today))
-    is_moved_to_past = new.due != old.due and new.stage(request.today) is Stage.OVERDUE
-    if is_moved_to_past and new.notified_stage in {Stage.PLANNED, Stage.SOON}:
-        new = replace(new, notified_stage=Stage.OVERDUE)  # a correction of the record is no news
+    is_moved_to_past = new.due != old.due and new.stage(request.today) is ActionItemStage.OVERDUE
+    if is_moved_to_past and new.notified_stage in {ActionItemStage.PLANNED, ActionItemStage.SOON}:
+        new = replace(
+            new, notified_stage=ActionItemStage.OVERDUE
+        )  # a correction of the record is no news
     if old.is_backdated and new.is_open and new.due != old.due:  # nobody has heard of it yet
         stage = rules.stage_to_remember(new, request.today)
         new = replace(new, notified_stage=stage, notified_due=new.due)
@@ -104,7 +106,7 @@ def tell_everybody(request: Request, old: ActionItem, changed: Answers) -> None:
     if _is_moved(request, old, changed):
         request.store.action_items.update(replace(item, is_move_public=True))
     elif _corrects_news(old, changed):
-        to_tell_again = replace(item, notified_stage=Stage.REPORTED, is_move_public=True)
+        to_tell_again = replace(item, notified_stage=ActionItemStage.REPORTED, is_move_public=True)
         request.store.action_items.update(to_tell_again)
 
 
@@ -116,7 +118,7 @@ def _is_moved(context: Context, item: ActionItem, changed: Answers) -> bool:
 
 
 def _corrects_news(item: ActionItem, changed: Answers) -> bool:
-    was_told = item.is_milestone and item.notified_stage is Stage.DONE
+    was_told = item.is_milestone and item.notified_stage is ActionItemStage.DONE
     is_corrected = bool(changed.keys() & {forms.DONE_ON, forms.ACHIEVED_RESULT})
     return was_told and is_corrected and not rules.is_history(item)
 
@@ -217,7 +219,10 @@ def mark_reported(request: Request, item: ActionItem, acting_for: ActingFor) -> 
     item = repository.get(item.id)
     if item.is_reported:
         item = replace(
-            item, notified_stage=Stage.REPORTED, notified_due=item.due, is_assignee_notified=True
+            item,
+            notified_stage=ActionItemStage.REPORTED,
+            notified_due=item.due,
+            is_assignee_notified=True,
         )
         repository.update(item)
         if not item.is_milestone:
@@ -278,6 +283,6 @@ def delete_report(request: Request, report: Report) -> None:
     responses.undo_entry(request, item, organisation_id)
     request.store.responses.clear(Subject.of(item), [organisation_id])
     item = replace(repository.get(item.id), state=State.OPEN, done_on=None, achieved_result=None)
-    if item.notified_stage in {Stage.REPORTED, Stage.DONE}:
+    if item.notified_stage in {ActionItemStage.REPORTED, ActionItemStage.DONE}:
         item = replace(item, notified_stage=item.stage(request.today))
     lifecycle.save(request, item)

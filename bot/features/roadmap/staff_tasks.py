@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.roadmap import callbacks, lifecycle, views
-from bot.features.roadmap.models import ActionItem, Stage
+from bot.features.roadmap.models import ActionItem, ActionItemStage
 from bot.framework.dates import was_due
 from bot.framework.feature import PRIORITY_LOW, Task
 from bot.framework.records import responses
@@ -35,7 +35,7 @@ def _find_task(request: Request, item: ActionItem) -> Task | None:
         return replace(task, detail=Text("task-owner-left"))
 
     task = replace(task, deadline=lifecycle.deadline(request, item))
-    if item.stage(request.today) is Stage.OVERDUE:
+    if item.stage(request.today) is ActionItemStage.OVERDUE:
         return _as_late(request, item, task)
     if item.is_for_observer:
         detail = Text.of("task-ask-observer", name=item.organisation)

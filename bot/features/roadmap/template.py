@@ -13,7 +13,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.features.roadmap import forms, lifecycle, past_events, rules, services
-from bot.features.roadmap.models import SOON, ActionItem, Stage, State
+from bot.features.roadmap.models import SOON, ActionItem, ActionItemStage, State
 from bot.features.roadmap.rules import StepDate
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import picked_id, picked_ids
@@ -117,7 +117,7 @@ def _record_what_is_done(context: Context, steps: dict[str, StepDate]) -> None:
     for item in repository.list_open():
         step = steps.get(item.code or "")
         if step and step.is_done:
-            told = replace(item, notified_stage=Stage.DONE)
+            told = replace(item, notified_stage=ActionItemStage.DONE)
             lifecycle.close(context, told, step.decision_id, day=step.day)
             repository.update(replace(repository.get(item.id), changed_by=None))
 

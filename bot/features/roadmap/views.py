@@ -11,7 +11,7 @@ from bot.features.inbox.callbacks import Topic, WriteToOrganisers
 from bot.features.roadmap import callbacks, rules
 from bot.features.roadmap.labels import PHASE_LABELS
 from bot.features.roadmap.lateness import visible_stages
-from bot.features.roadmap.models import ActionItem, Report, Stage
+from bot.features.roadmap.models import ActionItem, ActionItemStage, Report
 from bot.framework.dates import local_day, short_day
 from bot.framework.parts import notice_parts
 from bot.framework.records.models import Response
@@ -35,17 +35,17 @@ from bot.lib.parsing.rich_text import strip_html
 MAX_EXCERPT_CHARS = 300
 
 _STATUSES = {
-    Stage.PLANNED: Status(Text("action-status-planned")),
-    Stage.SOON: Status(Text("action-status-active"), "active"),
-    Stage.OVERDUE: Status(Text("action-status-late"), "warning"),
-    Stage.REPORTED: Status(Text("action-status-reported"), "active"),
-    Stage.DONE: Status(Text("action-status-done"), "good"),
-    Stage.CANCELLED: Status(Text("action-status-cancelled")),
+    ActionItemStage.PLANNED: Status(Text("action-status-planned")),
+    ActionItemStage.SOON: Status(Text("action-status-active"), "active"),
+    ActionItemStage.OVERDUE: Status(Text("action-status-late"), "warning"),
+    ActionItemStage.REPORTED: Status(Text("action-status-reported"), "active"),
+    ActionItemStage.DONE: Status(Text("action-status-done"), "good"),
+    ActionItemStage.CANCELLED: Status(Text("action-status-cancelled")),
 }
 _NOTES_AFTER_DATE = {
-    Stage.SOON: Text("gantt-under-way"),
-    Stage.REPORTED: Text("action-stage-reported"),
-    Stage.CANCELLED: Text("action-stage-cancelled"),
+    ActionItemStage.SOON: Text("gantt-under-way"),
+    ActionItemStage.REPORTED: Text("action-stage-reported"),
+    ActionItemStage.CANCELLED: Text("action-stage-cancelled"),
 }
 
 
@@ -82,17 +82,17 @@ def item_line(item: ActionItem) -> Text:
     return Text.of("action-with-assignee", who=assignee_text(item), text=item.text, due=item.due)
 
 
-def status(stage: Stage) -> Status:
+def status(stage: ActionItemStage) -> Status:
     """Return the badge of a stage, which must come from `lateness.visible_stages`."""
     return _STATUSES[stage]
 
 
 def shown_stage(
-    item: ActionItem, stage: Stage, milestones: Sequence[ActionItem], today: date
-) -> Stage:
+    item: ActionItem, stage: ActionItemStage, milestones: Sequence[ActionItem], today: date
+) -> ActionItemStage:
     """Return `stage`, but SOON, which reads "in progress", for a planned item that is under way."""
-    if stage is Stage.PLANNED and rules.is_under_way(item, milestones, today):
-        return Stage.SOON
+    if stage is ActionItemStage.PLANNED and rules.is_under_way(item, milestones, today):
+        return ActionItemStage.SOON
     return stage
 
 
@@ -105,14 +105,14 @@ def date_text(context: Context, item: ActionItem) -> Text:
     return Text.of("action-due-by", day=short_day(context, item.due))
 
 
-def state_text(context: Context, item: ActionItem, stage: Stage) -> Text | None:
+def state_text(context: Context, item: ActionItem, stage: ActionItemStage) -> Text | None:
     """Return the date and the stage in one line. For the stage, see `status`."""
-    if stage is Stage.OVERDUE:
+    if stage is ActionItemStage.OVERDUE:
         return Text.of("action-was-due", day=short_day(context, item.due))
     return joined(date_text(context, item), _NOTES_AFTER_DATE.get(stage))
 
 
-def short_row(context: Context, item: ActionItem, stage: Stage) -> Row:
+def short_row(context: Context, item: ActionItem, stage: ActionItemStage) -> Row:
     state = state_text(context, item, stage)
     return Row(Capitalised(item.text), [state], callbacks.ShowActionItem(item.id))
 

@@ -43,7 +43,7 @@ CardChooser = Callable[[Rehearsal], Sequence[Screen]]
 
 
 @dataclass(frozen=True)
-class Card:
+class QuotedCard:
     """A message as its recipient will see it in a chat, in the language of the review."""
 
     html: str
@@ -56,7 +56,7 @@ class Card:
 class Outgoing:
     """What a review says that its form will send."""
 
-    cards: Sequence[Card] = ()
+    cards: Sequence[QuotedCard] = ()
     group_posts: Sequence[Text] = ()
     """A line for each connected group that gets a new post."""
 
@@ -111,7 +111,7 @@ def rehearse(
     return Outgoing(cards, posts)
 
 
-def render_card(request: Request, screen: Screen) -> Card:
+def render_card(request: Request, screen: Screen) -> QuotedCard:
     rendered = request.render_for_chat(screen, request.language, Viewport(is_notice=True))
     answers = []
     for button in chain.from_iterable(rendered.buttons):
@@ -119,4 +119,4 @@ def render_card(request: Request, screen: Screen) -> Card:
         is_answer = callback is not None and request.app.routes[type(callback)].is_answer
         if is_answer or button.kind == ButtonKind.OPTION:  # a single answer may be blue
             answers.append(button.label)
-    return Card(_QUOTATION_TAG.sub(r"\1\1\2\2", rendered.html).strip(), answers)
+    return QuotedCard(_QUOTATION_TAG.sub(r"\1\1\2\2", rendered.html).strip(), answers)

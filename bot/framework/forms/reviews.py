@@ -10,7 +10,7 @@ from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
 from bot.framework.forms import callbacks, engine, pickers, text_keys, views
 from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
 from bot.framework.forms.questions import YES
-from bot.framework.forms.rehearsal import Card, CardChooser, Outgoing
+from bot.framework.forms.rehearsal import CardChooser, Outgoing, QuotedCard
 from bot.framework.i18n import restore_links
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -133,14 +133,14 @@ def review_screen(
     )
 
 
-def quote_card(card: Card) -> list[Block]:
+def quote_card(card: QuotedCard) -> list[Block]:
     """Return the card for a chat and for a page, and last the line of its answers."""
     text = Text.of("as-is", text=Markup(card.html))
     on_page = Callout("neutral", Text("review-card"), text=text)
     return [ChatOnly(Quoted(text)), NotInChat(on_page), lines(_list_answers(card))]
 
 
-def _list_answers(card: Card) -> Text | None:
+def _list_answers(card: QuotedCard) -> Text | None:
     if not card.answers:
         return None
     unbroken = [answer.replace(" ", "\N{NO-BREAK SPACE}") for answer in card.answers]

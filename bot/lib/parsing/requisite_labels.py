@@ -12,7 +12,7 @@ from bot.lib.vocabulary.organisations import AMBIGUOUS_LABELS, BANK, UNAMBIGUOUS
 
 
 @dataclass(frozen=True)
-class Section:
+class LabelledText:
     """A label and the text up to the next one."""
 
     label: Label
@@ -59,17 +59,19 @@ _MIN_COLUMN_LABELS = 3
 _TAX_NUMBER_LABELS = frozenset({Label.INN, Label.KPP, Label.INN_KPP})
 
 
-def split_into_sections(text: str) -> list[Section]:
+def split_into_sections(text: str) -> list[LabelledText]:
     """Split organisation details at their labels; the first section is the text before any."""
     text = _pair_column_with_values(_pair_header_with_values(text))
     labels = list(_find_labels(text))
     boundaries = [(0, 0, Label.NONE), *labels, (len(text), len(text), Label.NONE)]
-    sections: list[Section] = []
+    sections: list[LabelledText] = []
     for (start, end, label), (next_start, _, _) in pairwise(boundaries):
         after_bank = bool(sections) and _may_belong_to_bank(label, sections[-1])
         value = _TRAILING_LIST_NUMBER.sub("", text[end:next_start])
         value = value.lstrip(_SEPARATORS + ".").rstrip(_SEPARATORS)
-        sections.append(Section(label, text[start:end], value, label is Label.BANK or after_bank))
+        sections.append(
+            LabelledText(label, text[start:end], value, label is Label.BANK or after_bank)
+        )
     return sections
 
 
@@ -146,7 +148,7 @@ def _as_bare_label(cell: str) -> Label | None:
     return None
 
 
-def _may_belong_to_bank(label: Label, previous: Section) -> bool:
+def _may_belong_to_bank(label: Label, previous: LabelledText) -> bool:
     if label is Label.ADDRESS:
         return bool(_BANK.search(previous.label_text))
     return previous.is_bank_detail and label in _TAX_NUMBER_LABELS

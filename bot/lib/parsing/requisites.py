@@ -20,7 +20,7 @@ from bot.lib.parsing.legal_forms import (
     is_abbreviation,
 )
 from bot.lib.parsing.phone_and_email import parse_email, parse_phone
-from bot.lib.parsing.requisite_labels import Section, split_into_sections
+from bot.lib.parsing.requisite_labels import LabelledText, split_into_sections
 from bot.lib.parsing.tax_numbers import is_valid_inn, is_valid_kpp, is_valid_ogrn, to_ascii_digits
 from bot.lib.parsing.text import count_letters, normalise_filled, normalise_text
 from bot.lib.parsing.text_folding import fold_words
@@ -158,7 +158,7 @@ def _find_numbers(text: str) -> list[str]:
     return numbers
 
 
-def _find_inns(sections: Sequence[Section]) -> tuple[str, ...]:
+def _find_inns(sections: Sequence[LabelledText]) -> tuple[str, ...]:
     """Return the candidate INNs; those among the bank details only if there is no other."""
     searched = []
     for section in sections:
@@ -178,7 +178,7 @@ def _find_inns(sections: Sequence[Section]) -> tuple[str, ...]:
 
 
 def _find_wrong_number(
-    sections: Sequence[Section], labels: Collection[Label], is_valid: Callable[[str], bool]
+    sections: Sequence[LabelledText], labels: Collection[Label], is_valid: Callable[[str], bool]
 ) -> str:
     """Return what stands after one of the labels, unless the sections have a valid number."""
     for section in sections:
@@ -191,7 +191,7 @@ def _find_wrong_number(
     return ""
 
 
-def _find_wrong_kpp(sections: Sequence[Section]) -> str:
+def _find_wrong_kpp(sections: Sequence[LabelledText]) -> str:
     """Return what is written as the KPP, alone or after the INN, if that is no valid one."""
     for section in sections:
         text = ""
@@ -206,7 +206,7 @@ def _find_wrong_kpp(sections: Sequence[Section]) -> str:
     return ""
 
 
-def _find_ogrn(sections: Sequence[Section]) -> str:
+def _find_ogrn(sections: Sequence[LabelledText]) -> str:
     for section in sections:
         for number in _find_numbers(section.text):
             if is_valid_ogrn(number):
@@ -214,7 +214,7 @@ def _find_ogrn(sections: Sequence[Section]) -> str:
     return ""
 
 
-def _find_kpp(sections: Sequence[Section], inn: str) -> str:
+def _find_kpp(sections: Sequence[LabelledText], inn: str) -> str:
     """Return the first valid KPP, searching from the INN's section; entrepreneurs have none."""
     if len(inn) not in {0, 10}:
         return ""
@@ -231,7 +231,7 @@ def _find_kpp(sections: Sequence[Section], inn: str) -> str:
     return ""
 
 
-def _find_section_with_number(sections: Sequence[Section], number: str) -> int:
+def _find_section_with_number(sections: Sequence[LabelledText], number: str) -> int:
     """Return the index of the first section that has the number, or else 0."""
     for index, section in enumerate(sections):
         if number in _find_numbers(section.text):
@@ -239,7 +239,7 @@ def _find_section_with_number(sections: Sequence[Section], number: str) -> int:
     return 0
 
 
-def _find_names(sections: Sequence[Section]) -> tuple[str, str]:
+def _find_names(sections: Sequence[LabelledText]) -> tuple[str, str]:
     """Return (full name, short name). A missing short name is abbreviated from the full one.
 
     A full name is never spelt out from a short one, since papers print it as a fact.
@@ -274,7 +274,7 @@ def _find_names(sections: Sequence[Section]) -> tuple[str, str]:
     return full_name, short_name
 
 
-def _find_labelled_names(sections: Sequence[Section], label: Label) -> tuple[str, str]:
+def _find_labelled_names(sections: Sequence[LabelledText], label: Label) -> tuple[str, str]:
     """Return the name under a label and its short spelling if one follows; "" for a missing one."""
     for value in sorted(_list_values(sections, label), key=lambda name: not _CYRILLIC.search(name)):
         before_address = _ADDRESS_WITH_POSTCODE.split(value)[0].rstrip(" ,;")
@@ -319,11 +319,11 @@ def _legal_form_word(name: str) -> str:
     return abbreviate_legal_form(name).partition(" ")[0]
 
 
-def _list_values(sections: Sequence[Section], label: Label) -> list[str]:
+def _list_values(sections: Sequence[LabelledText], label: Label) -> list[str]:
     return [_clean_value(section.text) for section in sections if section.label is label]
 
 
-def _find_unlabelled_names(sections: Sequence[Section]) -> list[str]:
+def _find_unlabelled_names(sections: Sequence[LabelledText]) -> list[str]:
     """Return the first name in free text, and a second one of the same legal form."""
     texts = (section.text for section in sections if section.label is Label.NONE)
     names = []
@@ -339,7 +339,7 @@ def _find_unlabelled_names(sections: Sequence[Section]) -> list[str]:
     return [name for name in names if detect_legal_form(name) == legal_form][:2]
 
 
-def _find_name_before_number(sections: Sequence[Section]) -> list[str]:
+def _find_name_before_number(sections: Sequence[LabelledText]) -> list[str]:
     """Return the name without a legal form in "Daisy, INN 5499000018"; [] for "Hello, our INN"."""
     if len(sections) <= 1 or sections[1].label not in {Label.INN, Label.INN_KPP, Label.OGRN}:
         return []
@@ -355,7 +355,7 @@ def _find_name_before_number(sections: Sequence[Section]) -> list[str]:
     return [name]
 
 
-def _find_name_after_number(sections: Sequence[Section]) -> list[str]:
+def _find_name_after_number(sections: Sequence[LabelledText]) -> list[str]:
     """Return the name in "INN 5499000018, Daisy LLC"; [] if there is none."""
     for section in sections:
         if section.label in {Label.INN, Label.INN_KPP, Label.OGRN}:
@@ -428,7 +428,7 @@ def _clean_value(text: str) -> str:
     return re.sub(r"(?<=[\w»)]{2})\.$", "", quoted)
 
 
-def _find_address(sections: Sequence[Section]) -> str:
+def _find_address(sections: Sequence[LabelledText]) -> str:
     """Return the registered address, falling back to any other."""
     for label in (Label.LEGAL_ADDRESS, Label.ADDRESS, Label.OTHER_ADDRESS):
         for address in _list_values(sections, label):
@@ -457,7 +457,9 @@ def _find_street_address(line: str) -> str:
     return ""
 
 
-def _find_head(sections: Sequence[Section], organisation_name: str) -> person_names.NameAndPosition:
+def _find_head(
+    sections: Sequence[LabelledText], organisation_name: str
+) -> person_names.NameAndPosition:
     if detect_legal_form(organisation_name) == "ip":  # an entrepreneur's name follows the form
         _form, _, name = abbreviate_legal_form(organisation_name).partition(" ")
         return person_names.extract_person(name, label="")
@@ -473,7 +475,7 @@ def _find_head(sections: Sequence[Section], organisation_name: str) -> person_na
     return person_names.NO_PERSON
 
 
-def _find_head_position(sections: Sequence[Section]) -> str:
+def _find_head_position(sections: Sequence[LabelledText]) -> str:
     """Return the position given in a separate section, or the default one."""
     for section in sections:
         if section.label is not Label.HEAD or person_names.extract_person(section.text, label=""):
@@ -487,7 +489,7 @@ def _find_head_position(sections: Sequence[Section]) -> str:
     return DEFAULT_HEAD_POSITION
 
 
-def _find_phone(sections: Sequence[Section], region: str | None) -> str:
+def _find_phone(sections: Sequence[LabelledText], region: str | None) -> str:
     """Return a labelled number, or else one that starts with "+" and so can be nothing else."""
     labelled = []
     international = []
@@ -500,7 +502,7 @@ def _find_phone(sections: Sequence[Section], region: str | None) -> str:
     return _parse_first_valid(partial(parse_phone, region=region), [*labelled, *international])
 
 
-def _find_email(sections: Sequence[Section]) -> str:
+def _find_email(sections: Sequence[LabelledText]) -> str:
     addresses = []
     for section in sections:
         addresses.extend(_EMAIL.findall(section.text))

@@ -20,7 +20,7 @@ from bot.framework.request import Request
 from bot.lib.parsing.text import join_filled
 from bot.plugins.cooperation import services
 from bot.plugins.cooperation.handlers import LINK, PROJECT
-from bot.plugins.cooperation.models import Link, LinkKind, LinkState, Project, Stage
+from bot.plugins.cooperation.models import Link, LinkKind, LinkState, Project, ProjectStage
 from bot.plugins.cooperation.repository import ProjectRepository
 from bot.sandbox.demo.driver import ChatDriver
 from bot.sandbox.demo.scene import Moment, Scene
@@ -138,7 +138,7 @@ async def seed_projects(
                 lead_id=lead_id,
                 ticked=ticked,
                 roles="\n".join(role_lines),
-                stage=Stage(row["stage"]),
+                stage=ProjectStage(row["stage"]),
                 budget=texts["budget"],
                 starts_on=min(shift_date(row["start"]), lead.today),
                 ends_on=shift_date(row["end"]),

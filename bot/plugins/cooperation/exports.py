@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 
 from bot.features.people.models import Organisation
-from bot.features.roadmap.models import ActionItem, Stage
+from bot.features.roadmap.models import ActionItem, ActionItemStage
 from bot.features.roadmap.views import assignee_on_paper
 from bot.framework.i18n import Language
 from bot.framework.letterhead import cluster_letterhead
@@ -131,7 +131,7 @@ def passport_files(
     context: Context,
     projects: Sequence[Project],
     language: Language,
-    find_stage: Callable[[ActionItem], Stage | None],
+    find_stage: Callable[[ActionItem], ActionItemStage | None],
 ) -> list[LazyFile]:
     """Read the projects now and return their passports, named by id, to render later.
 
@@ -212,7 +212,7 @@ def _text_sections(project: Project, translate: Translate) -> list[Block]:
 
 def _milestone_section(
     milestones: Sequence[ActionItem],
-    find_stage: Callable[[ActionItem], Stage | None],
+    find_stage: Callable[[ActionItem], ActionItemStage | None],
     translate: Translate,
 ) -> list[Block]:
     if not milestones:

@@ -24,7 +24,7 @@ from bot.framework.screen import Text
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser
 from bot.lib.refusal import Refusal
-from bot.plugins.cooperation.models import Link, LinkKind, Project, Stage
+from bot.plugins.cooperation.models import Link, LinkKind, Project, ProjectStage
 
 SUPPLIER = "link_supplier"
 CUSTOMER = "link_customer"
@@ -114,7 +114,7 @@ PROJECT_FORM = Form(
         questions.pick_organisation(LEAD, options=_list_possible_leads, tell=Tell.ALWAYS),
         questions.pick_organisation(PARTICIPANTS, many=True, optional=True, tell=Tell.NEVER),
         questions.optional_text("project_roles", paragraph_parser(1000), Widget.TEXTAREA),
-        questions.choice_question(STAGE, tuple(Stage), default=Stage.IDEA),
+        questions.choice_question(STAGE, tuple(ProjectStage), default=ProjectStage.IDEA),
         questions.optional_text(BUDGET, line_parser(60)),
         _optional_date("project_start"),
         _optional_date(END),
@@ -190,7 +190,7 @@ def project_from_answers(answers: Answers, project_id: int = 0) -> Project:
         lead_id=int(answers[LEAD]),
         ticked=dict.fromkeys(picked_ids(answers.get(PARTICIPANTS, "")), ""),
         roles=answers["project_roles"] or None,
-        stage=Stage(answers[STAGE]),
+        stage=ProjectStage(answers[STAGE]),
         budget=answers[BUDGET] or None,
         starts_on=starts_on,
         ends_on=ends_on,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.framework.screen import Text
-from bot.plugins.cooperation.models import LinkKind, Stage
+from bot.plugins.cooperation.models import LinkKind, ProjectStage
 
 LINK_KIND_LABELS: dict[LinkKind, Text] = {
     LinkKind.SUPPLY: Text("link-kind-supply"),
@@ -16,12 +16,12 @@ LINK_KIND_LABELS: dict[LinkKind, Text] = {
     LinkKind.FINANCE: Text("link-kind-finance"),
 }
 
-STAGE_LABELS: dict[Stage, Text] = {
-    Stage.IDEA: Text("project-stage-idea"),
-    Stage.DEVELOPMENT: Text("project-stage-development"),
-    Stage.PILOT: Text("project-stage-pilot"),
-    Stage.PRODUCTION: Text("project-stage-production"),
-    Stage.CLOSED: Text("project-stage-closed"),
+STAGE_LABELS: dict[ProjectStage, Text] = {
+    ProjectStage.IDEA: Text("project-stage-idea"),
+    ProjectStage.DEVELOPMENT: Text("project-stage-development"),
+    ProjectStage.PILOT: Text("project-stage-pilot"),
+    ProjectStage.PRODUCTION: Text("project-stage-production"),
+    ProjectStage.CLOSED: Text("project-stage-closed"),
 }
 
 HAS_CONTRACT_LABELS = {

@@ -10,9 +10,9 @@ from bot.framework.screen import Text, Value
 from bot.plugins.cooperation.cluster_map.chart import ClusterMap
 from bot.plugins.cooperation.cluster_map.models import (
     COUNT,
+    ChainStage,
     Member,
     Role,
-    Stage,
     Strength,
     Supply,
     Wording,
@@ -99,7 +99,7 @@ def _find_strength(link: Link, *, shows_contracts: bool) -> Strength:
     return Strength.ACTIVE
 
 
-def _list_stages(figures: Connectedness) -> tuple[Stage[Value], ...]:
+def _list_stages(figures: Connectedness) -> tuple[ChainStage[Value], ...]:
     """Sort voters and linked observers into roles. Those with the most links come first."""
     given = Counter(link.supplier_id for link in figures.links)
     received = Counter(link.customer_id for link in figures.links)
@@ -117,7 +117,7 @@ def _list_stages(figures: Connectedness) -> tuple[Stage[Value], ...]:
             unlinked_counts[role] += 1
 
     has_roles = any(participant.details.cluster_role for participant in shown)
-    stages: list[Stage[Value]] = []
+    stages: list[ChainStage[Value]] = []
     for stage_title, role_titles in STAGES:
         roles: list[Role[Value]] = []
         for role, title in role_titles.items():
@@ -125,7 +125,7 @@ def _list_stages(figures: Connectedness) -> tuple[Stage[Value], ...]:
                 is_core = role == CORE_ROLE
                 roles.append(Role(title, tuple(members[role]), unlinked_counts[role], is_core))
         if roles:
-            stages.append(Stage(stage_title if has_roles else "", tuple(roles)))
+            stages.append(ChainStage(stage_title if has_roles else "", tuple(roles)))
     return tuple(stages)
 
 

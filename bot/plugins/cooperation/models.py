@@ -74,7 +74,7 @@ class Link:
         return self.state is LinkState.CONFIRMED
 
 
-class Stage(StrEnum):
+class ProjectStage(StrEnum):
     """How far a joint project has got."""
 
     IDEA = "idea"
@@ -100,7 +100,7 @@ class Project:
     """
     roles: str | None = None
     """Who does what, as free text."""
-    stage: Stage = Stage.IDEA
+    stage: ProjectStage = ProjectStage.IDEA
     budget: str | None = None
     """The budget as typed, with its currency. It is free text, and so is never added up."""
     starts_on: date | None = None
@@ -126,7 +126,7 @@ class Project:
 
     @property
     def is_open(self) -> bool:
-        return self.stage is not Stage.CLOSED
+        return self.stage is not ProjectStage.CLOSED
 
 
 @dataclass(frozen=True)

@@ -11,7 +11,7 @@ from bot.framework.request import Request
 from bot.framework.screen import Screen, Text, lines
 from bot.plugins.cooperation import forms
 from bot.plugins.cooperation.labels import STAGE_LABELS
-from bot.plugins.cooperation.models import Stage
+from bot.plugins.cooperation.models import ProjectStage
 
 
 def _choose_asking_notice(rehearsal: Rehearsal) -> list[Screen]:
@@ -38,7 +38,7 @@ def review_link(request: Request, answers: Answers) -> Review:
 
 def review_project(request: Request, answers: Answers) -> Review:
     ids = {int(answers[forms.LEAD]), *picked_ids(answers.get(forms.PARTICIPANTS, ""))}
-    stage = STAGE_LABELS[Stage(answers[forms.STAGE])]
+    stage = STAGE_LABELS[ProjectStage(answers[forms.STAGE])]
     return Review(
         Text("project-review"),
         summary=lines(

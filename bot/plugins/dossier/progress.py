@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from bot.features.roadmap.lateness import stage_on_paper
-from bot.features.roadmap.models import ActionItem, Stage
+from bot.features.roadmap.models import ActionItem, ActionItemStage
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -31,14 +31,18 @@ def count_progress(milestones: Sequence[ActionItem], today: date) -> Progress:
     """Count the milestones, none of which may be cancelled."""
     by_due = sorted(milestones, key=lambda milestone: milestone.due)
     counts = Counter(stage_on_paper(milestone, today) for milestone in by_due)
-    ahead = [item for item in by_due if item.stage(today) in {Stage.PLANNED, Stage.SOON}]
+    ahead = [
+        item
+        for item in by_due
+        if item.stage(today) in {ActionItemStage.PLANNED, ActionItemStage.SOON}
+    ]
     open_on_last_day = [item for item in by_due if item.is_open and item.due == by_due[-1].due]
     return Progress(
         total=len(by_due),
-        done_count=counts[Stage.DONE],
-        reported_count=counts[Stage.REPORTED],
-        ahead_count=counts[Stage.PLANNED] + counts[Stage.SOON],
-        late_count=counts[Stage.OVERDUE],
+        done_count=counts[ActionItemStage.DONE],
+        reported_count=counts[ActionItemStage.REPORTED],
+        ahead_count=counts[ActionItemStage.PLANNED] + counts[ActionItemStage.SOON],
+        late_count=counts[ActionItemStage.OVERDUE],
         next=next(iter(ahead), None),
         last=next(reversed(open_on_last_day), None),
     )

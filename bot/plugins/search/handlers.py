@@ -19,7 +19,7 @@ from bot.lib.refusal import Refusal
 from bot.plugins.search import services, views
 from bot.plugins.search.callbacks import SearchForItem, ShowSearch
 from bot.plugins.search.groups import list_groups
-from bot.plugins.search.sections import Section, find_asked, list_sections
+from bot.plugins.search.sections import FindableScreen, find_asked, list_sections
 
 _BOX = QueryBox(
     label="search",
@@ -46,7 +46,7 @@ def show_search(request: Request) -> Screen:
     return replace(shown.append_buttons(menu_button()), source=ShowSearch())
 
 
-def _show_section(request: Request, section: Section) -> Screen:
+def _show_section(request: Request, section: FindableScreen) -> Screen:
     return request.app.routes[type(section.callback)].handler(request, section.callback)
 
 

@@ -23,7 +23,7 @@ _AGENDA_KEY = "label-meeting_agenda"
 
 
 @dataclass(frozen=True)
-class Section:
+class FindableScreen:
     """A screen that can be found by its name."""
 
     label: str
@@ -59,13 +59,13 @@ def list_named_pages(request: Request) -> dict[str, Callback]:
     return {label: page() for _position, label, page in sorted(pages)}
 
 
-def list_sections(request: Request) -> list[Section]:
+def list_sections(request: Request) -> list[FindableScreen]:
     """Return the user's sections, tabs and other menu entries, and the lists a step further.
 
     A page that goes by several names, as a section and its first tab do, is listed once.
     """
     translate = request.app.renderer.translator.for_language(request.language)
-    sections: dict[Callback, Section] = {}
+    sections: dict[Callback, FindableScreen] = {}
 
     def add(key: str, callback: Callback) -> None:
         if not request.has_permission(request.app.routes[type(callback)].permission):
@@ -74,7 +74,7 @@ def list_sections(request: Request) -> list[Section]:
         if known := sections.get(callback):
             sections[callback] = replace(known, names=f"{known.names} {names}")
         else:
-            sections[callback] = Section(translate(key), callback, names)
+            sections[callback] = FindableScreen(translate(key), callback, names)
 
     entries = list_entries(request)
     tabs_by_section = group_tabs(entries)
@@ -96,7 +96,7 @@ def list_sections(request: Request) -> list[Section]:
     return list(sections.values())
 
 
-def _list_coming_meetings(request: Request) -> Iterator[Section]:
+def _list_coming_meetings(request: Request) -> Iterator[FindableScreen]:
     """Yield each meeting and its agenda, the nearest first."""
     if not request.has_permission(Permission.SEE_MEETINGS):
         return
@@ -104,11 +104,15 @@ def _list_coming_meetings(request: Request) -> Iterator[Section]:
     agenda_names = list_names(request, _AGENDA_KEY)
     for position, meeting in enumerate(list_visible_upcoming(request)):
         card = ShowNextMeeting() if position == 0 else assembly.ShowMeeting(meeting.id)
-        yield Section("", card, names, meeting.title)
-        yield Section("", assembly.ShowAgenda(meeting.id), agenda_names, f"{names} {meeting.title}")
+        yield FindableScreen("", card, names, meeting.title)
+        yield FindableScreen(
+            "", assembly.ShowAgenda(meeting.id), agenda_names, f"{names} {meeting.title}"
+        )
 
 
-def find_asked(request: Request, text: str, sections: list[Section]) -> Section | None:
+def find_asked(
+    request: Request, text: str, sections: list[FindableScreen]
+) -> FindableScreen | None:
     """Return the page whose label was typed, or else the first that covers all the keywords."""
     if rules.asks_for(text, list_names(request, "search-common-word")):
         return None  # several labels have it, and it names none of them

@@ -22,10 +22,10 @@ from bot.plugins.search import rules
 from bot.plugins.search.groups import list_groups
 from bot.plugins.search.models import Entry, Hit, Kind
 from bot.plugins.search.repository import SearchRepository
-from bot.plugins.search.sections import Section, list_names
+from bot.plugins.search.sections import FindableScreen, list_names
 
 
-def search(request: Request, text: str, sections: Sequence[Section]) -> rules.Results:
+def search(request: Request, text: str, sections: Sequence[FindableScreen]) -> rules.Results:
     """Search what the user may open. The id of a section's entry is its index in `sections`."""
     entries = []
     for index, section in enumerate(sections):

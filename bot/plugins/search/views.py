@@ -36,7 +36,7 @@ from bot.plugins.search.groups import Group
 from bot.plugins.search.matching import Keyword, find_passage
 from bot.plugins.search.models import Contact, Entry, Hit, Kind
 from bot.plugins.search.rules import Results
-from bot.plugins.search.sections import Section
+from bot.plugins.search.sections import FindableScreen
 
 MAX_TITLE_CHARS = 90
 CHAT_PAGE_ROWS = 4
@@ -52,7 +52,7 @@ VOID_MARKS = {
 
 
 def results_screen(
-    text: str, results: Results, sections: Sequence[Section], groups: Mapping[str, Group]
+    text: str, results: Results, sections: Sequence[FindableScreen], groups: Mapping[str, Group]
 ) -> Screen:
     """Group the hits with the most words by kind, and then the others likewise."""
     if text:
@@ -87,7 +87,7 @@ def results_screen(
 
 
 def _hit_row(
-    hit: Hit, results: Results, sections: Sequence[Section], groups: Mapping[str, Group]
+    hit: Hit, results: Results, sections: Sequence[FindableScreen], groups: Mapping[str, Group]
 ) -> Row:
     """Return a hit as the screen of results shows it."""
     if hit.entry.kind is Kind.SECTION:

@@ -15,10 +15,10 @@ from bot.framework.request import Request
 from bot.framework.screen import Button, Screen, Text, screen
 from bot.lib.parsing.splitting import split_html
 from bot.lib.refusal import Refusal, require_target
-from storage.cards import Card, NewCard
+from storage.cards import ChatCard, NewCard
 
 
-def draw_card(request: Request, card: Card) -> RenderedScreen:
+def draw_card(request: Request, card: ChatCard) -> RenderedScreen:
     """Return a card's content, or one line if its record is gone or closed to the reader."""
     if card.has_secret_code:
         return _draw_remark_as_button(request, card)
@@ -42,14 +42,14 @@ def keep_receipt(request: Request, card: NewCard) -> NewCard:
     return replace(card, digest=rendered.content_hash())
 
 
-def _draw_remark_as_button(request: Request, card: Card) -> RenderedScreen:
+def _draw_remark_as_button(request: Request, card: ChatCard) -> RenderedScreen:
     if not card.remark:
         return RenderedScreen("")
     button = Button(Text(card.remark.strip()), type_of(request, card.subject).show(card.subject_id))
     return _lay_out(request, card, screen(buttons=[button])).as_permanent()
 
 
-def _take_part(request: Request, card: Card, whole: RenderedScreen) -> RenderedScreen:
+def _take_part(request: Request, card: ChatCard, whole: RenderedScreen) -> RenderedScreen:
     """Return what falls to this message. A text that has become shorter fills the last ones."""
     if not _fits(card, whole.html):
         whole = request.render(_point_to_page(request, card), request.language)
@@ -62,11 +62,11 @@ def _take_part(request: Request, card: Card, whole: RenderedScreen) -> RenderedS
     return replace(whole, html=parts[-1])
 
 
-def _fits(card: Card, html: str) -> bool:
+def _fits(card: ChatCard, html: str) -> bool:
     return len(split_html(html)) <= card.part_count
 
 
-def _point_to_page(request: Request, card: Card) -> Screen:
+def _point_to_page(request: Request, card: ChatCard) -> Screen:
     """Stand in for a card that has outgrown its messages."""
     app = request.app
     page = app.renderer.codec.find(card.page)
@@ -76,7 +76,7 @@ def _point_to_page(request: Request, card: Card) -> Screen:
     return screen(Text("card-changed"), buttons=[Button(Text("record-open"), page)])
 
 
-def _render(request: Request, card: Card) -> RenderedScreen:
+def _render(request: Request, card: ChatCard) -> RenderedScreen:
     if card.page and not card.is_superseded:
         return _lay_out(request, card, _show_page(request, card.page))
     kind = require_target(MessageKind.DECLARED.get(card.kind))
@@ -108,7 +108,7 @@ def _show_page(request: Request, page: str) -> Screen:
     return request.app.routes[type(callback)].read_only_handler(request, callback)
 
 
-def _with_remark(request: Request, card: Card) -> RenderedScreen:
+def _with_remark(request: Request, card: ChatCard) -> RenderedScreen:
     """Return a message as it was sent. Under a remark, it loses the buttons that act."""
     sent = RenderedScreen.from_json(require_target(card.body or None))
     if not card.remark:

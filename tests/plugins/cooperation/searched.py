@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.framework.records.models import Void
 from bot.framework.request import Request
-from bot.plugins.cooperation.models import Project, Stage
+from bot.plugins.cooperation.models import Project, ProjectStage
 from bot.plugins.cooperation.repository import ProjectRepository
 from tests.plugins.cooperation.steps import create_project
 from tests.support.searched_cluster import KEYWORD, LEFT, OWN, Records
@@ -13,14 +13,14 @@ from tests.support.world import World
 
 
 def _add_projects(request: Request, records: Records) -> None:
-    def add(name: str, lead_id: int = OWN, stage: Stage = Stage.IDEA) -> int:
+    def add(name: str, lead_id: int = OWN, stage: ProjectStage = ProjectStage.IDEA) -> int:
         project = Project(title=KEYWORD, goal="Grow", lead_id=lead_id, stage=stage)
         project_id = request.store.use(ProjectRepository).add(project)
         records["project", project_id] = name
         return project_id
 
     add("open")
-    add("closed", stage=Stage.CLOSED)
+    add("closed", stage=ProjectStage.CLOSED)
     add("of a former participant", lead_id=LEFT)
     request.store.use(ProjectRepository).delete(add("deleted"))
 

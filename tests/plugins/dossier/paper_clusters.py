@@ -11,7 +11,7 @@ from bot.features.people.models import OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations.services import add_organisation
 from bot.features.roadmap.models import ActionItem, Phase, State
 from bot.framework.request import Request
-from bot.plugins.cooperation.models import Link, LinkKind, LinkState, Project, Stage
+from bot.plugins.cooperation.models import Link, LinkKind, LinkState, Project, ProjectStage
 from bot.plugins.cooperation.repository import LinkRepository, ProjectRepository
 from bot.plugins.dossier.models import ClusterProfile, ClusterType
 from bot.plugins.dossier.repository import DossierRepository
@@ -146,7 +146,7 @@ def _add_cooperation(request: Request, ids: list[int]) -> None:
             goal=LONG_TITLE,
             lead_id=ids[number],
             ticked=dict.fromkeys(ids[number * 10 : number * 10 + 21], ""),
-            stage=Stage.DEVELOPMENT,
+            stage=ProjectStage.DEVELOPMENT,
             budget=f"{number} 250,5 млн руб.",
             starts_on=request.today,
             result=LONG_TITLE,

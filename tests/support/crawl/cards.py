@@ -19,7 +19,7 @@ from bot.framework.request import Request
 from bot.lib.refusal import Refusal
 from bot.runtime.inbound.cards import draw_card
 from bot.runtime.inbound.reply import Reply
-from storage.cards import Card
+from storage.cards import ChatCard
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Action, Cluster, make_update
 from tests.support.crawl.roles import Role
@@ -164,7 +164,7 @@ class CardCrawler(ChatCrawler):
 
     def _redraw(self) -> Iterator[tuple[str, list[HeldButton]]]:
         """Yield the messages as they are once the queue is empty."""
-        cards = self._store.sql.list_of("list_cards_to_draw", Card, now=self._now, limit=10**6)
+        cards = self._store.sql.list_of("list_cards_to_draw", ChatCard, now=self._now, limit=10**6)
         stale = {card.message_id: card for card in cards}
         replaced_ids = {id_ for (id_,) in self._select(_REPLACED)}
         for id_, (name, buttons) in self._messages.items():

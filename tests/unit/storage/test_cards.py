@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bot.framework.records.models import Subject
-from storage.cards import Card, NewCard
+from storage.cards import ChatCard, NewCard
 from storage.message_retention import BODY_RETENTION
 from tests.support.database import MICROSECOND, NOW, DatabaseHarness
 
@@ -29,7 +29,7 @@ async def mark(db: DatabaseHarness, *, keeps_marks: bool = False) -> None:
     await db.run(lambda s: s.cards.mark_stale(poll, NOW, only_pages=False, keeps_marks=keeps_marks))
 
 
-async def list_cards(db: DatabaseHarness) -> list[Card]:
+async def list_cards(db: DatabaseHarness) -> list[ChatCard]:
     return await db.run(lambda s: s.cards.list_to_draw(NOW, limit=10))
 
 

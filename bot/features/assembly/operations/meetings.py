@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import TypeVar
 from zoneinfo import ZoneInfo
 
-from bot.features.assembly.models import Body, Meeting, Member, Seat, Stage, filter_standing
+from bot.features.assembly.models import Body, Meeting, MeetingStage, Member, Seat, filter_standing
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.past_members import list_members_at
@@ -53,7 +53,7 @@ def keep_quorum_of_begun_meetings(context: Context, body: Body) -> None:
     """Fix a body's quorum rule, before it changes, for its meetings whose business has begun."""
     store = context.store
     for meeting in store.meetings.list_unclosed():
-        if meeting.body_id != body.id or meeting.stage(context.now) is Stage.BEFORE:
+        if meeting.body_id != body.id or meeting.stage(context.now) is MeetingStage.BEFORE:
             continue
         items = store.agenda.list_for(meeting.id)
         if meeting.began_at or any(item.is_reached or item.decided for item in items):

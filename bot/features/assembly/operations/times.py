@@ -11,7 +11,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from bot.features.assembly.models import Meeting, Stage
+from bot.features.assembly.models import Meeting, MeetingStage
 from bot.framework.request import Context
 
 MAX_PAUSE = timedelta(hours=1)
@@ -21,7 +21,7 @@ MAX_DELAY_OF_ISSUE = timedelta(minutes=30)
 
 
 def _is_in_session(meeting: Meeting, now: datetime) -> bool:
-    if meeting.is_remote or meeting.stage(now) is not Stage.RUNNING:
+    if meeting.is_remote or meeting.stage(now) is not MeetingStage.RUNNING:
         return False
     if meeting.last_business_at is None:
         return now <= meeting.ends_at
@@ -89,12 +89,12 @@ def follow_edit(context: Context, meeting: Meeting, old: Meeting | None, *, has_
     is_new_day = old and old.starts_at.astimezone(zone).date() != (
         meeting.starts_at.astimezone(zone).date()
     )
-    if is_new_day or meeting.stage(context.now) is Stage.BEFORE:
+    if is_new_day or meeting.stage(context.now) is MeetingStage.BEFORE:
         began_at = None
         ended_at = None
 
     is_recorded = meeting.called_at is None
-    if is_recorded or meeting.stage(context.now) is Stage.AFTER:
+    if is_recorded or meeting.stage(context.now) is MeetingStage.AFTER:
         # An end that only moved along with the start is still the planned one.
         has_moved_along = old and old.ends_at - old.starts_at == meeting.ends_at - meeting.starts_at
         if is_new_start and meeting.starts_at <= context.now:

@@ -13,9 +13,9 @@ from bot.features.assembly.models import (
     Ballot,
     BallotBox,
     Meeting,
+    MeetingStage,
     PaperCount,
     RollEntry,
-    Stage,
     Vote,
     VoteSource,
 )
@@ -47,7 +47,7 @@ class Receipt:
 
 def is_taking_votes(context: Context, meeting: Meeting, ballot: Ballot) -> bool:
     """Return whether representatives can press a vote now."""
-    is_running = meeting.stage(context.now) is Stage.RUNNING
+    is_running = meeting.stage(context.now) is MeetingStage.RUNNING
     return is_running and ballot.is_open_electronically
 
 

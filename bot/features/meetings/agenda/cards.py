@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question, show_wording
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage, filter_open
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingStage, filter_open
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.operations.ballots import count, list_counted
 from bot.features.assembly.policies import runs_meeting
@@ -85,7 +85,7 @@ def current_item_part(request: Request, meeting: Meeting) -> Screen:
         return screen()
     is_runner = runs_meeting(request, meeting)
     show_item = callbacks.ShowAgendaItem(item.id)
-    if meeting.stage(request.now) is not Stage.RUNNING:
+    if meeting.stage(request.now) is not MeetingStage.RUNNING:
         if is_runner:
             return screen(buttons=[Button(Text("item-run"), show_item)])
         return screen()
@@ -184,7 +184,7 @@ def item_card(request: Request, state: ItemState, blocks: Sequence[Block | None]
         )
     else:
         leading = item_buttons.reading_buttons(request, state)
-        if state.meeting.stage(request.now) is Stage.BEFORE:  # items are still being written
+        if state.meeting.stage(request.now) is MeetingStage.BEFORE:  # items are still being written
             edit = EditRecord.of(item)
             leading = [each for each in record_card.buttons if each.callback == edit] + leading
         note_input = None
@@ -223,7 +223,7 @@ def _status(request: Request, state: ItemState) -> Status | None:
     meeting = state.meeting
     if meeting.cancel_reason:
         return Status(Text("meeting-cancelled-heading"))
-    if meeting.stage(request.now) is not Stage.AFTER:
+    if meeting.stage(request.now) is not MeetingStage.AFTER:
         return card_status(meeting, request.now)
     if state.item.is_reached:
         return Status(Text("label-item_reached"), "good")
@@ -238,7 +238,7 @@ def _other_item_note(state: ItemState) -> Callout | None:
 
 
 def _nothing_yet(request: Request, state: ItemState) -> Callout:
-    if state.meeting.stage(request.now) is Stage.AFTER:
+    if state.meeting.stage(request.now) is MeetingStage.AFTER:
         return Callout("neutral", Text("item-empty-past"))
     return Callout("neutral", Text("item-empty"), text=Text("item-empty-hint"))
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import AgendaItem, Meeting, Stage, filter_open
+from bot.features.assembly.models import AgendaItem, Meeting, MeetingStage, filter_open
 from bot.features.assembly.operations.agenda import find_current, make_current
 from bot.features.assembly.operations.cards import redraw_minutes
 from bot.features.assembly.operations.meetings import close_meeting
@@ -157,14 +157,14 @@ def _get_minuted_meeting(request: Request, item: AgendaItem) -> Meeting:
     meeting = services.get_meeting(request, item)
     if services.is_being_minuted(request, meeting):
         return meeting
-    if meeting.stage(request.now) is Stage.BEFORE:
+    if meeting.stage(request.now) is MeetingStage.BEFORE:
         raise Refusal("item-not-begun")
     raise Refusal("item-minutes-issued")
 
 
 def warn_of_finishing(request: Request, meeting: Meeting) -> Confirmation:
     """Ask before finishing, and point out open ballots and the items that were not considered."""
-    if meeting.stage(request.now) is not Stage.RUNNING:
+    if meeting.stage(request.now) is not MeetingStage.RUNNING:
         raise Refusal("item-not-running")
     ballots = request.store.ballots.list_for_meeting(meeting.id)
     items = request.store.agenda.list_for(meeting.id)

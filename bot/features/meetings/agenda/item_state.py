@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingStage
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.policies import runs_meeting
 from bot.features.meetings.action_items.services import list_visible
@@ -73,7 +73,7 @@ def load_item_state(request: Request, item: AgendaItem) -> ItemState:
         ballots=ballots,
         ballots_left_open=ballots_left_open,
         action_items=list_visible(request, meeting, item.id),
-        is_running=meeting.stage(request.now) is Stage.RUNNING,
+        is_running=meeting.stage(request.now) is MeetingStage.RUNNING,
         is_runner=is_runner,
         is_minuting=is_runner and services.is_being_minuted(request, meeting),
     )

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingStage
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import name_meeting
@@ -47,7 +47,7 @@ def agenda_screen(request: Request, meeting: Meeting, downloads: Table[Row] | No
     link = None
     if runs_meeting(request, meeting) and not meeting.cancel_reason:
         link = Button(Text("item-new"), NewAgendaItem(meeting.id))
-    elif meeting.stage(request.now) is Stage.BEFORE:
+    elif meeting.stage(request.now) is MeetingStage.BEFORE:
         link = Button(Text("meeting-calendar-add"), GetGeneratedFile.of(meeting, CALENDAR_DOWNLOAD))
     back = Button(
         by_channel(chat=Text("form-back"), elsewhere=Text("meeting-open")),
@@ -82,13 +82,13 @@ def _agenda_table(
         row = Row(item.title, [joined(*notes)], link=callbacks.ShowAgendaItem(item.id))
         if meeting.cancel_reason:
             return row
-        if stage is Stage.RUNNING and item is current:
+        if stage is MeetingStage.RUNNING and item is current:
             return replace(row, status=Status(Text("item-is-current"), "active"), tone="active")
         if ballot and ballot.verdict:
             return replace(row, status=status_and_terms.status(ballot), tone="good")
         if item.is_reached:
             return replace(row, status=Text("label-item_reached"), tone="good")
-        if stage is Stage.AFTER:
+        if stage is MeetingStage.AFTER:
             return replace(row, status=Text("item-not-considered"))
         return replace(row, status=times.get(item.id))
 
@@ -116,11 +116,11 @@ def short_agenda(
 
     def to_row(item: AgendaItem) -> Row:
         row = Row(item.title, link=callbacks.ShowAgendaItem(item.id))
-        if stage is Stage.RUNNING and item is current:
+        if stage is MeetingStage.RUNNING and item is current:
             return replace(row, details=[Text("item-is-current")], tone="active")
         if item.is_reached:
             return replace(row, details=[Text("label-item_reached")], tone="good")
-        if stage is not Stage.AFTER and item.id in times:
+        if stage is not MeetingStage.AFTER and item.id in times:
             return replace(row, details=[Text.of("item-planned-at", time=times[item.id])])
         return row
 

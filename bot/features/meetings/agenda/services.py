@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingStage
 from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.assembly.operations.times import record_business
@@ -49,7 +49,7 @@ def check_is_changeable(context: Context, part: AgendaItem | Ballot) -> None:
 
 def is_being_minuted(context: Context, meeting: Meeting) -> bool:
     """Return whether the meeting is running, or is over and has no minutes yet."""
-    has_begun = is_changeable(meeting) and meeting.stage(context.now) is not Stage.BEFORE
+    has_begun = is_changeable(meeting) and meeting.stage(context.now) is not MeetingStage.BEFORE
     return has_begun and context.store.minutes.find_latest(meeting.id) is None
 
 
@@ -59,7 +59,7 @@ def takes_chat_notes(request: Request, meeting: Meeting) -> bool:
     It is not if the screen has merely been lying in the chat since the meeting.
     """
     is_recent = request.last_action_at and request.now < request.last_action_at + NOTE_TAKING_PAUSE
-    is_at_work = is_recent or meeting.stage(request.now) is Stage.RUNNING
+    is_at_work = is_recent or meeting.stage(request.now) is MeetingStage.RUNNING
     return bool(is_at_work) and is_being_minuted(request, meeting)
 
 
@@ -104,7 +104,11 @@ def save_edit(request: Request, item: AgendaItem, answers: Answers) -> None:
     meeting = get_meeting(request, item)
     edited = forms.apply_answers(item, answers)
     is_first_note = edited.has_notes and not item.has_notes
-    if is_first_note and meeting.stage(request.now) is not Stage.BEFORE and not item.is_reached:
+    if (
+        is_first_note
+        and meeting.stage(request.now) is not MeetingStage.BEFORE
+        and not item.is_reached
+    ):
         edited = replace(edited, is_reached=True)
     ballots = list_ballots(request, item)
     was_voted_on = any(ballot.opened_at and not ballot.cancel_reason for ballot in ballots)
@@ -124,7 +128,7 @@ def save_edit(request: Request, item: AgendaItem, answers: Answers) -> None:
 def audience(context: Context, item: AgendaItem) -> Audience:
     """Return who can be told of a change: the meeting's invitees, until it begins."""
     meeting = context.store.meetings.get(item.meeting_id)
-    if not is_changeable(meeting) or meeting.stage(context.now) is not Stage.BEFORE:
+    if not is_changeable(meeting) or meeting.stage(context.now) is not MeetingStage.BEFORE:
         return Audience()
     return type_of(context, meeting).messages.audience(context, meeting)
 

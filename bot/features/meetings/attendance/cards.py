@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Meeting, Rsvp, Seat, Stage
+from bot.features.assembly.models import Meeting, MeetingStage, Rsvp, Seat
 from bot.features.assembly.operations.roll import list_seats, list_voting_seats
 from bot.features.assembly.policies import runs_meeting
 from bot.features.meetings.attendance import guests, rules, views
@@ -53,7 +53,7 @@ EXCERPT_ROWS = 5
 
 def ask_to_check_in(request: Request, meeting: Meeting) -> Options | None:
     """Return "I am here" for a representative or a guest who has yet to check in."""
-    if meeting.stage(request.now) is not Stage.RUNNING or request.actor.link_subject:
+    if meeting.stage(request.now) is not MeetingStage.RUNNING or request.actor.link_subject:
         return None
     seats = list_seats(request, meeting, request.list_acting_ids())
     if awaited := [seat for seat in seats if not seat.is_in_hall]:
@@ -99,7 +99,7 @@ def for_one_of_several(
     request: Request, meeting: Meeting, card: Screen, organisation_id: int
 ) -> Screen:
     """Turn a chat's card to one of the user's organisations, if they have others too."""
-    if not request.is_in_chat or meeting.stage(request.now) is not Stage.BEFORE:
+    if not request.is_in_chat or meeting.stage(request.now) is not MeetingStage.BEFORE:
         return card
     seats = list_own_seats(request, meeting, request.actor.id)
     own_ids = [seat.organisation_id for seat in seats]
@@ -134,14 +134,14 @@ def _rsvp_note(request: Request, meeting: Meeting, own_seats: Sequence[Seat]) ->
     return None
 
 
-def _describe_own_seats(own_seats: Sequence[Seat], stage: Stage) -> Text | None:
+def _describe_own_seats(own_seats: Sequence[Seat], stage: MeetingStage) -> Text | None:
     """Return a line for each of the user's organisations that has come or has answered."""
     sentences = []
     for seat in own_seats:
         if seat.is_present:
             presence = rules.presence_of(seat).value
             sentences.append(Text.of("attendance-own", name=seat.name, presence=presence))
-        elif seat.rsvp and stage is not Stage.AFTER:
+        elif seat.rsvp and stage is not MeetingStage.AFTER:
             sentences.append(Text.of("rsvp-own", name=seat.name, answer=RSVP_LABELS[seat.rsvp]))
     if not sentences:
         return None
@@ -152,7 +152,7 @@ def turnout(request: Request, meeting: Meeting) -> Group:
     """Return the quorum's meter. Those who run a coming meeting also get the other answers."""
     quorum = count_quorum(request, meeting)
     voters = []
-    if quorum.stage is Stage.BEFORE and runs_meeting(request, meeting):
+    if quorum.stage is MeetingStage.BEFORE and runs_meeting(request, meeting):
         voters = list_voting_seats(request, meeting)
     answers = [seat.rsvp for seat in voters]
     figures = []
@@ -197,7 +197,7 @@ def is_entry_next_step(request: Request, meeting: Meeting) -> bool:
     """Return whether the user has to enter who came, before anything else."""
     return (
         runs_meeting(request, meeting)
-        and meeting.stage(request.now) is not Stage.BEFORE
+        and meeting.stage(request.now) is not MeetingStage.BEFORE
         and rules.awaits_entry(meeting, list_seats(request, meeting))
         and not any(item.is_reached for item in request.store.agenda.list_for(meeting.id))
     )
@@ -212,7 +212,7 @@ def projector_button(request: Request, meeting: Meeting) -> Button | None:
 
     There is none without a website, or after the meeting.
     """
-    is_usable = request.app.public_url and meeting.stage(request.now) is not Stage.AFTER
+    is_usable = request.app.public_url and meeting.stage(request.now) is not MeetingStage.AFTER
     if not (is_usable and runs_meeting(request, meeting)):
         return None
     return Button(Text("projector"), ShowProjectorLink(meeting.id))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Guest, Meeting, Presence, Seat, Stage
+from bot.features.assembly.models import Guest, Meeting, MeetingStage, Presence, Seat
 from bot.features.assembly.operations.hall_numbers import invitee_key, number_invitees
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.meetings.attendance import rules, views
@@ -146,7 +146,9 @@ def _list_actions(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> 
         buttons.append(views.run_button(request, meeting).as_primary())
     if not rules.is_correction(meeting, seats):
         buttons += views.check_in_all_buttons(meeting, seats)
-    if meeting.stage(request.now) is Stage.AFTER:  # the form also has those who were listed later
+    if (
+        meeting.stage(request.now) is MeetingStage.AFTER
+    ):  # the form also has those who were listed later
         buttons.append(views.tick_off_button(meeting))
     if request.actor.is_organiser:
         buttons.append(Button(Text("attendance-add-guest"), AddGuest(meeting.id)))

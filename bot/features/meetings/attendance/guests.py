@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from bot.features.assembly.models import Guest, Meeting, Rsvp, Stage
+from bot.features.assembly.models import Guest, Meeting, MeetingStage, Rsvp
 from bot.features.assembly.policies import runs_meeting
 from bot.features.meetings.attendance import rules
 from bot.features.meetings.attendance.callbacks import RecordGuestRsvp
@@ -100,7 +100,7 @@ def own_answer(request: Request, meeting: Meeting) -> Options | None:
 
 def may_enter_rsvps(request: Request, meeting: Meeting) -> bool:
     """Return whether the user can enter guests' answers. From check-in on, guests are ticked."""
-    return request.actor.is_organiser and meeting.stage(request.now) is Stage.BEFORE
+    return request.actor.is_organiser and meeting.stage(request.now) is MeetingStage.BEFORE
 
 
 def _entry_buttons(meeting: Meeting, guest: Guest) -> list[Button]:
@@ -119,17 +119,21 @@ def entry_options(
     There are none if the guest has answered by themselves since.
     """
     guest = find_guest(context, meeting, person_id)
-    if guest is None or meeting.cancel_reason or meeting.stage(context.now) is not Stage.BEFORE:
+    if (
+        guest is None
+        or meeting.cancel_reason
+        or meeting.stage(context.now) is not MeetingStage.BEFORE
+    ):
         return None
     if guest.rsvp_at and guest.rsvp_at > written_at and not guest.is_rsvp_entered:
         return None
     return Options(Text.of("inbox-file-as-one", name=guest.name), _entry_buttons(meeting, guest))
 
 
-def _status(guest: Guest, stage: Stage) -> Status | None:
+def _status(guest: Guest, stage: MeetingStage) -> Status | None:
     if guest.is_present:
         return Status(Text("attendance-is-present"), "good")
-    if stage is Stage.AFTER:
+    if stage is MeetingStage.AFTER:
         return None
     if guest.rsvp in rules.PROMISES:
         return Status(GUEST_STATUS_LABELS[guest.rsvp], "active")
@@ -149,7 +153,7 @@ def guest_table(request: Request, meeting: Meeting) -> Table[Guest]:
         if may_enter_rsvps(request, meeting):
             state = Choice(state, _entry_buttons(meeting, guest))
         notes = []
-        if is_runner and guest.is_rsvp_entered and stage is Stage.BEFORE:
+        if is_runner and guest.is_rsvp_entered and stage is MeetingStage.BEFORE:
             notes.append(Text("rsvp-is-entered"))
         return Row(guest.name, notes, lead=Avatar(guest.name), status=state)
 

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
-from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
+from bot.features.assembly.models import Guest, Meeting, MeetingStage, Presence, Rsvp, Seat
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.corrections import Question, changing_facts, refuse
 from bot.features.assembly.operations.hall_numbers import invitee_key
@@ -523,7 +523,7 @@ def submit_attendee(request: Request, meeting: Meeting, invitee: int, answers: A
 
 @routes.page(ShowProjectorLink, path="/meetings/{}/projector")
 def show_projector_link(request: Request, meeting: Meeting) -> Screen:
-    if not request.app.public_url or meeting.stage(request.now) is Stage.AFTER:
+    if not request.app.public_url or meeting.stage(request.now) is MeetingStage.AFTER:
         raise Refusal("projector-ended")
     url = f"{request.app.public_url}{projector.PATH}{projector.make_token(request, meeting)}"
     return screen(

@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime
 
-from bot.features.assembly.models import Guest, Meeting, Rsvp, Seat, Stage
+from bot.features.assembly.models import Guest, Meeting, MeetingStage, Rsvp, Seat
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.meetings import is_on_record
 from bot.features.assembly.operations.roll import list_seats
@@ -68,7 +68,11 @@ def list_outdated_check_ins(
     context: Context, old: Meeting, meeting: Meeting
 ) -> tuple[list[Seat], list[Guest]]:
     """Return who has checked in, if the edit closes check-in again before business has begun."""
-    if meeting.stage(context.now) is not Stage.BEFORE or old.began_at or is_on_record(context, old):
+    if (
+        meeting.stage(context.now) is not MeetingStage.BEFORE
+        or old.began_at
+        or is_on_record(context, old)
+    ):
         return [], []
     return (
         rules.filter_present(context.store.seats.list_for(old.id)),

@@ -6,7 +6,7 @@ import hmac
 from dataclasses import replace
 
 from bot.features.assembly.ballot_words import show_question, show_titles
-from bot.features.assembly.models import Ballot, Meeting, Stage, filter_open
+from bot.features.assembly.models import Ballot, Meeting, MeetingStage, filter_open
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.views import speaker_meta
@@ -58,14 +58,14 @@ def find_meeting(context: Context, token: str) -> Meeting | None:
     meeting = context.store.meetings.find(int(meeting_id))
     if meeting is None or not hmac.compare_digest(token, make_token(context, meeting)):
         return None
-    if meeting.stage(context.now) is Stage.AFTER:
+    if meeting.stage(context.now) is MeetingStage.AFTER:
         return None
     return meeting
 
 
 def check_in_link(context: Context, meeting: Meeting) -> str | None:
     """Return the link that the QR code holds; None unless check-in is open."""
-    if meeting.stage(context.now) is not Stage.RUNNING:
+    if meeting.stage(context.now) is not MeetingStage.RUNNING:
         return None
     return context.app.start_link(f"{CHECK_IN_PREFIX}{meeting.id}")
 
@@ -75,7 +75,7 @@ def projector_screen(context: Context, meeting: Meeting) -> Screen:
 
     It has no notes, no names of voters and, until a ballot is counted, none of its choices.
     """
-    if meeting.stage(context.now) is Stage.BEFORE:
+    if meeting.stage(context.now) is MeetingStage.BEFORE:
         start = Capitalised(weekday_and_time(context, meeting.starts_at))
         meta = [Meta(Icon.CLOCK, start), Meta(Icon.PLACE, meeting.place)]
         return screen(Heading(meeting.title, meta=meta), Text("projector-not-open"))

@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-from bot.features.assembly.models import Stage
+from bot.features.assembly.models import MeetingStage
 from bot.features.meetings.attendance.seats import Quorum
 from bot.framework.screen import Figure, Figures, Mark, StatusTone, Text, Value
 
 _LABELS = {
-    Stage.BEFORE: Text("attendance-promised"),
-    Stage.RUNNING: Text("attendance-present"),
-    Stage.AFTER: Text("attendance-were-present"),
+    MeetingStage.BEFORE: Text("attendance-promised"),
+    MeetingStage.RUNNING: Text("attendance-present"),
+    MeetingStage.AFTER: Text("attendance-were-present"),
 }
 _VERDICT_KEYS = {
-    Stage.BEFORE: "attendance-forecast",
-    Stage.RUNNING: "attendance-quorum",
-    Stage.AFTER: "attendance-quorum-past",
+    MeetingStage.BEFORE: "attendance-forecast",
+    MeetingStage.RUNNING: "attendance-quorum",
+    MeetingStage.AFTER: "attendance-quorum-past",
 }
 
 
@@ -33,7 +33,7 @@ def quorum_sentence(quorum: Quorum) -> Text:
 
 def short_quorum_sentence(quorum: Quorum) -> Text:
     """Return `quorum_sentence` in one line of a phone, for use in the hall."""
-    if quorum.stage is not Stage.RUNNING or not quorum.eligible:
+    if quorum.stage is not MeetingStage.RUNNING or not quorum.eligible:
         return quorum_sentence(quorum)
     if quorum.missing:
         return Text.of(
@@ -83,6 +83,6 @@ def _verdict(quorum: Quorum) -> Text:
 def _explain_no_numbers(quorum: Quorum) -> Text | None:
     if not quorum.eligible:
         return Text("attendance-no-voters")
-    if quorum.stage is Stage.AFTER and not quorum.count:
+    if quorum.stage is MeetingStage.AFTER and not quorum.count:
         return Text("attendance-not-entered")
     return None

@@ -7,7 +7,15 @@ from dataclasses import replace
 from datetime import datetime
 from typing import TypeVar
 
-from bot.features.assembly.models import Guest, Meeting, MeetingFormat, Presence, Rsvp, Seat, Stage
+from bot.features.assembly.models import (
+    Guest,
+    Meeting,
+    MeetingFormat,
+    MeetingStage,
+    Presence,
+    Rsvp,
+    Seat,
+)
 from bot.features.people.listings.rules import filter_representatives, find_listing, find_main
 from bot.features.people.models import Listing
 from bot.lib.refusal import Refusal
@@ -51,14 +59,14 @@ def list_guest_answers(meeting: Meeting) -> list[Rsvp]:
     return [answer for answer in list_answers(meeting) if answer is not Rsvp.COLLEAGUE]
 
 
-def is_coming_or_came(invitee: Seat | Guest, stage: Stage) -> bool:
+def is_coming_or_came(invitee: Seat | Guest, stage: MeetingStage) -> bool:
     if invitee.is_present:
         return True
-    return stage is not Stage.AFTER and invitee.rsvp in PROMISES
+    return stage is not MeetingStage.AFTER and invitee.rsvp in PROMISES
 
 
 def takes_rsvps(meeting: Meeting, now: datetime) -> bool:
-    return now < meeting.starts_at and meeting.stage(now) is not Stage.AFTER
+    return now < meeting.starts_at and meeting.stage(now) is not MeetingStage.AFTER
 
 
 def check_rsvp(meeting: Meeting, answer: Rsvp, now: datetime) -> None:
@@ -72,7 +80,7 @@ def check_rsvp(meeting: Meeting, answer: Rsvp, now: datetime) -> None:
 
 def takes_attendance(meeting: Meeting, now: datetime) -> bool:
     """Return whether those who run it can enter who came. They still can once it is over."""
-    return not meeting.cancel_reason and meeting.stage(now) is not Stage.BEFORE
+    return not meeting.cancel_reason and meeting.stage(now) is not MeetingStage.BEFORE
 
 
 def check_takes_attendance(meeting: Meeting, now: datetime) -> None:

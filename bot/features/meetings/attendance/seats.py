@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.features.assembly.counting.majorities import quorum_needed
-from bot.features.assembly.models import Guest, Meeting, Rsvp, Seat, Stage
+from bot.features.assembly.models import Guest, Meeting, MeetingStage, Rsvp, Seat
 from bot.features.assembly.operations.roll import (
     get_meeting_terms,
     has_reached_end,
@@ -31,7 +31,7 @@ class Quorum:
     """How many promised (before the meeting), are in the hall (during it) or came (after it)."""
     eligible: int
     needed: int
-    stage: Stage
+    stage: MeetingStage
     promised_online: int = 0
     """How many of those that promised will join online."""
 
@@ -47,17 +47,17 @@ def count_quorum(context: Context, meeting: Meeting) -> Quorum:
         seats = list_voting_seats(context, meeting)
         eligible = len(seats)
         counts = {
-            Stage.RUNNING: sum(seat.is_in_hall for seat in seats),
-            Stage.AFTER: sum(seat.is_present for seat in seats),
+            MeetingStage.RUNNING: sum(seat.is_in_hall for seat in seats),
+            MeetingStage.AFTER: sum(seat.is_present for seat in seats),
         }
     else:
         voters = context.store.attendance.count_voters(meeting, rules.PROMISES)
         eligible = voters.eligible
         promised_online = voters.promised_online
         counts = {
-            Stage.BEFORE: voters.promised,
-            Stage.RUNNING: voters.in_hall,
-            Stage.AFTER: voters.present,
+            MeetingStage.BEFORE: voters.promised,
+            MeetingStage.RUNNING: voters.in_hall,
+            MeetingStage.AFTER: voters.present,
         }
     rule = get_meeting_terms(context, meeting).quorum
     needed = max(quorum_needed(rule, eligible), 1)

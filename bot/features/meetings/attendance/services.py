@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.features.assembly.models import Meeting, Presence, Rsvp, Seat, Stage
+from bot.features.assembly.models import Meeting, MeetingStage, Presence, Rsvp, Seat
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.cards import redraw_attendance
 from bot.features.assembly.operations.hall_numbers import fix_numbers
@@ -77,7 +77,7 @@ def save_rsvp(
 def check_is_open(context: Context, meeting: Meeting) -> None:
     """Raise Refusal unless people can check themselves in now."""
     rules.check_takes_attendance(meeting, context.now)
-    if meeting.stage(context.now) is Stage.AFTER:
+    if meeting.stage(context.now) is MeetingStage.AFTER:
         raise Refusal("attendance-closed")
 
 

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
+from bot.features.assembly.models import Guest, Meeting, MeetingStage, Presence, Rsvp, Seat
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.operations.attendance import list_missed
 from bot.features.assembly.operations.roll import list_seats
@@ -86,9 +86,9 @@ _CHECK_IN_ALL_TEXT_KEYS = {
     Arrivals.EVERYBODY: "attendance-all-everybody",
 }
 _EMPTY_LIST_TITLES = {
-    Stage.BEFORE: Text("attendance-nobody-promised"),
-    Stage.RUNNING: Text("attendance-nobody-yet"),
-    Stage.AFTER: Text("attendance-nobody-came"),
+    MeetingStage.BEFORE: Text("attendance-nobody-promised"),
+    MeetingStage.RUNNING: Text("attendance-nobody-yet"),
+    MeetingStage.AFTER: Text("attendance-nobody-came"),
 }
 _RSVP_COUNT_KEYS = {
     Rsvp.COMING: "rsvp-count-coming",
@@ -139,12 +139,12 @@ def guest_check_in_options(meeting: Meeting) -> Options:
     return Options(Text("attendance-here-question"), [button], Text("attendance-here-note"))
 
 
-def _status(seat: Seat, stage: Stage) -> Status:
+def _status(seat: Seat, stage: MeetingStage) -> Status:
     """Return an organisation's attendance or, while it may still come, its RSVP."""
     presence = PRESENCE_LABELS[rules.presence_of(seat)]
     if seat.is_in_hall:
         return Status(presence, "good")
-    if seat.is_present or stage is Stage.AFTER:
+    if seat.is_present or stage is MeetingStage.AFTER:
         return Status(presence)
     answer = RSVP_STATUS_LABELS[seat.rsvp]
     if seat.rsvp is None:
@@ -209,7 +209,7 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
     guest_table = guests.guest_table(request, meeting)
 
     meta = [Meta(Icon.PEOPLE, quorum_sentence(count_quorum(request, meeting)))]
-    if is_runner and stage is Stage.BEFORE:
+    if is_runner and stage is MeetingStage.BEFORE:
         meta.append(Meta(Icon.MAIL, count_rsvps(seats)))
     buttons = []
     sheet = None
@@ -265,7 +265,7 @@ def _seat_table(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Ta
             notes.append(Text("attendance-no-name"))
         if not invitee.votes:
             notes.append(Text("attendance-has-no-vote"))
-        shows_rsvp = invitee.rsvp and not invitee.is_present and stage is not Stage.AFTER
+        shows_rsvp = invitee.rsvp and not invitee.is_present and stage is not MeetingStage.AFTER
         if shows_rsvp and invitee.organisation_id in entered_ids:
             notes.append(Text("rsvp-is-entered"))
         avatar = Avatar(invitee.name, is_organisation=True)
@@ -293,15 +293,15 @@ def _numbered_seat_table(request: Request, meeting: Meeting, seats: Sequence[Sea
     return replace(table, to_row=to_row)
 
 
-def _is_as_usual(seat: Seat, stage: Stage) -> bool:
+def _is_as_usual(seat: Seat, stage: MeetingStage) -> bool:
     """Return whether a list of those who come says all about a seat, so that it needs no badge."""
-    if stage is Stage.BEFORE:
+    if stage is MeetingStage.BEFORE:
         return seat.rsvp is Rsvp.COMING
-    return stage is Stage.AFTER and rules.presence_of(seat) is Presence.IN_PERSON
+    return stage is MeetingStage.AFTER and rules.presence_of(seat) is Presence.IN_PERSON
 
 
-def list_title(stage: Stage, *, is_runner: bool) -> Text:
-    if stage is Stage.BEFORE:
+def list_title(stage: MeetingStage, *, is_runner: bool) -> Text:
+    if stage is MeetingStage.BEFORE:
         return Text("attendance-who-comes")
     if is_runner:
         return Text("attendance-who-came-question")

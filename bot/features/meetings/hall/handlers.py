@@ -15,8 +15,8 @@ from bot.features.assembly.models import (
     Ballot,
     BallotKind,
     Meeting,
+    MeetingStage,
     Procedure,
-    Stage,
 )
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.agenda import make_current
@@ -190,7 +190,7 @@ def _skip_review_of_motion(request: Request, draft: Draft, kind: str) -> Screen 
     if kind != BallotKind.MOTION or forms.QUESTION in draft.answers:
         return None
     meeting = services.get_meeting(request, request.store.agenda.get(draft.subject))
-    if meeting.stage(request.now) is Stage.BEFORE:
+    if meeting.stage(request.now) is MeetingStage.BEFORE:
         return None
     request.store.drafts.delete(request.actor.id, draft)
     return open_form_with_defaults(request, MOTION_FORM, draft.subject)
@@ -259,7 +259,7 @@ def submit_amendment(request: Request, ballot: Ballot, answers: Answers) -> Scre
 def put_to_vote(request: Request, ballot: Ballot) -> Screen:
     hall = _load(request, ballot)
     unable = secret_warning.list_unable(request, hall)
-    if unable and ballot.is_prepared and hall.stage is Stage.RUNNING:
+    if unable and ballot.is_prepared and hall.stage is MeetingStage.RUNNING:
         return secret_warning.warning_screen(request, hall, unable)
     return open_and_send(request, ballot)
 
@@ -286,9 +286,9 @@ def _load(request: Request, ballot: Ballot) -> Hall:
 
 def _open(request: Request, hall: Hall) -> Hall:
     """Open a prepared ballot, and move the meeting to its item. Nothing is sent."""
-    if hall.stage is Stage.BEFORE:
+    if hall.stage is MeetingStage.BEFORE:
         raise Refusal("item-not-begun")
-    if hall.stage is Stage.AFTER and hall.ballot.procedure is Procedure.SECRET:
+    if hall.stage is MeetingStage.AFTER and hall.ballot.procedure is Procedure.SECRET:
         raise Refusal("hall-secret-too-late", is_open=str(hall.ballot.is_open))
     ballot = ballots.open_ballot(request, hall.ballot)
     make_current(request, hall.meeting, request.store.agenda.get(ballot.agenda_item_id))

@@ -16,9 +16,9 @@ from bot.features.assembly.models import (
     BUILT_IN_CHOICES,
     FOR,
     Ballot,
+    MeetingStage,
     Procedure,
     RollEntry,
-    Stage,
 )
 from bot.features.assembly.operations.roll import list_in_hall_ids
 from bot.features.assembly.operations.votes import is_taking_votes
@@ -166,7 +166,7 @@ def _back_button(parent: Callback) -> Button:
 def _describe_turnout(hall: Hall) -> Text | None:
     """Return the quorum or, once votes come in, their number; nothing after the count."""
     ballot = hall.ballot
-    if ballot.verdict or hall.stage is Stage.BEFORE:
+    if ballot.verdict or hall.stage is MeetingStage.BEFORE:
         return None
     present = len(hall.present)
     if ballot.is_open_electronically:

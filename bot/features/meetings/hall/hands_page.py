@@ -7,7 +7,7 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.counting.rules import count_box
-from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, RollEntry, Stage, Threshold
+from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, MeetingStage, RollEntry, Threshold
 from bot.features.ballots.links import reading_buttons
 from bot.features.ballots.status_and_terms import option_line
 from bot.features.ballots.verdict_and_bars import worded_result
@@ -130,7 +130,7 @@ def _hint_on_hands(hall: Hall, mark: str) -> Text:
     if hall.awaits_hands_for or (ballot.is_for_or_against and not ballot.opened_at):
         return Text("hall-hint-hands")
     hint = Text("hall-hint")
-    if ballot.is_open and hall.stage is Stage.RUNNING:
+    if ballot.is_open and hall.stage is MeetingStage.RUNNING:
         hint = Text("hall-hint-open")
     if rules.adds_up(ballot, rules.mark_or_first(ballot, mark)):
         return hint

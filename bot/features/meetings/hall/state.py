@@ -10,8 +10,8 @@ from bot.features.assembly.models import (
     Ballot,
     BallotBox,
     Meeting,
+    MeetingStage,
     RollEntry,
-    Stage,
     VotingTerms,
 )
 from bot.features.assembly.operations.ballots import get_body_terms
@@ -26,7 +26,7 @@ class Hall:
     """A ballot with those who vote in it."""
 
     meeting: Meeting
-    stage: Stage
+    stage: MeetingStage
     ballot: Ballot
     box: BallotBox
     """The roll and the votes; for a prepared ballot, the roll that it would open with."""
@@ -60,12 +60,12 @@ class Hall:
         """Whether it is a prepared main motion whose words can be edited."""
         ballot = self.ballot
         is_main_motion = not (ballot.options or ballot.is_procedural or ballot.subject_kind)
-        return is_main_motion and ballot.is_prepared and self.stage is not Stage.BEFORE
+        return is_main_motion and ballot.is_prepared and self.stage is not MeetingStage.BEFORE
 
     @property
     def has_table(self) -> bool:
         """Whether hands can be entered. With a quorum, the first one opens a prepared ballot."""
-        may_open = self.has_quorum and self.stage is not Stage.BEFORE
+        may_open = self.has_quorum and self.stage is not MeetingStage.BEFORE
         return not self.ballot.is_secret and (bool(self.ballot.opened_at) or may_open)
 
     def is_marking(self, mark: str) -> bool:

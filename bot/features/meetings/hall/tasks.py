@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
-from bot.features.assembly.models import Ballot, Meeting, Rsvp, Seat, Stage
+from bot.features.assembly.models import Ballot, Meeting, MeetingStage, Rsvp, Seat
 from bot.features.assembly.operations import votes
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.operations.roll import list_in_hall_ids, list_seats
@@ -23,7 +23,7 @@ def list_tasks(request: Request) -> list[Task]:
         return []
     tasks = []
     for meeting in request.store.meetings.list_unclosed():
-        if meeting.stage(request.now) is Stage.RUNNING:
+        if meeting.stage(request.now) is MeetingStage.RUNNING:
             tasks += _list_meeting_tasks(request, meeting)
     return tasks
 

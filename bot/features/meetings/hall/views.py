@@ -7,7 +7,15 @@ from collections.abc import Mapping, Sequence
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.counting.rules import count_box
-from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, Ballot, Procedure, RollEntry, Stage
+from bot.features.assembly.models import (
+    ABSTAIN,
+    AGAINST,
+    FOR,
+    Ballot,
+    MeetingStage,
+    Procedure,
+    RollEntry,
+)
 from bot.features.assembly.operations.ballots import may_add_next_round, must_be_edited
 from bot.features.ballots import status_and_terms
 from bot.features.ballots.links import card_button, next_round_button
@@ -57,7 +65,7 @@ def list_question_notes(request: Request, ballot: Ballot, *, has_terms: bool) ->
 def list_hints(hall: Hall) -> list[Text]:
     """Say what stands in the way of the ballot, and what to do next."""
     ballot = hall.ballot
-    if hall.stage is Stage.BEFORE:
+    if hall.stage is MeetingStage.BEFORE:
         return [Text("hall-prepared")]
     hints = []
     if not ballot.verdict and not hall.has_quorum:
@@ -65,7 +73,11 @@ def list_hints(hall: Hall) -> list[Text]:
         hints.append(Text.of("hall-no-quorum", present=present, needed=max(hall.quorum, 1)))
     if ballot.is_open and ballot.is_on_paper:
         hints.append(Text("hall-on-paper"))
-    if not ballot.verdict and ballot.procedure is Procedure.SECRET and hall.stage is Stage.AFTER:
+    if (
+        not ballot.verdict
+        and ballot.procedure is Procedure.SECRET
+        and hall.stage is MeetingStage.AFTER
+    ):
         hints.append(Text.of("hall-secret-too-late", is_open=str(ballot.is_open)))
     return hints
 
@@ -135,7 +147,7 @@ def list_next_round_buttons(request: Request, hall: Hall) -> list[Button]:
 
 def _prepared_actions(hall: Hall) -> list[Button]:
     """Return the ways to go on with a ballot that has not been opened."""
-    if hall.stage is Stage.BEFORE:
+    if hall.stage is MeetingStage.BEFORE:
         return []
     ballot = hall.ballot
     actions = []
@@ -145,7 +157,7 @@ def _prepared_actions(hall: Hall) -> list[Button]:
         actions.append(mark_hands_button(ballot))
     if not hall.has_quorum:
         actions.append(who_came_button(hall.meeting))
-    if hall.stage is Stage.RUNNING and not ballot.is_on_paper:
+    if hall.stage is MeetingStage.RUNNING and not ballot.is_on_paper:
         actions.append(Button(Text("hall-vote"), PutToVote(ballot.id)))
     elif not hall.has_table and ballot.procedure is not Procedure.SECRET:
         actions.append(Button(Text("hall-open"), PutToVote(ballot.id)))

@@ -23,7 +23,13 @@ from bot.lib.charts.drawing import (
 )
 from bot.lib.charts.text import LINE_HEIGHT, SMALL, Font
 from bot.plugins.cooperation.cluster_map.arrows import Course, find_courses
-from bot.plugins.cooperation.cluster_map.models import Stage, Strength, Supply, Wording, fill_in
+from bot.plugins.cooperation.cluster_map.models import (
+    ChainStage,
+    Strength,
+    Supply,
+    Wording,
+    fill_in,
+)
 from bot.plugins.cooperation.cluster_map.placement import find_box, find_left, place
 from bot.plugins.cooperation.cluster_map.plan import (
     BOX_WIDTH,
@@ -53,7 +59,7 @@ _MAX_EXTRA_WIDTH = 0.7
 class ClusterMap(Chart[Words]):
     """Who supplies whom, by roles. It fits one page, whatever the size of the cluster."""
 
-    stages: tuple[Stage[Words], ...]
+    stages: tuple[ChainStage[Words], ...]
     """One to three, none of them without a role. A role names its first members if not all fit."""
     supplies: tuple[Supply, ...]
     wording: Wording[Words]

@@ -53,15 +53,17 @@ class Role(Generic[Words]):
 
 
 @dataclass(frozen=True)
-class Stage(Generic[Words]):
+class ChainStage(Generic[Words]):
     """A stage of the value chain, which is a column of the map."""
 
     title: Words
     """It may be empty."""
     roles: tuple[Role[Words], ...]
 
-    def translate(self, to_text: Callable[[Words], str]) -> Stage[str]:
-        return Stage(to_text(self.title), tuple(role.translate(to_text) for role in self.roles))
+    def translate(self, to_text: Callable[[Words], str]) -> ChainStage[str]:
+        return ChainStage(
+            to_text(self.title), tuple(role.translate(to_text) for role in self.roles)
+        )
 
 
 @dataclass(frozen=True)

@@ -10,8 +10,8 @@ from enum import Enum, auto
 from bot.lib.charts.drawing import MAX_HEIGHT
 from bot.lib.charts.text import LINE_HEIGHT
 from bot.plugins.cooperation.cluster_map.models import (
+    ChainStage,
     Role,
-    Stage,
     Strength,
     Supply,
     Wording,
@@ -126,7 +126,7 @@ def measure_column(panels: Sequence[Panel]) -> float:
 
 
 def make_plan(
-    stages: Sequence[Stage[str]], supplies: Sequence[Supply], wording: Wording[str]
+    stages: Sequence[ChainStage[str]], supplies: Sequence[Supply], wording: Wording[str]
 ) -> Plan:
     """Return the most detailed plan that a reader can follow on one page."""
     strengths: dict[tuple[int, int], Strength] = {}
@@ -141,7 +141,7 @@ def make_plan(
 
 
 def _plan_by_organisation(
-    stages: Sequence[Stage[str]],
+    stages: Sequence[ChainStage[str]],
     strengths: dict[tuple[int, int], Strength],
     wording: Wording[str],
     *,
@@ -166,7 +166,7 @@ def _plan_by_organisation(
 
 
 def _plan_by_role(
-    stages: Sequence[Stage[str]], supplies: Sequence[Supply], wording: Wording[str]
+    stages: Sequence[ChainStage[str]], supplies: Sequence[Supply], wording: Wording[str]
 ) -> Plan:
     plan = Plan([[] for _ in stages])
     node_by_id = {}
@@ -217,7 +217,7 @@ def _fill_column(
             return
 
 
-def _list_names(stages: Sequence[Stage[str]], limit_in_role: int | None = None) -> list[str]:
+def _list_names(stages: Sequence[ChainStage[str]], limit_in_role: int | None = None) -> list[str]:
     names = []
     for stage in stages:
         for role in stage.roles:

@@ -15,13 +15,13 @@ from bot.features.roadmap import forms as roadmap_forms
 from bot.features.roadmap.models import ActionItem, State
 from bot.framework.records.models import Action
 from bot.plugins.cooperation import forms as cooperation_forms
-from bot.plugins.cooperation.models import Link, LinkState, Project, Stage
+from bot.plugins.cooperation.models import Link, LinkState, Project, ProjectStage
 from bot.plugins.dossier.annual_report.models import LinkAnswer, RecordChange
 
 History = Sequence[RecordChange]
 
 _SIDE_FIELDS = (cooperation_forms.SUPPLIER, cooperation_forms.CUSTOMER)
-_WORKING_STAGES = (Stage.DEVELOPMENT, Stage.PILOT, Stage.PRODUCTION)
+_WORKING_STAGES = (ProjectStage.DEVELOPMENT, ProjectStage.PILOT, ProjectStage.PRODUCTION)
 
 
 def _find_entry(history: History, action: Action) -> RecordChange | None:

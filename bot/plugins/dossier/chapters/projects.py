@@ -14,7 +14,7 @@ from bot.lib.reports.docx_model import (
 )
 from bot.lib.reports.paper import UNKNOWN
 from bot.plugins.cooperation.labels import STAGE_LABELS
-from bot.plugins.cooperation.models import Project, Stage
+from bot.plugins.cooperation.models import Project, ProjectStage
 from bot.plugins.dossier.contents import AnnexKind, Contents
 from bot.plugins.dossier.paper import Chapters, number_column
 
@@ -33,7 +33,7 @@ def _describe(contents: Contents) -> str:
     projects = contents.projects
     closed_count = sum(not project.is_open for project in projects)
     sentences = [translate("projects-lead", count=len(projects), closed=closed_count)]
-    idea_count = sum(project.stage is Stage.IDEA for project in projects)
+    idea_count = sum(project.stage is ProjectStage.IDEA for project in projects)
     if 0 < idea_count < len(projects):  # the annual report does not count these as begun
         sentences.append(translate("projects-lead-ideas", count=idea_count))
 

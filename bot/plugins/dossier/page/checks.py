@@ -12,7 +12,7 @@ from bot.features.people.models import Organisation
 from bot.features.people.organisations import forms as organisation_forms
 from bot.features.roadmap.callbacks import ApplyTemplate, ShowActionItem
 from bot.features.roadmap.lateness import stage_on_paper
-from bot.features.roadmap.models import Stage
+from bot.features.roadmap.models import ActionItemStage
 from bot.framework.callbacks import Callback
 from bot.framework.dates import local_day, short_day
 from bot.framework.parts import page_parts
@@ -199,7 +199,7 @@ def _find_road_map_gaps(request: Request) -> dict[GapKind, list[GapItem]]:
         return {GapKind.ROAD_MAP: [_item(None, Text("gap-road-map-mend"), ApplyTemplate())]}
     late = []
     for milestone in milestones:
-        if stage_on_paper(milestone, request.today) is Stage.OVERDUE:
+        if stage_on_paper(milestone, request.today) is ActionItemStage.OVERDUE:
             due = short_day(request, milestone.due)
             target = ShowActionItem(milestone.id)
             late.append(_item(milestone.text, Text("gap-late-mend"), target, due))

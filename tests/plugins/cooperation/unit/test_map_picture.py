@@ -9,9 +9,9 @@ from bot.lib.charts import stored
 from bot.lib.reports import render_process
 from bot.plugins.cooperation.cluster_map.chart import ClusterMap
 from bot.plugins.cooperation.cluster_map.models import (
+    ChainStage,
     Member,
     Role,
-    Stage,
     Strength,
     Supply,
     Wording,
@@ -21,7 +21,7 @@ from bot.sandbox.telegram.api_objects import image_size
 AWKWARD_NAME = "От $5 \\frac{ до $7 🚀\x07\n汉 " + "очень длинное название " * 10
 CHART = ClusterMap(
     "Карта",
-    (Stage("", (Role("Поставщики", (Member(1, AWKWARD_NAME), Member(2, "Луч"))),)),),
+    (ChainStage("", (Role("Поставщики", (Member(1, AWKWARD_NAME), Member(2, "Луч"))),)),),
     (Supply(1, 2, Strength.PLANNED),),
     Wording(*["планируется"] * 8),
 )

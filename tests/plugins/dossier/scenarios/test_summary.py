@@ -16,7 +16,7 @@ from bot.features.people.models import OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations import services as organisations
 from bot.features.roadmap.models import ActionItem, Phase, State
 from bot.framework.request import Request
-from bot.plugins.cooperation.models import Link, LinkKind, LinkState, Project, Stage
+from bot.plugins.cooperation.models import Link, LinkKind, LinkState, Project, ProjectStage
 from bot.plugins.cooperation.repository import LinkRepository, ProjectRepository
 from bot.plugins.dossier.models import ClusterProfile
 from bot.plugins.dossier.repository import DossierRepository
@@ -172,10 +172,10 @@ def add_awkward_data(request: Request) -> None:
         store.use(LinkRepository).add(replace(link, subject=f"Деталь {number}", **change))
 
     for budget, stage, partner_ids in (
-        ("9,5", Stage.IDEA, []),
-        ("100", Stage.PILOT, [2]),
-        ("20", Stage.CLOSED, [2]),
-        ("7 000", Stage.CLOSED, []),
+        ("9,5", ProjectStage.IDEA, []),
+        ("100", ProjectStage.PILOT, [2]),
+        ("20", ProjectStage.CLOSED, [2]),
+        ("7 000", ProjectStage.CLOSED, []),
     ):
         project = Project(title=f"Проект {budget}", goal="Рост", lead_id=1, stage=stage, priority=1)
         ticked = dict.fromkeys(partner_ids, "")

@@ -14,7 +14,7 @@ from bot.features.roadmap.models import ActionItem, Phase
 from bot.features.roadmap.rules import REGISTRATION_CODE
 from bot.framework.i18n import Language
 from bot.framework.request import Request
-from bot.plugins.cooperation.models import Project, Stage
+from bot.plugins.cooperation.models import Project, ProjectStage
 from bot.plugins.cooperation.repository import ProjectRepository
 from bot.plugins.dossier.archive import pack
 from bot.plugins.dossier.contents import load_contents
@@ -72,7 +72,7 @@ async def test_milestones_that_are_not_due_do_not_look_like_failures(world: Worl
 
 async def test_the_dossier_counts_the_ideas_that_the_report_leaves_out(world: World):
     def add_projects(request: Request) -> None:
-        for stage in (Stage.IDEA, Stage.PILOT):
+        for stage in (ProjectStage.IDEA, ProjectStage.PILOT):
             project = Project(
                 title="Протез",
                 goal="Рост",

@@ -10,7 +10,7 @@ import pytest
 
 from bot.features.absentee import rules
 from bot.features.absentee.legal_forms import load_guide
-from bot.features.assembly.models import LEGAL_FORM_KEYS, AbsenteeVote, Stage
+from bot.features.assembly.models import LEGAL_FORM_KEYS, AbsenteeVote, MeetingStage
 from bot.features.ballots.forms import parse_options
 from bot.framework.forms.engine import ParseContext
 from bot.lib.refusal import Refusal
@@ -177,5 +177,5 @@ def test_a_vote_runs_through_the_second_that_its_deadline_names():
     vote = AbsenteeVote(
         ref="r", title="Смета", starts_at=sent_at, called_at=sent_at, ends_at=deadline
     )
-    assert vote.stage(deadline) is Stage.RUNNING
-    assert vote.stage(deadline + timedelta(seconds=1)) is Stage.AFTER
+    assert vote.stage(deadline) is MeetingStage.RUNNING
+    assert vote.stage(deadline + timedelta(seconds=1)) is MeetingStage.AFTER

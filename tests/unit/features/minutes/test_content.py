@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime
 
 from bot.features.assembly.counting.rules import count_choices
 from bot.features.assembly.models import AgendaItem
-from bot.features.minutes.models import Attendance, Content, EarlierRound, Result, Section
+from bot.features.minutes.models import Attendance, Content, EarlierRound, MinutedItem, Result
 from tests.support.samples.ballots import MOTION
 
 START = datetime(2026, 3, 16, 10, tzinfo=UTC)
@@ -28,7 +28,7 @@ CONTENT = Content(
     ends_at=START,
     day=START.date(),
     quorum=2,
-    sections=(Section(AgendaItem(meeting_id=1, number=1, title="План"), (RESULT,)),),
+    sections=(MinutedItem(AgendaItem(meeting_id=1, number=1, title="План"), (RESULT,)),),
 )
 
 

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 import pytest
 
 from bot.features.roadmap import rules
-from bot.features.roadmap.models import ActionItem, Phase, Stage, State
+from bot.features.roadmap.models import ActionItem, ActionItemStage, Phase, State
 from bot.features.roadmap.rules import Event
 from tests.support.samples.calendar import CALENDAR
 
@@ -18,16 +18,21 @@ MILESTONE = ActionItem(
     due=DUE,
     phase=Phase.STRATEGY,
     published_on=date(2016, 7, 5),
-    notified_stage=Stage.PLANNED,
+    notified_stage=ActionItemStage.PLANNED,
     notified_due=DUE,
 )
 
 
 @pytest.mark.parametrize(
     ("days_left", "stage"),
-    [(8, Stage.PLANNED), (7, Stage.SOON), (0, Stage.SOON), (-1, Stage.OVERDUE)],
+    [
+        (8, ActionItemStage.PLANNED),
+        (7, ActionItemStage.SOON),
+        (0, ActionItemStage.SOON),
+        (-1, ActionItemStage.OVERDUE),
+    ],
 )
-def test_item_is_overdue_from_the_day_after_its_date(days_left: int, stage: Stage):
+def test_item_is_overdue_from_the_day_after_its_date(days_left: int, stage: ActionItemStage):
     assert MILESTONE.stage(DUE - timedelta(days_left)) is stage
 
 
@@ -35,7 +40,7 @@ def test_item_is_overdue_from_the_day_after_its_date(days_left: int, stage: Stag
     "change", [{"is_reported": True}, {"state": State.DONE}, {"state": State.CANCELLED}]
 )
 def test_reported_or_finished_item_is_not_overdue(change: dict):
-    assert replace(MILESTONE, **change).stage(date.max) is not Stage.OVERDUE
+    assert replace(MILESTONE, **change).stage(date.max) is not ActionItemStage.OVERDUE
 
 
 def test_template_gives_the_dates_of_2016():
@@ -86,8 +91,12 @@ def test_milestone_is_under_way_from_the_start_of_its_bar():
     assert rules.is_under_way(replace(MILESTONE, phase=None), [], date.min)
 
 
-@pytest.mark.parametrize(("days_left", "stage"), [(3, Stage.PLANNED), (-1, Stage.OVERDUE)])
-def test_new_milestone_that_is_due_soon_is_yet_to_be_announced(days_left: int, stage: Stage):
+@pytest.mark.parametrize(
+    ("days_left", "stage"), [(3, ActionItemStage.PLANNED), (-1, ActionItemStage.OVERDUE)]
+)
+def test_new_milestone_that_is_due_soon_is_yet_to_be_announced(
+    days_left: int, stage: ActionItemStage
+):
     assert rules.stage_to_remember(MILESTONE, DUE - timedelta(days_left)) is stage
 
 
@@ -99,12 +108,12 @@ def test_new_milestone_that_is_due_soon_is_yet_to_be_announced(days_left: int, s
         ({"is_for_everybody": True, "notified_due": DUE + timedelta(30)}, 3, Event.SOON),
         ({"notified_due": DUE - timedelta(1)}, 30, None),
         ({"notified_due": DUE - timedelta(1), "is_move_public": True}, 30, Event.MOVED),
-        ({"notified_due": DUE - timedelta(9), "notified_stage": Stage.OVERDUE}, 3, None),
+        ({"notified_due": DUE - timedelta(9), "notified_stage": ActionItemStage.OVERDUE}, 3, None),
         ({}, -1, None),
         ({"state": State.DONE}, 30, Event.DONE),
         ({"notified_due": DUE + timedelta(9), "is_move_public": True}, -1, None),
         ({"state": State.CANCELLED, "is_move_public": True}, 30, None),
-        ({"notified_stage": Stage.DONE}, 30, Event.REOPENED),
+        ({"notified_stage": ActionItemStage.DONE}, 30, Event.REOPENED),
         ({"state": State.DONE, "phase": None}, 30, None),
     ],
 )
@@ -118,7 +127,7 @@ def test_everybody_hears_of_a_milestone_that_is_theirs_or_reached_but_never_late
 def test_milestone_right_after_long_holidays_is_announced_before_them():
     today = DUE - timedelta(12)
     assert rules.news_day(MILESTONE, today, today + timedelta(3)) == today
-    assert MILESTONE.stage(rules.news_day(MILESTONE, today, DUE)) is Stage.SOON
+    assert MILESTONE.stage(rules.news_day(MILESTONE, today, DUE)) is ActionItemStage.SOON
 
 
 def test_step_entered_after_its_date_is_news_once_it_is_really_reached():
@@ -143,13 +152,13 @@ def test_bar_starts_at_the_previous_milestone_of_its_phase():
     [
         ({}, 8, None),
         ({}, 7, Event.SOON),
-        ({"notified_stage": Stage.SOON}, 1, None),
-        ({"notified_stage": Stage.SOON}, -1, Event.OVERDUE),
-        ({"notified_stage": Stage.OVERDUE}, -300, None),
+        ({"notified_stage": ActionItemStage.SOON}, 1, None),
+        ({"notified_stage": ActionItemStage.SOON}, -1, Event.OVERDUE),
+        ({"notified_stage": ActionItemStage.OVERDUE}, -300, None),
         ({"notified_due": DUE - timedelta(1)}, 30, Event.MOVED),
         ({"state": State.DONE}, 30, Event.DONE),
-        ({"state": State.DONE, "notified_stage": Stage.DONE}, 30, None),
-        ({"notified_stage": Stage.DONE}, 30, Event.REOPENED),
+        ({"state": State.DONE, "notified_stage": ActionItemStage.DONE}, 30, None),
+        ({"notified_stage": ActionItemStage.DONE}, 30, Event.REOPENED),
         ({"is_reported": True}, -1, None),
         ({"published_on": DUE + timedelta(1)}, -1, None),
         ({"phase": None}, -1, None),

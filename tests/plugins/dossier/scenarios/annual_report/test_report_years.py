@@ -19,7 +19,7 @@ from bot.framework.records.editing import created
 from bot.framework.request import Request
 from bot.plugins.cooperation import services as cooperation
 from bot.plugins.cooperation.handlers import LINK, PROJECT
-from bot.plugins.cooperation.models import Link, LinkKind, LinkState, Project, Stage
+from bot.plugins.cooperation.models import Link, LinkKind, LinkState, Project, ProjectStage
 from bot.plugins.cooperation.repository import LinkRepository, ProjectRepository
 from bot.plugins.dossier.annual_report import document
 from bot.plugins.dossier.annual_report.report import load_report
@@ -108,7 +108,7 @@ async def answer_link(world: World, link_id: int, state: LinkState) -> None:
     await as_organiser(world, work)
 
 
-async def add_project(world: World, title: str, stage: Stage, budget: str) -> Callback:
+async def add_project(world: World, title: str, stage: ProjectStage, budget: str) -> Callback:
     def work(request: Request) -> Callback:
         project = Project(
             title=title, goal="Цель", lead_id=1, stage=stage, budget=budget, starts_on=request.today
@@ -165,8 +165,8 @@ async def test_the_report_on_a_year_stays_the_same_in_later_years(world: World):
     await state_link(world, ORGANISER, 1, leaver)
     disputed_later = await state_link(world, ORGANISER, 2, 1)
     confirmed_later = await state_link(world, CHAIR, 1, 2)
-    implant = await add_project(world, "Имплант", Stage.PILOT, "10 млн руб.")
-    idea = await add_project(world, "Замысел", Stage.IDEA, "7 млн руб.")
+    implant = await add_project(world, "Имплант", ProjectStage.PILOT, "10 млн руб.")
+    idea = await add_project(world, "Замысел", ProjectStage.IDEA, "7 млн руб.")
     for text in ("Устав", "Реестр", "Стратегия", "Выставка"):
         await add_milestone(world, text, "01.12.2026")
     await reach(world, "Устав")
@@ -195,7 +195,7 @@ async def test_the_report_on_a_year_stays_the_same_in_later_years(world: World):
     await press(world, ORGANISER, implant)
     await edit_fields(world, ORGANISER, {ru("label-project_budget"): "99 млн руб."})
     await press(world, ORGANISER, idea)
-    await edit_fields(world, ORGANISER, {ru("label-project_stage"): Stage.DEVELOPMENT})
+    await edit_fields(world, ORGANISER, {ru("label-project_stage"): ProjectStage.DEVELOPMENT})
     await reach(world, "Реестр")
     await roadmap.open_item(world, ORGANISER, "Стратегия")
     await edit_fields(world, ORGANISER, {ru("label-action_due"): "01.06.2028"})
@@ -323,7 +323,7 @@ async def test_300_organisations_take_two_lines_and_no_more_statements(world: Wo
     before = await count()
     await admit(world, "Новичок")
     await state_link(world, ORGANISER, 1, 2)
-    await add_project(world, "Имплант", Stage.PILOT, "10 млн руб.")
+    await add_project(world, "Имплант", ProjectStage.PILOT, "10 млн руб.")
 
     assert "внесены участники: всего 290.\nВ реестр внесены наблюдатели: всего 10." in report
     assert paper_clusters.LONG_NAME not in report
@@ -331,7 +331,7 @@ async def test_300_organisations_take_two_lines_and_no_more_statements(world: Wo
     assert await count() == before
 
     for number in range(3):
-        await add_project(world, f"Проект {number}", Stage.PILOT, "")
+        await add_project(world, f"Проект {number}", ProjectStage.PILOT, "")
     assert "Начаты проекты: всего 9." in await download_report(world)
 
 

@@ -11,7 +11,7 @@ import pytest
 from bot.features.people.models import Act, MembershipChange, OrganisationStatus
 from bot.features.roadmap.models import ActionItem, State
 from bot.framework.records.models import Action
-from bot.plugins.cooperation.models import Link, LinkKind, LinkState, Project, Stage
+from bot.plugins.cooperation.models import Link, LinkKind, LinkState, Project, ProjectStage
 from bot.plugins.dossier.annual_report import history
 from bot.plugins.dossier.annual_report.membership import MoveKind, find_statuses, list_moves
 from bot.plugins.dossier.annual_report.models import LinkAnswer, RecordChange
@@ -63,12 +63,12 @@ def test_a_link_counts_from_its_confirmation_to_its_end(
 
 @pytest.mark.parametrize(
     ("old_stage", "starts_on", "first_day"),
-    [(Stage.PILOT, BEFORE.date(), BEFORE.date()), (Stage.IDEA, BEFORE.date(), None)],
+    [(ProjectStage.PILOT, BEFORE.date(), BEFORE.date()), (ProjectStage.IDEA, BEFORE.date(), None)],
 )
 def test_a_closed_project_has_begun_only_if_it_was_more_than_an_idea(
-    old_stage: Stage, starts_on: date, first_day: date | None
+    old_stage: ProjectStage, starts_on: date, first_day: date | None
 ):
-    project = Project(title="", goal="", lead_id=1, stage=Stage.CLOSED, starts_on=starts_on)
+    project = Project(title="", goal="", lead_id=1, stage=ProjectStage.CLOSED, starts_on=starts_on)
     closing = RecordChange(1, AFTER, Action.EDITED, "project_stage", old_stage)
     assert history.find_first_day(project, [CREATED, closing], UTC) == first_day
 

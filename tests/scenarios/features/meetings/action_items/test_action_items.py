@@ -8,7 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.meetings.action_items.callbacks import ShowAllActionItems
 from bot.features.roadmap import lifecycle, news
 from bot.features.roadmap.callbacks import Place, SetDone, ShowActionItem, ShowActionItems
-from bot.features.roadmap.models import Stage
+from bot.features.roadmap.models import ActionItemStage
 from bot.features.roadmap.views import status
 from bot.framework.i18n import Language
 from bot.framework.request import Request
@@ -63,7 +63,7 @@ async def test_tab_has_published_items_with_open_ones_first_and_lateness_in_priv
     cluster.clock.tick(days=30)
     await cluster.settle()
 
-    late = ru(status(Stage.OVERDUE).text.key)
+    late = ru(status(ActionItemStage.OVERDUE).text.key)
     for account, sees_lateness in ((HEAD, True), (ORGANISER, True), (OTHER, False)):
         shown = await press(cluster, account, ShowAllActionItems())
         assert shown.index("Смета") < shown.index(ru("action-group-done")) < shown.index("Справка")
