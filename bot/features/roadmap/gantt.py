@@ -9,7 +9,7 @@ from functools import partial
 
 from bot.features.roadmap import callbacks, rules, views
 from bot.features.roadmap.lateness import stage_on_paper, visible_stages
-from bot.features.roadmap.models import ActionItem, ActionItemStage
+from bot.features.roadmap.models import ActionItem, ActionItemStage, Milestone
 from bot.framework.request import Request
 from bot.framework.screen import Button, Heading, Screen, ShortDate, TableDate, Text, Value, screen
 from bot.lib.charts.gantt import Gantt, GanttRow, Mark, split_into_pages
@@ -32,7 +32,7 @@ MARK_LABELS = {
 }
 
 
-def mark_on_paper(milestone: ActionItem, today: date) -> Mark:
+def mark_on_paper(milestone: Milestone, today: date) -> Mark:
     """Return the mark for a paper of the staff. It says what is late, and not what is in hand."""
     stage = stage_on_paper(milestone, today)
     if stage is None:
@@ -42,7 +42,7 @@ def mark_on_paper(milestone: ActionItem, today: date) -> Mark:
     return _MARKS[stage]
 
 
-def day_text(milestone: ActionItem, day: date) -> Value:
+def day_text(milestone: Milestone, day: date) -> Value:
     """Return a milestone's date for a narrow column: only its month, if the day is an estimate."""
     if rules.has_estimated_day(milestone):
         return ShortDate(day, "LLL y")
@@ -53,7 +53,7 @@ def day_text(milestone: ActionItem, day: date) -> Value:
 class Schedule:
     """The pages of a chart, each of which is made only if it is asked for."""
 
-    milestones: Sequence[ActionItem]
+    milestones: Sequence[Milestone]
     """Without cancelled ones. They are numbered in this order, from 1."""
     today: date
     find_mark: Callable[[ActionItem], Mark]
@@ -96,29 +96,29 @@ class Schedule:
         )
 
 
-def _title(milestone: ActionItem) -> str:
+def _title(milestone: Milestone) -> str:
     return milestone.text[:1].upper() + milestone.text[1:]
 
 
-def schedule_on_paper(milestones: Sequence[ActionItem], today: date) -> Schedule:
+def schedule_on_paper(milestones: Sequence[Milestone], today: date) -> Schedule:
     """Return the chart for a paper that only staff get, phase by phase."""
     find_mark = partial(mark_on_paper, today=today)
     return Schedule(rules.by_phase(milestones), today, find_mark, views.phase_text)
 
 
-def _schedule_for_user(request: Request, milestones: Sequence[ActionItem]) -> Schedule:
+def _schedule_for_user(request: Request, milestones: Sequence[Milestone]) -> Schedule:
     """Return the chart with the order and the states that the user's road map has."""
     today = request.today
     find_stage = visible_stages(request)
 
-    def find_mark(milestone: ActionItem) -> Mark:
+    def find_mark(milestone: Milestone) -> Mark:
         return _MARKS[views.shown_stage(milestone, find_stage(milestone), milestones, today)]
 
     find_phase = partial(views.group_label, today=today)
     return Schedule(rules.in_timeline_order(milestones, today), today, find_mark, find_phase)
 
 
-def chart_screen(request: Request, milestones: Sequence[ActionItem], page_number: int) -> Screen:
+def chart_screen(request: Request, milestones: Sequence[Milestone], page_number: int) -> Screen:
     """Return a page of the chart, counted from 1, or the nearest page that there is."""
     schedule = _schedule_for_user(request, milestones)
     pages = schedule.list_pages()

@@ -29,7 +29,7 @@ from bot.features.roadmap.cards import item_card
 from bot.features.roadmap.coming import build_overview
 from bot.features.roadmap.labels import STAGE_LABELS
 from bot.features.roadmap.lateness import stage_on_paper
-from bot.features.roadmap.models import ActionItem, ActionItemStage, Report, State
+from bot.features.roadmap.models import ActionItem, ActionItemStage, Milestone, Report, State
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.dates import local_day, short_day
 from bot.framework.email_preview import EmailPreview
@@ -245,7 +245,7 @@ def _empty_callout(*, is_staff: bool) -> Callout:
     return Callout("neutral", Text("roadmap-empty"), text=text, buttons=[start])
 
 
-def _staff_buttons(milestones: Sequence[ActionItem]) -> list[Button]:
+def _staff_buttons(milestones: Sequence[Milestone]) -> list[Button]:
     """Return the buttons that add an item, apply the template or move its dates, and export."""
     label = by_channel(chat=Text("roadmap-add"), elsewhere=Text("roadmap-new"))
     add = Button(label, callbacks.NewRoadmapItem())

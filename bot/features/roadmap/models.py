@@ -43,7 +43,10 @@ class ActionItemStage(StrEnum):
 
 @dataclass(frozen=True, kw_only=True)
 class ActionItem:
-    """Who does what by when. Without an organisation or `is_for_everybody`, it is the staff's."""
+    """Who does what by when: a meeting's action item, or a `Milestone` of the road map.
+
+    Without an organisation or `is_for_everybody`, it is the staff's.
+    """
 
     id: int = 0
     text: str
@@ -148,6 +151,13 @@ class ActionItem:
         if self.due <= today + SOON:
             return ActionItemStage.SOON
         return ActionItemStage.PLANNED
+
+
+Milestone = ActionItem
+"""A point of the road map: an action item with a phase or a project, so that `is_milestone` holds.
+
+Both are rows of `action_items`, with one form and one record type.
+"""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -8,7 +8,7 @@ from datetime import date
 
 from bot.features.roadmap import callbacks, rules, views
 from bot.features.roadmap.lateness import visible_stages
-from bot.features.roadmap.models import ActionItem, ActionItemStage, State
+from bot.features.roadmap.models import ActionItem, ActionItemStage, Milestone, State
 from bot.framework.forms.questions import list_participants
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
@@ -37,7 +37,7 @@ _COLUMNS = (
 )
 
 
-def progress_figure(milestones: Sequence[ActionItem]) -> Figure:
+def progress_figure(milestones: Sequence[Milestone]) -> Figure:
     """Return how many milestones are reached. None of them may be cancelled.
 
     It counts the cluster's own. Those of projects count only if there are none.
@@ -49,14 +49,14 @@ def progress_figure(milestones: Sequence[ActionItem]) -> Figure:
     return Figure(Text("roadmap-done"), done, unit, done=done, total=total)
 
 
-def progress_bar(milestones: Sequence[ActionItem]) -> Figures:
+def progress_bar(milestones: Sequence[Milestone]) -> Figures:
     """Return the progress as one phrase, which a chat writes after the bar."""
     figure = progress_figure(milestones)
     phrase = Text.of("roadmap-progress", done=figure.done, total=figure.total)
     return Figures([replace(figure, label=phrase, number="", unit=None)])
 
 
-def figures(request: Request, milestones: Sequence[ActionItem]) -> Figures:
+def figures(request: Request, milestones: Sequence[Milestone]) -> Figures:
     """Return the progress, the next due date, the work in hand and the last due date.
 
     Args:
@@ -79,14 +79,14 @@ def figures(request: Request, milestones: Sequence[ActionItem]) -> Figures:
     return Figures(items)
 
 
-def _date_figure(request: Request, label: Text, milestone: ActionItem) -> Figure:
+def _date_figure(request: Request, label: Text, milestone: Milestone) -> Figure:
     figure = Figure(label, ShortDate(milestone.due, "d MMMM"), note=milestone.text)
     if milestone.due.year != request.today.year:
         return replace(figure, unit=str(milestone.due.year))
     return figure
 
 
-def _under_way_figure(request: Request, milestones: Sequence[ActionItem]) -> Figure:
+def _under_way_figure(request: Request, milestones: Sequence[Milestone]) -> Figure:
     count = len(milestones)
     figure = Figure(Text("action-status-active"), count, Text.of("roadmap-unit", count=count))
     find_stage = visible_stages(request)
@@ -140,7 +140,7 @@ def timeline(request: Request, items: Sequence[ActionItem]) -> Table[ActionItem]
 
 
 def _find_span(
-    item: ActionItem, milestones: Sequence[ActionItem], today: date
+    item: ActionItem, milestones: Sequence[Milestone], today: date
 ) -> tuple[date, date] | None:
     """Return the days of an item's bar. An old one has none, which keeps the axis short."""
     if item.state is State.CANCELLED or rules.is_long_closed(item, today):

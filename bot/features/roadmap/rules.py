@@ -9,7 +9,7 @@ from datetime import date, datetime, time, timedelta, tzinfo
 from enum import StrEnum
 from itertools import chain
 
-from bot.features.roadmap.models import SOON, ActionItem, ActionItemStage, Phase
+from bot.features.roadmap.models import SOON, ActionItem, ActionItemStage, Milestone, Phase
 from bot.lib.work_calendar import WorkCalendar
 
 END_OF_DAY = time(23, 59)
@@ -153,7 +153,7 @@ def is_long_closed(item: ActionItem, today: date) -> bool:
     return not item.is_open and item.day < today - LONG_CLOSED_AFTER
 
 
-def by_phase(milestones: Sequence[ActionItem]) -> list[ActionItem]:
+def by_phase(milestones: Sequence[Milestone]) -> list[ActionItem]:
     """Return the cluster's milestones phase by phase. The phases follow their first due dates."""
     phases = defaultdict(list)
     for milestone in sorted(milestones, key=lambda milestone: milestone.due):
@@ -183,7 +183,7 @@ def in_timeline_order(items: Sequence[ActionItem], today: date) -> list[ActionIt
     return list(chain(by_phase(milestones), *projects.values(), other_items, reversed(long_closed)))
 
 
-def is_under_way(item: ActionItem, milestones: Sequence[ActionItem], today: date) -> bool:
+def is_under_way(item: ActionItem, milestones: Sequence[Milestone], today: date) -> bool:
     """Return whether the time for an open item has come. For an action item it always has."""
     if not item.is_milestone or item.stage(today) is not ActionItemStage.PLANNED:
         return True
@@ -191,7 +191,7 @@ def is_under_way(item: ActionItem, milestones: Sequence[ActionItem], today: date
 
 
 def find_next(
-    reached: ActionItem, milestones: Sequence[ActionItem], today: date
+    reached: ActionItem, milestones: Sequence[Milestone], today: date
 ) -> ActionItem | None:
     """Return the next milestone of the same project, or else of the cluster.
 

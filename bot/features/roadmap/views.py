@@ -11,7 +11,7 @@ from bot.features.inbox.callbacks import Topic, WriteToOrganisers
 from bot.features.roadmap import callbacks, rules
 from bot.features.roadmap.labels import PHASE_LABELS
 from bot.features.roadmap.lateness import visible_stages
-from bot.features.roadmap.models import ActionItem, ActionItemStage, Report
+from bot.features.roadmap.models import ActionItem, ActionItemStage, Milestone, Report
 from bot.framework.dates import local_day, short_day
 from bot.framework.parts import notice_parts
 from bot.framework.records.models import Response
@@ -88,7 +88,7 @@ def status(stage: ActionItemStage) -> Status:
 
 
 def shown_stage(
-    item: ActionItem, stage: ActionItemStage, milestones: Sequence[ActionItem], today: date
+    item: ActionItem, stage: ActionItemStage, milestones: Sequence[Milestone], today: date
 ) -> ActionItemStage:
     """Return `stage`, but SOON, which reads "in progress", for a planned item that is under way."""
     if stage is ActionItemStage.PLANNED and rules.is_under_way(item, milestones, today):
