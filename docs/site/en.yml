@@ -43,7 +43,6 @@ nav:
           - organisers/cooperation.md
           - organisers/documents.md
           - organisers/dossier.md
-          - organisers/annual-report.md
   - For operators:
       - operators.md
       - first-hour.md

@@ -1370,9 +1370,7 @@ FROM review_comments c JOIN organisations o ON o.id = c.organisation_id;
 -- Plug-in: dossier
 -- =============================================================================
 
--- plugin dossier: annual_report_texts
-
--- What staff write for the report on each year. For the fields, see the plug-in's annual_report/models.py.
+-- Dropped by 0027_release_1_4.sql, so its rows need no plug-in.
 CREATE TABLE annual_report_texts (
     year BIGINT NOT NULL PRIMARY KEY,
     results TEXT NOT NULL,

@@ -16,7 +16,7 @@ ALTER TABLE drafts ADD COLUMN is_discarded BIGINT NOT NULL DEFAULT 0 CHECK (is_d
 
 -- A check in release 1.3 let only two kinds of confidential contracts through: those of ended links, and the
 -- demo's. They move to the link's history, which no paper prints. The dossier still says that there is a contract.
--- The entry takes the time of the link's last one, because the annual report reads from the history when a link changed.
+-- The entry takes the time of the link's last one.
 INSERT INTO changes (subject_type, subject_id, action, field, old_value, new_value, at)
 SELECT 'link', id, 'edited', 'link_contract', contract, '',
     (SELECT COALESCE(MAX(c.at), 0) FROM changes c WHERE c.subject_type = 'link' AND c.subject_id = links.id)
@@ -226,7 +226,6 @@ CREATE INDEX typed_messages_by_draft ON typed_messages (person_id, form, subject
 -- =============================================================================
 
 -- data in ballot_comments: text IS NOT NULL
--- data in annual_report_texts: results <> '' OR plans <> ''
 
 -- =============================================================================
 -- Columns that nothing reads

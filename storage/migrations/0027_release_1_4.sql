@@ -4,6 +4,12 @@
 -- The annual report is gone
 -- =============================================================================
 
+DROP TABLE annual_report_texts;
+
+-- The drafts of its form. SQLite does not cascade during a migration.
+DELETE FROM typed_messages WHERE form = 'report_period';
+DELETE FROM drafts WHERE form = 'report_period';
+
 -- =============================================================================
 -- Word files are no longer read or compared
 -- =============================================================================

@@ -23,11 +23,11 @@ MEMBER = REPRESENTATIVE_ID_BASE + 20
 CHAIR = REPRESENTATIVE_ID_BASE + 1
 _ANNOUNCEMENT_TEXTS = {
     "ru": (
-        "Готовим годовой отчёт кластера для министерства. "
+        "Готовим досье кластера для министерства. "
         "Просим сообщить выручку и численность сотрудников за прошлый год."
     ),
     "en": (
-        "We are preparing the cluster’s annual report for the ministry. "
+        "We are preparing the cluster’s dossier for the ministry. "
         "Please give us your revenue and headcount for last year."
     ),
 }

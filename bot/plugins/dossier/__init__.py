@@ -1,4 +1,4 @@
-"""The dossier, a ZIP file that staff can hand to an authority, and the annual report.
+"""The dossier, a ZIP file that staff can hand to an authority.
 
 It needs `cooperation`, `documents` and `figures`, whose records it prints. It can use
 `spreadsheet_import`, whose button it offers while the register is empty.
@@ -20,13 +20,11 @@ The parts of the Word file:
 * `progress`: the counts of the road map.
 * `roles`: the order in which the chapters and the register list the participants.
 * `proceedings` reads the meetings and decisions of a period, and `decision_table` lays them out.
-  The annual report uses both too.
 
 Beside the paper:
 
 * `profile`: the form of the secretary's texts.
 * `page`: what she sees before the download, above all what is still missing.
-* `annual_report`: the report on one year, with its own form.
 * `console`: the operator's `export dossier`.
 """
 

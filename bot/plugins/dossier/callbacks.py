@@ -26,10 +26,6 @@ class DownloadDossier(Callback, tag="dosget"):
     pass
 
 
-class NewAnnualReport(Callback, tag="dosreport"):
-    pass
-
-
 class EditClusterProfile(Callback, tag="dosprofile"):
     """Open the form of the dossier's texts."""
 

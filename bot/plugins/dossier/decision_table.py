@@ -1,4 +1,4 @@
-"""The table of decisions by minutes, which the dossier and the annual report both print."""
+"""The dossier's table of decisions, grouped by their minutes."""
 
 from __future__ import annotations
 

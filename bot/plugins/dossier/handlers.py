@@ -1,4 +1,4 @@
-"""The dossier's page, the cluster's profile, and the downloads. All of it is for staff."""
+"""The dossier's page, the cluster's profile, and the download. All of it is for staff."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ from dataclasses import replace
 
 from bot.features.home.views import menu_button
 from bot.features.people.callbacks import ExportParticipants
-from bot.framework.callbacks import LongJob
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.services import open_form_with_defaults
@@ -28,8 +27,6 @@ from bot.framework.screen import (
 )
 from bot.lib.archives import file_name
 from bot.plugins.dossier import callbacks, profile
-from bot.plugins.dossier.annual_report import forms as report_forms
-from bot.plugins.dossier.annual_report.handlers import make_report
 from bot.plugins.dossier.archive import pack
 from bot.plugins.dossier.contents import load_contents
 from bot.plugins.dossier.models import GapKind
@@ -58,7 +55,6 @@ def show_dossier(request: Request) -> Screen:
         *views.list_blocks(gaps, request.store.use(DossierRepository).get_profile(), column_states),
         buttons=[
             Button(Text("dossier-download"), callbacks.DownloadDossier()).as_primary(),
-            Button(Text("dossier-report-new"), callbacks.NewAnnualReport(), long_job=LongJob.FORM),
             views.EDIT_TEXTS,
             *list_tabs(request, callbacks.ShowDossier()),
             menu_button(),
@@ -89,16 +85,6 @@ def download_dossier(request: Request) -> Screen:
     return Screen(
         (Heading(contents.name), Text("dossier-archive"), file), (back,), kind=ReplyKind.HANDOUT
     )
-
-
-@routes.form(
-    callbacks.NewAnnualReport,
-    report_forms.REPORT_FORM,
-    refresh=show_dossier,
-    checks=report_forms.CHECKS,
-)
-def submit_report(request: Request, answers: Answers, initial_answers: Answers) -> Screen:
-    return make_report(request, answers, initial_answers)
 
 
 @routes.button(callbacks.EditClusterProfile, only_opens=True, refresh=show_dossier)

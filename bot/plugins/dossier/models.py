@@ -34,7 +34,7 @@ class ClusterProfile:
     proposals: str | None = None
     """What the cluster asks of the addressee. It closes the summary."""
     signer_post: str | None = None
-    """The post of the person who signs the dossier and the annual reports."""
+    """The post of the person who signs the dossier."""
     signer_name: str | None = None
 
 

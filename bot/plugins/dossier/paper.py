@@ -1,4 +1,4 @@
-"""What the dossier and the annual report are both built of: numbered chapters and tables."""
+"""What the dossier is built of: numbered chapters and tables."""
 
 from __future__ import annotations
 

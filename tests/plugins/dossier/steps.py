@@ -1,11 +1,10 @@
-"""Steps that download the dossier or a report and read its files."""
+"""Steps that download the dossier and read its files."""
 
 from __future__ import annotations
 
 from io import BytesIO
 from zipfile import ZipFile
 
-from tests.support.labels import ru
 from tests.support.steps.files import last_file
 from tests.support.users import ORGANISER
 from tests.support.word_text import text_lines
@@ -13,7 +12,7 @@ from tests.support.world import MORE, World
 
 
 class Archive:
-    """An unpacked dossier or report."""
+    """An unpacked dossier."""
 
     def __init__(self, content: bytes) -> None:
         with ZipFile(BytesIO(content)) as archive:
@@ -37,19 +36,3 @@ async def download_dossier(world: World, account: int = ORGANISER) -> Archive:
     await open_dossier(world, account)
     await world.presses_keys(account, "dossier-download")
     return Archive(last_file(world, account))
-
-
-async def open_report_form(world: World, year: int | None = None) -> str:
-    """Return the form's review. Without a `year`, the suggested one stays."""
-    await open_dossier(world)
-    review = await world.presses(ORGANISER, ru("dossier-report-new"))
-    if year is None:
-        return review
-    return await world.presses(ORGANISER, ru("annual-form-year"), str(year))
-
-
-async def download_report(world: World, year: int | None = None) -> str:
-    """Return the annual report's text, with a line for each paragraph and cell."""
-    await open_report_form(world, year)
-    await world.presses(ORGANISER, ru("form-send-report_period"))
-    return "\n".join(text_lines(last_file(world, ORGANISER)))

@@ -64,5 +64,4 @@ TASK_PICTURES = {
     "task-cooperation": "The cluster map",
     "task-documents": "A document under review, with its comments",
     "task-dossier": "The dossier's summary, in Word",
-    "task-annual-report": "The annual report's first page, in Word",
 }

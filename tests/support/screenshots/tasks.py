@@ -234,13 +234,6 @@ async def dossier(tour: Tour) -> None:
     await tour.camera.paper("task-dossier", docx, DOSSIER_SUMMARY_PAGE)
 
 
-async def annual_report(tour: Tour) -> None:
-    await tour.opens("/dossier")
-    await tour.site.presses("dossier-report-new")
-    docx = await tour.site.downloads("form-send-report_period")
-    await tour.camera.paper("task-annual-report", docx)
-
-
 TASKS = (
     hand_over,
     people,
@@ -260,7 +253,6 @@ TASKS = (
     cooperation,
     documents,
     dossier,
-    annual_report,
     announcements,
     hall,
 )

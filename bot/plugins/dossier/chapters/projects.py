@@ -34,7 +34,7 @@ def _describe(contents: Contents) -> str:
     closed_count = sum(not project.is_open for project in projects)
     sentences = [translate("projects-lead", count=len(projects), closed=closed_count)]
     idea_count = sum(project.stage is ProjectStage.IDEA for project in projects)
-    if 0 < idea_count < len(projects):  # the annual report does not count these as begun
+    if 0 < idea_count < len(projects):
         sentences.append(translate("projects-lead-ideas", count=idea_count))
 
     member_ids: set[int] = set()

@@ -23,7 +23,7 @@ from bot.plugins.dossier.chapters import bodies
 from bot.plugins.dossier.decision_table import describe_counts
 from bot.plugins.dossier.proceedings import Proceedings, ReportedMeeting
 from bot.sandbox.demo.cluster import ORGANISERS
-from tests.plugins.dossier.steps import download_dossier, download_report
+from tests.plugins.dossier.steps import download_dossier
 from tests.support.demo import open_demo
 from tests.support.labels import ru
 from tests.support.samples.minutes import take_notes, vote_by_hands
@@ -237,13 +237,12 @@ async def test_a_correction_is_printed_only_once_it_is_signed(cluster: World):
     await finish(cluster, meeting)
     await cluster.execute("UPDATE ballots SET correction = 'Утвердить смету'")
     await minutes.issue_minutes(cluster, meeting)
-    for paper in (await read(cluster), await download_report(cluster, 2026)):
-        assert "Утвердить плон" in paper
-        assert "Утвердить смету" not in paper
+    paper = await read(cluster)
+    assert "Утвердить плон" in paper
+    assert "Утвердить смету" not in paper
 
     await minutes.sign_minutes(cluster, meeting, FIRST)
-    for paper in (await read(cluster), await download_report(cluster, 2026)):
-        assert "Утвердить смету" in paper
+    assert "Утвердить смету" in await read(cluster)
 
 
 @pytest.mark.parametrize("button", [AddDissent(1, 0), AddItemDissent(1, 0)])

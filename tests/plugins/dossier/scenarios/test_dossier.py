@@ -1,4 +1,4 @@
-"""The dossier and the annual report, as the official who gets them reads them."""
+"""The dossier, as the official who gets it reads it."""
 
 from __future__ import annotations
 

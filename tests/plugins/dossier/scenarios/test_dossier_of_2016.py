@@ -15,7 +15,6 @@ from python_calamine import CalamineWorkbook
 from bot.app.admin.checks import verify_journal
 from bot.plugins.dossier.console import export_dossier
 from tests.plugins.dossier import formalisation_of_2016 as formalisation
-from tests.plugins.dossier.steps import download_report
 from tests.plugins.dossier.tables import find_tables
 from tests.support.samples.assembly_of_2016 import (
     members,
@@ -96,10 +95,6 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
     assert_docx_matches_reference(
         dossier.annexes["01. Протокол № 1 от 5 июля 2016 г. (Общее собрание).docx"]
     )
-
-    report = await download_report(cluster, 2016)
-    assert "Общее собрание, протокол № 1 от 05.07.2016" in report
-    assert "Мероприятия дорожной карты в 2016 году" in report
 
     exported = export_dossier(cluster.settings, tmp_path / "dossier.zip")
     assert (exported.count, exported.missing) == (len(dossier.files), [])

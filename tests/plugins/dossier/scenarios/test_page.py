@@ -342,7 +342,7 @@ async def test_the_chat_reaches_every_gap_of_a_new_cluster_within_six_rows(world
     while True:
         assert len(world.messages(ORGANISER)[-1]["buttons"]) <= 6
         labels = world.labels(ORGANISER)
-        for key in ("dossier-download", "dossier-report-new", "dossier-edit-profile"):
+        for key in ("dossier-download", "dossier-edit-profile"):
             assert ru(key) in labels
         if "→" not in labels:
             break

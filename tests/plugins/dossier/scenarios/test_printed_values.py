@@ -11,11 +11,10 @@ import pytest
 
 from bot.features.people.callbacks import DownloadExport
 from bot.framework.callbacks import Callback
-from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request, Sender
 from bot.lib.address import telegram_address
-from bot.plugins.dossier.callbacks import DownloadDossier, NewAnnualReport
+from bot.plugins.dossier.callbacks import DownloadDossier
 from bot.plugins.figures.columns.models import Cell, CellKey, ColumnKind, Printing, RegisterColumn
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
@@ -23,7 +22,6 @@ from bot.runtime.inbound.reply import Reply
 from bot.sandbox.demo.cluster import REPRESENTATIVE_ID_BASE, load_participants
 from tests.plugins.dossier.steps import download_dossier
 from tests.support.crawl.visits import extract_text, reply_text
-from tests.support.records.clients import ChatClient
 from tests.support.releases.activity import SECRETARY
 from tests.support.releases.saved import start_release
 from tests.support.steps.assembly import as_person
@@ -136,10 +134,6 @@ async def test_each_value_is_only_in_the_files_that_may_have_it(world: World) ->
     files["dossier"] = extract_text(dossier.summary)
     for name, content in dossier.annexes.items():
         files["register" if "Реестр участников" in name else name] = extract_text(content)
-    staff = await ChatClient.connect(world, SECRETARY)
-    await staff.send(NewAnnualReport())
-    files["report"] = reply_text(await press(world, SECRETARY, staff.find(SubmitForm)[0]))
-    assert "Годовой отчёт" in files["report"]
     files["messages"] = str(await world.rows("SELECT body FROM outbox"))
 
     places = defaultdict(set)

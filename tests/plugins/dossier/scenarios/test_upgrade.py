@@ -7,10 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.framework.forms.callbacks import SubmitForm
-from bot.plugins.dossier.callbacks import NewAnnualReport
 from tests.plugins.dossier.steps import download_dossier
-from tests.support.records.clients import open_chat
 from tests.support.releases.activity import SECRETARY
 from tests.support.releases.saved import (
     RELEASE,
@@ -19,7 +16,6 @@ from tests.support.releases.saved import (
     start_release,
     unpack,
 )
-from tests.support.steps.files import docx_text, last_file
 from tests.support.world import World
 
 
@@ -29,18 +25,13 @@ async def upgraded(tmp_path: Path) -> AsyncIterator[World]:
         yield world
 
 
-async def test_dossier_and_annual_report_print_the_saved_texts_and_columns(upgraded: World):
+async def test_dossier_prints_the_saved_texts_and_columns(upgraded: World):
     dossier = await download_dossier(upgraded, SECRETARY)
     assert "Просим дать замечания к досье" in dossier.text
     assert "Подписантов" in dossier.text
     assert "Работники" in dossier.text
     assert "3-НИР" in dossier.text
     assert "12-КИ" not in dossier.text  # the demo had marked this contract as confidential
-
-    secretary = await open_chat(upgraded, SECRETARY)
-    await secretary.send(NewAnnualReport())
-    await secretary.press(SubmitForm)
-    assert "Главное событие года" in docx_text(last_file(upgraded, SECRETARY))
 
 
 @pytest.mark.sqlite_only

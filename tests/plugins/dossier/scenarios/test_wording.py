@@ -1,4 +1,4 @@
-"""The dossier and the annual report agree with each other, also when data is missing or late."""
+"""What the dossier says when data is missing or late."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from bot.plugins.cooperation.repository import ProjectRepository
 from bot.plugins.dossier.archive import pack
 from bot.plugins.dossier.contents import load_contents
 from tests.plugins.dossier.paper_clusters import fill_first_day, fill_tiny
-from tests.plugins.dossier.steps import Archive, download_dossier, download_report
+from tests.plugins.dossier.steps import Archive, download_dossier
 from tests.plugins.dossier.tables import read_tiles
 from tests.support.demo import open_demo
 from tests.support.labels import ru
@@ -51,7 +51,6 @@ async def test_observers_alone_are_counted_and_make_no_assembly(world: World):
     assert read_tiles(dossier.summary) == {"Наблюдатели": ("1", "без права голоса")}
     assert "Участников с правом голоса пока нет. Наблюдателей — 1." in dossier.lines
     assert ru("bodies-chapter") not in dossier.text
-    assert "в кластере 1 наблюдатель, участников с правом" in await download_report(world)
 
 
 async def test_a_day_that_has_passed_is_not_presented_as_a_plan(world: World):
@@ -61,16 +60,7 @@ async def test_a_day_that_has_passed_is_not_presented_as_a_plan(world: World):
     assert "Регистрация планировалась на 01.03.2026" in (await download_dossier(world)).lines
 
 
-async def test_milestones_that_are_not_due_do_not_look_like_failures(world: World):
-    await fill_tiny(world)
-    await add_milestone(world, 0)
-    assert "План года\n1\nмероприятие в плане" in await download_report(world)
-
-    await add_milestone(world, -1)
-    assert "0 из 2\nвыполнено; 1 впереди" in await download_report(world)
-
-
-async def test_the_dossier_counts_the_ideas_that_the_report_leaves_out(world: World):
+async def test_the_dossier_says_how_many_projects_are_only_ideas(world: World):
     def add_projects(request: Request) -> None:
         for stage in (ProjectStage.IDEA, ProjectStage.PILOT):
             project = Project(
@@ -88,7 +78,6 @@ async def test_the_dossier_counts_the_ideas_that_the_report_leaves_out(world: Wo
 
     lead = "Совместных проектов — 2. На стадии идеи — 1. В проектной работе заняты все участники"
     assert lead in (await download_dossier(world)).text
-    assert "Начатые проекты\n1\n" in await download_report(world)
 
 
 async def test_the_english_dossier_and_its_annexes_have_no_russian_dates(tmp_path: Path):

@@ -1,7 +1,6 @@
-# The dossier and the report: the page, its forms, and the summary in Word.
+# The dossier: the page, its form, and the summary in Word.
 
 dossier = Dossier
-search-words-dossier = annual report
 dossier-archive = The archive has the dossier in Word, and its annexes.
 
 form-name-cluster_profile = texts for the dossier
@@ -28,7 +27,7 @@ question-dossier_signer_post = <b>The signer’s post</b>
 
     For example: Chair of the Cluster Council.
 label-dossier_signer_post = Signer’s post
-question-dossier_signer_name = <b>Who signs the dossier and the annual report?</b>
+question-dossier_signer_name = <b>Who signs the dossier?</b>
 
     The name is printed beside the line for the signature. For example: Anna Smith.
 label-dossier_signer_name = Signer’s name
@@ -50,7 +49,6 @@ question-registration_number = <b>The specialised organisation’s registration 
     In Russia, its OGRN. Leave it empty until it is registered.
 label-registration_number = Registration no.
 
-dossier-report-new = Annual report
 
 ## The Word file
 

@@ -1,7 +1,6 @@
-# The dossier and the report: the page, its forms, and the summary in Word.
+# The dossier: the page, its form, and the summary in Word.
 
 dossier = Досье
-search-words-dossier = годовой отчёт
 dossier-archive = В архиве — досье в Word и приложения к нему.
 
 form-name-cluster_profile = тексты для досье
@@ -29,7 +28,7 @@ question-dossier_signer_post = <b>Должность того, кто подпи
 
     Например: Председатель совета кластера.
 label-dossier_signer_post = Должность
-question-dossier_signer_name = <b>Кто подпишет досье и годовой отчёт?</b>
+question-dossier_signer_name = <b>Кто подпишет досье?</b>
 
     Имя напечатаем рядом с местом для подписи. Например: А. В. Смирнова.
 label-dossier_signer_name = Кто подпишет
@@ -51,7 +50,6 @@ question-registration_number = <b>ОГРН специализированной 
     Если она уже зарегистрирована.
 label-registration_number = ОГРН организации
 
-dossier-report-new = Годовой отчёт
 
 ## The Word file
 

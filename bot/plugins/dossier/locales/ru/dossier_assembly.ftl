@@ -1,4 +1,4 @@
-# The dossier and the annual report: bodies, meetings and decisions.
+# The dossier: bodies, meetings and decisions.
 
 ## The chapter on bodies
 
