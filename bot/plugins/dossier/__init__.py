@@ -19,7 +19,7 @@ The parts of the Word file:
 * `paper` numbers the chapters, and `page_fit` estimates whether the summary fits its page.
 * `progress`: the counts of the road map.
 * `roles`: the order in which the chapters and the register list the participants.
-* `proceedings` reads the meetings and decisions of a period, and `decision_table` lays them out.
+* `proceedings` reads the meetings and decisions, and `decision_table` lays them out.
 
 Beside the paper:
 

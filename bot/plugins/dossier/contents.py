@@ -27,7 +27,7 @@ from bot.plugins.cooperation.repository import ProjectRepository
 from bot.plugins.cooperation.rules import Connectedness
 from bot.plugins.documents.repository import DocumentRepository
 from bot.plugins.dossier.decision_table import list_printed
-from bot.plugins.dossier.models import ALL_TIME, ClusterProfile
+from bot.plugins.dossier.models import ClusterProfile
 from bot.plugins.dossier.proceedings import Proceedings, load_proceedings
 from bot.plugins.dossier.register import register_table
 from bot.plugins.dossier.repository import DossierRepository
@@ -148,7 +148,7 @@ def load_contents(context: Context, language: Language) -> Contents:
     )
     decisions = {decision.id: decision for decision in oldest_first}
     valid_minutes = list_valid_minutes(context, language)
-    proceedings = load_proceedings(context, all_decisions, valid_minutes, ALL_TIME)
+    proceedings = load_proceedings(context, all_decisions, valid_minutes)
     minutes = [meeting.minutes for meeting in list_printed(proceedings) if meeting.minutes]
     organisations = {
         organisation.id: organisation for organisation in store.organisations.list_all()

@@ -1,9 +1,8 @@
-"""The cluster's profile, what the dossier can lack, and the time that a paper covers."""
+"""The cluster's profile, and what the dossier can lack."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import date
 from enum import StrEnum
 
 
@@ -72,22 +71,3 @@ class MinutesScan:
     """That of the meeting."""
     files: str
     """The references of its files, separated by spaces."""
-
-
-@dataclass(frozen=True)
-class Period:
-    """The days from `first` to `last`, both included."""
-
-    first: date
-    last: date
-
-    def __contains__(self, day: date) -> bool:
-        return self.first <= day <= self.last
-
-    @classmethod
-    def of_year(cls, year: int) -> Period:
-        return cls(date(year, 1, 1), date(year, 12, 31))
-
-
-ALL_TIME = Period(date.min, date.max)
-"""The period of the dossier."""

@@ -1,4 +1,4 @@
-"""The meetings and absentee votes of a period with their final decisions, as papers report them.
+"""The meetings and absentee votes with their final decisions, as the dossier reports them.
 
 The register says which decisions there are, so a result that awaits a signature is not among them.
 The minutes add their number and the turnout. `decision_table` lays the result out.
@@ -18,7 +18,6 @@ from bot.features.assembly.models import Decision, Dissent, LegalForce, Outcome
 from bot.features.minutes.files import IssuedMinutes
 from bot.features.minutes.models import FORMAT
 from bot.framework.request import Context
-from bot.plugins.dossier.models import Period
 
 
 @dataclass(frozen=True)
@@ -29,7 +28,7 @@ class ReportedDecision:
     dissents: Sequence[Dissent]
     """As they stand now, whether or not its minutes have them."""
     repeal: Decision | None
-    """The later decision that repealed it, if that was by the end of the period."""
+    """The later decision that repealed it."""
 
     @cached_property
     def outcome(self) -> Outcome | None:
@@ -80,7 +79,7 @@ class ReportedMeeting:
 
 @dataclass(frozen=True)
 class Proceedings:
-    """What the bodies did in a period. Nothing in it uses the store."""
+    """What the bodies did. Nothing in it uses the store."""
 
     meetings: Sequence[ReportedMeeting]
     """The earliest first, including those that decided nothing."""
@@ -106,15 +105,14 @@ def load_proceedings(
     context: Context,
     all_decisions: Sequence[Decision],
     valid_minutes: Sequence[IssuedMinutes],
-    period: Period,
 ) -> Proceedings:
-    """Read the decisions of a period with a fixed number of statements.
+    """Read the meetings and decisions with a fixed number of statements.
 
     Args:
         all_decisions: The whole register, as `store.decisions.list_all` returns it.
-        valid_minutes: All that `list_valid_minutes` returns, of any period.
+        valid_minutes: All that `list_valid_minutes` returns.
     """
-    decisions_by_meeting = _load_decisions(context, all_decisions, period.last)
+    decisions_by_meeting = _load_decisions(context, all_decisions)
     forces = {body.id: body.terms.legal_force for body in context.store.bodies.list_all()}
     meetings = {}
     for issued in valid_minutes:
@@ -140,21 +138,14 @@ def load_proceedings(
                 present_force=forces[first.body_id],
             )
 
-    unsigned_count = 0
-    for unfinished in context.store.minutes.list_unfinished_meetings():
-        held_at = unfinished.held_at
-        if unfinished.is_remote and unfinished.closed_at:
-            held_at = unfinished.closed_at
-        if unfinished.id not in meetings and held_at.astimezone(context.app.zone).date() in period:
-            unsigned_count += 1
-
-    in_period = [meeting for meeting in meetings.values() if meeting.day in period]
-    in_period.sort(key=lambda meeting: meeting.day)
-    return Proceedings(in_period, unsigned_count)
+    unfinished = context.store.minutes.list_unfinished_meetings()
+    unsigned_count = sum(meeting.id not in meetings for meeting in unfinished)
+    earliest_first = sorted(meetings.values(), key=lambda meeting: meeting.day)
+    return Proceedings(earliest_first, unsigned_count)
 
 
 def _load_decisions(
-    context: Context, all_decisions: Sequence[Decision], last_day: date
+    context: Context, all_decisions: Sequence[Decision]
 ) -> dict[int, list[ReportedDecision]]:
     """Return the register by meeting id, each meeting's decisions in the order of their clauses."""
     store = context.store
@@ -169,7 +160,7 @@ def _load_decisions(
             ballot_totals = totals[decision.ballot.id]
         repeal = None
         repeal_id = decision.repealed_by_id
-        if repeal_id in register and register[repeal_id].decided_on <= last_day:
+        if repeal_id in register:
             repeal = register[repeal_id]
         reported = ReportedDecision(decision, ballot_totals, dissents.get(decision.id, ()), repeal)
         by_meeting[decision.meeting_id].append(reported)

@@ -11,13 +11,16 @@ from dataclasses import replace
 from functools import partial
 
 from bot.framework.feature import AnswerCheck
+from bot.framework.forms import engine, text_keys
 from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
 from bot.framework.forms.questions import choice_question, optional_text
+from bot.framework.forms.services import save_and_show_step
+from bot.framework.records.history import display
 from bot.framework.request import Request
 from bot.framework.screen import Screen, Text
 from bot.lib.parsing.tax_numbers import parse_ogrn
 from bot.lib.parsing.text import line_parser, paragraph_parser
-from bot.plugins.dossier import conflicts
+from bot.lib.refusal import Refusal
 from bot.plugins.dossier.models import ClusterProfile, ClusterType
 from bot.plugins.dossier.repository import DossierRepository
 
@@ -130,11 +133,25 @@ def _check_answer(question: Question, request: Request, draft: Draft, answer: st
         Refusal: For an invalid OGRN, unless the cluster does without Russian identifiers.
     """
     key = question.key
-    if answer == draft.initial_answers.get(key, ""):
+    initial_answer = draft.initial_answers.get(key, "")
+    if answer == initial_answer:
         return None
     if key == REGISTRATION_NUMBER and answer and _requires_identifiers(request):
         parse_ogrn(answer)
-    return conflicts.ask_again(request, FORM, draft, question, load_answers(request)[key])
+    stored_answer = load_answers(request)[key]
+    if stored_answer in {initial_answer, answer}:
+        return None
+
+    draft = replace(
+        draft,
+        answers={**draft.answers, key: stored_answer},
+        initial_answers={**draft.initial_answers, key: stored_answer},
+    )
+    if question.applies(draft.answers):
+        draft = engine.jump_to_question(FORM, draft, key)
+    label = text_keys.label_of(question)
+    refusal = Refusal("record-changed-meanwhile", label=label, yours=display(question, answer))
+    return save_and_show_step(request, draft, refusal=refusal)
 
 
 CHECKS: Mapping[str, AnswerCheck] = {
