@@ -72,9 +72,8 @@ def _measure_column(table: RuledTable, index: int) -> float:
 
 def _list_texts(content: Span | Cell) -> Iterator[tuple[str, Font]]:
     cell = as_cell(content)
-    for spans in cell.lines:
-        for span in spans:
-            yield text_of(span), _STRONG_FONT if isinstance(span, Strong) else _TEXT_FONT
+    for span in cell.lines:
+        yield text_of(span), _STRONG_FONT if isinstance(span, Strong) else _TEXT_FONT
     for note in cell.notes:
         yield note, _NOTE_FONT
 

@@ -176,7 +176,7 @@ class RuledColumn:
 class Cell:
     """The content of a cell that is more than one span."""
 
-    lines: tuple[tuple[Span, ...], ...]
+    lines: tuple[Span, ...]
     notes: tuple[str, ...] = ()
     """Further lines, in small grey type."""
 
@@ -276,7 +276,7 @@ def table(columns: Sequence[Column], rows: Sequence[Sequence[str]]) -> Table:
 
 def cell(*lines: Span, notes: Sequence[str | None] = ()) -> Cell:
     """Return a cell with each span on a line of its own. Empty notes are left out."""
-    return Cell(tuple((line,) for line in lines), tuple(filter(None, notes)))
+    return Cell(lines, tuple(filter(None, notes)))
 
 
 def as_cell(content: Span | Cell) -> Cell:

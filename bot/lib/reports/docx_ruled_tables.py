@@ -169,8 +169,8 @@ def _add_data_row(
     is_kept = is_kept and not is_long
     for content, column, width in zip(cells, columns, widths, strict=True):
         cell = _add_cell(row, width)
-        for spans in content.lines or [()]:  # a cell needs a paragraph
-            _add_line(cell, spans, Style.RULED_CELL, column.alignment, is_kept=is_kept)
+        for span in content.lines or [""]:  # a cell needs a paragraph
+            _add_line(cell, [span], Style.RULED_CELL, column.alignment, is_kept=is_kept)
         if content.notes:
             notes = "\n".join(content.notes)
             _add_line(cell, [notes], Style.RULED_CELL_NOTE, column.alignment, is_kept=is_kept)
@@ -183,10 +183,7 @@ def _is_long(cell: Cell) -> bool:
 
 
 def _count_characters(cell: Cell) -> int:
-    count = sum(map(len, cell.notes))
-    for spans in cell.lines:
-        count += sum(len(text_of(span)) for span in spans)
-    return count
+    return sum(len(text_of(line)) for line in (*cell.lines, *cell.notes))
 
 
 def _is_short(table: RuledTable) -> bool:

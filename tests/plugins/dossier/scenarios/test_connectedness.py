@@ -80,7 +80,7 @@ def read_row(row: GroupRow | tuple[str | Cell, ...]) -> str:
         return f"{row.title} {row.detail}"
     texts = []
     for cell in row:
-        texts += [*cell.lines[0], *cell.notes] if isinstance(cell, Cell) else [cell]
+        texts += [*cell.lines, *cell.notes] if isinstance(cell, Cell) else [cell]
     return " | ".join(texts)
 
 

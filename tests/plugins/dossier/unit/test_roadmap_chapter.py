@@ -135,7 +135,7 @@ def test_table_goes_by_phase_and_is_numbered_like_the_figures(render: Mock):
     rows = find_table(chapters).rows
     groups = [row.title for row in rows if isinstance(row, GroupRow)]
     assert groups == ["Стратегические документы", "Инициирование"]
-    in_table = [(row[0], row[1].lines[0][0]) for row in rows if not isinstance(row, GroupRow)]
+    in_table = [(row[0], row[1].lines[0]) for row in rows if not isinstance(row, GroupRow)]
     drawn_rows = [row for call in render.call_args_list for row in call.args[0].rows]
     assert in_table == [(str(row.number), row.title) for row in drawn_rows]
     assert list_texts(chapters, Style.FIGURE_CAPTION) == [
@@ -150,16 +150,16 @@ def test_row_has_the_result_and_the_organisation_but_no_person():
     _, row = find_table(write([late])).rows
 
     assert row[1:] == (
-        Cell((("Устав",),), ("Ожидается: Проект устава",)),
+        Cell(("Устав",), ("Ожидается: Проект устава",)),
         "ЦКР",
-        Cell((("25.12.2026",),), ("срок прошёл",)),
+        Cell(("25.12.2026",), ("срок прошёл",)),
     )
 
 
 def test_estimated_day_is_printed_as_a_month_and_explained():
     chapters = write([replace(DONE, code="register", published_on=TODAY)], Language.EN)
 
-    assert find_table(chapters).rows[1][-1] == Cell((("Nov 2026",),), ("done",))
+    assert find_table(chapters).rows[1][-1] == Cell(("Nov 2026",), ("done",))
     assert "approximate" in list_texts(chapters, Style.REMARK)[0]
     assert list_texts(write([DONE]), Style.REMARK) == []
 
