@@ -100,7 +100,7 @@ class _Submission:
         answers_with_text = dict(answers)
         if text:
             answers_with_text[key] = text
-        if not (question.applies(answers_with_text) or question.is_always_submitted):
+        if not question.applies(answers_with_text):
             return
         if len(text) > question.max_page_chars and not question.is_picker:
             raise Refusal("text-too-long", limit=question.max_page_chars)
