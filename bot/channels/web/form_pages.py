@@ -58,6 +58,8 @@ class FormPages:
     async def show(self, request: HttpRequest, visitor: Visitor) -> Response:
         """Show the draft with the errors of its last POST; without one, go to its subject."""
         address = _form_address(request)
+        if address.form_name not in self.pages.app_context.forms:
+            raise HTTPException(404)
         draft = await self.actions.find_draft(visitor, address)
         if draft is None:
             path = await self.pages.read_as(visitor, partial(_subject_path, address=address))

@@ -54,6 +54,10 @@ async def test_meeting_is_called_after_one_page_and_a_confirmation(
     assert page.url == "/meetings"
 
 
+async def test_unknown_form_is_not_found(page: WebClient) -> None:
+    assert ru("page-missing") in await page.opens("/forms/none", status=404)
+
+
 @pytest.mark.parametrize(
     "agenda",
     [
