@@ -14,6 +14,102 @@ DELETE FROM drafts WHERE form = 'report_period';
 -- Word files are no longer read or compared
 -- =============================================================================
 
+DROP VIEW titled_document_versions;
+DROP VIEW named_review_comments;
+
+-- is_read: 0 until a worker has extracted the file's text for the search. The texts that are already there stay.
+ALTER TABLE document_versions ADD COLUMN is_read BIGINT NOT NULL DEFAULT 0 CHECK (is_read IN (0, 1));
+UPDATE document_versions SET is_read = 1 WHERE readability IS NOT NULL OR text <> '';
+DROP INDEX document_versions_unread;
+CREATE INDEX document_versions_unread ON document_versions (id) WHERE is_read = 0 AND cancel_reason IS NULL;
+ALTER TABLE document_versions DROP COLUMN readability;
+ALTER TABLE document_versions DROP COLUMN compared_id;
+ALTER TABLE document_versions DROP COLUMN comparison;
+
+-- A remark that was read from a reviewer's file becomes an ordinary comment. Its text takes in the section and the
+-- quotation, as 1.3 showed them in the cluster's language: "2. Fees — Replace “100” with “50”".
+UPDATE review_comments SET
+    section = replace(replace(replace(section, '&', '&amp;'), '<', '&lt;'), '>', '&gt;'),
+    quotation = replace(replace(replace(quotation, '&', '&amp;'), '<', '&lt;'), '>', '&gt;');
+UPDATE review_comments SET html = CASE (SELECT language FROM cluster_settings)
+    WHEN 'en' THEN CASE
+        WHEN is_change = 0 THEN 'On “' || quotation || '”: ' || html
+        WHEN quotation = '' THEN 'Add: “' || html || '”'
+        WHEN html = '' THEN 'Delete: “' || quotation || '”'
+        ELSE 'Replace “' || quotation || '” with “' || html || '”'
+    END
+    ELSE CASE
+        WHEN is_change = 0 THEN 'К словам «' || quotation || '»: ' || html
+        WHEN quotation = '' THEN 'Дополнить: «' || html || '»'
+        WHEN html = '' THEN 'Исключить: «' || quotation || '»'
+        ELSE 'Вместо «' || quotation || '» изложить: «' || html || '»'
+    END
+END
+WHERE is_change = 1 OR quotation <> '';
+UPDATE review_comments SET html = '<i>' || section || '</i> — ' || html WHERE section <> '';
+
+-- An unfinished edit holds the old text, and saving it would drop those words again.
+DELETE FROM drafts WHERE form = 'comment_edit' AND subject IN (
+    SELECT id FROM review_comments WHERE source_id IS NOT NULL
+    UNION SELECT source_id FROM review_comments WHERE source_id IS NOT NULL
+);
+
+-- A file that came without a text needed no answer, since its remarks stood for it. It would now await one, so it is
+-- merged with its first remark. The result keeps the id of the file's comment, to which messages and the inbox refer.
+CREATE TABLE first_remarks AS
+SELECT s.id AS source_id, min(r.id) AS remark_id
+FROM review_comments s JOIN review_comments r ON r.source_id = s.id
+WHERE s.html = '' AND s.conclusion IS NULL GROUP BY s.id;
+UPDATE review_comments SET (html, conclusion, explanation, revision) = (
+    SELECT r.html, r.conclusion, r.explanation, r.revision
+    FROM first_remarks f JOIN review_comments r ON r.id = f.remark_id WHERE f.source_id = review_comments.id
+)
+WHERE id IN (SELECT source_id FROM first_remarks);
+UPDATE changes SET subject_id = (SELECT source_id FROM first_remarks WHERE remark_id = changes.subject_id)
+WHERE subject_type = 'comment' AND subject_id IN (SELECT remark_id FROM first_remarks);
+DELETE FROM cards WHERE subject_type = 'comment' AND subject_id IN (SELECT remark_id FROM first_remarks);
+DELETE FROM review_comments WHERE id IN (SELECT remark_id FROM first_remarks);
+DROP TABLE first_remarks;
+
+DROP INDEX review_comments_by_source;
+DROP INDEX review_comments_unread;
+ALTER TABLE review_comments DROP COLUMN is_read;
+ALTER TABLE review_comments DROP COLUMN is_cut;
+ALTER TABLE review_comments DROP COLUMN source_id;
+ALTER TABLE review_comments DROP COLUMN section;
+ALTER TABLE review_comments DROP COLUMN section_index;
+ALTER TABLE review_comments DROP COLUMN quotation;
+ALTER TABLE review_comments DROP COLUMN is_change;
+
+-- Without the text. See DocumentVersion for the flags.
+CREATE VIEW titled_document_versions AS
+SELECT v.id, v.document_id, d.title, d.drafter_id, o.short_name AS drafter, v.edition, v.file, v.note, v.uploaded_at,
+    v.is_sent, v.cancel_reason, r.id AS review_id,
+    CASE WHEN r.is_closed = 0 THEN 1 ELSE 0 END AS is_in_review,
+    CASE WHEN v.cancel_reason IS NULL AND (v.is_sent = 1 OR r.id IS NOT NULL OR EXISTS (
+        SELECT 1 FROM ballots b WHERE b.subject_kind = 'document' AND b.subject_id = v.id AND b.opened_at IS NOT NULL
+    )) THEN 1 ELSE 0 END AS is_public,
+    CASE WHEN EXISTS (
+        SELECT 1 FROM ballots b WHERE b.subject_kind = 'document' AND b.subject_id = v.id AND b.opened_at IS NOT NULL
+    ) THEN 1 ELSE 0 END AS has_ballot,
+    CASE WHEN EXISTS (
+        SELECT 1 FROM ballots b WHERE b.subject_kind = 'document' AND b.subject_id = v.id AND b.opened_at IS NOT NULL
+            AND b.final_at IS NULL AND b.cancel_reason IS NULL AND COALESCE(b.verdict, 'adopted') = 'adopted'
+    ) THEN 1 ELSE 0 END AS is_on_ballot,
+    (SELECT min(a.ballot_id) FROM document_adoptions a WHERE a.version_id = v.id) AS adopted_by_id,
+    CASE WHEN EXISTS (
+        SELECT 1 FROM document_adoptions a WHERE a.document_id = v.document_id
+            AND (a.edition > v.edition OR (a.edition = v.edition AND a.repealed_by_id IS NOT NULL))
+    ) THEN 1 ELSE 0 END AS is_outdated
+FROM document_versions v
+JOIN documents d ON d.id = v.document_id
+LEFT JOIN organisations o ON o.id = d.drafter_id
+LEFT JOIN document_reviews r ON r.version_id = v.id AND r.cancel_reason IS NULL;
+
+-- Comments with their organisation's name.
+CREATE VIEW named_review_comments AS
+SELECT c.*, o.short_name AS organisation FROM review_comments c JOIN organisations o ON o.id = c.organisation_id;
+
 -- =============================================================================
 -- What only the data of release 1.2 needed
 -- =============================================================================

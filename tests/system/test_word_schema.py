@@ -23,7 +23,7 @@ from tests.support.word_downloads import download_one_of_each_kind
 from tests.support.word_schema import find_schema_errors
 
 TEXT = " <Завод> & \x00\tсыновья\nвторая строка "
-SPANS = (TEXT, model.Strong(TEXT), model.Quiet(TEXT), model.Added(TEXT), model.Removed(TEXT))
+SPANS = (TEXT, model.Strong(TEXT), model.Quiet(TEXT))
 YES_AND_NO = (True, False)
 DAY = date(2026, 12, 17)
 

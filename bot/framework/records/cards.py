@@ -16,7 +16,7 @@ from bot.framework.request import Request
 from bot.framework.screen import Aside, Block, Button, Group, Heading, Screen, Text, screen
 
 
-def card(  # noqa: PLR0913 - keywords for the parts that a type can shape
+def card(
     request: Request,
     record: Record,
     *blocks: Block | None,
@@ -25,7 +25,6 @@ def card(  # noqa: PLR0913 - keywords for the parts that a type can shape
     has_file_table: bool = True,
     has_progress: bool = True,
     has_own_turnout: bool = False,
-    is_being_read: bool = False,
     edit_row: int = 0,
 ) -> Screen:
     """Return a card with these blocks and buttons, under the record's title or `heading`.
@@ -40,14 +39,13 @@ def card(  # noqa: PLR0913 - keywords for the parts that a type can shape
         has_own_turnout: The blocks say how many have answered, so a chat adds only the delivery.
         edit_row: The `Button.row` of Edit, which follows the `buttons` of that row. "Who has not
             answered" is the blue button, unless one of `buttons` is.
-        is_being_read: Its file is still to be downloaded and read. For staff the card is then live.
     """
     record_type = type_of(request, record)
     source = record_type.show(record.id)
     content = screen(heading or Heading(record_type.title(record)), *blocks)
     if has_file_table:
         content = content.append(Aside(file_table(request, record)))
-    is_live = is_being_read and request.actor.is_organiser
+    live = None
     is_editable = access.may_edit(request, record) and not access.is_cancelled(request, record)
     tell_at = None
     if is_editable:
@@ -62,7 +60,7 @@ def card(  # noqa: PLR0913 - keywords for the parts that a type can shape
         )
         if content_with_progress is not content:
             content = content_with_progress
-            is_live = True
+            live = source
 
     all_buttons = [*buttons, *content.buttons]  # that of the call list, if there is one
     if is_editable:
@@ -84,7 +82,6 @@ def card(  # noqa: PLR0913 - keywords for the parts that a type can shape
         all_buttons += _remove_buttons(request, record)
     all_buttons.append(Button(Text("form-back"), record_type.back_from(record)).as_back())
 
-    live = source if is_live else None
     return screen(*content.blocks, buttons=all_buttons, source=source, live=live)
 
 

@@ -83,21 +83,7 @@ class Quiet:
     text: str
 
 
-@dataclass(frozen=True)
-class Added:
-    """Underlined text, which a new version adds."""
-
-    text: str
-
-
-@dataclass(frozen=True)
-class Removed:
-    """Struck-through text, which a new version removes."""
-
-    text: str
-
-
-Span = str | Strong | Quiet | Added | Removed
+Span = str | Strong | Quiet
 
 
 @dataclass(frozen=True)

@@ -10,7 +10,7 @@ from docx.oxml.ns import nsdecls
 from docx.text.paragraph import Paragraph as DocxParagraph
 from lxml.etree import _Element
 
-from bot.lib.reports.docx_model import Added, Quiet, Removed, Span, Strong, Style
+from bot.lib.reports.docx_model import Quiet, Span, Strong, Style
 from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
 from bot.lib.vocabulary.dates import YEAR_LETTER
 
@@ -19,8 +19,6 @@ _RUN_PROPERTIES = {
     for kind, properties in (
         (Strong, '<w:rStyle w:val="Strong"/>'),
         (Quiet, '<w:rStyle w:val="Quiet"/>'),
-        (Added, '<w:color w:val="005020"/><w:u w:val="single"/>'),
-        (Removed, '<w:strike/><w:color w:val="A00000"/>'),
     )
 }
 """The formatting of each kind of span, to copy into a run: `Run.font` is too slow for thousands."""

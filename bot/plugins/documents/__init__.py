@@ -8,13 +8,8 @@ It needs no other plug-in. If `search` is loaded, it finds documents by their ti
 
 * `handlers`, `services` and `views` deal with documents and versions.
 * `review/` deals with requests for comments, the comments, and the drafter's answers.
-* `reading` holds the steps that the upload worker takes for each new file.
-* `word/` reads and compares Word files, and knows nothing of the database.
+* `uploads` and `process` extract the text of a version for the search.
 
-A file is accepted before it is read. The upload worker extracts the text of a version and the
-remarks in a returned file later, so no reply waits for that. A file that the worker cannot read,
-such as a PDF, is still a version or a comment.
-
-A reviewer's edits are found by comparing the returned file with the version that was sent. It
-therefore does not matter whether the reviewer switched on "Track changes".
+A file of any format can be a version or belong to a comment, and is passed on as it is. The text of
+a DOCX version is extracted later, by the upload worker, so no reply waits for that.
 """

@@ -23,7 +23,6 @@ from bot.framework.menu import list_tabs
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.records import copies
-from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
     Editing,
@@ -61,23 +60,15 @@ from bot.plugins.documents.models import (
     Document,
     DocumentVersion,
     Review,
-    VersionChanges,
     VersionStatus,
 )
 from bot.plugins.documents.repository import DocumentRepository
 from bot.plugins.documents.review import handlers as review_handlers
 from bot.plugins.documents.review import services as reviews
-from bot.plugins.documents.word.rules import Readability
 
 BALLOT_SUBJECT_KIND = "document"
 """The `subject_kind` of a ballot that adopts a version. Its `subject_id` is the version's."""
 UPLOADED = MessageKind("version uploaded")
-_UNREADABLE_WARNINGS = {
-    Readability.ENCRYPTED: Text("version-unreadable-encrypted"),
-    Readability.DAMAGED: Text("version-unreadable-damaged"),
-    Readability.TOO_LARGE: Text("version-unreadable-too_large"),
-    Readability.MISSING: Text("version-unreadable-missing"),
-}
 
 
 def _list_editable(request: Request, version: DocumentVersion) -> Collection[str]:
@@ -178,7 +169,6 @@ VERSION = RecordType[DocumentVersion](
     messages=Messages(audience=services.version_audience, notice=views.version_notice),
     responding=Responding(filing=reviews.filing(_find_review_of_version)),
     files=lambda version: version.file.split(),
-    downloads={"changes": services.changes_file},
 )
 
 routes = Routes(Permission.READ, section=callbacks.ShowDocuments, marker=Marker.DOCUMENT)
@@ -320,29 +310,12 @@ def submit_document(request: Request, answers: Answers) -> Screen:
 @routes.page(callbacks.ShowVersion, path="/documents/versions/{}", allows_email_link=True)
 def show_version(request: Request, document_version: DocumentVersion) -> Screen:
     version = document_version
-    changes = services.find_changes(request, version)
-    is_drafter = policies.is_drafter(request, version.drafter_id)
-    is_unread = version.readability is None and version.edition > 1 and not version.cancel_reason
-
     blocks: list[Block | None] = [views.cancellation(version.cancel_reason)]
-    buttons = []
     if version.status is VersionStatus.DRAFT:
         blocks.append(Text("version-is-draft"))
-    if is_drafter and version.readability in _UNREADABLE_WARNINGS:
-        warning = _UNREADABLE_WARNINGS[version.readability]
-        blocks.append(Callout("warning", Text("version-unreadable"), text=warning))
     blocks.append(file_table(request, version))
-    if is_unread:
-        refresh = Button(Text("version-changes"), callbacks.ShowVersion(version.id)).as_primary()
-        blocks.append(Callout("neutral", Text("version-being-compared"), buttons=[refresh]))
-    if changes is not None:
-        download = _all_changes_button(version, changes)
-        blocks += [
-            Heading(Text("version-changes"), link=download),
-            *views.describe_changes(changes),
-        ]
-        buttons.append(download)
 
+    buttons = []
     aside: list[Block] = []
     if review := reviews.find_for_version(request, version):
         aside.append(_review_callout(request, review))
@@ -362,15 +335,7 @@ def show_version(request: Request, document_version: DocumentVersion) -> Screen:
         heading=views.version_heading(request, version),
         buttons=buttons,
         has_file_table=False,
-        is_being_read=is_unread,
     )
-
-
-def _all_changes_button(version: DocumentVersion, changes: VersionChanges) -> Button | None:
-    """Return the button that downloads all the changes, unless the text is the same."""
-    if not changes.comparison.paragraphs:
-        return None
-    return Button(Text("version-all-changes"), GetGeneratedFile.of(version, "changes"))
 
 
 def prepare_upload(request: Request, document: Document) -> Answers:
@@ -476,21 +441,18 @@ def put_to_ballot(request: Request, document_version: DocumentVersion) -> Screen
 
 
 def show_ballot_version(request: Request, ballot: Ballot) -> Screen:
-    """Show voters the very file that the ballot adopts, and what changed in it."""
+    """Show voters the very file that the ballot adopts, with the note on what has changed."""
     version = services.get_version(request, ballot.subject_id)
     back = Button(Text("form-back"), ShowBallot(ballot.id)).as_back()
     if not policies.may_read_version(request, version):
         key = "record-file-is-deleted" if version.cancel_reason else "version-shown-at-opening"
         return screen(Text(key), buttons=[back])
-    blocks: list[Block | None] = [
-        Heading(views.version_title(version)),
+    return screen(
+        Heading(views.version_title(version), summary=version.note),
         file_table(request, version),
-    ]
-    changes = services.find_changes(request, version)
-    if changes is not None:
-        blocks.append(Heading(Text("version-changes"), link=_all_changes_button(version, changes)))
-        blocks += views.describe_changes(changes)
-    return screen(*blocks, buttons=[back], source=ShowBallotSubject(ballot.id))
+        buttons=[back],
+        source=ShowBallotSubject(ballot.id),
+    )
 
 
 def list_ballot_files(request: Request, ballot: Ballot) -> list[str]:

@@ -6,8 +6,6 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from bot.plugins.documents.word.rules import Comparison, Readability
-
 
 @dataclass(frozen=True)
 class Document:
@@ -57,10 +55,6 @@ class DocumentVersion:
     """Whether all participants get its own notice."""
     is_public: bool
     """Whether members may read it: it was sent, is reviewed, or a ballot on it has opened."""
-    readability: Readability | None
-    """How far its file could be read; None while it waits for the upload worker."""
-    compared_id: int | None
-    """The earlier version with which it was compared."""
     review_id: int | None
     """Its review, unless that is cancelled."""
     is_in_review: bool
@@ -98,12 +92,11 @@ class DocumentVersion:
 
 
 @dataclass(frozen=True)
-class VersionChanges:
-    """How a version differs from an earlier one."""
+class UnreadVersion:
+    """A version whose text is still to be extracted for the search."""
 
-    comparison: Comparison
-    previous_edition: int
-    """The number of the earlier version."""
+    id: int
+    file: str
 
 
 @dataclass(frozen=True)
@@ -133,8 +126,6 @@ class Review:
     drafter: str | None
     file: str
     """The reference of the version's file."""
-    has_earlier: bool
-    """Whether members may read an earlier version, to compare this one with."""
     note: str
     due: date
     """The last local day for comments."""
@@ -165,34 +156,18 @@ class Conclusion(StrEnum):
 
 @dataclass(frozen=True, kw_only=True)
 class Comment:
-    """What an organisation sent (a text, files or both), or one remark found in such a file."""
+    """What an organisation sent in a review: a text, files or both."""
 
     id: int = 0
     review_id: int
     organisation_id: int
     organisation: str = ""
     html: str
-    """The text, as sanitised Telegram HTML. For a change it is the new wording."""
+    """The text, as sanitised Telegram HTML."""
     files: str = ""
     """The references of its files, separated by spaces."""
     is_entered: bool
     """Whether staff entered it for the organisation."""
-    is_read: bool = True
-    """False while its files wait to be searched for remarks."""
-    is_cut: bool = False
-    """Whether its files have more remarks, or longer ones, than were listed."""
-    source_id: int | None = None
-    """The comment in whose file it was found."""
-    section: str = ""
-    """The heading above it in the reviewed version; "" for a general comment."""
-    section_index: int | None = None
-    """The position of that heading among all the headings, from 0."""
-    quotation: str = ""
-    """The passage commented on or, for a change, the old wording."""
-    is_change: bool = False
-    """Whether it is an edit of the reviewed text, rather than a comment on it."""
-    is_only_source: bool = False
-    """Whether it needs no answer: it has no text, and the remarks in its files stand for it."""
     conclusion: Conclusion | None = None
     """The drafter's answer."""
     explanation: str = ""

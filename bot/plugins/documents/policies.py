@@ -43,7 +43,7 @@ def _may_edit_version(request: Request, version: DocumentVersion) -> bool:
 
 
 def _may_read_comment(request: Request, comment: Comment) -> bool:
-    """Hide the comments of a cancelled review from members: they quote a recalled file."""
+    """Hide the comments of a cancelled review from members: they may quote a recalled file."""
     review = request.store.use(ReviewRepository).find(comment.review_id)
     is_review_valid = review is not None and not review.cancel_reason
     return request.actor.is_organiser or is_review_valid
@@ -53,12 +53,8 @@ def _may_edit_comment(request: Request, comment: Comment) -> bool:
     """Let an organisation change its comment until that is answered or the review is closed."""
     if request.actor.is_organiser:
         return True
-    repository = request.store.use(ReviewRepository)
-    review = repository.find(comment.review_id)
-    if review is None or not review.is_open:
-        return False
-    remarks = repository.list_remarks(comment.id)
-    if comment.conclusion or any(remark.conclusion for remark in remarks):
+    review = request.store.use(ReviewRepository).find(comment.review_id)
+    if review is None or not review.is_open or comment.conclusion:
         return False
     return request.may_act_for(comment.organisation_id)
 

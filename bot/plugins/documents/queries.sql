@@ -34,9 +34,10 @@ VALUES (
 ) RETURNING id;
 
 -- name: update_document_version!
--- Overwrite what can change in a version. If its file is replaced, the text that was read from the old one is cleared.
+-- Overwrite what can change in a version. If its file is replaced, the old text is cleared and the new file waits to be read.
 UPDATE document_versions
-SET text = CASE WHEN file = :file THEN text ELSE '' END, file = :file, note = :note, is_sent = CAST(:is_sent AS INTEGER), cancel_reason = :cancel_reason
+SET text = CASE WHEN file = :file THEN text ELSE '' END, is_read = CASE WHEN file = :file THEN is_read ELSE 0 END,
+    file = :file, note = :note, is_sent = CAST(:is_sent AS INTEGER), cancel_reason = :cancel_reason
 WHERE id = :id;
 
 -- name: delete_document_version!
@@ -59,21 +60,11 @@ SELECT * FROM titled_document_versions ORDER BY id DESC;
 -- name: list_unread_document_versions
 -- List the versions whose file waits to be read, oldest first.
 -- Full scan: reads a partial index, which is nearly always empty.
-SELECT * FROM titled_document_versions WHERE readability IS NULL AND cancel_reason IS NULL ORDER BY id;
+SELECT id, file FROM document_versions WHERE is_read = 0 AND cancel_reason IS NULL ORDER BY id;
 
--- name: mark_document_versions_unread!
--- Have a document's versions from the number :edition on read and compared again.
-UPDATE document_versions SET readability = NULL, compared_id = NULL, comparison = NULL
-WHERE document_id = :document_id AND edition >= :edition;
-
--- name: save_document_version_reading!
--- Store what the upload worker found in a version's file.
-UPDATE document_versions SET readability = :readability, text = :text, compared_id = :compared_id, comparison = :comparison
-WHERE id = :id;
-
--- name: find_document_version_comparison$
--- Return the JSON that compares a version with an earlier one, or NULL.
-SELECT comparison FROM document_versions WHERE id = :id;
+-- name: save_document_version_text!
+-- Store the text of a version, if :file is still its file.
+UPDATE document_versions SET text = :text, is_read = 1 WHERE id = :id AND file = :file;
 
 -- name: insert_review$
 -- Insert a review and return its id.
@@ -90,10 +81,7 @@ DELETE FROM document_reviews WHERE id = :id;
 
 -- name: find_review^
 -- Find a review, with its version's title, drafter and file.
-SELECT r.*, v.document_id, v.title, v.edition, v.drafter_id, v.drafter, v.file,
-    CASE WHEN EXISTS (
-        SELECT 1 FROM titled_document_versions e WHERE e.document_id = v.document_id AND e.edition < v.edition AND e.is_public = 1
-    ) THEN 1 ELSE 0 END AS has_earlier
+SELECT r.*, v.document_id, v.title, v.edition, v.drafter_id, v.drafter, v.file
 FROM document_reviews r JOIN titled_document_versions v ON v.id = r.version_id WHERE r.id = :id;
 
 -- name: list_review_commenters
@@ -109,26 +97,22 @@ SELECT id FROM document_reviews WHERE version_id = :version_id AND cancel_reason
 -- Full scan: one row for each review of a document.
 SELECT v.* FROM document_reviews r JOIN titled_document_versions v ON v.id = r.version_id
 WHERE r.cancel_reason IS NULL AND v.adopted_by_id IS NULL AND v.is_outdated = 0 AND EXISTS (
-    SELECT 1 FROM named_review_comments c WHERE c.review_id = r.id AND c.conclusion IS NULL AND c.is_only_source = 0
+    SELECT 1 FROM review_comments c WHERE c.review_id = r.id AND c.conclusion IS NULL
 )
 ORDER BY r.id;
 
 -- name: insert_comment$
 -- Insert a comment and return its id.
-INSERT INTO review_comments (
-    review_id, organisation_id, html, files, is_entered, is_read, source_id, section, section_index, quotation, is_change
-) VALUES (
-    :review_id, :organisation_id, :html, :files, CAST(:is_entered AS INTEGER), CAST(:is_read AS INTEGER), :source_id, :section, :section_index, :quotation, CAST(:is_change AS INTEGER)
-) RETURNING id;
+INSERT INTO review_comments (review_id, organisation_id, html, files, is_entered)
+VALUES (:review_id, :organisation_id, :html, :files, CAST(:is_entered AS INTEGER)) RETURNING id;
 
 -- name: update_comment!
 -- Overwrite what can change in a comment.
-UPDATE review_comments SET html = :html, files = :files, is_read = CAST(:is_read AS INTEGER), is_cut = CAST(:is_cut AS INTEGER),
-    conclusion = :conclusion, explanation = :explanation, revision = :revision
+UPDATE review_comments SET html = :html, files = :files, conclusion = :conclusion, explanation = :explanation, revision = :revision
 WHERE id = :id;
 
 -- name: delete_comment!
--- Delete a comment. The remarks that were found in its files must be deleted first.
+-- Delete a comment.
 DELETE FROM review_comments WHERE id = :id;
 
 -- name: find_comment^
@@ -136,17 +120,8 @@ DELETE FROM review_comments WHERE id = :id;
 SELECT * FROM named_review_comments WHERE id = :id;
 
 -- name: list_comments
--- List a review's comments: general ones first, then in the order of the document.
-SELECT * FROM named_review_comments WHERE review_id = :review_id ORDER BY COALESCE(section_index, -1), id;
-
--- name: list_remarks_of_comment
--- List the remarks that were found in a comment's files, in their order there.
-SELECT * FROM named_review_comments WHERE source_id = :id ORDER BY id;
-
--- name: list_unread_comments
--- List the comments whose files wait to be read, oldest first.
--- Full scan: reads a partial index, which is nearly always empty.
-SELECT * FROM named_review_comments WHERE is_read = 0 ORDER BY id;
+-- List a review's comments, oldest first.
+SELECT * FROM named_review_comments WHERE review_id = :review_id ORDER BY id;
 
 -- name: list_searched_documents
 -- A row for the latest version that the user may open, and one for the version in force.

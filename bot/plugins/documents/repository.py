@@ -16,8 +16,8 @@ from bot.plugins.documents.models import (
     Document,
     DocumentVersion,
     Review,
+    UnreadVersion,
 )
-from bot.plugins.documents.word.rules import Comparison, WordContent
 from storage.sql import Repository, from_row
 
 
@@ -65,46 +65,15 @@ class DocumentRepository(Repository):
     def list_all_versions(self) -> list[DocumentVersion]:
         return self._sql.list_of("list_all_document_versions", DocumentVersion)
 
-    def list_unread_versions(self) -> list[DocumentVersion]:
-        return self._sql.list_of("list_unread_document_versions", DocumentVersion)
+    def list_unread_versions(self) -> list[UnreadVersion]:
+        return self._sql.list_of("list_unread_document_versions", UnreadVersion)
+
+    def save_text(self, version: UnreadVersion, text: str) -> None:
+        """Store the text of a version's file, unless that has been replaced meanwhile."""
+        self._sql.change("save_document_version_text", **asdict(version), text=text)
 
     def list_with_unanswered_comments(self) -> list[DocumentVersion]:
         return self._sql.list_of("list_versions_with_unanswered_comments", DocumentVersion)
-
-    def mark_unread(self, document_id: int, from_edition: int) -> None:
-        """Drop the comparisons of this and all later versions, and have them read again."""
-        self._sql.change(
-            "mark_document_versions_unread", document_id=document_id, edition=from_edition
-        )
-
-    def save_reading(
-        self,
-        version_id: int,
-        content: WordContent,
-        compared_id: int | None,
-        comparison: Comparison | None,
-    ) -> None:
-        """Store the text of a version's file, and how it differs from the version `compared_id`.
-
-        Without a `comparison`, `compared_id` is not stored either.
-        """
-        if comparison:
-            comparison_json = comparison.to_json()
-        else:
-            comparison_json = None
-            compared_id = None
-        self._sql.change(
-            "save_document_version_reading",
-            id=version_id,
-            readability=content.readability,
-            text=content.text,
-            compared_id=compared_id,
-            comparison=comparison_json,
-        )
-
-    def find_comparison(self, version_id: int) -> Comparison | None:
-        stored = self._sql.value("find_document_version_comparison", id=version_id)
-        return Comparison.from_json(stored) if stored else None
 
     def list_search_entries(
         self, acting_ids: Collection[int], *, is_staff: bool
@@ -163,13 +132,5 @@ class ReviewRepository(Repository):
         return self._sql.find("find_comment", Comment, id=comment_id)
 
     def list_comments(self, review_id: int) -> list[Comment]:
-        """Return the comments that need an answer: general ones, then in the document's order."""
-        comments = self._sql.list_of("list_comments", Comment, review_id=review_id)
-        return [comment for comment in comments if not comment.is_only_source]
-
-    def list_remarks(self, comment_id: int) -> list[Comment]:
-        """Return the comments that were found in this one's files."""
-        return self._sql.list_of("list_remarks_of_comment", Comment, id=comment_id)
-
-    def list_unread_comments(self) -> list[Comment]:
-        return self._sql.list_of("list_unread_comments", Comment)
+        """Return a review's comments, oldest first."""
+        return self._sql.list_of("list_comments", Comment, review_id=review_id)

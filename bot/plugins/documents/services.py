@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from functools import partial
 
 from bot.features.assembly.models import Ballot, Outcome, Verdict
 from bot.framework.forms.engine import Answers
@@ -12,14 +11,12 @@ from bot.framework.records import access, copies, editing
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Audience, Record, Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import LazyFile, Text
+from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 from bot.plugins.documents import forms, views
-from bot.plugins.documents.models import Document, DocumentVersion, VersionChanges, VersionStatus
-from bot.plugins.documents.policies import may_read_version
+from bot.plugins.documents.models import Document, DocumentVersion, VersionStatus
 from bot.plugins.documents.repository import DocumentRepository, ReviewRepository
 from bot.plugins.documents.review import services as reviews
-from bot.plugins.documents.word.changes import render_changes
 
 
 def get_version(context: Context, version_id: int | None) -> DocumentVersion:
@@ -95,18 +92,9 @@ def save_version(request: Request, old: DocumentVersion, answers: Answers) -> No
 
 
 def update_version(context: Context, old: DocumentVersion, new: DocumentVersion) -> None:
-    """Store a version, and have the comparisons that the change affects made again."""
-    repository = context.store.use(DocumentRepository)
-    repository.update_version(new)
+    context.store.use(DocumentRepository).update_version(new)
     if new.file != old.file:
-        first_affected_edition = old.edition
-    elif new.is_sent != old.is_sent:
-        # Later versions are compared with the last one that members have seen.
-        first_affected_edition = old.edition + 1
-    else:
-        return
-    repository.mark_unread(old.document_id, first_affected_edition)
-    _update_review_copies(context, old)
+        _update_review_copies(context, old)
 
 
 def _update_review_copies(context: Context, version: DocumentVersion) -> None:
@@ -135,51 +123,10 @@ def remove_version(request: Request, version: DocumentVersion, reason: str | Non
     if review := reviews.find_for_version(request, version):
         _remove_part(request, review, version, reason)
     repository = request.store.use(DocumentRepository)
-    repository.mark_unread(version.document_id, version.edition)
     if reason:
         repository.update_version(replace(version, file="", cancel_reason=reason))
     else:
         repository.delete_version(version.id)
-    for later in repository.list_versions(version.document_id):
-        if later.edition > version.edition:
-            _update_review_copies(request, later)
-
-
-def find_changes(request: Request, version: DocumentVersion) -> VersionChanges | None:
-    """Return what changed since the earlier version, provided that the user may read that one."""
-    if version.compared_id is None:
-        return None
-    repository = request.store.use(DocumentRepository)
-    earlier = repository.find_version(version.compared_id)
-    if earlier is None or not may_read_version(request, earlier):
-        return None
-    comparison = repository.find_comparison(version.id)
-    if comparison is None:
-        return None
-    return VersionChanges(comparison, earlier.edition)
-
-
-def changes_file(request: Request, version: DocumentVersion) -> LazyFile:
-    """Return the Word file that shows all the changes; raise Refusal if there is no comparison."""
-    changes = find_changes(request, version)
-    if changes is None:
-        raise Refusal("version-not-compared")
-    translate = request.app.renderer.translator.for_language(request.language)
-    title = translate(
-        "version-changes-title",
-        title=version.title,
-        edition=version.edition,
-        previous=changes.previous_edition,
-    )
-    render = partial(
-        render_changes,
-        title,
-        changes.comparison,
-        translate,
-        author=request.app.cluster_name,
-        created_on=request.today,
-    )
-    return LazyFile(translate("version-changes-file", edition=version.edition), render)
 
 
 # Adoption
@@ -239,10 +186,9 @@ def list_ballot_notes(request: Request, ballot: Ballot) -> list[Text]:
 
 
 def on_ballot_opened(context: Context, ballot: Ballot) -> None:
-    """Close the document's review, and have the later versions compared again."""
+    """Close the document's review."""
     version = get_version(context, ballot.subject_id)
     reviews.close_all(context, version.document_id)
-    context.store.use(DocumentRepository).mark_unread(version.document_id, version.edition + 1)
 
 
 def on_final_result(context: Context, ballot: Ballot, outcome: Outcome) -> None:

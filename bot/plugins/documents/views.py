@@ -1,4 +1,4 @@
-"""Titles, rows and notices of documents and versions, and what changed in a version."""
+"""Titles, rows and notices of documents and versions."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ from collections.abc import Iterable, Sequence
 
 from bot.framework.callbacks import Callback
 from bot.framework.dates import local_day, short_day
-from bot.framework.i18n import escape_user_text
 from bot.framework.request import Context
 from bot.framework.screen import (
     Button,
@@ -14,7 +13,6 @@ from bot.framework.screen import (
     Heading,
     Icon,
     Marker,
-    Markup,
     Meta,
     Row,
     Screen,
@@ -22,7 +20,6 @@ from bot.framework.screen import (
     StatusTone,
     Text,
     by_channel,
-    describe_rest,
     joined,
     screen,
 )
@@ -31,15 +28,8 @@ from bot.plugins.documents.models import (
     Document,
     DocumentVersion,
     Review,
-    VersionChanges,
     VersionStatus,
 )
-from bot.plugins.documents.word.rules import ChangedParagraph, PartKind, shorten
-
-MAX_CHANGES_ON_CARD = 5
-MAX_CHANGE_CHARS = 400
-CONTEXT_WORDS = 4
-"""Unchanged words shown on each side of a change."""
 
 _STATUS_LABELS = {
     VersionStatus.IN_FORCE: Text("version-status-in_force"),
@@ -56,8 +46,6 @@ _TONES: dict[VersionStatus, StatusTone] = {
     VersionStatus.ON_BALLOT: "active",
     VersionStatus.IN_REVIEW: "active",
 }
-_CHANGE_TAGS = {PartKind.REMOVED: "s", PartKind.ADDED: "b"}
-"""The HTML tags that strike removed words through and make added ones bold."""
 
 
 def version_title(version: DocumentVersion | Review) -> Text:
@@ -156,9 +144,7 @@ def sender_meta(record: DocumentVersion | Review) -> list[Meta]:
 
 def version_notice(_context: Context, version: DocumentVersion) -> Screen:
     title = version_title(version)
-    link = link_button(Text("version-changes"), callbacks.ShowVersion(version.id))
-    if version.edition == 1:
-        link = link.not_in_chat()
+    link = Button(Text("record-open"), callbacks.ShowVersion(version.id)).not_in_chat()
     notice = screen(
         Heading(title, summary=version.note, meta=sender_meta(version)),
         buttons=[link],
@@ -166,56 +152,3 @@ def version_notice(_context: Context, version: DocumentVersion) -> Screen:
     drafter = Meta(Icon.PERSON, version.drafter, Text("email-drafter"))
     opening = version.note or Text("email-document")
     return notice.reworded_for_email(Heading(title, summary=opening, meta=[drafter]))
-
-
-def describe_changes(changes: VersionChanges) -> list[Text | None]:
-    """Count the changes, and show the first ones."""
-    comparison = changes.comparison
-    if not comparison.paragraphs:
-        return [Text.of("version-same-text", previous=changes.previous_edition)]
-    total = len(comparison.paragraphs) + comparison.omitted_paragraphs
-    counts = Text.of(
-        "version-change-counts",
-        previous=changes.previous_edition,
-        added=comparison.words_added,
-        removed=comparison.words_removed,
-        paragraphs=total,
-    )
-    shown = [_change_text(paragraph) for paragraph in comparison.paragraphs[:MAX_CHANGES_ON_CARD]]
-    return [counts, *shown, describe_rest("version-more-changes", total, shown=len(shown))]
-
-
-def _change_text(paragraph: ChangedParagraph) -> Text:
-    """Show removed words struck through and added ones in bold, with a few words around them."""
-    pieces = []
-    chars_left = MAX_CHANGE_CHARS
-    for index, (kind, text) in enumerate(paragraph.parts):
-        tag = _CHANGE_TAGS.get(kind)
-        shown = text
-        if tag is None:
-            is_last = index == len(paragraph.parts) - 1
-            shown = _shorten_context(text, is_first=index == 0, is_last=is_last)
-        if len(shown) <= chars_left:
-            piece = escape_user_text(shown)
-        else:
-            piece = escape_user_text(f"{shown[:chars_left]}…")
-        if tag is not None:
-            piece = f"<{tag}>{piece}</{tag}>"
-        pieces.append(piece)
-        chars_left -= len(shown)
-        if chars_left <= 0:
-            break
-    # Without the space, 100 replaced by 50 would read as 10050.
-    markup = Markup("".join(pieces).replace("</s><b>", "</s> <b>"))
-    key = "version-change" if paragraph.section else "as-is"
-    return Text.of(key, section=shorten(paragraph.section, MAX_CHANGE_CHARS // 4), text=markup)
-
-
-def _shorten_context(text: str, *, is_first: bool, is_last: bool) -> str:
-    """Put an ellipsis in place of the unchanged words that are not next to a change."""
-    words = text.split(" ")
-    start = [] if is_first else words[: CONTEXT_WORDS + 1]
-    end = [] if is_last else words[-CONTEXT_WORDS - 1 :]
-    if len(words) <= len(start) + len(end) + 1:
-        return text
-    return " ".join([*start, "…", *end])

@@ -40,12 +40,12 @@ async def _add_documents(cluster: Cluster) -> None:
         file = await cluster.file("PrivateWording.docx", content=private + title.encode())
         await act(documents.NewDocument(), title, file, SubmitForm)
     await cluster.execute(f"UPDATE documents SET drafter_id = {OWN}")
-    sent = word.word_file(word.Heading("ReviewedSection"), "Текст")
+    sent = word.word_file("ReviewedWording")
     for name, content in (("ReviewedFile", sent), ("NextFile", word.word_file("Текст"))):
         file = await cluster.file(f"{name}.docx", content=content)
         await cluster.act(Role.MAIN, documents.NewVersion(2), file, "Правки", SubmitForm)
     await act(documents.NewReview(3), SubmitForm)
-    returned = await cluster.file("Замечания.docx", content=word.with_comment(sent, "Текст", "Нет"))
+    returned = await cluster.file("Замечания.docx", content=word.word_file("Нет"))
     comment = documents.NewComment(1, 0), "ReviewComment", returned, SubmitForm
     await cluster.act(Role.THIRD_MEMBER, *comment)
     await cluster.settle()
@@ -88,7 +88,7 @@ UNCOPIED_TABLES = {"documents"}  # the library does not grow with the register
 SECRETS = {
     # A draft is for its drafter and the staff.
     "PrivateDocument PrivateWording": STAFF | OWN_PEOPLE,
-    "ReviewedDocument ReviewedFile ReviewedSection ReviewComment": INSIDERS,
+    "ReviewedDocument ReviewedFile ReviewedWording ReviewComment": INSIDERS,
 }
 _SENDING_A_VERSION = (
     *("form review", "form document_version", "form document_version_edit"),

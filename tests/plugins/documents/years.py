@@ -22,7 +22,7 @@ def _add_document(request: Request, texts: Texts) -> None:
             note=texts.sentence(),
             uploaded_at=request.now,
             is_sent=1,
-            readability="read",
+            is_read=1,
             text=texts.paragraphs(DOCUMENT_SENTENCES),
         )
 

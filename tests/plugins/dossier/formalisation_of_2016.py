@@ -12,8 +12,6 @@ from tests.support.samples.word import (
     Heading,
     pdf_file,
     strategy_file,
-    with_change,
-    with_comment,
     word_file,
 )
 from tests.support.steps.absentee import latest_vote, reach_deadline
@@ -85,17 +83,15 @@ async def review_and_adopt_strategy(world: World) -> None:
     draft = strategy_file(fee=100)
     await documents.add_document(world, draft)
     await documents.open_review(world, "30.09.2016")
-    returned = with_change(with_comment(draft, "удваивает", "От какого года?"), "100", "50")
-    await documents.return_file(world, first, returned)
+    await documents.return_file(world, first, strategy_file(fee=50))
     await documents.write_comment(world, second, "Добавить раздел о кадрах")
     await world.presses(third, ru("review-no-comments"))
 
     await _move_to(world, "2016-10-03 11:00")
     await documents.answer_comments(
         world,
+        ru("comment-conclusion-accepted"),
         (ru("comment-conclusion-rejected"), "Войдёт в программу"),
-        ru("comment-conclusion-accepted"),
-        ru("comment-conclusion-accepted"),
     )
     await documents.add_version(world, strategy_file(fee=50))
     await world.app.file_fetcher.download_pending()

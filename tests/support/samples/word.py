@@ -1,33 +1,21 @@
-"""Word files for tests, with the markup that Word writes, and files that cannot be read.
+"""Word files for tests, and files that cannot be read.
 
-sent = word_file(Heading("Цели"), "Взнос составляет 100 тыс. руб.", [["Год", "2027"]])
-returned = with_comment(with_change(sent, "100", "50"), "Цели", "Уточнить")
+content = word_file(Heading("Цели"), "Взнос составляет 100 тыс. руб.", [["Год", "2027"]])
 """
 
 from __future__ import annotations
 
-import random
-from copy import deepcopy
 from dataclasses import dataclass
 from functools import cache
 from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 import docx
-from docx.oxml import OxmlElement
-from docx.oxml.ns import qn
-from docx.text.paragraph import Paragraph
-from docx.text.run import Run
-
-from tests.support.paths import ROOT
-
-FIXTURES = ROOT / "tests" / "fixtures" / "word"
 
 
 @dataclass(frozen=True)
 class Heading:
     title: str
-    level: int = 1
 
 
 def word_file(*blocks: Heading | str | list[list[str]]) -> bytes:
@@ -35,7 +23,7 @@ def word_file(*blocks: Heading | str | list[list[str]]) -> bytes:
     file = docx.Document()
     for block in blocks:
         if isinstance(block, Heading):
-            file.add_heading(block.title, block.level)
+            file.add_heading(block.title)
         elif isinstance(block, str):
             file.add_paragraph(block)
         else:
@@ -47,57 +35,6 @@ def word_file(*blocks: Heading | str | list[list[str]]) -> bytes:
     return _save(file)
 
 
-def with_comment(content: bytes, passage: str, text: str) -> bytes:
-    """Add a comment on the first occurrence of `passage`, which must lie within one run."""
-    file = docx.Document(BytesIO(content))
-    file.add_comment(_isolate(file, passage), text, author="Рецензент")
-    return _save(file)
-
-
-def with_change(content: bytes, old: str, new: str) -> bytes:
-    """Replace the first occurrence of `old` as a tracked change; an empty `new` deletes it."""
-    file = docx.Document(BytesIO(content))
-    run = _isolate(file, old)._r
-    if new:
-        run.addnext(_revision("w:ins", _copy_run(run, new)))
-    deleted = _copy_run(run, old)
-    for text in deleted.findall(qn("w:t")):
-        text.tag = qn("w:delText")
-    run.getparent().replace(run, _revision("w:del", deleted))
-    return _save(file)
-
-
-def with_inserted_paragraph(content: bytes, after: str, text: str) -> bytes:
-    """Insert a paragraph as a tracked change, below the first one that contains `after`."""
-    file = docx.Document(BytesIO(content))
-    run = _isolate(file, after)._r
-    paragraph, mark = OxmlElement("w:p"), OxmlElement("w:rPr")
-    mark.append(_revision("w:ins"))
-    paragraph.get_or_add_pPr().append(mark)
-    paragraph.append(_revision("w:ins", _copy_run(run, text)))
-    run.getparent().addnext(paragraph)
-    return _save(file)
-
-
-def long_text(pages: int, seed: int = 0) -> list[Heading | str]:
-    """Return blocks for `word_file`: per page, a heading and 15 paragraphs of 30 random words."""
-    generator = random.Random(seed)
-    syllables = [first + second for first in "бвгдзклмнпрст" for second in "аеиоу"]
-    words = ["".join(generator.choices(syllables, k=generator.randint(1, 4))) for _ in range(5000)]
-    weights = [1 / rank for rank in range(1, len(words) + 1)]
-    blocks: list[Heading | str] = []
-    for page in range(1, pages + 1):
-        blocks.append(Heading(f"Раздел {page}"))
-        sample = generator.choices(words, weights, k=450)
-        blocks += [" ".join(sample[start : start + 30]) + "." for start in range(0, 450, 30)]
-    return blocks
-
-
-def encrypted_file() -> bytes:
-    """Return a DOCX that LibreOffice saved with the password "secret"."""
-    return (FIXTURES / "strategy-encrypted.docx").read_bytes()
-
-
 def damaged_file() -> bytes:
     """Return the first half of a DOCX."""
     content = word_file("Текст")
@@ -105,8 +42,8 @@ def damaged_file() -> bytes:
 
 
 def oversized_file() -> bytes:
-    """Return a DOCX of under 100 kB whose text unpacks to 50 MB."""
-    return replace_parts(word_file(), {"word/document.xml": b" " * 50 * 1024**2})
+    """Return a DOCX of under 100 kB whose text unpacks to 70 MB."""
+    return replace_parts(word_file(), {"word/document.xml": b" " * 70 * 1024**2})
 
 
 def pdf_file(label: str = "") -> bytes:
@@ -134,30 +71,6 @@ def _save(file) -> bytes:
     content = BytesIO()
     file.save(content)
     return replace_parts(content.getvalue(), {})
-
-
-def _isolate(file, passage: str) -> Run:
-    """Split the first unchanged run that contains `passage`, and return the run that equals it."""
-    [run, *_] = [run for run in file.element.xpath("//w:p/w:r") if passage in run.text]
-    before, _, after = run.text.partition(passage)
-    if before:
-        run.addprevious(_copy_run(run, before))
-    if after:
-        run.addnext(_copy_run(run, after))
-    run.text = passage
-    return Run(run, Paragraph(run.getparent(), file))
-
-
-def _copy_run(run, text: str):
-    copy = deepcopy(run)
-    copy.text = text
-    return copy
-
-
-def _revision(tag: str, *children: object):
-    revision = OxmlElement(tag, {qn("w:id"): "900", qn("w:author"): "Рецензент"})
-    revision.extend(children)
-    return revision
 
 
 DOCX_MIME = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"

@@ -40,7 +40,6 @@ from bot.framework.screen import (
     Row,
     Screen,
     Text,
-    joined,
     screen,
 )
 from bot.lib.refusal import Refusal, refuse_if_cancelled
@@ -69,13 +68,6 @@ def _list_editable_in_review(request: Request, review: Review) -> Collection[str
     if services.may_reopen(request, review):
         return [forms.DUE, forms.REVIEW_NOTE]
     return [forms.REVIEW_NOTE]
-
-
-def _list_editable_in_comment(_request: Request, comment: Comment) -> Collection[str]:
-    """Offer no files for a remark, which was itself found in a file."""
-    if comment.source_id is not None:
-        return [forms.TEXT]
-    return [forms.TEXT, forms.FILES]
 
 
 def _list_review_files(review: Review) -> list[str]:
@@ -122,7 +114,7 @@ COMMENT = RecordType[Comment](
     load=lambda context, comment_id: context.store.use(ReviewRepository).find_comment(comment_id),
     policy=policies.COMMENT_POLICY,
     title=views.excerpt,
-    wording=lambda comment: comment.html,
+    wording=lambda comment: comment.html + comment.files,
     show=callbacks.ShowComment,
     show_list=callbacks.ShowDocuments(),
     show_parent=lambda comment: callbacks.ShowReview(comment.review_id),
@@ -130,7 +122,6 @@ COMMENT = RecordType[Comment](
         permission=Permission.REPRESENT,
         form=forms.COMMENT_FORM,
         to_answers=lambda comment: {forms.TEXT: comment.html, forms.FILES: comment.files},
-        editable=_list_editable_in_comment,
         save=services.save_comment,
     ),
     removal=Removal(delete=services.delete_comment),
@@ -178,7 +169,6 @@ def show_review(request: Request, review: Review) -> Screen:
     if agreeing:
         aside.append(Text.of("review-agreeing", count=len(agreeing)))
 
-    buttons = [button.chat_only() for button in views.reading_buttons(review)]
     answers = _answer_buttons(request, review, unanswered)
     if answers and may_close and silent:
         # A chat's blue button is then "Who has not answered", which must stay in view.
@@ -200,7 +190,7 @@ def show_review(request: Request, review: Review) -> Screen:
         *blocks,
         Aside(*aside),
         heading=views.heading(request, review),
-        buttons=[*answers, *buttons, enter, table, close],
+        buttons=[*answers, views.all_comments_button(review), enter, table, close],
         has_file_table=False,
         has_progress=review.is_open,
         edit_row=2,
@@ -307,35 +297,17 @@ def undo_no_comments(request: Request, review: Review, acting_for: ActingFor) ->
 @routes.page(callbacks.ShowComment, path="/comments/{}")
 def show_comment(request: Request, comment: Comment) -> Screen:
     review = services.get(request, comment.review_id)
-    remarks = request.store.use(ReviewRepository).list_remarks(comment.id)
-
     heading = Heading(
         Text.of("comment-title", name=comment.organisation),
-        meta=[Meta(Icon.FILE, joined(version_title(review), comment.section))],
+        meta=[Meta(Icon.FILE, version_title(review))],
     )
-    blocks: list[Block] = [Group(views.wording(comment), *views.comment_notes(comment, remarks))]
-    if not comment.is_only_source:
-        if _may_answer(request, review):
-            blocks.append(views.answer_options(comment))
-        else:
-            blocks.append(views.answer_callout(comment))
-    blocks.append(views.comments_table(remarks))
-
-    buttons = []
-    if not comment.is_read:
-        refresh = Button(Text("comment-refresh"), callbacks.ShowComment(comment.id))
-        buttons.append(refresh.as_primary())
-    if comment.source_id is not None:
-        source = Button(Text("comment-source"), callbacks.ShowComment(comment.source_id))
-        blocks.append(Aside(Callout("neutral", Text("comment-is-from-file"), buttons=[source])))
-    return card(
-        request,
-        comment,
-        *blocks,
-        heading=heading,
-        buttons=buttons,
-        is_being_read=not comment.is_read,
-    )
+    texts = [views.wording(comment)]
+    if comment.is_entered:
+        texts.append(Text("comment-is-entered"))
+    answer: Block = views.answer_callout(comment)
+    if _may_answer(request, review):
+        answer = views.answer_options(comment)
+    return card(request, comment, Group(*texts), answer, heading=heading)
 
 
 def describe_comment(_request: Request, review: Review, acting_for: ActingFor) -> Text:
@@ -387,7 +359,7 @@ def _list_unanswered_after(request: Request, current: Comment) -> list[Comment]:
     """Return the review's unanswered comments: those after `current`, then those before it."""
     comments = request.store.use(ReviewRepository).list_comments(current.review_id)
     ids = [comment.id for comment in comments]
-    position = ids.index(current.id) if current.id in ids else 0
+    position = ids.index(current.id)
     rotated = comments[position:] + comments[:position]
     return services.select_unanswered(rotated)
 

@@ -34,7 +34,7 @@ DEADLINE_JOB = "notify of review deadline"
 MAX_COMMENTS = 300
 """The most comments from one organisation in one review."""
 MAX_DAILY_UPLOADS = 20
-"""The most uploads by one member in a day. A single worker reads everybody's files."""
+"""The most uploads by one member in a day."""
 
 # The options under which staff can file a reply from the inbox.
 AS_COMMENT = 1
@@ -154,7 +154,6 @@ def add(request: Request, version: DocumentVersion, answers: Answers) -> int:
     review_id = request.store.use(ReviewRepository).add(version.id, answers[forms.REVIEW_NOTE], due)
     _open(request, get(request, review_id))
     request.redraw_cards(version, only_pages=True)
-    request.store.use(DocumentRepository).mark_unread(version.document_id, version.edition + 1)
     return review_id
 
 
@@ -207,7 +206,6 @@ def remove(request: Request, review: Review, reason: str | None = None) -> None:
         redraw_comments(request, review.id)
     else:
         repository.delete(review.id)
-    request.store.use(DocumentRepository).mark_unread(review.document_id, review.edition + 1)
 
 
 def split_responses(context: Context, review: Review) -> tuple[list[str], list[str]]:
@@ -267,7 +265,7 @@ def count_unanswered(context: Context, review_id: int) -> int:
 def add_comment(
     request: Request, review: Review, acting_for: ActingFor, html: str, files: str
 ) -> int:
-    """Store a comment as the organisation's response. A worker then reads its files."""
+    """Store a comment as the organisation's response."""
     organisation_id = acting_for.organisation_id
     repository = request.store.use(ReviewRepository)
     existing = repository.list_comments(review.id)
@@ -281,7 +279,6 @@ def add_comment(
         html=html,
         files=files,
         is_entered=acting_for.is_entered,
-        is_read=not files,
     )
     comment_id = repository.add_comment(comment)
     is_first = _mark_answered(request, review, acting_for, Text("record-name-comment"))
@@ -292,41 +289,28 @@ def add_comment(
 
 
 def save_comment(request: Request, old: Comment, answers: Answers) -> None:
-    """Save an edited comment.
-
-    If its files have changed, the unanswered remarks that were found in the old files are deleted,
-    and the new files are left for the upload worker to read.
-    """
     new = replace(old, html=answers[forms.TEXT], files=answers[forms.FILES])
-    if not (new.html or new.files or new.quotation):
+    if not (new.html or new.files):
         raise Refusal("comment-is-empty")
-    repository = request.store.use(ReviewRepository)
     if new.files != old.files:
         count_upload(request)
-        for remark in repository.list_remarks(old.id):
-            if not remark.conclusion:
-                editing.delete_record(request, remark)
-        new = replace(new, is_read=not new.files, is_cut=False)
-    repository.update_comment(new)
+    request.store.use(ReviewRepository).update_comment(new)
 
 
 def delete_comment(request: Request, comment: Comment) -> None:
-    """Delete a comment together with the remarks found in its files.
+    """Delete a comment.
 
     If it was the organisation's last comment, its response is awaited again. The organisation is
     told if staff deleted something that it had sent.
     """
-    repository = request.store.use(ReviewRepository)
-    for remark in repository.list_remarks(comment.id):
-        editing.delete_record(request, remark)
-    repository.delete_comment(comment.id)
+    request.store.use(ReviewRepository).delete_comment(comment.id)
     review = get(request, comment.review_id)
     organisation_id = comment.organisation_id
     if organisation_id not in review.commenter_ids:
         request.store.responses.clear(Subject.of(review), [organisation_id])
         if not review.is_open:
             responses.stop_asking(request, review)
-    if not (comment.source_id or request.may_act_for(organisation_id)):
+    if not request.may_act_for(organisation_id):
         text = Text.of("comment-was-deleted", title=version_title(review))
         notify_organisation(request, review, organisation_id, text, key=f"deleted:{comment.id}")
 

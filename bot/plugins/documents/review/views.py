@@ -31,17 +31,16 @@ from bot.framework.screen import (
     Table,
     Text,
     by_channel,
-    joined,
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
+from bot.lib.parsing.text import shorten
 from bot.lib.reports import docx_model
 from bot.lib.reports.docx_model import Strong, Style, paragraph
 from bot.lib.reports.layout import render_document
 from bot.plugins.documents import callbacks
 from bot.plugins.documents.models import Comment, Conclusion, Review
 from bot.plugins.documents.views import drafter_text, sender_meta, version_title
-from bot.plugins.documents.word.rules import shorten
 
 EXCERPT_CHARS = 100
 
@@ -60,10 +59,9 @@ _TONES: dict[Conclusion | None, StatusTone] = {
 }
 _COLUMN_WIDTHS = {
     "doc-column-number": 7,
-    "comment-section": 19,
-    "comment-organisation": 21,
-    "comment-wording": 31,
-    "comment-answer": 22,
+    "comment-organisation": 23,
+    "comment-wording": 44,
+    "comment-answer": 26,
 }
 
 
@@ -107,16 +105,13 @@ def notice(_context: Context, review: Review) -> Screen:
         blocks.append(question([write_button(review), no_comments_button(review)]))
 
     link = Button(Text("record-open"), callbacks.ShowReview(review.id)).not_in_chat()
-    message = screen(*blocks, buttons=[*reading_buttons(review), link]).marked(Marker.DOCUMENT)
+    message = screen(*blocks, buttons=[all_comments_button(review), link]).marked(Marker.DOCUMENT)
     return message.reworded_for_email(_email_heading(review), subject=title(review))
 
 
-def reading_buttons(review: Review) -> list[Button]:
-    """Return the row that the notice and the card share."""
-    buttons = [Button(Text("review-all-comments"), callbacks.ShowComments(review.id)).chat_only()]
-    if review.has_earlier:
-        buttons.append(Button(Text("version-changes"), callbacks.ShowVersion(review.version_id)))
-    return [button.in_row(1) for button in buttons]
+def all_comments_button(review: Review) -> Button:
+    button = Button(Text("review-all-comments"), callbacks.ShowComments(review.id))
+    return button.chat_only().in_row(1)
 
 
 def _email_heading(review: Review) -> Heading:
@@ -148,31 +143,19 @@ def entry_button(review: Review, response: Response) -> Button | None:
     return Button(Text("review-undo"), undo)
 
 
-def _describe(comment: Comment, quotation: str, text: str | Markup) -> Text:
-    """Put a comment into words, such as "Replace … with …", given its quotation and its text."""
-    if comment.is_change:
-        if quotation and comment.html:
-            key = "comment-text-replace"
-        elif comment.html:
-            key = "comment-text-insert"
-        else:
-            key = "comment-text-delete"
-    elif quotation:
-        key = "comment-text-quoted"
-    elif comment.html:
-        key = "comment-text-plain"
-    else:
-        key = "comment-text-file"
-    return Text.of(key, quotation=quotation, text=text)
+def _describe(comment: Comment, text: str | Markup) -> Text:
+    """Return the given form of a comment's text or, if it has only files, a line that says so."""
+    if not comment.html:
+        return Text("comment-text-file")
+    return Text.of("as-is", text=text)
 
 
 def wording(comment: Comment) -> Text:
-    return _describe(comment, comment.quotation, Markup(comment.html))
+    return _describe(comment, Markup(comment.html))
 
 
 def excerpt(comment: Comment) -> Text:
-    text = shorten(html_to_text_with_urls(comment.html), EXCERPT_CHARS)
-    return _describe(comment, shorten(comment.quotation, EXCERPT_CHARS), text)
+    return _describe(comment, shorten(html_to_text_with_urls(comment.html), EXCERPT_CHARS))
 
 
 def conclusion_label(conclusion: Conclusion | None) -> Text:
@@ -209,22 +192,6 @@ def answer_options(comment: Comment) -> Options:
     return Options(Text("comment-answer"), buttons, receipt=receipt)
 
 
-def comment_notes(comment: Comment, remarks: Sequence[Comment]) -> list[Text]:
-    """Say whether staff entered a comment, and what was found in its files."""
-    notes = []
-    if comment.is_entered:
-        notes.append(Text("comment-is-entered"))
-    if not comment.is_read:
-        notes.append(Text("comment-being-read"))
-    elif comment.files and not remarks:
-        notes.append(Text("comment-no-remarks"))
-    if comment.is_cut:
-        notes.append(Text("comment-is-cut"))
-    if remarks:
-        notes.append(Text.of("comment-remarks-found", count=len(remarks)))
-    return notes
-
-
 def comments_table(comments: Sequence[Comment]) -> Table[Comment]:
     def to_row(comment: Comment) -> Row:
         status = Status(
@@ -232,7 +199,7 @@ def comments_table(comments: Sequence[Comment]) -> Table[Comment]:
         )
         return Row(
             excerpt(comment),
-            [joined(comment.organisation, comment.section)],
+            [comment.organisation],
             callbacks.ShowComment(comment.id),
             lead=Avatar(comment.organisation, is_organisation=True),
             status=status,
@@ -264,16 +231,12 @@ def table_file(
     file_names = {file.reference: file.name for file in files}
 
     def to_cells(number: int, comment: Comment) -> tuple[str, ...]:
-        text = to_plain_text(
-            _describe(comment, comment.quotation, html_to_text_with_urls(comment.html))
-        )
-        lines = [text]
+        lines = [to_plain_text(_describe(comment, html_to_text_with_urls(comment.html)))]
         for reference in comment.files.split():
             name = file_names.get(reference, "")
             lines.append(to_plain_text(Text.of("review-table-attached", name=name)))
-        section = comment.section or translate("comment-general")
         answer = to_plain_text(answer_text(comment))
-        return str(number), section, comment.organisation, "\n".join(lines), answer
+        return str(number), comment.organisation, "\n".join(lines), answer
 
     def render() -> bytes:
         rows = [to_cells(number, comment) for number, comment in enumerate(comments, 1)]

@@ -13,7 +13,7 @@ from tests.plugins.documents import steps as documents
 from tests.support import users
 from tests.support.imap_server import ImapInbox, serve_imap
 from tests.support.labels import ru
-from tests.support.samples.word import strategy_file, with_comment
+from tests.support.samples.word import strategy_file
 from tests.support.steps import meetings
 from tests.support.steps.email_buttons import check_buttons_of_latest_email, latest
 from tests.support.steps.emails import (
@@ -60,26 +60,23 @@ async def test_every_emailed_button_opens_a_page_that_offers_it(cluster: EmailWo
     await check_buttons_of_latest_email(cluster)
 
 
-async def test_word_file_in_a_reply_to_a_review_notice_is_filed_as_comments(
+async def test_word_file_in_a_reply_to_a_review_notice_is_filed_as_a_comment(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:
     await link_email(cluster, MAKER)
     await documents.add_document(cluster, strategy_file())
     await documents.open_review(cluster)
     notice = cluster.mail.emails_to(ANNA_EMAIL)[-1]
-    path = email_links(notice)[f"{documents.STRATEGY_TITLE}.docx"]
-    sent = (await WebSite(cluster).new_client().client.get(path)).content
     reply = make_reply(notice, "В целом поддерживаем")
-    returned = with_comment(sent, "удваивает", "Нереально")
+    returned = strategy_file(50)
     reply.add_attachment(returned, "application", "octet-stream", filename="comments.docx")
     await deliver(cluster, inbox, reply)
 
     await let_staff_hear(cluster)
     await cluster.presses(users.ORGANISER, ru("record-name-comment"))
     browser = await telegram_user_browser(cluster, MAKER)
-    review = await browser.opens("/reviews/1")
-    assert "Нереально" in review
-    assert "В целом поддерживаем" in review
+    assert "В целом поддерживаем" in await browser.opens("/reviews/1")
+    assert "comments.docx" in await browser.opens("/comments/1")
 
 
 async def test_word_file_in_another_email_reaches_the_organisers_during_a_review(

@@ -1,20 +1,18 @@
-"""Versions and comments whose files arrive late, never or in disguise."""
+"""Versions whose files arrive late, never or in disguise."""
 
 from __future__ import annotations
 
 import pytest
 
+from bot.plugins.documents.models import UnreadVersion
+from bot.plugins.documents.repository import DocumentRepository
 from tests.plugins.documents.steps import (
     add_document,
     add_version,
-    open_review,
-    open_version,
-    return_file,
 )
 from tests.support.labels import ru
-from tests.support.samples.word import strategy_file
+from tests.support.samples.word import word_file
 from tests.support.steps.announcements import (
-    ANNA,
     ORGANISER,
     set_up_audience,
 )
@@ -28,6 +26,8 @@ from tests.support.steps.records import (
 )
 from tests.support.world import World
 
+TEXTS = "SELECT is_read, text FROM document_versions ORDER BY id"
+
 
 @pytest.fixture
 async def cluster(world: World) -> World:
@@ -35,40 +35,36 @@ async def cluster(world: World) -> World:
     return world
 
 
-async def test_version_and_comment_are_read_once_they_have_arrived(cluster: World) -> None:
-    await add_document(cluster, strategy_file())
+async def test_version_is_read_once_it_has_arrived(cluster: World) -> None:
     refuse_downloads(cluster)
-    await add_version(cluster, strategy_file(75))
-    await open_review(cluster)
-    await wait(cluster)
-    assert "Ищем в файле" in await return_file(cluster, ANNA, strategy_file(50))
-    assert "Сравниваем" in await open_version(cluster, ORGANISER, 2)
+    await add_document(cluster, word_file("Взносы"))
+    assert await cluster.rows(TEXTS) == [(0, "")]
 
     cluster.telegram.faults.clear()
     await wait(cluster, minutes=5)
-    assert "выписано 1 замечание" in await cluster.presses(ANNA, ru("comment-refresh"))
-    await open_version(cluster, ORGANISER, 2)
-    assert ru("version-all-changes") in " ".join(await cluster.all_labels(ORGANISER))
+    assert await cluster.rows(TEXTS) == [(1, "Взносы")]
 
 
-async def test_card_of_a_version_shows_the_changes_by_itself(cluster: World) -> None:
-    await add_document(cluster, strategy_file())
-    refuse_downloads(cluster, times=1)
-    assert "Сравниваем" in await add_version(cluster, strategy_file(75))
-    await wait(cluster, seconds=5)
-    assert "100 75" in cluster.screen(ORGANISER)
-
-
-async def test_version_that_never_arrives_says_so_and_spoils_no_later_one(cluster: World) -> None:
+async def test_version_that_never_arrives_is_reported_and_spoils_no_later_one(
+    cluster: World,
+) -> None:
     refuse_downloads(cluster)
-    await add_document(cluster, strategy_file())
+    await add_document(cluster, word_file("Цели"))
     await retry_until_given_up(cluster)
     assert len(texts(cluster, ORGANISER, "не удалось получить из Telegram")) == 1
-    assert "Файл не дошёл" in await open_version(cluster, ORGANISER, 1)
 
     cluster.telegram.faults.clear()
-    await add_version(cluster, strategy_file(75))
-    assert "Файл не дошёл" not in await open_version(cluster, ORGANISER, 2)
+    await add_version(cluster, word_file("Взносы"))
+    assert await cluster.rows(TEXTS) == [(1, ""), (1, "Взносы")]
+
+
+async def test_text_of_a_file_that_was_replaced_while_being_read_is_dropped(cluster: World) -> None:
+    await add_document(cluster, word_file("Взносы"))
+    replaced = UnreadVersion(1, "document:replaced")
+    await cluster.app.database.transaction(
+        lambda store: store.use(DocumentRepository).save_text(replaced, "Зарплаты")
+    )
+    assert await cluster.rows(TEXTS) == [(1, "Взносы")]
 
 
 async def test_form_asks_again_for_its_only_file(cluster: World) -> None:

@@ -10,7 +10,7 @@ import pytest
 from bot.features.assembly.callbacks import NextRound
 from bot.features.assembly.models import Ballot
 from bot.features.assembly.operations.ballots import cancel_ballot, open_ballot
-from bot.framework.records.callbacks import EditRecord, GetGeneratedFile, RemoveRecord
+from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.lib.refusal import Refusal
 from bot.plugins.documents import callbacks
 from bot.plugins.documents.repository import DocumentRepository
@@ -31,7 +31,7 @@ from tests.support.samples import word
 from tests.support.samples.word import DOCX_MIME, strategy_file
 from tests.support.steps import assembly, voting
 from tests.support.steps.callbacks import press, press_old
-from tests.support.steps.files import docx_text, last_file
+from tests.support.steps.files import last_file
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import file_names, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
@@ -100,7 +100,7 @@ async def open_prepared(world: World) -> Ballot:
     return await as_organiser(world, lambda r: open_ballot(r, r.store.ballots.get(1)))
 
 
-async def test_a_draft_and_its_differences_stay_private(cluster: World):
+async def test_a_draft_stays_private(cluster: World):
     await add_document(cluster, strategy_file(), drafter=DRAFTERS_NAME)
     assert "разработчиком этого документа" in cluster.screen(DRAFTER)
     assert ru("documents-none") in await cluster.says(MEMBER, "/documents")
@@ -110,10 +110,7 @@ async def test_a_draft_and_its_differences_stay_private(cluster: World):
     await open_review(cluster)
 
     assert ru("version-number", edition=1) not in await open_document(cluster, MEMBER)
-    assert "100" not in await cluster.presses(MEMBER, ru("version-number", edition=2))
     assert "Такого документа нет" in await press_old(cluster, MEMBER, callbacks.ShowVersion(1))
-    changes = GetGeneratedFile(2, "document_version.changes")
-    assert "Сравнения с прежней редакцией нет" in await press_old(cluster, MEMBER, changes)
 
 
 async def test_a_drafter_can_neither_relabel_a_document_nor_send_it_to_everybody(cluster: World):
@@ -154,30 +151,17 @@ async def test_a_script_is_refused_as_a_version(cluster: World, name: str):
     assert "Файл: Устав.docx" in await cluster.presses(DRAFTER, ru("form-skip"))
 
 
-@pytest.mark.essential
-async def test_a_new_version_shows_the_changed_words(cluster: World):
-    await add_document(cluster, strategy_file())
-    await add_version(cluster, strategy_file(75))
-
-    card = await cluster.presses(ORGANISER, ru("version-changes"))
-    assert "добавлено — 1, удалено — 1" in card
-    assert "2. Взносы\nЕжегодный взнос участника составляет 100 75 тыс." in card
-    await cluster.presses(ORGANISER, ru("version-all-changes"))
-    assert "вносится до 1 марта" in docx_text(last_file(cluster, ORGANISER))
-
-
 @pytest.mark.parametrize(
-    ("name", "make_file", "message"),
+    ("name", "make_file"),
     [
-        ("Устав.docx", word.damaged_file, "повреждён"),
-        ("Устав.docx", word.oversized_file, "слишком велик"),
-        ("Устав.docx", word.encrypted_file, "защищён паролем"),
-        ("Устав.pdf", word.pdf_file, "Черновик"),
+        ("Устав.docx", word.damaged_file),
+        ("Устав.docx", word.oversized_file),
+        ("Устав.pdf", word.pdf_file),
     ],
 )
-async def test_an_unreadable_file_is_still_a_version(cluster: World, name, make_file, message):
+async def test_an_unreadable_file_is_still_a_version(cluster: World, name, make_file):
     await add_document(cluster, make_file(), name=name)
-    assert message in await open_version(cluster, ORGANISER, 1, "Устав")
+    assert await cluster.rows("SELECT is_read, text FROM document_versions") == [(1, "")]
     await open_review(cluster, title="Устав")
     assert last_file(cluster, MEMBER) == make_file()
     assert "Сократить" in await write_comment(cluster, MEMBER, "Сократить")
@@ -229,7 +213,6 @@ async def test_a_wrong_file_is_recalled_with_its_document_version_or_review(
 async def test_a_replaced_file_replaces_the_copies_and_leaves_no_text(cluster: World):
     await add_document(cluster, strategy_file(999))
     await open_review(cluster)
-    await add_version(cluster, strategy_file(75))
     await open_version(cluster, ORGANISER, 1)
     await cluster.presses(ORGANISER, ru("record-edit"), ru("label-version_file"))
     await cluster.sends_file(ORGANISER, "Верная.docx", strategy_file(), mime=DOCX_MIME)
@@ -237,8 +220,9 @@ async def test_a_replaced_file_replaces_the_copies_and_leaves_no_text(cluster: W
     await wait(cluster)
 
     assert file_names(cluster, MEMBER) == ["Верная.docx"]
-    assert "999" not in str(await cluster.rows("SELECT text, comparison FROM document_versions"))
-    assert "100 75" in await open_version(cluster, ORGANISER, 2)
+    [(text,)] = await cluster.rows("SELECT text FROM document_versions")
+    assert "100 тыс." in text
+    assert "999" not in text
 
 
 async def test_the_ballot_adopts_its_own_version_whatever_came_later(cluster: World):
@@ -384,26 +368,22 @@ async def test_an_older_version_cannot_displace_the_adopted_one(cluster: World):
     assert await statuses(cluster) == ["superseded", "draft", "superseded", "in_force"]
 
 
-async def test_voters_see_what_changed_since_the_version_they_last_saw(cluster: World):
+async def test_members_see_only_the_versions_that_were_sent_or_put_to_a_vote(cluster: World):
     await add_document(cluster, strategy_file())
     await open_review(cluster)
     await add_version(cluster, strategy_file(999))
     await add_version(cluster, strategy_file(75))
-    await add_version(cluster, strategy_file(50))
+    await add_version(cluster, strategy_file(50), note="Взнос снижен")
     assert ru("version-number", edition=3) not in await open_document(cluster, MEMBER)
 
     await open_version(cluster, ORGANISER, 3)
     await cluster.presses(ORGANISER, ru("version-publish"), ru("version-publish-yes"))
     assert ru("version-number", edition=2) not in await open_document(cluster, MEMBER)
-    assert "составляет 100 75 тыс." in await cluster.presses(
-        MEMBER, ru("version-number", edition=3)
-    )
+    assert "редакция 3" in await cluster.presses(MEMBER, ru("version-number", edition=3))
 
     await draft_adoption(cluster)
     await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
-    changes = await cluster.presses(MEMBER, ru("ballot-subject-document"))
-    assert "с редакцией 3" in changes
-    assert "составляет 75 50 тыс." in changes
+    assert "Взнос снижен" in await cluster.presses(MEMBER, ru("ballot-subject-document"))
 
 
 async def test_the_drafter_deletes_a_wrong_draft_and_its_ballot_cannot_be_sent(cluster: World):

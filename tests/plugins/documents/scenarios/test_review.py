@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from functools import cache
 
 import pytest
 
@@ -13,7 +12,7 @@ from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.filing import Reply
 from bot.framework.request import Request
 from bot.lib.refusal import Refusal
-from bot.plugins.documents import callbacks, reading
+from bot.plugins.documents import callbacks
 from bot.plugins.documents.review import services
 from tests.plugins.documents.steps import (
     add_document,
@@ -21,7 +20,6 @@ from tests.plugins.documents.steps import (
     answer_comments,
     open_document,
     open_review,
-    open_version,
     return_file,
     show_review,
     write_comment,
@@ -35,29 +33,18 @@ from tests.support.steps.files import docx_text, last_file
 from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import delayed_delivery, texts, wait
-from tests.support.steps.voters import add_representative, add_voters
+from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 FIRST, SECOND, THIRD = 501, 502, 503
-REMARKS = "SELECT section, html FROM review_comments WHERE source_id IS NOT NULL ORDER BY id"
-
-
-@cache
-def sent_file(fee: int = 100) -> bytes:
-    return word.with_comment(strategy_file(fee), "Выручка", "Вопрос разработчика")
-
-
-@cache
-def commented_file() -> bytes:
-    return word.with_comment(sent_file(), "удваивает", "Нереально")
 
 
 @cached_step
 async def start_review(world: World) -> None:
     await add_voters(world, 1, 2, 3)
-    await add_document(world, sent_file())
+    await add_document(world, strategy_file())
     await open_review(world)
 
 
@@ -90,7 +77,7 @@ async def file_reply(world: World, type_name: str, reply: Reply, number: int) ->
 @pytest.mark.essential
 async def test_only_those_who_have_not_answered_are_reminded(cluster: World):
     stop_redrawing(cluster)
-    assert last_file(cluster, THIRD) == sent_file()
+    assert last_file(cluster, THIRD) == strategy_file()
     await write_comment(cluster, FIRST, "Сократить")
     await cluster.presses(SECOND, ru("review-no-comments"))
     for _ in range(20):
@@ -144,23 +131,6 @@ async def test_late_comments_count_until_staff_close_and_a_new_deadline_reopens(
     assert "✓ Замечаний нет: " in await cluster.presses(SECOND, ru("review-no-comments"))
 
 
-@pytest.mark.parametrize("is_tracked", [True, False])
-async def test_a_change_in_a_returned_file_is_listed_with_tracking_on_or_off(
-    cluster: World, is_tracked
-):
-    returned = word.with_change(sent_file(), "100", "50") if is_tracked else sent_file(50)
-    await return_file(cluster, FIRST, returned)
-    await cluster.presses(FIRST, ru("comment-refresh"))
-    assert "выписано 1 замечание" in cluster.screen(FIRST)
-
-    table = await read_table(cluster)
-    assert "2. Взносы" in table
-    assert table.index("100 тыс. руб.") < table.index("50 тыс. руб.")
-    assert "Вопрос разработчика" not in table
-    await cluster.presses(ORGANISER, ru("review-answer"), ru("comment-source"), "Замечания.docx")
-    assert last_file(cluster, ORGANISER) == returned
-
-
 @pytest.mark.parametrize(
     ("name", "make_file"),
     [
@@ -168,6 +138,7 @@ async def test_a_change_in_a_returned_file_is_listed_with_tracking_on_or_off(
         ("Правки.odt", lambda: b"PK\x03\x04 open"),
         ("Правки.rtf", lambda: b"{\\rtf1 text}"),
         ("Правки.docx", word.damaged_file),
+        ("Правки.docx", strategy_file),
     ],
 )
 async def test_a_file_of_any_format_is_kept_as_the_comment(cluster: World, name, make_file):
@@ -208,16 +179,8 @@ async def test_a_comment_needs_a_text_or_a_file_and_takes_a_caption(cluster: Wor
     assert "a.pdf" in card
 
 
-async def test_a_second_file_adds_only_new_remarks(cluster: World):
-    await add_representative(cluster, 1, 601)
-    await return_file(cluster, FIRST, commented_file())
-    await show_review(cluster, 601)
-    await return_file(cluster, 601, word.with_change(commented_file(), "100", "50"))
-    assert [section for section, _ in await cluster.rows(REMARKS)] == ["1. Цели", "2. Взносы"]
-
-
-async def test_deleting_a_wrong_file_takes_its_remarks_and_the_response(cluster: World):
-    await return_file(cluster, FIRST, commented_file())
+async def test_deleting_a_wrong_file_takes_back_the_response(cluster: World):
+    await return_file(cluster, FIRST, strategy_file(50))
     await cluster.presses(FIRST, ru("record-delete"), ru("record-delete-yes"))
     assert await cluster.rows("SELECT id FROM review_comments") == []
     assert ("Замечания.docx",) not in await cluster.rows("SELECT name FROM files")
@@ -225,21 +188,28 @@ async def test_deleting_a_wrong_file_takes_its_remarks_and_the_response(cluster:
     assert "Дать замечания до" in await cluster.says(FIRST, "/desk")
 
 
-async def test_remarks_beyond_the_limit_stay_in_the_file(cluster: World, monkeypatch):
-    for module in (reading, services):
-        monkeypatch.setattr(module, "MAX_COMMENTS", 2)
-    returned = word.with_comment(word.with_change(commented_file(), "100", "50"), "марта", "Рано")
-    await return_file(cluster, FIRST, returned)
-    await cluster.presses(FIRST, ru("comment-refresh"))
-    assert "Выписано не всё" in cluster.screen(FIRST)
-    assert len(await cluster.rows(REMARKS)) == 2
+async def test_an_answer_is_refused_once_the_file_has_been_replaced(cluster: World):
+    stop_redrawing(cluster)
+    await return_file(cluster, FIRST, strategy_file(50))
+    await show_review(cluster)
+    await cluster.presses(ORGANISER, ru("review-answer"))
+    other_file = await cluster.app.file_store.add("Другие.pdf", word.pdf_file())
+    await cluster.execute(f"UPDATE review_comments SET files = '{other_file}'")
+
+    assert "Другие.pdf" in await cluster.presses(ORGANISER, ru("comment-conclusion-accepted"))
+    assert await cluster.rows("SELECT conclusion FROM review_comments") == [(None,)]
+
+
+async def test_an_organisation_has_a_limited_number_of_comments(cluster: World, monkeypatch):
+    monkeypatch.setattr(services, "MAX_COMMENTS", 1)
+    await write_comment(cluster, FIRST, "Сократить")
     await write_comment(cluster, FIRST, "Ещё")
     assert "удалите лишние" in cluster.alert(FIRST)
 
 
 @pytest.mark.parametrize("type_name", ["review", "document_version", "document"])
 async def test_a_filed_reply_counts_even_after_the_review_was_closed(cluster: World, type_name):
-    file = await cluster.app.file_store.add("Письмо.docx", commented_file())
+    file = await cluster.app.file_store.add("Письмо.docx", strategy_file(50))
     reply = Reply("Взнос велик. " * 400 + "Конец.", (file,), cluster.clock.now())
     await wait(cluster, days=14)
     await show_review(cluster)
@@ -252,7 +222,7 @@ async def test_a_filed_reply_counts_even_after_the_review_was_closed(cluster: Wo
     assert texts(cluster, ORGANISER, "Конец.")
     table = await read_table(cluster)
     assert "Конец." in table
-    assert "Нереально" in table
+    assert "Файл: Письмо.docx" in table
 
 
 @pytest.mark.parametrize("is_closed", [False, True])
@@ -295,9 +265,9 @@ async def test_filing_never_replaces_a_later_answer_of_the_organisation(cluster:
 
 
 async def test_answers_reach_the_author_in_one_message_and_fill_the_table(cluster: World):
-    await return_file(cluster, FIRST, commented_file())
     for number in range(3):
         await write_comment(cluster, FIRST, f"Общее {number}")
+    await return_file(cluster, FIRST, strategy_file(50))
     await cluster.presses(SECOND, ru("review-no-comments"))
     answers = (
         ru("comment-conclusion-accepted"),
@@ -313,7 +283,7 @@ async def test_answers_reach_the_author_in_one_message_and_fill_the_table(cluste
     await cluster.presses(ORGANISER, ru("review-close"))
     await add_voters(cluster, 4)
     table = await read_table(cluster)
-    assert table.index("Общее 2") < table.index("Только срок") < table.index("Нереально")
+    assert table.index("Общее 2") < table.index("Только срок") < table.index("Замечания.docx")
     assert "Отклонено. Не хватит" in table
     assert "Замечаний не имеют (1): ООО «Обь-Имплант»" in table
     assert "Не ответили (1): ООО «Приобская биокерамика»" in table
@@ -358,24 +328,24 @@ async def test_only_staff_delete_an_answered_comment_and_its_author_is_told(clus
 
 
 async def test_erasure_keeps_the_comments_and_their_files(cluster: World):
-    await return_file(cluster, FIRST, commented_file())
+    await return_file(cluster, FIRST, strategy_file(50))
     await cluster.says(FIRST, "/forget")
     await cluster.presses(FIRST, ru("erase-yes"))
     await show_review(cluster)
-    await cluster.presses(ORGANISER, ru("review-answer"), ru("comment-source"), "Замечания.docx")
-    assert last_file(cluster, ORGANISER) == commented_file()
+    await cluster.presses(ORGANISER, ru("review-answer"), "Замечания.docx")
+    assert last_file(cluster, ORGANISER) == strategy_file(50)
 
 
-async def test_a_second_review_closes_the_first_and_shows_the_changes(cluster: World):
-    await return_file(cluster, FIRST, commented_file())
-    await add_version(cluster, sent_file(75))
+async def test_a_second_review_closes_the_first(cluster: World):
+    await return_file(cluster, FIRST, strategy_file(50))
+    await add_version(cluster, strategy_file(75))
     await open_review(cluster)
     await wait(cluster)
 
     assert (await cluster.says(SECOND, "/desk")).count("Дать замечания до") == 1
-    assert "100 75" in await cluster.presses(FIRST, ru("version-changes"))
-    await return_file(cluster, FIRST, word.with_comment(sent_file(75), "удваивает", "Нереально"))
-    assert await cluster.rows(REMARKS) == [("1. Цели", "Нереально")] * 2
+    await write_comment(cluster, FIRST, "Теперь лучше")
+    reviews = await cluster.rows("SELECT review_id FROM review_comments ORDER BY id")
+    assert reviews == [(1,), (2,)]
 
 
 async def test_a_contact_is_informed_but_cannot_answer(world: World):
@@ -398,7 +368,7 @@ async def test_a_review_works_on_the_web_page(world: World):
     await staff.presses(ru("form-send-document"))
     await drafter.opens("/documents/1")
     await drafter.presses(ru("version-new"))
-    await drafter.attaches("a.docx", content=sent_file(), version_note="Первый проект")
+    await drafter.attaches("a.docx", content=strategy_file(), version_note="Первый проект")
     await drafter.presses(ru("form-send-document_version"))
     await staff.opens("/documents/1")
     assert "файл «a.docx»" in await staff.presses(ru("review-new"))
@@ -406,10 +376,14 @@ async def test_a_review_works_on_the_web_page(world: World):
 
     await member.opens("/reviews/1")
     await member.presses(ru("comment-new"))
-    await member.attaches("b.docx", content=commented_file(), comment_text="Всё ещё много")
+    await member.attaches("b.docx", content=strategy_file(50), comment_text="Всё ещё много")
     await member.presses(ru("form-send-comment"))
     await wait(world)
-    assert "Нереально" in await member.reloads()
+    assert "b.docx" in await member.reloads()
+    await member.opens("/reviews/1")
+    await member.presses(ru("comment-new"))
+    await member.fills(comment_text="Нереально")
+    await member.presses(ru("form-send-comment"))
 
     await drafter.opens("/reviews/1")
     await drafter.presses(ru("review-answer"), ru("comment-conclusion-rejected"))
@@ -419,23 +393,9 @@ async def test_a_review_works_on_the_web_page(world: World):
     assert "На обсуждении" in await open_document(world, SECOND, "Устав")
 
 
-async def test_changes_are_not_offered_once_the_earlier_version_is_recalled(cluster: World):
-    await write_comment(cluster, FIRST, "Не тот файл")
-    await add_version(cluster, sent_file(200))
-    await open_review(cluster)
-    await wait(cluster)
-    assert ru("version-changes") in cluster.labels(SECOND)
-    await open_version(cluster, ORGANISER, 1)
-    await cluster.presses(ORGANISER, ru("record-cancel"))
-    await cluster.says(ORGANISER, "Не тот файл")
-    await cluster.presses(ORGANISER, ru("record-cancel-yes"))
-    await wait(cluster)
-    assert ru("version-changes") not in str([each["buttons"] for each in cluster.messages(SECOND)])
-
-
 async def test_late_notice_does_not_offer_no_comments_after_a_comment(world: World):
     await add_voters(world, 1, 2)
-    await add_document(world, sent_file())
+    await add_document(world, strategy_file())
     with delayed_delivery(world):
         await open_review(world)
         await file_reply(

@@ -21,8 +21,8 @@ question-document_title = <b>What is the document called?</b>
 label-document_title = Title
 question-document_file = <b>Send the file</b>
 
-    A DOCX is best: its versions can be compared. It stays a draft until you send it out.
-field-document_file = <b>File</b> Preferably a DOCX. It stays a draft until you send it out.
+    It stays a draft until you send it out.
+field-document_file = <b>File</b> It stays a draft until you send it out.
 label-document_file = File
 question-document_drafter = <b>Drafter</b>
 
@@ -60,9 +60,7 @@ version-new = Upload a version
 form-name-document_version = a new version of a document
 form-send-document_version = Save
 question-version_file = <b>Send the file of the new version</b>
-
-    A DOCX is best.
-field-version_file = <b>File</b> Preferably a DOCX, whose versions can be compared.
+field-version_file = <b>File</b>
 label-version_file = File
 question-version_note = <b>What has changed?</b>
 
@@ -82,29 +80,6 @@ version-was-uploaded = A new draft from the drafter
 version-check = Check the draft
 version-is-draft = Only the drafter and the organisers see a draft.
 version-not-yours = The drafter and the organisers can change a draft; only the organisers can change a version that was sent out.
-version-unreadable = The file could not be read
-version-unreadable-damaged = The file seems to be damaged: its text could not be read. Check that it opens.
-version-unreadable-encrypted = The file has a password. Participants cannot open it without that.
-version-unreadable-missing = The file did not arrive or was not accepted, so it cannot be searched or compared. Upload it again.
-version-unreadable-too_large = The file is saved, but is too large to search or compare.
-
-version-changes = What changed
-version-all-changes = Download all changes
-version-being-compared = Comparing it with the earlier version…
-version-change-counts = { $paragraphs ->
-        [one] { $paragraphs } paragraph has
-       *[other] { $paragraphs } paragraphs have
-    } changed since version { $previous }. Words: { $added } <b>added</b>, { $removed } <s>removed</s>.
-version-change = <i>{ $section }</i>
-    { $text }
-version-more-changes = The Word file has { $count ->
-        [one] { $count } more changed paragraph
-       *[other] { $count } more changed paragraphs
-    }.
-version-same-text = The text is the same as in version { $previous }. Formatting and pictures are not compared.
-version-not-compared = There is no comparison with an earlier version: both must be DOCX files without a password, and not too large.
-version-changes-title = { $title }: changes from version { $previous } to version { $edition }
-version-changes-file = Changes in version { $edition }.docx
 
 version-to-ballot = Put to a vote
 version-ballot = To the ballot
@@ -218,12 +193,12 @@ form-name-comment = a comment on a document
 form-send-comment = Send
 question-comment_text = <b>What is your comment?</b>
 
-    Type it or send a file. The edits and comments in a DOCX are listed one by one.
+    Type it or send a file.
 field-comment_text = <b>Comment</b> A file alone is enough too.
 label-comment_text = Text
 question-comment_files = <b>Files</b>
 
-    Of any format. The edits and Word comments of a DOCX are listed one by one.
+    Of any format. The drafter gets them as they are.
 label-comment_files = Files
 comment-preview = <b>Send this comment from { $name }?</b>
     { $title }. All participants can see its text and files.
@@ -231,28 +206,11 @@ comment-sent = The comment is saved.
 comment-is-empty = Write a comment or attach a file.
 comment-too-many = One organisation can have at most { $limit } comments. Delete some to add new ones.
 comment-not-yours = You can change your own comment until it is answered or the review closes. After that, ask the organisers.
-comment-section = Section
 comment-organisation = Organisation
 comment-wording = Comment or proposal
 comment-answer = Drafter's conclusion
-comment-general = General
-comment-text-plain = { $text }
-comment-text-quoted = On “{ $quotation }”: { $text }
-comment-text-replace = Replace “{ $quotation }” with “{ $text }”
-comment-text-insert = Add: “{ $text }”
-comment-text-delete = Delete: “{ $quotation }”
 comment-text-file = The comments are in the attached file.
-comment-source = Open what they sent
-comment-is-from-file = Taken from a file
 comment-is-entered = Entered by the organisers.
-comment-being-read = Looking for edits and comments in the file…
-comment-refresh = What the file has
-comment-remarks-found = The file has { $count ->
-        [one] { $count } edit or comment
-       *[other] { $count } edits and comments
-    }.
-comment-no-remarks = No new edits or comments were listed from the file. The drafter will read it as a whole.
-comment-is-cut = Not everything is listed: the comments are too many or too long. The file has them in full.
 comment-was-deleted = The organisers have deleted a comment of your organisation: { $title }.
 comment-was-answered = The drafter has answered your comments: { $title }.
 comment-conclusion-none = Not answered yet
@@ -281,8 +239,3 @@ email-review-opening = We ask you to read the document and send your comments.
 email-document = We are sending you this document for your information.
 email-draft = The drafter has sent a new draft of the document. We ask you to read it.
 email-review-is-over = Here is the document that was under review. Comments are no longer taken.
-doc-changes-added = Words added: { $count }
-doc-changes-removed = Words removed: { $count }
-doc-changes-none = The text has not changed.
-doc-changes-omitted = The comparison is too long to show in full. Changed paragraphs left out: { $count }
-doc-changes-scope = Only changed paragraphs are shown. Formatting, pictures, headers, footers, the table of contents and automatic numbers were not compared.

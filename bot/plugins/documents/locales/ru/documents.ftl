@@ -21,8 +21,8 @@ question-document_title = <b>Как называется документ?</b>
 label-document_title = Название
 question-document_file = <b>Пришлите файл</b>
 
-    Лучше DOCX: такие редакции можно сравнивать. Он останется черновиком, пока вы его не разошлёте.
-field-document_file = <b>Файл</b> Лучше DOCX. Он останется черновиком, пока вы его не разошлёте.
+    Он останется черновиком, пока вы его не разошлёте.
+field-document_file = <b>Файл</b> Он останется черновиком, пока вы его не разошлёте.
 label-document_file = Файл
 question-document_drafter = <b>Разработчик</b>
 
@@ -60,9 +60,7 @@ version-new = Загрузить редакцию
 form-name-document_version = новая редакция документа
 form-send-document_version = Сохранить
 question-version_file = <b>Пришлите файл новой редакции</b>
-
-    Лучше DOCX.
-field-version_file = <b>Файл</b> Лучше DOCX: такие редакции можно сравнивать.
+field-version_file = <b>Файл</b>
 label-version_file = Файл
 question-version_note = <b>Что изменилось?</b>
 
@@ -82,31 +80,6 @@ version-was-uploaded = Новый черновик от разработчика
 version-check = Проверить черновик
 version-is-draft = Черновик видят только разработчик и организаторы.
 version-not-yours = Черновик могут изменить разработчик и организаторы, а разосланную редакцию — только организаторы.
-version-unreadable = Файл не удалось прочитать
-version-unreadable-damaged = Похоже, файл повреждён: его текст прочитать не удалось. Проверьте, открывается ли он.
-version-unreadable-encrypted = Файл защищён паролем. Без пароля участники его не откроют.
-version-unreadable-missing = Файл не дошёл или не принят, поэтому поиск и сравнение редакций недоступны. Загрузите его заново.
-version-unreadable-too_large = Файл сохранён, но слишком велик для поиска и сравнения редакций.
-
-version-changes = Что изменилось
-version-all-changes = Скачать все изменения
-version-being-compared = Сравниваем с прежней редакцией…
-version-change-counts = По сравнению с редакцией { $previous } { $paragraphs ->
-        [one] изменён { $paragraphs } абзац
-        [few] изменены { $paragraphs } абзаца
-       *[other] изменено { $paragraphs } абзацев
-    }. Слов <b>добавлено</b> — { $added }, <s>удалено</s> — { $removed }.
-version-change = <i>{ $section }</i>
-    { $text }
-version-more-changes = В файле Word — ещё { $count ->
-        [one] { $count } изменённый абзац
-        [few] { $count } изменённых абзаца
-       *[other] { $count } изменённых абзацев
-    }.
-version-same-text = Текст тот же, что в редакции { $previous }. Оформление и рисунки не сравниваются.
-version-not-compared = Сравнения с прежней редакцией нет: обе должны быть файлами DOCX без пароля и не слишком большими.
-version-changes-title = { $title }: изменения в редакции { $edition } по сравнению с редакцией { $previous }
-version-changes-file = Изменения в редакции { $edition }.docx
 
 version-to-ballot = Вынести на голосование
 version-ballot = К голосованию
@@ -224,12 +197,12 @@ form-name-comment = замечание к документу
 form-send-comment = Отправить
 question-comment_text = <b>Какое у вас замечание?</b>
 
-    Напишите его или пришлите файл. Правки и примечания из DOCX попадут в сводку по одному.
+    Напишите его или пришлите файл.
 field-comment_text = <b>Замечание</b> Можно только приложить файл.
 label-comment_text = Текст
 question-comment_files = <b>Файлы</b>
 
-    Любого формата. Из файла DOCX правки и примечания попадут в сводку по одному.
+    Любого формата. Разработчик получит их без изменений.
 label-comment_files = Файлы
 comment-preview = <b>Отправить замечание от организации { $name }?</b>
     { $title }. Текст и файлы увидят все участники.
@@ -237,29 +210,11 @@ comment-sent = Замечание записано.
 comment-is-empty = Напишите замечание или приложите файл.
 comment-too-many = От одной организации принимается не больше { $limit } замечаний. Чтобы добавить новые, удалите лишние.
 comment-not-yours = Своё замечание можно изменить, пока на него не ответили и идёт обсуждение. Позже это могут сделать организаторы.
-comment-section = Раздел
 comment-organisation = Организация
 comment-wording = Замечание, предложение
 comment-answer = Заключение разработчика
-comment-general = В целом
-comment-text-plain = { $text }
-comment-text-quoted = К словам «{ $quotation }»: { $text }
-comment-text-replace = Вместо «{ $quotation }» изложить: «{ $text }»
-comment-text-insert = Дополнить: «{ $text }»
-comment-text-delete = Исключить: «{ $quotation }»
 comment-text-file = Замечания изложены в приложенном файле.
-comment-source = Открыть присланное
-comment-is-from-file = Выписано из файла
 comment-is-entered = Внесено организаторами.
-comment-being-read = Ищем в файле правки и примечания…
-comment-refresh = Что нашлось в файле
-comment-remarks-found = Из файла { $count ->
-        [one] выписано { $count } замечание
-        [few] выписаны { $count } замечания
-       *[other] выписано { $count } замечаний
-    }.
-comment-no-remarks = Новых правок и примечаний из файла не выписано. Разработчик прочтёт его целиком.
-comment-is-cut = Выписано не всё: замечаний слишком много, или они слишком длинные. Полный текст — в файле.
 comment-was-deleted = Организаторы удалили замечание вашей организации: { $title }.
 comment-was-answered = Разработчик ответил на ваши замечания: { $title }.
 comment-conclusion-none = Ответа пока нет
@@ -289,8 +244,3 @@ email-review-opening = Просим ознакомиться с документ
 email-document = Направляем вам документ для ознакомления.
 email-draft = Разработчик прислал новый черновик документа. Просим ознакомиться с ним.
 email-review-is-over = Направляем вам документ, который выносился на обсуждение. Замечания больше не принимаются.
-doc-changes-added = Добавлено слов: { $count }
-doc-changes-removed = Удалено слов: { $count }
-doc-changes-none = Текст не изменился.
-doc-changes-omitted = Сравнение слишком длинное и приведено не полностью. Не показано изменённых абзацев: { $count }
-doc-changes-scope = Приведены только изменённые абзацы. Оформление, рисунки, колонтитулы, оглавление и автоматическая нумерация не сравнивались.
