@@ -53,6 +53,10 @@ DELETE FROM drafts WHERE form = 'comment_edit' AND subject IN (
     SELECT id FROM review_comments WHERE source_id IS NOT NULL
     UNION SELECT source_id FROM review_comments WHERE source_id IS NOT NULL
 );
+DELETE FROM typed_messages WHERE form = 'comment_edit' AND NOT EXISTS (
+    SELECT 1 FROM drafts d
+    WHERE d.person_id = typed_messages.person_id AND d.form = typed_messages.form AND d.subject = typed_messages.subject
+);
 
 -- A file that came without a text needed no answer, since its remarks stood for it. It would now await one, so it is
 -- merged with its first remark. The result keeps the id of the file's comment, to which messages and the inbox refer.
