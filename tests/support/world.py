@@ -18,7 +18,7 @@ from bot.app.composition import build_app
 from bot.channels.email.channel import Mailer
 from bot.channels.telegram.client import create_client
 from bot.config.settings import Settings
-from bot.framework.callbacks import ShowMoreButtons
+from bot.framework.callbacks import Callback, ShowMoreButtons
 from bot.framework.forms.callbacks import ShowAnswers
 from bot.framework.i18n import restore_links
 from bot.framework.request import Context
@@ -105,7 +105,8 @@ class World(ChatDriver):
     access.
 
     In an essential test, `presses` sees only the buttons that the newest message shows. The test
-    names the way to any other: `MORE`, `EDIT`, `turns_to` or `presses_under`.
+    names the way to any other: `MORE`, `EDIT`, `turns_to` or `presses_under`. Nor may it send the
+    callback of any other, unless that only shows something; see `button_data`.
     """
 
     clock: Clock
@@ -226,6 +227,30 @@ class World(ChatDriver):
         if strictness.is_strict:
             while self._find_shown(next(self._newest_first(user_id)), label) is None:
                 await self.presses_keys(user_id, "page-later-arrow")
+
+    async def button_data(
+        self, user_id: int, callback: Callback, shown: Collection[Callback | None] | None = None
+    ) -> str:
+        """Return the data to send for a callback. Every step that sends one asks here.
+
+        Args:
+            user_id: Who presses.
+            callback: What the button carries.
+            shown: The callbacks on the user's screen, if that is not the newest message.
+
+        Raises:
+            LookupError: In an essential test, if it acts or opens a form and is not on the screen.
+        """
+        if strictness.is_strict and not self.app.context.routes[type(callback)].is_read_only:
+            if shown is None:
+                buttons = self._buttons(next(self._newest_first(user_id))["message_id"])
+                shown = [self.app.context.renderer.codec.find(data) for _label, data in buttons]
+            if callback not in shown:
+                raise LookupError(
+                    f"{user_id} sees no button that sends {callback}. Open its card and press it "
+                    f"there, or forge it on purpose with `press_forged`.\nThe screen has {shown}"
+                )
+        return await super().button_data(user_id, callback)
 
     async def all_press_keys(self, user_ids: Collection[int], *keys: str) -> None:
         """Have all the users press the button with each of these locale keys in turn."""

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from bot.framework.records.callbacks import EditRecord
 from bot.plugins.figures.columns import services
 from bot.plugins.figures.columns.models import ColumnKind, Printing, RegisterColumn
-from bot.plugins.figures.requests.callbacks import AskForFigures, GiveFigures
+from bot.plugins.figures.requests.callbacks import GiveFigures, ShowFigureRequests
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.callbacks import press
@@ -48,7 +48,8 @@ async def ask_for_figures(
     world: World, *names: str, organisations: str = "", allows_total: bool = True
 ) -> str:
     """Ask for these columns, or else the two yearly ones. `organisations` are typed names."""
-    await press(world, ORGANISER, AskForFigures())
+    await press(world, ORGANISER, ShowFigureRequests())
+    await world.presses(ORGANISER, ru("figures-ask"))
     await world.says(ORGANISER, ", ".join(names or (REVENUE, EMPLOYEES)))
     await world.presses(ORGANISER, ru("form-complete"))
     if organisations:

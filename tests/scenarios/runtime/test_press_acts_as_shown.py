@@ -5,12 +5,11 @@ from __future__ import annotations
 import pytest
 
 from bot.channels.web.urls import to_path
-from bot.features.assembly.callbacks import CastVote, NextRoundInHall, ShowAttendance
+from bot.features.assembly.callbacks import CastVote, NextRoundInHall, ShowAttendance, ShowBallot
 from bot.features.assembly.models import BallotKind, Option, Procedure, Rsvp
 from bot.features.meetings.attendance.callbacks import RecordRsvp
 from bot.features.meetings.hall.callbacks import EnterHand
 from bot.framework.callbacks import read_stamp
-from bot.framework.records.callbacks import EditRecord
 from tests.support.labels import has_text, ru
 from tests.support.steps import absentee, agenda, assembly, meetings, minutes, polls, voting
 from tests.support.steps.callbacks import press
@@ -139,7 +138,8 @@ async def test_unanimously_does_not_adopt_words_that_the_chair_has_not_seen(clus
     ballot = await assembly.add_ballot(cluster, meeting, "Взнос 5000", is_open=False)
     await agenda.open_hands(cluster, ballot, account=SECOND_ORGANISER)
     unanimously = await hold(cluster, SECOND_ORGANISER, ru("hall-unanimously"))
-    await press(cluster, ORGANISER, EditRecord.of(ballot))
+    await press(cluster, ORGANISER, ShowBallot(ballot.id))
+    await cluster.presses(ORGANISER, ru("record-edit"))
     await absentee.answer(cluster, ru("label-ballot_question"), "Взнос 70000")
     await cluster.presses(ORGANISER, ru("record-save"))
 

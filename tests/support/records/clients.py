@@ -183,7 +183,7 @@ class ChatClient(Client):
 
     async def send(self, callback: Callback) -> str:
         message_id = (await self._find_reply())["message_id"]
-        data = await self.world.button_data(self.account, callback)
+        data = await self.world.button_data(self.account, callback, self.buttons)
         query_id = self.world.telegram.press(self.account, message_id, data)
         await self.world.settle()
         answer = self.world.telegram.callback_answer(query_id) or {}
@@ -283,7 +283,7 @@ class PageClient(Client):
         return client
 
     async def send(self, callback: Callback) -> str:
-        data = await self.world.button_data(self.account, callback)
+        data = await self.world.button_data(self.account, callback, self.buttons)
         page = self.page
         path = urls.to_path(self.codec, data)
         is_link = self.world.app.context.routes[type(callback)].is_read_only

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from bot.features.absentee import services
-from bot.features.absentee.callbacks import NewLegalFormBallot
+from bot.features.absentee.callbacks import ShowGuide
 from bot.features.assembly.callbacks import ShowAbsenteeVote
 from bot.features.assembly.models import CLOSING_GRACE, LEGAL_FORM_KEYS, AbsenteeVote
 from tests.support.labels import has_text, ru
@@ -96,5 +96,6 @@ async def tick_legal_forms(world: World, person: int = ORGANISER) -> str:
 
 async def draft_legal_form_ballot(world: World) -> str:
     """Return the organiser's review of a ballot that offers every legal form."""
-    await let_assembly_vote(world, await press(world, ORGANISER, NewLegalFormBallot()))
+    await press(world, ORGANISER, ShowGuide())
+    await let_assembly_vote(world, await world.presses_keys(ORGANISER, "guide-put-to-vote"))
     return await tick_legal_forms(world)

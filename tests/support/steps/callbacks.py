@@ -1,4 +1,8 @@
-"""Presses buttons by their callbacks, whether or not a screen offers them."""
+"""Presses buttons by their callbacks, whether or not a screen offers them.
+
+In an essential test, `press` and `send_callback` refuse a callback that acts or opens a form unless
+the newest message shows its button. `press_forged`, `press_old` and `dispatch_callbacks` never do.
+"""
 
 from __future__ import annotations
 
@@ -7,6 +11,7 @@ from bot.framework.request import Sender
 from bot.lib.address import telegram_address
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
 from bot.sandbox.telegram.text import plain_spaces
+from tests.support import strictness
 from tests.support.world import World
 
 OUTDATED_ALERT = "Эта кнопка устарела. Показываем, что можно сделать сейчас."
@@ -50,7 +55,15 @@ async def press(world: World, account: int, callback: Callback) -> str:
     return await send_callback(world, account, callback)
 
 
+async def press_forged(world: World, account: int, callback: Callback) -> str:
+    """Like `press`, for a test of what a button does that the person is not offered."""
+    with strictness.set_to(strict=False):
+        return await press(world, account, callback)
+
+
 async def press_old(world: World, person: int, callback: Callback) -> str:
     """Press a button that is no longer offered, and return the reply with its alert."""
-    [reply] = await dispatch_callbacks(world, person, [await world.button_data(person, callback)])
+    with strictness.set_to(strict=False):
+        data = await world.button_data(person, callback)
+    [reply] = await dispatch_callbacks(world, person, [data])
     return " ".join(reply)

@@ -11,6 +11,7 @@ from bot.framework.forms.callbacks import ChooseAnswer, PickOption, SkipQuestion
 from bot.framework.forms.engine import REVIEW_STEP
 from bot.framework.forms.questions import NO
 from bot.lib.address import telegram_address
+from tests.support import strictness
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.files import last_file
@@ -71,7 +72,15 @@ async def answer_questions(world: World, account: int = ORGANISER) -> str:
 
 
 async def review_minutes(world: World, meeting: Meeting, account: int = ORGANISER) -> str:
-    await press(world, account, callbacks.IssueMinutes(meeting.id))
+    """Open the form of a first or a further edition, and take it to its review."""
+    if strictness.is_strict:
+        await open_minutes(world, meeting, account)
+        if ru("minutes-correct") in world.labels(account):
+            await world.presses_keys(account, "minutes-correct", "minutes-reissue")
+        else:
+            await world.presses_keys(account, "minutes-issue")
+    else:
+        await press(world, account, callbacks.IssueMinutes(meeting.id))
     return await answer_questions(world, account)
 
 

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from bot.features.roadmap.callbacks import ApplyTemplate, ShowRoadmap
 from tests.support.labels import ru
 from tests.support.steps.announcements import compose_announcement
+from tests.support.steps.callbacks import press, press_forged, send_callback
 from tests.support.steps.people import register_organisers
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
@@ -43,6 +45,19 @@ async def test_an_earlier_message_must_be_named(menu: World) -> None:
     with pytest.raises(LookupError, match="under the earlier"):
         await menu.presses(ORGANISER, ru("menu-roadmap"))
     await menu.presses_under(ORGANISER, menu.settings.cluster_name, ru("menu-roadmap"))
+
+
+@pytest.mark.essential
+async def test_a_callback_that_acts_is_sent_only_if_shown_or_forged_on_purpose(menu: World) -> None:
+    with pytest.raises(LookupError, match="sees no button that sends ApplyTemplate"):
+        await press(menu, ORGANISER, ApplyTemplate())
+    with pytest.raises(LookupError, match="sees no button that sends ApplyTemplate"):
+        await menu.all_trigger({ORGANISER: ApplyTemplate()})
+
+    await press(menu, ORGANISER, ShowRoadmap())  # it only shows something
+    question = await send_callback(menu, ORGANISER, ApplyTemplate())
+    await menu.says(ORGANISER, "/cancel")
+    assert await press_forged(menu, ORGANISER, ApplyTemplate()) == question
 
 
 @pytest.mark.essential

@@ -262,7 +262,8 @@ async def test_tabs_list_polls_too_and_show_outcomes(cluster: World):
 @pytest.mark.essential
 async def test_ballot_is_sent_and_voted_on_the_website(cluster: World):
     staff = await PageClient.connect(cluster, ORGANISER)
-    await staff.send(callbacks.NewAbsenteeVote())
+    await staff.send(callbacks.ShowBallots())
+    await staff.press(callbacks.NewAbsenteeVote)
     typed = {"ballot_question": "Где форум?", "ballot_kind": "choice"}
     typed["ballot_options"] = "Томск\nОмск\nНикто"
     await staff.fill({key: Sample(text, text) for key, text in typed.items()})

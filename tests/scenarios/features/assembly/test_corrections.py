@@ -27,10 +27,11 @@ from bot.features.meetings.hall.callbacks import EnterHand, SelectVoter
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from tests.support.labels import has_text, ru
 from tests.support.steps import assembly, minutes
+from tests.support.steps.attendance import open_list
 from tests.support.steps.callbacks import press, send_callback
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import add_voters
-from tests.support.users import ORGANISER
+from tests.support.users import ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
@@ -99,13 +100,14 @@ async def test_unmarking_a_supporter_asks_whether_she_left(world, meeting, answe
     await hold(world, meeting, THREE_TO_TWO, question="Утвердить смету")
     await hold(world, meeting, THREE_TO_TWO, question="Утвердить план")
 
-    question = await press(world, ORGANISER, SetPresence(meeting.id, 1, Presence.ABSENT))
+    await open_list(world, meeting)
+    question = await world.presses(ORGANISER, participant(2).short_name)
     assert "Утвердить смету" in question
     assert question.count("принято → не принято") == 2
     assert await list_verdicts(world) == ["adopted"] * 2
 
     await world.presses_keys(ORGANISER, answer)
-    await press(world, ORGANISER, SetPresence(meeting.id, 1, Presence.IN_PERSON))
+    await world.presses(ORGANISER, participant(2).short_name)
     assert await list_verdicts(world) == [verdict] * 2
 
 

@@ -25,7 +25,7 @@ from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.absentee import open_vote_card, reach_deadline, send_vote
-from tests.support.steps.callbacks import press
+from tests.support.steps.callbacks import press, press_forged
 from tests.support.steps.minutes import person_id
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import texts, wait
@@ -88,7 +88,7 @@ async def test_staff_neither_take_back_nor_overwrite_a_vote_that_they_made_not_o
     offered = await cluster.all_labels(SECOND_ORGANISER)
     assert not {ru("ballot-enter-vote"), ru("ballot-correct-entry")} & set(offered)
     for button in (TakeBackVote(1, 2), callbacks.CastVote(1, 2, 0, "for")):
-        await press(cluster, ORGANISER, button)
+        await press_forged(cluster, ORGANISER, button)
         assert "»: голос подан" in cluster.alert(ORGANISER)
     with pytest.raises(Refusal):
         await assembly.enter_hands(cluster, ballot, {3: "for"})
@@ -116,8 +116,9 @@ async def test_an_organiser_neither_sees_nor_replaces_her_directors_vote(cluster
     assert who_can in card
     assert AGAINST not in card
     assert FOR not in cluster.labels(ORGANISER)
-    assert who_can in await press(cluster, ORGANISER, callbacks.StartVoting(ballot.meeting_id, 0))
-    await press(cluster, ORGANISER, callbacks.CastVote(1, 1, 0, "for"))
+    start = callbacks.StartVoting(ballot.meeting_id, 0)
+    assert who_can in await press_forged(cluster, ORGANISER, start)
+    await press_forged(cluster, ORGANISER, callbacks.CastVote(1, 1, 0, "for"))
     assert who_can in cluster.alert(ORGANISER)
     assert await list_choices(cluster) == ["against"]
 

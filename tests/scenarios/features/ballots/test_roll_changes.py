@@ -11,14 +11,13 @@ from bot.features.ballots.sending_to_phones import send_ballot
 from bot.features.people.listings import services as listings
 from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.email_preview import rolled_back
-from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.request import Request
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
-from tests.support.steps.absentee import send_vote
+from tests.support.steps.absentee import open_vote_card, send_vote
 from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import person_id
 from tests.support.steps.people import as_organiser
@@ -26,7 +25,7 @@ from tests.support.steps.records import add_organisations, wait
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.steps.voting import open_remote_ballot
 from tests.support.users import ORGANISER
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 DIRECTOR, READER, PUPPET, NEWCOMER = 502, 503, 777, users.STRANGER
 TWO_NEW = "в список добавились 2 организации"
@@ -60,7 +59,8 @@ async def list_newcomer(world: World, by: int) -> None:
 
 
 async def delete_decoy(world: World) -> None:
-    await press(world, ORGANISER, RemoveRecord.of(await send_vote(world, "Открыть счёт")))
+    await open_vote_card(world, await send_vote(world, "Открыть счёт"))
+    await world.presses(ORGANISER, MORE, ru("record-delete"))
 
 
 async def cancel_decoy(world: World) -> None:

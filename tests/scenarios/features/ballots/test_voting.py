@@ -19,7 +19,7 @@ from tests.support.snapshots import cached_step
 from tests.support.statements import count_rows
 from tests.support.steps import assembly
 from tests.support.steps.assembly import options
-from tests.support.steps.callbacks import press
+from tests.support.steps.callbacks import press, press_forged
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.people import add_colleague, as_organiser, change_status
 from tests.support.steps.voters import add_representative, add_voters
@@ -95,7 +95,7 @@ async def test_a_vote_is_changed_until_the_close(cluster):
     )
     await assembly.close_ballot(cluster, ballot)
 
-    assert "Против — 1" in await press(cluster, FIRST, CastVote(ballot.id, 1, 0, "for"))
+    assert "Против — 1" in await press_forged(cluster, FIRST, CastVote(ballot.id, 1, 0, "for"))
     assert cluster.alert(FIRST) == ru("ballot-is-over")
     assert await list_votes(cluster) == [(1, "against", "own")]
 
@@ -262,7 +262,7 @@ async def test_an_own_vote_replaces_an_entry_and_never_the_reverse(cluster):
     await cluster.presses(ORGANISER, ru("ballot-enter-vote"))
     assert {FIRST_NAME, SECOND_NAME} & {*cluster.labels(ORGANISER)} == {SECOND_NAME}
     for callback in (Choose(1, 1, ""), CastVote(1, 1, 0, "for"), TakeBackVote(1, 1)):
-        assert "Воздержаться" not in await press(cluster, ORGANISER, callback)
+        assert "Воздержаться" not in await press_forged(cluster, ORGANISER, callback)
         assert "Кто может его изменить" in cluster.alert(ORGANISER)
     assert await list_votes(cluster) == [(1, "abstain", "own")]
 

@@ -99,10 +99,12 @@ async def test_meeting_from_notice_to_minutes(detector: RussianTextDetector) -> 
     world.clock.tick(hours=5)
     await press(world, ANNA, callbacks.ShowMeeting(1))
     await world.presses(ANNA, en("attendance-here-in_person"))
-    await press(world, ORGANISER, callbacks.NewActionItems(1))
+    await press(world, ORGANISER, callbacks.ShowAgendaItem(1))
+    await world.presses(ORGANISER, en("item-actions"))
     await world.says(ORGANISER, "all participants — send their data — tomorrow")
     await world.execute(f"UPDATE meetings SET chair_id = {await minutes.person_id(world, ANNA)}")
-    await press(world, ORGANISER, callbacks.IssueMinutes(1))
+    await press(world, ORGANISER, callbacks.ShowMinutes(1))
+    await world.presses(ORGANISER, en("minutes-issue"))
     await world.presses(ORGANISER, world.labels(ORGANISER)[0])  # the chair
     await world.says(ORGANISER, "Anna Smith")  # her full name
     await minutes.answer_questions(world)

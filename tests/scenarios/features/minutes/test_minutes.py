@@ -27,7 +27,7 @@ from tests.support.samples.files import file_content
 from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
-from tests.support.steps.callbacks import press
+from tests.support.steps.callbacks import press, press_forged
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.emails import ANNA_EMAIL, email_links, open_email_world
 from tests.support.steps.files import last_file
@@ -71,7 +71,7 @@ async def count_decisions(world: World) -> int:
 async def force_signature(world: World, meeting: Meeting, account: int, edition: int = 1) -> str:
     """Press the button that the chair would get, and return the refusal."""
     seen = fingerprint(await load_content(world, meeting), [])
-    shown = await press(world, account, SignMinutes(meeting.id, edition, seen))
+    shown = await press_forged(world, account, SignMinutes(meeting.id, edition, seen))
     return f"{world.alert(account)} {shown}"
 
 

@@ -17,6 +17,7 @@ from bot.sandbox.demo.driver import button_label
 from tests.support.labels import en, ru, ru_prefix
 from tests.support.records.clients import ChatClient
 from tests.support.steps.absentee import QUESTION, compose_vote, send_vote
+from tests.support.steps.callbacks import press, send_callback
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.emails import (
     EmailWorld,
@@ -451,8 +452,9 @@ async def test_merging_people_moves_listings_but_no_address_or_staff_rights(
     await open_person(cluster, LAD, ORLOVA, MORE, ru("merge-button"), ru("long-job-continue"))
     await cluster.presses(ORGANISER, IMPLANT.name, ru("merge-yes"))
     assert await list_people(cluster, LAD) == [(IMPLANT.name, "main", None)]
-    other = await ChatClient.connect(cluster, SECOND_ORGANISER)
-    await other.send(callbacks.MergePeople(3, 3))
+    await press(cluster, SECOND_ORGANISER, callbacks.ShowListing(3))
+    await cluster.presses(SECOND_ORGANISER, MORE, ru("merge-button"), ru("long-job-continue"))
+    await send_callback(cluster, SECOND_ORGANISER, callbacks.MergePeople(3, 3))
     await cluster.presses(SECOND_ORGANISER, ru("merge-yes"))
     assert await list_people(cluster, "Имплант") == [(IMPLANT.name, "main", None)]
     assert "Вы больше не в списке" in cluster.screen(ORGANISER)

@@ -12,14 +12,14 @@ import pytest
 from bot.features.people import callbacks
 from bot.features.people.listings import services
 from bot.features.people.models import Listing, ListingDetails, ListingRole, PowerOfAttorney
+from tests.support import strictness
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.emails import EmailWorld, email_text, open_email_world
-from tests.support.steps.minutes import person_id
 from tests.support.steps.people import as_organiser, list_by_email
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.users import ORGANISER
-from tests.support.world import World
+from tests.support.world import MORE, World
 
 DIRECTOR, OTHER = 502, 503
 EMAIL = "orlova@example.org"
@@ -47,13 +47,16 @@ async def make_contact(world: World, listing: Listing) -> None:
 
 
 async def erase(world: World, listing: Listing) -> None:
-    await press(world, ORGANISER, callbacks.ErasePerson(listing.person_id))
-    await world.presses(ORGANISER, ru("erase-yes"))
+    await press(world, ORGANISER, callbacks.ShowListing(listing.id))
+    await world.presses(ORGANISER, MORE, ru("listing-erase"), ru("erase-yes"))
 
 
 async def merge(world: World, listing: Listing) -> None:
-    await press(world, ORGANISER, callbacks.MergePeople(listing.id, await person_id(world, OTHER)))
-    await world.presses(ORGANISER, ru("merge-yes"))
+    await press(world, ORGANISER, callbacks.ShowListing(listing.id))
+    await world.presses(ORGANISER, MORE, ru("merge-button"))
+    if strictness.is_strict:  # otherwise the driver has pressed it
+        await world.presses(ORGANISER, ru("long-job-continue"))
+    await world.presses(ORGANISER, f"Человек {OTHER}", ru("merge-yes"))
 
 
 async def expire_power(world: World, listing: Listing) -> None:

@@ -14,6 +14,7 @@ from bot.framework.i18n import Language
 from bot.sandbox.demo.cluster import load_participants
 from tests.support import users
 from tests.support.labels import en, ru
+from tests.support.steps.absentee import choose_kind
 from tests.support.steps.assembly import add_body
 from tests.support.steps.callbacks import dispatch_callbacks, press
 from tests.support.steps.emails import ANNA_EMAIL, email_text, link_email, open_email_world
@@ -61,7 +62,7 @@ async def read_grid(world: World, person: int) -> str:
 
 @pytest.mark.essential
 async def test_a_poll_is_sent_as_reviewed_and_one_press_answers_in_the_notice(cluster: World):
-    await press(cluster, ORGANISER, NewOpinionPoll())
+    await choose_kind(cluster, "opinion_poll")
     await cluster.says(ORGANISER, PLACES)
     review = await cluster.presses(ORGANISER, ru("poll-names-shown"))
     assert "Кнопки ответа: В зале · В парке" in review

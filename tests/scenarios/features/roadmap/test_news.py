@@ -12,7 +12,7 @@ from bot.features.roadmap.callbacks import ApplyTemplate
 from bot.features.roadmap.news import REMIND_JOB
 from bot.sandbox.demo.driver import button_label
 from tests.support.labels import ru
-from tests.support.steps.callbacks import press
+from tests.support.steps.callbacks import press_forged
 from tests.support.steps.people import change_status, register_organisers
 from tests.support.steps.records import edit_fields, texts, wait
 from tests.support.steps.roadmap import (
@@ -141,7 +141,7 @@ async def test_template_takes_a_past_assembly_as_held_and_sends_each_owner_one_m
     assert await list_messages_of_days(world, 7, HEAD, METHODIST, OFFICIAL) == [[], [], []]
     await open_milestone(world, ORGANISER, 5)
     await world.presses(ORGANISER, *MARK_DONE)
-    await press(world, ORGANISER, ApplyTemplate())
+    await press_forged(world, ORGANISER, ApplyTemplate())
     assert "уже составлена" in world.alert(ORGANISER)
 
 

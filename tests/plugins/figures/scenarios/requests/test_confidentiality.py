@@ -15,7 +15,7 @@ from bot.features.people.callbacks import MergeOrganisations, ShowOrganisation
 from bot.features.people.listings.services import end_listing
 from bot.features.people.models import ListingRole
 from bot.framework.confirmation import Confirm
-from bot.framework.records.callbacks import GetStoredFile, RemindByHand, RemoveRecord
+from bot.framework.records.callbacks import GetStoredFile, RemoveRecord
 from bot.plugins.figures.columns.models import CellKey
 from bot.plugins.figures.columns.services import set_values
 from bot.plugins.figures.requests.callbacks import GiveFigures, ShowFigureRequest
@@ -82,8 +82,9 @@ async def test_no_email_emailed_page_or_other_member_has_a_value(
         for account in emailed:
             await link_email(world, account, f"p{account}@example.org")
         await ask_for_figures(world)
-        await press(world, ORGANISER, RemindByHand(1, "figure_request"))
-        await press(world, ORGANISER, GiveFigures(1, 1))
+        await world.presses_keys(ORGANISER, "call-list-button", "reminder-button")
+        await press(world, ORGANISER, ShowFigureRequest(1))
+        await world.presses(ORGANISER, ru("call-list-button"), PARTICIPANTS[0].short_name)
         await world.says(ORGANISER, ANSWERED)
         await world.presses(ORGANISER, ru("figures-enter"))
 

@@ -72,7 +72,9 @@ async def test_tab_has_published_items_with_open_ones_first_and_lateness_in_priv
 
 @pytest.mark.essential
 async def test_items_are_hidden_until_the_minutes_and_then_tracked(cluster: World) -> None:
-    assert "Записаны 2 поручения" in await paste(cluster, LINES)
+    await press(cluster, ORGANISER, callbacks.ShowAgendaItem(1))
+    await cluster.presses(ORGANISER, ru("item-actions"))
+    assert "Записаны 2 поручения" in await cluster.says(ORGANISER, LINES)
     assert "справку" not in await cluster.says(HEAD, "/desk")
     assert "справку" not in await press(cluster, HEAD, ShowActionItems(1))
     assert "справку" not in await press(cluster, HEAD, ShowActionItem(1))

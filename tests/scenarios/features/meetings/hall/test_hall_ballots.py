@@ -17,7 +17,7 @@ from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly, minutes
 from tests.support.steps.agenda import adopt_unanimously, move, open_hands, open_item
-from tests.support.steps.callbacks import send_callback
+from tests.support.steps.callbacks import press_forged, send_callback
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import VOTER_BASE, add_voters
@@ -215,11 +215,12 @@ async def test_a_mis_ticked_hand_is_corrected_in_three_actions(world, meeting, s
 async def test_a_correction_recounts_until_the_result_is_final(world, meeting):
     await adopt_unanimously(world, "Ввести взносы")
     for number in (1, 2, 3):
-        await send_callback(world, ORGANISER, EnterHand(1, number, 1, AGAINST))
+        await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
+        await world.presses(ORGANISER, ru("ballot-correct-count"), NAMES[number], HAND_AGAINST)
     ballot = await assembly.load_ballot(world, 1)
     assert ballot.verdict is Verdict.NOT_ADOPTED
     await assembly.finalise(world, ballot)
-    await send_callback(world, ORGANISER, EnterHand(1, 1, 1, "for"))
+    await press_forged(world, ORGANISER, EnterHand(1, 1, 1, "for"))
     assert (await read_votes(world))[1] == AGAINST
     assert not any(NAMES[1] in label for label in world.labels(ORGANISER))
 
