@@ -1,4 +1,4 @@
-# Generated reports: words that they share, and the comparison of versions.
+# Generated reports: the words that they share.
 
 doc-language = en-GB
 

@@ -152,11 +152,11 @@ field-action_due = <b>Due</b>
 label-action_done_on = Done on
 question-action_done_on = <b>On which day was it done?</b>
 
-    That day goes into the reports. If it was earlier, type it: for example, 15 December.
+    If it was earlier, type it: for example, 15 December.
 action-today = Today
 action-yesterday = Yesterday
 action-as-reported = As reported: { $day }
-field-action_done_on = <b>On which day was it done?</b> That day goes into the reports.
+field-action_done_on = <b>On which day was it done?</b>
 label-action_result = Expected result
 question-action_result = <b>What should it produce?</b>
 
@@ -164,7 +164,7 @@ question-action_result = <b>What should it produce?</b>
 label-action_achieved_result = Achieved result
 question-action_achieved_result = <b>What was the result?</b>
 
-    Type it in your own words. Participants see the result, and reports may quote it.
+    Type it in your own words. Participants see the result.
 action-result-echo = { $title }
     <blockquote>{ $result }</blockquote>
 action-was-expected = Expected: { $result }

@@ -153,11 +153,11 @@ field-action_due = <b>Срок</b>
 label-action_done_on = Выполнено
 question-action_done_on = <b>В какой день это выполнено?</b>
 
-    Он войдёт в отчёты. Если раньше, напишите дату: например, 15 декабря.
+    Если раньше, напишите дату: например, 15 декабря.
 action-today = Сегодня
 action-yesterday = Вчера
 action-as-reported = Как в отчёте: { $day }
-field-action_done_on = <b>В какой день это выполнено?</b> Он войдёт в отчёты.
+field-action_done_on = <b>В какой день это выполнено?</b>
 label-action_result = Ожидаемый результат
 question-action_result = <b>Какой нужен результат?</b>
 
@@ -165,7 +165,7 @@ question-action_result = <b>Какой нужен результат?</b>
 label-action_achieved_result = Достигнутый результат
 question-action_achieved_result = <b>Что получилось в итоге?</b>
 
-    Напишите своими словами. Результат увидят участники, и он может войти в отчёты.
+    Напишите своими словами. Результат увидят участники.
 action-result-echo = { $title }
     <blockquote>{ $result }</blockquote>
 action-was-expected = Ожидали: { $result }
