@@ -5,7 +5,7 @@ press-again = A double tap counts once. If you meant two taps, press again.
 press-mark-uncounted = Your last mark did not count: the screen had not caught up. Make that mark again, and only then confirm.
 confirm-needed = This has further consequences, so it must be confirmed first. Nothing has been changed.
 press-marks-changed = Your vote is not cast yet: the screen had not caught up. Check your marks, and press again.
-button-expired = This button has expired. Here is what you can do now.
+button-expired = This button has expired.
 edit-ignored = <b>Your edit changed nothing</b>
     Whatever was saved or sent stays as it was.
 edit-included = <b>✓ Your edit is included</b>

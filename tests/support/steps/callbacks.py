@@ -14,7 +14,7 @@ from bot.sandbox.telegram.text import plain_spaces
 from tests.support import strictness
 from tests.support.world import World
 
-OUTDATED_ALERT = "Эта кнопка устарела. Показываем, что можно сделать сейчас."
+OUTDATED_ALERT = "Эта кнопка устарела."
 
 
 async def dispatch_callbacks(
