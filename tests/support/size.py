@@ -76,7 +76,10 @@ def report(root: Path) -> int:
         else:
             sys.stdout.write(f"{figure}, of at most {limit:,}.\n")
     if is_over:
-        sys.stdout.write("The limits are never raised: make room by removing cases elsewhere.\n")
+        sys.stdout.write(
+            "The limits in pyproject.toml are never raised: remove cases elsewhere.\n"
+            "docs/contributing/checks.md says what is counted.\n"
+        )
     return int(is_over)
 
 
