@@ -13,6 +13,7 @@ from pydantic import TypeAdapter
 from bot.features.assembly.models import Meeting
 from bot.features.minutes.models import AwaitedScan, Content, Edition, Participant
 from bot.lib.parsing.person_names import is_full_name
+from bot.lib.refusal import require_target
 from storage.meetings import meeting_from_row
 from storage.people.listings import power_from_row
 from storage.sql import Repository, from_row
@@ -55,6 +56,37 @@ class MinutesRepository(Repository):
 
     def find_latest(self, meeting_id: int) -> Edition | None:
         return self._sql.find("find_latest_minutes", _edition_from_row, meeting_id=meeting_id)
+
+    def get_latest(self, meeting_id: int) -> Edition:
+        """Return the latest edition; raise Refusal before the issue."""
+        return require_target(self.find_latest(meeting_id))
+
+    def list_meetings_to_watch(
+        self,
+        *,
+        officer_id: int,
+        is_organiser: bool,
+        meeting_id: int,
+        agenda_item_id: int,
+        ballot_id: int,
+    ) -> list[Meeting]:
+        """Return the meetings with issued minutes that a person's action could outdate.
+
+        The last three ids are what the action names, or 0.
+        """
+        return self._sql.list_of(
+            "list_meetings_with_minutes_to_watch",
+            meeting_from_row,
+            officer_id=officer_id,
+            is_organiser=int(is_organiser),
+            meeting_id=meeting_id,
+            agenda_item_id=agenda_item_id,
+            ballot_id=ballot_id,
+        )
+
+    def list_joined_ids(self) -> dict[int | None, int]:
+        """Return {former id: present id} of the people whose two accounts have been joined."""
+        return {row["id"]: row["merged_into_id"] for row in self._sql.all("list_absorbed_people")}
 
     def load_content(self, edition: Edition) -> Content:
         stored = self._sql.value(

@@ -1,4 +1,9 @@
-"""Asks "Are you sure?" for any button whose route has `confirm`.
+"""Asks "Are you sure?" before an action is kept.
+
+Every button that acts and every form runs inside `asking_first`. The action is carried out, and is
+then undone if there is something to ask: the route's `confirm`, a question that the handler has
+left with `require_agreement`, or a consequence that one of `Feature.watches` has seen. So no route
+can forget to warn, and the user gets one question with all of it.
 
 The "Yes" button carries a checksum of the warning. If the warning would read differently by the
 time of the press, because the situation has changed, the user is asked again.
@@ -6,7 +11,8 @@ time of the press, because the situation has changed, the user is asked again.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from typing import Annotated, Any
 from zlib import crc32
@@ -14,8 +20,19 @@ from zlib import crc32
 from bot.framework.callbacks import Callback
 from bot.framework.email_preview import preview_button
 from bot.framework.feature import Route
+from bot.framework.policies import ObjectIds, object_ids
 from bot.framework.request import Request
-from bot.framework.screen import Block, Button, Marker, Screen, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Closing,
+    Heading,
+    Marker,
+    Screen,
+    Text,
+    lines,
+    screen,
+)
 from bot.lib.refusal import Refusal
 
 
@@ -68,40 +85,76 @@ class UnconfirmedError(Refusal):
         return question.append_buttons(agree)
 
 
+_USUAL_QUESTION = Confirmation(
+    [Heading(Text("correction-question"))], Text("correction-yes"), marker=Marker.ERROR
+)
+
+
 def require_agreement(request: Request, confirmation: Confirmation) -> None:
-    """Raise UnconfirmedError unless the user has just agreed to these very words.
+    """Have the user agree to these words before the action is kept.
 
     A handler may call it after its changes, if only they show what there is to warn of.
+
+    Raises:
+        UnconfirmedError: At once, if the confirmation offers no way to agree.
     """
-    question = screen(*confirmation.blocks)
-    words = request.app.renderer.render_page(question, request.app.default_language).html
-    digest = crc32(words.encode())
-    is_agreed = digest == request.agreed_digest or request.rehearsed is not None
-    if not (is_agreed and confirmation.yes):
-        raise UnconfirmedError(confirmation, digest)
+    if confirmation.yes is None:
+        raise UnconfirmedError(confirmation, digest=0)
+    request.confirmations.append(confirmation)
 
 
-def if_required(_request: Request) -> None:
-    """Stand for `confirm` in a route whose handler itself calls `require_agreement`."""
+@contextmanager
+def asking_first(
+    request: Request, objects: ObjectIds, agreed_digest: int | None = None
+) -> Iterator[None]:
+    """Run an action in a savepoint, and keep it only if the user has agreed to its warnings.
+
+    Args:
+        objects: What the action names.
+        agreed_digest: That of the question to which the user has just said yes.
+
+    Raises:
+        UnconfirmedError: If there is a question, and it is not that one.
+    """
+    watches = [watch(request, objects) for watch in request.app.features.watches]
+    with request.savepoint():
+        yield
+        consequences = [text for list_consequences in watches for text in list_consequences()]
+        if not (request.confirmations or consequences):
+            return
+        confirmation = next(iter(request.confirmations), _USUAL_QUESTION)
+        request.confirmations.clear()
+        if consequences:
+            blocks = [*confirmation.blocks, Closing(lines(*consequences))]
+            confirmation = replace(confirmation, blocks=blocks)
+        question = screen(*confirmation.blocks)
+        words = request.app.renderer.render_page(question, request.app.default_language).html
+        digest = crc32(words.encode())
+        if digest != agreed_digest:
+            raise UnconfirmedError(confirmation, digest)
 
 
 def run_if_agreed(
     route: Route,
-    warn: Callable[[Request, Any], Confirmation | None],
+    warn: Callable[[Request, Any], Confirmation | None] | None,
     request: Request,
     callback: Callback,
     agreed_digest: int | None = None,
 ) -> Screen:
-    """Show `warn`'s confirmation; act instead if there is none, or the user has agreed to it."""
-    if agreed_digest is not None:
-        request = replace(request, agreed_digest=agreed_digest)
+    """Run a button's handler, or return what the user must agree to first.
+
+    `warn` is the route's `confirm`, which is called before the handler.
+    """
     try:
-        with request.savepoint():
-            if confirmation := warn(request, callback):
+        with asking_first(request, object_ids(callback), agreed_digest):
+            if warn and (confirmation := warn(request, callback)):
                 require_agreement(request, confirmation)
             return route.handler(request, callback)
     except UnconfirmedError as error:
-        return _ask(route, request, callback, error)
+        question = _ask(route, request, callback, error)
+        if agreed_digest is None:
+            return question
+        return question.prepend(Text("confirm-changed"))
 
 
 def _ask(route: Route, request: Request, callback: Callback, error: UnconfirmedError) -> Screen:
@@ -109,8 +162,6 @@ def _ask(route: Route, request: Request, callback: Callback, error: UnconfirmedE
     confirmation = error.confirmation
     yes = Confirm(error.digest, renderer.codec.encode(callback))
     question = error.to_screen(yes, route.marker)
-    if request.agreed_digest is not None:
-        question = question.prepend(Text("confirm-changed"))
     if route.email_preview:
         question = question.append_buttons(preview_button(renderer.codec, yes))
     if origin := route.read_only_handler(request, callback).source:

@@ -33,7 +33,7 @@ from bot.framework.screen import (
 from bot.lib.parsing.rich_text import RichText
 
 if TYPE_CHECKING:
-    from bot.features.assembly.models import Ballot, Bilingual, Meeting, Outcome
+    from bot.features.assembly.models import Ballot, Bilingual, Outcome
     from bot.features.people.register_columns import RegisterColumns
     from bot.framework.acting import ActingFor
     from bot.framework.email_preview import EmailPreview
@@ -547,11 +547,13 @@ class Feature:
     register_columns: tuple[RegisterColumns, ...] = ()
     """Further columns of the register's table and of the export of participants."""
 
-    true_minutes: tuple[Callable[[Context, Meeting], bool], ...] = ()
-    """Say whether a meeting has issued minutes that agree with its records as they stand."""
+    watches: tuple[Callable[[Request, Mapping[str, int]], Callable[[], Sequence[Text]]], ...] = ()
+    """Warn of what any button or form does to a feature's records, such as issued minutes.
 
-    minutes_differences: tuple[Callable[[Context, Meeting], set[object]], ...] = ()
-    """Return the names and notes in which a meeting's records differ from its issued minutes."""
+    Each is called before the action, with the ids of the objects that it names, by type. It returns
+    a function that is called after the action, and lists its consequences. If there are any, the
+    action is undone until the user has agreed to them.
+    """
 
     ballot_subjects: Mapping[str, BallotSubject] = field(default_factory=dict)
     """The objects of other features that ballots can decide on, by `Ballot.subject_kind`."""

@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from bot.features.people.models import Listing, Organisation
     from bot.framework.acting import ActingFor
     from bot.framework.app_context import AppContext  # avoids an import cycle
+    from bot.framework.confirmation import Confirmation
     from bot.framework.records.declaration import RecordType
     from storage.outbox import NewMessage
     from storage.store import Store
@@ -328,8 +329,8 @@ class Request(Context):
     """The id of the chat message that the user has just sent or edited; otherwise 0."""
     has_masked_code: bool = False
     """Whether a secret code or link was removed from what the user has just sent."""
-    agreed_digest: int | None = None
-    """Identifies the warning to which the user has just said yes; see `require_agreement`."""
+    confirmations: list[Confirmation] = field(default_factory=list)
+    """What the user must agree to before this action is kept; see `require_agreement`."""
     query: str = ""
     """What was typed into the website's search box."""
     receipt_ids: list[int] = field(default_factory=list)
@@ -363,11 +364,13 @@ class Request(Context):
         Also clears `receipt_ids`: the outbox rows of queued receipts may have been rolled
         back, so they must not be cancelled after the reply.
         """
+        confirmation_count = len(self.confirmations)
         try:
             with self.store.savepoint():
                 yield
         except Exception:
             self.receipt_ids.clear()
+            del self.confirmations[confirmation_count:]
             raise
 
     def find_record(self, record_type: RecordType[R], record_id: int) -> R | None:

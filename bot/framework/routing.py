@@ -15,7 +15,7 @@ from typing import Any, TypeVar, get_type_hints
 from bot.framework import acting as acting_module
 from bot.framework.acting import Acting, ActingFor, PickOrganisation
 from bot.framework.callbacks import Callback
-from bot.framework.confirmation import Confirmation, run_if_agreed
+from bot.framework.confirmation import Confirm, Confirmation, run_if_agreed
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import (
     AnswerCheck,
@@ -32,6 +32,7 @@ from bot.framework.feature import (
     Route,
     merge_features,
 )
+from bot.framework.forms.callbacks import StepCallback
 from bot.framework.forms.engine import Answers, Draft, Form
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
@@ -299,8 +300,10 @@ class Routes:
                 only_opens=only_opens,
                 rests_on=_bind_optional(rests_on),
             )
-            if confirm:
-                ask_first = partial(run_if_agreed, route, _bind(confirm))
+            # "Yes" and a form's own buttons lead to an action that asks by itself.
+            is_action = route.acts and not issubclass(callback_type, Confirm | StepCallback)
+            if confirm or is_action:
+                ask_first = partial(run_if_agreed, route, _bind_optional(confirm))
                 update_wrapper(ask_first, handler)
                 route = replace(route, handler=ask_first, confirmed_handler=ask_first)
             self._parts.append(Feature(routes=(_ask_for_whom(route, acting),)))

@@ -34,8 +34,6 @@ attendance-has-vote = A representative of { $name } voted at this meeting, so it
 
 ## A correction and what rests on it
 
-correction-question = This has consequences. Go on?
-correction-yes = Yes, change it
 correction-refused = Nothing has been changed
 correction-ballot = { $round ->
         [1] “{ $question }”
@@ -57,8 +55,6 @@ correction-verdict = { $verdict ->
     }
 correction-verdict-with = { $verdict } ({ $options })
 correction-loses-quorum = <b>The meeting loses its quorum,</b> so its resolutions without a vote are no longer decisions.
-correction-outdates-minutes = The issued minutes become out of date: they must be corrected and signed again.
-correction-misses-minutes = The minutes are already issued, and will keep the old record. To include this change, open them afterwards and press “Correct the minutes”.
 correction-surplus-papers = { $question } would have more papers than the { $present } present. Correct the number of papers first.
 correction-mend-papers = Correct the papers
 correction-breaks-round = The next round of { $question } has already opened. After this change it would be needless, or have other candidates or seats. Cancel it first, and then make this change again.

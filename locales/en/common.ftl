@@ -118,6 +118,8 @@ delivery-too-large-advice = Download it on the cluster’s website or, if there 
 delivery-without-file = <i>The file could not be generated, so here is the same information as text. Request the file again in a few minutes.</i>
 daily-quota = You have reached the daily limit for this ({ $limit }). Try again in 24 hours, or ask the organisers.
 
+correction-question = This has consequences. Go on?
+correction-yes = Yes, change it
 confirm-changed = Something has changed in the meantime. Please check again.
 confirm-keep = Keep it
 acting-which = For which organisation?

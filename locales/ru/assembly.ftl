@@ -34,8 +34,6 @@ attendance-has-vote = { $name }: представитель сам прогол�
 
 ## A correction and what rests on it
 
-correction-question = У этого есть последствия. Продолжить?
-correction-yes = Да, изменить
 correction-refused = Ничего не изменено
 correction-ballot = { $round ->
         [1] «{ $question }»
@@ -58,8 +56,6 @@ correction-verdict = { $verdict ->
     }
 correction-verdict-with = { $verdict } ({ $options })
 correction-loses-quorum = <b>У собрания не будет кворума,</b> и решения без голосования потеряют силу.
-correction-outdates-minutes = Оформленный протокол устареет: его нужно будет исправить и подписать заново.
-correction-misses-minutes = Протокол уже оформлен, и в нём останется прежняя запись. Чтобы изменение попало в него, затем откройте протокол и нажмите «Исправить протокол».
 correction-surplus-papers = { $question }: бюллетеней окажется больше, чем присутствующих ({ $present }). Сначала исправьте число бюллетеней.
 correction-mend-papers = Исправить бюллетени
 correction-breaks-round = { $question }: следующий тур уже начат, а после исправления он окажется лишним или с другими кандидатами и местами. Сначала отмените этот тур, затем повторите исправление.

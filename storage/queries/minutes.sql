@@ -53,6 +53,21 @@ SELECT n.* FROM latest_minutes n JOIN meetings m ON m.id = n.meeting_id ORDER BY
 SELECT n.* FROM latest_minutes n JOIN meetings m ON m.id = n.meeting_id
 WHERE n.signed_at IS NULL AND n.needs_signature = 1 AND m.cancel_reason IS NULL ORDER BY m.id DESC;
 
+-- name: list_meetings_with_minutes_to_watch
+-- List the uncancelled meetings with issued minutes that a person may run, if the minutes await a signature or one of
+-- the three ids names the meeting or a part of it.
+-- Full scan: there are a few dozen meetings a year.
+SELECT m.* FROM meetings m CROSS JOIN latest_minutes n
+WHERE m.closed_at IS NOT NULL AND m.cancel_reason IS NULL AND n.meeting_id = m.id
+    AND (:is_organiser = 1 OR m.chair_id = :officer_id OR m.secretary_id = :officer_id)
+    AND (
+        (n.signed_at IS NULL AND n.needs_signature = 1)
+        OR m.id = :meeting_id
+        OR m.id = (SELECT i.meeting_id FROM agenda_items i WHERE i.id = :agenda_item_id)
+        OR m.id = (SELECT b.meeting_id FROM ballots b WHERE b.id = :ballot_id)
+    )
+ORDER BY m.id;
+
 -- name: list_valid_minutes
 -- List each meeting's latest edition that is signed or needs no signature, with its content. The earliest meeting
 -- first.
@@ -87,6 +102,10 @@ SELECT p.id AS person_id, COALESCE(r.name, p.name) AS name, p.name AS own_name, 
 FROM people p LEFT JOIN listings r ON r.person_id = p.id LEFT JOIN organisations o ON o.id = r.organisation_id
 WHERE p.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ORDER BY p.id, r.ended_at IS NOT NULL, r.id;
+
+-- name: list_absorbed_people
+-- List the records of people that were joined with another.
+SELECT id, merged_into_id FROM people WHERE merged_into_id IS NOT NULL;
 
 -- name: list_minutes_without_files
 -- List the editions that have fewer stored files than there are languages, the latest issue first.

@@ -47,7 +47,6 @@ from bot.features.ballots.voters import (
 from bot.features.people.listings.rules import find_listing
 from bot.framework.acting import FIELD, WITHHELD, Acting, ActingFor
 from bot.framework.callbacks import Callback
-from bot.framework.confirmation import if_required
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.records.models import Audience
@@ -175,7 +174,6 @@ def _quote_question(request: Request, ballot: Ballot) -> Screen:
 
 @routes.button(
     callbacks.CastVote,
-    confirm=if_required,
     refresh=redraw,
     acting=replace(_VOTERS, quote=_quote_question),
     is_answer=True,
@@ -469,7 +467,6 @@ def enter_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> Scree
 
 @routes.button(
     TakeBackVote,
-    confirm=if_required,
     permission=Permission.MANAGE,
     refresh=ballot_page.show_card,
     acting=_VOTERS,

@@ -39,6 +39,7 @@ from bot.features.minutes.models import (
     Participant,
     Result,
 )
+from bot.features.people.listings.rules import filter_representatives
 from bot.features.roadmap.models import ActionItem
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
@@ -56,12 +57,25 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
         previous: The last edition. It supplies who counted and who signs, a secretary whom the
             meeting does not name, the people who have been erased since, and the time zone.
     """
-    body = context.store.bodies.get(meeting.body_id)
     counted = _load_counted(context, meeting)
     results = [_with_voters(_to_result(context, ballot), box) for ballot, box in counted]
     seats = list_seats(context, meeting)
     if meeting.is_remote:
         seats = _mark_voters(seats, [box for ballot, box in counted if not ballot.cancel_reason])
+    content = compose(context, meeting, previous, results=results, seats=seats)
+    return replace(content, dissents=tuple(list_dissents(context, meeting.id, content)))
+
+
+def compose(
+    context: Context,
+    meeting: Meeting,
+    previous: Content | None,
+    *,
+    results: Sequence[Result],
+    seats: Sequence[Seat],
+) -> Content:
+    """Return the content with these results and seats, and without dissents. No vote is read."""
+    body = context.store.bodies.get(meeting.body_id)
     guests = context.store.meetings.list_guests(meeting.id)
     guest_ids = [guest.person_id for guest in guests if guest.is_present]
     people = _People(context, meeting, seats, guest_ids, previous)
@@ -114,10 +128,9 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
         quorum=quorum_needed(get_meeting_terms(context, meeting).quorum, voter_count),
         attendance=tuple(_to_attendance(seat, people) for seat in seats),
         guests=people.list_guests(guest_ids),
-        sections=_list_sections(context, meeting, results),
+        sections=_list_sections(context, meeting, results, previous),
     )
-    content = add_resolutions(content, previous, list_final_texts(context, meeting.id))
-    return replace(content, dissents=tuple(list_dissents(context, meeting.id, content)))
+    return add_resolutions(content, previous, list_final_texts(context, meeting.id))
 
 
 def list_final_texts(context: Context, meeting_id: int) -> dict[str, str]:
@@ -127,10 +140,10 @@ def list_final_texts(context: Context, meeting_id: int) -> dict[str, str]:
 
 
 def _list_sections(
-    context: Context, meeting: Meeting, results: Sequence[Result]
+    context: Context, meeting: Meeting, results: Sequence[Result], previous: Content | None
 ) -> tuple[MinutedItem, ...]:
     """Return a section for each agenda item; in an absentee vote, only for those with a result."""
-    assignments = _list_assignments(context, meeting)
+    assignments = _list_assignments(context, meeting, previous)
     sections = []
     for item in context.store.agenda.list_for(meeting.id):
         item_results = [result for result in results if result.ballot.agenda_item_id == item.id]
@@ -353,14 +366,42 @@ def _to_attendance(seat: Seat, people: _People) -> Attendance:
     )
 
 
-def _list_assignments(context: Context, meeting: Meeting) -> dict[int, list[Assignment]]:
+def _list_assignments(
+    context: Context, meeting: Meeting, previous: Content | None
+) -> dict[int, list[Assignment]]:
     """Return the action items by agenda item id."""
+    printed: dict[int | None, Assignment] = {}
+    for section in previous.sections if previous else ():
+        printed |= {assignment.action_item_id: assignment for assignment in section.assignments}
+
     by_item: dict[int, list[Assignment]] = {}
     for action_item in context.store.action_items.list_for_meeting(meeting.id):
-        if action_item.agenda_item_id is not None:
-            assignment = Assignment(action_item.text, _name_assignee(action_item), action_item.due)
-            by_item.setdefault(action_item.agenda_item_id, []).append(assignment)
+        assignment = Assignment(
+            action_item.text,
+            _name_assignee(action_item),
+            action_item.due,
+            action_item.id,
+            action_item.organisation_id,
+            action_item.person_id,
+        )
+        earlier = printed.get(action_item.id)
+        if earlier and _has_passed_to_successor(context, earlier, assignment):
+            assignment = replace(assignment, assignee=earlier.assignee, person_id=earlier.person_id)
+        by_item.setdefault(action_item.agenda_item_id or 0, []).append(assignment)
     return by_item
+
+
+def _has_passed_to_successor(context: Context, earlier: Assignment, later: Assignment) -> bool:
+    """Return whether the person to whom an item was given has left the organisation that has it.
+
+    That happened after the meeting, so its minutes go on naming them.
+    """
+    if earlier.person_id is None or earlier.person_id == later.person_id:
+        return False
+    if later.organisation_id is None or later.organisation_id != earlier.organisation_id:
+        return False
+    listings = filter_representatives(context.store.listings.list_for_person(earlier.person_id))
+    return all(listing.organisation_id != later.organisation_id for listing in listings)
 
 
 def _name_assignee(action_item: ActionItem) -> str | None:
@@ -381,18 +422,14 @@ class _People:
         guest_ids: Sequence[int],
         previous: Content | None,
     ) -> None:
+        self._printed = previous.people if previous else {}
+        self._printed_guests = previous.guests if previous else ()
         attendee_ids = [seat.attendee_id for seat in seats]
-        ids = [meeting.chair_id, meeting.secretary_id, *guest_ids, *attendee_ids]
+        ids = [meeting.chair_id, meeting.secretary_id, *guest_ids, *attendee_ids, *self._printed]
         person_ids = {person_id for person_id in ids if person_id}
         # {person id: {id of one of their organisations, or None: how they are named for it}}
         self._roles = context.store.minutes.list_participants(person_ids)
         self._attended_for = {seat.attendee_id: seat.organisation_id for seat in seats}
-
-        printed: list[Participant | None] = []
-        if previous:
-            printed += [attendance.attendee for attendance in previous.attendance]
-            printed += [previous.chair, previous.secretary, *previous.guests]
-        self._printed = {person.person_id: person for person in printed if person}
 
     def find_attendee(self, person_id: int, organisation_id: int | None) -> Participant | None:
         roles = self._roles[person_id]
@@ -412,4 +449,7 @@ class _People:
     def list_guests(self, person_ids: Sequence[int]) -> tuple[Participant, ...]:
         """Name the guests in the same way as officers, leaving out any whose name is unknown."""
         guests = [self.find_officer(person_id) for person_id in person_ids]
-        return tuple(guest for guest in guests if guest)
+        for printed in self._printed_guests:  # an erasure also strikes a guest off the list
+            if printed.person_id and not self._roles[printed.person_id][None].name:
+                guests.append(printed)
+        return tuple(dict.fromkeys(guest for guest in guests if guest))

@@ -23,6 +23,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.minutes import wording
 from bot.features.minutes.appendices import Appendices
+from bot.features.minutes.differences import name_topics
 from bot.features.minutes.models import (
     Assignment,
     Content,
@@ -162,6 +163,9 @@ class MinutesDocument:
             subtitles.append(
                 self._translate("minutes-doc-edition", edition=edition.edition, day=day)
             )
+        if content.changes:
+            topics = name_topics(content.changes)
+            subtitles.append(self._translate("minutes-edition-changes", topics=topics))
         day_text = self._translate("as-is", text=content.day)
         number = self._translate("minutes-doc-number", number=self._number())
 

@@ -51,7 +51,8 @@ from bot.features.minutes.callbacks import (
 )
 from bot.features.minutes.content import collect, minutes_date, name_person
 from bot.features.minutes.models import Content, Edition
-from bot.features.minutes.state import MinutesState, find_differences, has_true_minutes, load_state
+from bot.features.minutes.state import MinutesState, load_state
+from bot.features.minutes.watching import watch_minutes
 from bot.framework.callbacks import Callback
 from bot.framework.dates import short_day
 from bot.framework.email_preview import EmailPreview
@@ -463,8 +464,7 @@ FEATURE = routes.feature(
     hooks=Feature(
         policies={"minutes": MINUTES_POLICY},
         tasks=(list_tasks,),
-        true_minutes=(has_true_minutes,),
-        minutes_differences=(find_differences,),
+        watches=(watch_minutes,),
         overviews=(coming.build_overview,),
     )
 )

@@ -7,9 +7,12 @@ from dataclasses import replace
 from bot.features.assembly.ballot_words import show_question
 from bot.features.minutes import wording
 from bot.features.minutes.models import Content, Edition
+from bot.features.minutes.state import MinutesState
 from bot.features.minutes.summary import fold_assignments, show_reference, summarise
 from bot.features.minutes.views import (
+    changes_line,
     chat_heading,
+    explain_outdated,
     name_scanner,
     open_button,
     reader_buttons,
@@ -18,7 +21,6 @@ from bot.features.minutes.views import (
     sign_prompt,
     signature_receipt,
     title,
-    typo_line,
 )
 from bot.framework.i18n import Language
 from bot.framework.request import Context
@@ -47,9 +49,9 @@ def notice(edition: Edition, content: Content) -> Screen:
     if not fold_assignments(content).blocks:
         # A signer's fold then has only those present, who belong right under their number.
         summary = [Closing(*summary)]
-    message = screen(chat_heading(edition, content), typo_line(edition), *summary).marked(
-        Marker.DOCUMENT
-    )
+    message = screen(
+        chat_heading(edition, content), changes_line(edition, content), *summary
+    ).marked(Marker.DOCUMENT)
     minutes = title(edition, content.day)
     opening = Text.of("email-minutes-opening", title=show_question(content.title))
     message = message.amend_email(
@@ -88,9 +90,9 @@ def reminder(context: Context, edition: Edition, content: Content) -> Screen:
     return message.amend_email(subject=subject, heading=heading)
 
 
-def outdated_request(edition: Edition, content: Content) -> Screen:
+def outdated_request(state: MinutesState, edition: Edition, content: Content) -> Screen:
     """Return what stands in place of a request or a reminder while it cannot be signed."""
-    message = notice(edition, content).append(Closing(Text("minutes-are-outdated")))
+    message = notice(edition, content).append(Closing(explain_outdated(state)))
     return message.append_buttons(_minutes_button(edition))
 
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
+from enum import StrEnum
 
 from bot.features.assembly.models import (
     AgendaItem,
@@ -27,6 +28,23 @@ FORMAT = 2
 Upgraded clusters still have editions in format 1. They are read as they are, and never converted,
 because they were signed.
 """
+
+
+class Topic(StrEnum):
+    """A part of what minutes state, by which a difference between two editions is named."""
+
+    TITLE = "title"
+    TIME = "time"
+    PLACE = "place"
+    CHAIR = "chair"
+    SECRETARY = "secretary"
+    ATTENDANCE = "attendance"
+    AGENDA = "agenda"
+    RESOLUTIONS = "resolutions"
+    RESULTS = "results"
+    ACTION_ITEMS = "action_items"
+    NAMES = "names"
+    DISSENTS = "dissents"
 
 
 @dataclass(frozen=True)
@@ -118,6 +136,10 @@ class Assignment:
     assignee: str | None
     """None if it is for every organisation."""
     due: date
+    action_item_id: int | None = field(default=None, compare=False)
+    """None in an edition from before 1.4, like the ids of its assignee."""
+    organisation_id: int | None = field(default=None, compare=False)
+    person_id: int | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True)
@@ -221,6 +243,15 @@ class Content:
     """Those who came."""
     sections: tuple[MinutedItem, ...] = ()
     dissents: tuple[Dissent, ...] = ()
+    changes: tuple[Topic, ...] = field(default=(), compare=False)
+    """What has changed since the edition before it."""
+
+    @property
+    def people(self) -> dict[int, Participant]:
+        """The attendees, officers and guests by id, without those whose name was only typed."""
+        attendees = [attendance.attendee for attendance in self.attendance]
+        everybody = [*attendees, self.chair, self.secretary, *self.guests]
+        return {person.person_id: person for person in everybody if person and person.person_id}
 
     @property
     def results(self) -> list[Result]:
@@ -306,10 +337,7 @@ class Content:
         """Return whether no result or resolution is added, dropped, reworded or corrected."""
         if not self.has_same_results(other.results) or self.typed_texts != other.typed_texts:
             return False
-        return self.has_same_corrections(other.results)
-
-    def has_same_corrections(self, results: list[Result]) -> bool:
-        return _list_corrections(self.results) == _list_corrections(results)
+        return _list_corrections(self.results) == _list_corrections(other.results)
 
 
 def _list_corrections(results: list[Result]) -> dict[int, str | None]:

@@ -199,8 +199,8 @@ def _build_current_notice(context: Context, edition: Edition, person_id: int) ->
     content = context.store.minutes.load_content(edition)
     content = with_current_dissents(context, edition.meeting_id, content)
     meeting = context.store.meetings.get(edition.meeting_id)
-    if not edition.is_signed and load_state(context, meeting).is_outdated:
-        return messages.outdated_request(edition, content)
+    if not edition.is_signed and (state := load_state(context, meeting)).is_outdated:
+        return messages.outdated_request(state, edition, content)
     roll_people = _list_roll_people(context, content)
     assigned = describe_for_minutes(context, edition.meeting_id)
     build_notice = _prepare_notices(context, edition, content, roll_people, assigned)

@@ -138,6 +138,8 @@ def _issued_screen(
         edited = Callout("warning", Text("minutes-state-edited"), text=Text("minutes-line-edited"))
         blocks.append(_with_next_step(request, state, edited))
     blocks += _warn_of_altered(state)
+    if changes := views.changes_line(edition, content):
+        blocks.append(changes)
     blocks += summarise(content, dissents)
     if not (content.results or content.resolutions):
         blocks.append(Text("minutes-no-resolutions"))

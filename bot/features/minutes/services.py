@@ -13,6 +13,7 @@ from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.minutes import messages, notices, register, signers
 from bot.features.minutes.content import collect, name_person, with_current_dissents
+from bot.features.minutes.differences import list_changes
 from bot.features.minutes.models import Content, Edition
 from bot.features.minutes.state import MinutesState, load_state, needs_signature
 from bot.features.minutes.summary import describe_attendance, fold_assignments
@@ -46,7 +47,7 @@ def _restate_reminder(request: Request, subject: Subject, key: str) -> Screen | 
     if edition.is_signed or state.meeting.cancel_reason:
         return None
     if state.is_outdated:
-        return messages.outdated_request(edition, state.content)
+        return messages.outdated_request(state, edition, state.content)
     return _build_reminder(request, edition, request.actor.id)
 
 
@@ -102,6 +103,8 @@ def issue(
     if not content.secretary:
         content = replace(content, secretary=name_person(request, request.actor.id))
     content = replace(content, signer_name=_name_other_signer(request, content, asked_id))
+    if state.content:
+        content = replace(content, changes=list_changes(request, state.content, content))
     edition = _add_edition(request, state, content, asked_id=asked_id, typo=typo)
 
     is_for_everybody = state.is_news(content) or tells_everybody

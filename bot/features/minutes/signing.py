@@ -10,6 +10,7 @@ from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.cards import redraw_business
 from bot.features.minutes import notices, register, signers
 from bot.features.minutes.content import fingerprint, list_dissents
+from bot.features.minutes.differences import name_topics
 from bot.features.minutes.models import AwaitedScan, Content, Edition
 from bot.features.minutes.state import MinutesState, load_state
 from bot.framework.request import Context, JobContext, Request
@@ -27,7 +28,7 @@ def get_signable(state: MinutesState, number: int) -> tuple[Edition, Content]:
     if not (state.edition and state.content) or state.edition.edition != number:
         raise Refusal("minutes-are-replaced")
     if state.is_outdated:
-        raise Refusal("minutes-are-outdated")
+        raise Refusal("minutes-are-outdated", topics=name_topics(state.differences))
     return state.edition, state.content
 
 

@@ -6,8 +6,10 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from bot.features.assembly.models import Ballot, Meeting, MeetingStage, Verdict
-from bot.features.minutes.content import collect, list_results
-from bot.features.minutes.models import FORMAT, AwaitedScan, Content, Edition, Result
+from bot.features.assembly.operations.roll import list_seats
+from bot.features.minutes.content import compose, list_results
+from bot.features.minutes.differences import list_differences
+from bot.features.minutes.models import AwaitedScan, Content, Edition, Result, Topic
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
 
@@ -30,8 +32,8 @@ class MinutesState:
     has_scan: bool
     """Whether the edition has a scan. One whose download failed does not count."""
     awaited_scan: AwaitedScan | None = None
-    has_other_words: bool = False
-    """Whether the edition awaits a signature, and a new one would have other words or people."""
+    differences: tuple[Topic, ...] = ()
+    """What outdates the edition. Once it awaits no signature, only other results do."""
     has_next_round: bool = False
     """Whether a later round rests on a result that awaits these minutes."""
 
@@ -66,10 +68,7 @@ class MinutesState:
 
     @property
     def is_outdated(self) -> bool:
-        """Whether a result or an unsigned resolution was changed or added after the issue."""
-        if self.has_other_words:
-            return True
-        return self.content is not None and not self.content.has_same_results(self.results)
+        return bool(self.differences)
 
     @property
     def is_current(self) -> bool:
@@ -108,16 +107,14 @@ def load_state(context: Context, meeting: Meeting) -> MinutesState:
     content = None
     has_scan = False
     awaited_scan = None
-    has_other_words = False
+    differences: tuple[Topic, ...] = ()
     if edition:
         content = context.store.minutes.load_content(edition)
         awaited_scan = context.store.minutes.find_awaited_scan(edition)
         if edition.awaits_signature:
-            has_same_corrections = content.has_same_corrections(results)
-            has_other_words = not has_same_corrections or _has_other_typed(
-                context, meeting, content
-            )
-            has_other_words |= _has_other_attendance(context, meeting, content)
+            differences = _compare(context, meeting, content, results)
+        elif not content.has_same_results(results):
+            differences = (Topic.RESULTS,)
         if edition.scan:
             has_scan = not context.store.files.has_any_failed(edition.scan.split())
     ballots = context.store.ballots.list_for_meeting(meeting.id)
@@ -133,54 +130,25 @@ def load_state(context: Context, meeting: Meeting) -> MinutesState:
         results=results,
         has_scan=has_scan,
         awaited_scan=awaited_scan,
-        has_other_words=has_other_words,
+        differences=differences,
     )
 
 
-def has_true_minutes(context: Context, meeting: Meeting) -> bool:
-    """Return whether its latest minutes, signed or not, have its present results and attendance."""
-    if context.store.minutes.find_latest(meeting.id) is None:
-        return False
-    state = load_state(context, meeting)
-    if state.content is None or state.is_outdated or state.open_ballot:
-        return False
-    return not _has_other_attendance(context, meeting, state.content)
+def find_differences(context: Context, meeting: Meeting) -> tuple[Topic, ...]:
+    """Return the topics on which the records differ from the latest edition, signed or not."""
+    content = context.store.minutes.load_content(context.store.minutes.get_latest(meeting.id))
+    return _compare(context, meeting, content, list_results(context, meeting))
 
 
-def find_differences(context: Context, meeting: Meeting) -> set[object]:
-    """Return the guests, attendees and items that only the latest edition or only the records have.
-
-    By themselves they keep no edition from being signed: a person may just have been renamed.
-    """
-    edition = context.store.minutes.find_latest(meeting.id)
-    if edition is None:
-        return set()
-    issued = context.store.minutes.load_content(edition)
-    return _names_and_notes(issued) ^ _names_and_notes(collect(context, meeting, issued))
-
-
-def _names_and_notes(content: Content) -> set[object]:
-    attendees = [(each.name, each.attendee, each.is_online) for each in content.attendance]
-    items = [section.item for section in content.sections]
-    return {*content.guests, *attendees, *items}
-
-
-def _has_other_attendance(context: Context, meeting: Meeting, content: Content) -> bool:
-    if meeting.is_remote:
-        return False
-    seats = context.store.seats.list_for(meeting.id)
-    minuted = {each.organisation_id: each.has_left for each in content.attending}
-    return minuted != {seat.organisation_id: seat.has_left for seat in seats if seat.is_present}
-
-
-def _has_other_typed(context: Context, meeting: Meeting, content: Content) -> bool:
-    """Return whether an edit of the notes or the attendance has changed the typed resolutions."""
-    if meeting.is_remote or content.format < FORMAT:
-        return False
-    items = context.store.agenda.list_for(meeting.id)
-    if not (content.typed_texts or any(item.decided for item in items)):
-        return False
-    return collect(context, meeting, content).typed_texts != content.typed_texts
+def _compare(
+    context: Context, meeting: Meeting, issued: Content, results: list[Result]
+) -> tuple[Topic, ...]:
+    current = compose(context, meeting, issued, results=results, seats=list_seats(context, meeting))
+    topics = list_differences(context, issued, current)
+    ballots = context.store.ballots.list_for_meeting(meeting.id)
+    if any(ballot.is_open for ballot in ballots) and Topic.RESULTS not in topics:
+        topics += (Topic.RESULTS,)  # no edition is issued while a ballot is open
+    return topics
 
 
 def needs_signature(context: Context, state: MinutesState, content: Content) -> bool:

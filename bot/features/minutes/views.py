@@ -24,6 +24,7 @@ from bot.features.minutes.callbacks import (
     SignMinutes,
 )
 from bot.features.minutes.content import fingerprint, minutes_date, name_person
+from bot.features.minutes.differences import name_topics
 from bot.features.minutes.models import Content, Edition
 from bot.features.minutes.state import MinutesState, load_state
 from bot.features.minutes.summary import MAX_REFERENCE_CHARS, excerpt
@@ -104,6 +105,17 @@ def status(edition: Edition) -> Status:
     if edition.needs_signature:
         return Status(Text("minutes-status-unsigned"), "warning")
     return Status(Text("minutes-status-automatic"), "good")
+
+
+def explain_outdated(state: MinutesState) -> Text:
+    return Text.of("minutes-are-outdated", topics=name_topics(state.differences))
+
+
+def changes_line(edition: Edition, content: Content) -> Text | None:
+    """Say how an edition differs from the one before it."""
+    if edition.typo or not content.changes:
+        return typo_line(edition)
+    return Text.of("minutes-edition-changes", topics=name_topics(content.changes))
 
 
 def typo_line(edition: Edition) -> Text | None:
@@ -209,7 +221,7 @@ def state_callout(request: Request, state: MinutesState, edition: Edition) -> Ca
         reason = Text.of("minutes-line-cancelled", reason=state.meeting.cancel_reason)
         return Callout("neutral", Text("minutes-state-cancelled"), text=reason)
     if state.is_outdated:
-        return Callout("warning", Text("minutes-state-outdated"), text=Text("minutes-are-outdated"))
+        return Callout("warning", Text("minutes-state-outdated"), text=explain_outdated(state))
     if edition.is_signed:
         return signed_callout(edition)
     if state.awaited_scan:

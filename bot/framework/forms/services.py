@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 
 from bot.framework import email_preview
-from bot.framework.confirmation import UnconfirmedError
+from bot.framework.confirmation import UnconfirmedError, asking_first
 from bot.framework.email_links import NO_SUBJECT, subject_of
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine, hour_step, pickers, reviews, text_keys, views
@@ -14,7 +14,7 @@ from bot.framework.forms.callbacks import ResumeForm, SubmitForm, SubmitSilently
 from bot.framework.forms.engine import Draft, Form, Question, Widget
 from bot.framework.forms.rehearsal import Outgoing, rehearse
 from bot.framework.i18n import match_label, refusal_text
-from bot.framework.policies import authorise_form
+from bot.framework.policies import authorise_form, form_object_ids
 from bot.framework.request import Request
 from bot.framework.screen import Button, Closing, ReplyKind, Screen, Text
 from bot.lib.parsing.datetimes import HourNeededError
@@ -481,10 +481,9 @@ def submit_draft(
     if obstacle := check_complete_draft(request, route, draft):
         return obstacle
     submission = engine.to_submission(route.form, draft, is_silent=is_silent)
-    if digest := draft.answers.get(engine.WARNED_KEY):
-        request = replace(request, agreed_digest=int(digest))
+    agreed_digest = int(draft.answers.get(engine.WARNED_KEY, 0))
     try:
-        with request.savepoint():
+        with asking_first(request, form_object_ids(route, draft.subject), agreed_digest):
             result = route.submit(request, submission)
     except UnconfirmedError as error:
         warned = replace(draft, answers={**draft.answers, engine.WARNED_KEY: str(error.digest)})

@@ -11,12 +11,13 @@ from bot.features.people.accounts.start import answer_before_consent
 from bot.framework.acting import PickOrganisation
 from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback
+from bot.framework.confirmation import asking_first
 from bot.framework.feature import Command, FreeMessage, Handler, Route
 from bot.framework.forms.engine import Draft, Form, InputKind
 from bot.framework.forms.services import fit_to_form, load_route, save_and_show_step, show_step
 from bot.framework.i18n import refusal_text
 from bot.framework.permissions import is_allowed
-from bot.framework.policies import authorise_form, decode_and_authorise
+from bot.framework.policies import authorise_form, decode_and_authorise, object_ids
 from bot.framework.request import Request
 from bot.framework.screen import ReplyKind, Screen, Text
 from bot.framework.stamps import acting_as_shown
@@ -348,7 +349,12 @@ class Router:
         handle = self._app.features.text_handlers.get(type(callback))
         if handle is None:
             return None
-        return _run_or_explain(request, lambda: handle(request, callback, message))
+
+        def handle_text() -> Screen | None:
+            with asking_first(request, object_ids(callback)):  # a text cannot agree, so is refused
+                return handle(request, callback, message)
+
+        return _run_or_explain(request, handle_text)
 
     def _authorised_callbacks(self, request: Request, buttons: Iterable[str]) -> Iterable[Callback]:
         """Yield the callbacks of those encoded buttons that the user may press."""

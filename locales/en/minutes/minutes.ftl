@@ -100,6 +100,22 @@ minutes-edition-stored = Original file of edition { $edition } ({ $language ->
     })
 minutes-edition-scan = Scan of edition { $edition }
 minutes-edition-typo = Words replaced: { $typo }
+minutes-edition-changes = Changed in this edition: { $topics }
+minutes-will-be-outdated = <b>{ $minutes }</b> will have to be corrected and signed again, because this changes { $topics }.
+minutes-will-keep = <b>{ $minutes }</b> will go on stating { $topics } as before, until you correct them.
+minutes-will-be-void = <b>{ $minutes }</b> will no longer be in force.
+minutes-topic-title = the title
+minutes-topic-time = the date or time
+minutes-topic-place = the place
+minutes-topic-chair = the chair
+minutes-topic-secretary = the secretary
+minutes-topic-attendance = the attendance
+minutes-topic-agenda = the agenda or notes
+minutes-topic-resolutions = the resolutions
+minutes-topic-results = the voting
+minutes-topic-action-items = the action items
+minutes-topic-names = the spelling of names
+minutes-topic-dissents = the dissents
 minutes-file-name = Minutes No. { $number } of { $day }{ $edition ->
         [1] {""}
        *[other] {" "}(edition { $edition })
@@ -282,7 +298,7 @@ minutes-too-early = The minutes can be issued once the meeting has begun.
 minutes-voting-runs = The minutes can be issued once the voting is over.
 minutes-ballot-is-open = First count or cancel the ballot “{ $question }”.
 minutes-are-replaced = There is a newer edition of the minutes, so this one was not signed.
-minutes-are-outdated = The results, resolutions or attendance have changed since the minutes were issued. They must be corrected and signed again.
+minutes-are-outdated = Since the minutes were issued, the records have changed: { $topics }. The minutes must be corrected and signed again.
 minutes-are-signed = The minutes are already signed.
 minutes-scan-needs-name = A scan goes out with its sender’s name. First open “Account” and press “Give your name”.
 minutes-have-scan = This edition already has a scan. Another needs a new edition: open the minutes and press “Correct the minutes” and “Include changed records”.

@@ -108,6 +108,22 @@ minutes-edition-stored = Исходный файл редакции { $edition }
     })
 minutes-edition-scan = Скан редакции { $edition }
 minutes-edition-typo = Заменены слова: { $typo }
+minutes-edition-changes = Что изменилось в этой редакции: { $topics }
+minutes-will-be-outdated = <b>{ $minutes }</b> придётся исправить и подписать заново. Что изменится: { $topics }.
+minutes-will-keep = <b>{ $minutes }</b> останется прежним, пока вы его не исправите. В чём он разойдётся с записями: { $topics }.
+minutes-will-be-void = <b>{ $minutes }</b> перестанет действовать.
+minutes-topic-title = название
+minutes-topic-time = дата или время
+minutes-topic-place = место
+minutes-topic-chair = председатель
+minutes-topic-secretary = секретарь
+minutes-topic-attendance = состав присутствующих
+minutes-topic-agenda = повестка или ход обсуждения
+minutes-topic-resolutions = решения
+minutes-topic-results = голосования
+minutes-topic-action-items = поручения
+minutes-topic-names = написание имён и названий
+minutes-topic-dissents = особые мнения
 minutes-file-name = Протокол № { $number } от { $day }{ $edition ->
         [1] {""}
        *[other] {" "}(редакция { $edition })
@@ -293,7 +309,7 @@ minutes-too-early = Протокол можно оформить, когда с�
 minutes-voting-runs = Протокол можно оформить, когда голосование закончится.
 minutes-ballot-is-open = Сначала подведите итог голосования «{ $question }» или отмените его.
 minutes-are-replaced = Вышла новая редакция протокола, поэтому прежняя не подписана.
-minutes-are-outdated = После оформления протокола изменились итоги, решения или присутствующие. Его нужно исправить и подписать заново.
+minutes-are-outdated = После оформления протокола в записях есть изменения: { $topics }. Его нужно исправить и подписать заново.
 minutes-are-signed = Протокол уже подписан.
 minutes-scan-needs-name = Скан рассылается с именем отправителя. Сначала откройте раздел «Учётная запись» и нажмите «Указать имя».
 minutes-have-scan = У этой редакции уже есть скан. Другой можно приложить к новой: откройте протокол и нажмите «Исправить протокол» и «Учесть изменения в записях».

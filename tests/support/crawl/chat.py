@@ -247,13 +247,16 @@ class ChatCrawler:
 
     @cached_property
     def _confirmations(self) -> list[Confirm]:
-        """The organiser's "Yes" to each button that asks first; a forged one if they get none."""
+        """The organiser's "Yes" to each button that asks first, and a forged one for each route."""
         codec, confirmations = self._app.renderer.codec, []
+        forged = {}
         for action in self._list_buttons(r for r in ALL_FEATURES.routes if r.confirmed_handler):
             visit = self.try_action(Role.ORGANISER, action, type(action).__name__)
-            shown = (each for each in map(codec.decode, visit.buttons) if isinstance(each, Confirm))
-            confirmations.append(next(shown, Confirm(0, codec.encode(action))))
-        return confirmations
+            shown = [each for each in map(codec.decode, visit.buttons) if isinstance(each, Confirm)]
+            confirmations += shown
+            if not shown and visit.is_accepted:
+                forged[type(action)] = Confirm(0, codec.encode(action))
+        return [*confirmations, *forged.values()]
 
     @cached_property
     def _previews(self) -> list[PreviewEmail]:

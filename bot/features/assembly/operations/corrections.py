@@ -68,8 +68,6 @@ class _Facts:
     """The opened ballots that are not final, by id."""
     has_quorum: bool | None
     """None unless the meeting has resolutions without a vote, which rest on it."""
-    has_true_minutes: bool
-    minutes_differences: set[object]
 
 
 @contextmanager
@@ -78,10 +76,10 @@ def changing_facts(
 ) -> Iterator[None]:
     """Let the block change attendance, the agenda, or one ballot, whose own verdict may change.
 
-    Use it in a form's handler, or in that of a button with `confirm=if_required`.
+    If the change has further consequences, the user is asked before it is kept.
 
     Raises:
-        UnconfirmedError: If the change has further consequences, to which the user has not agreed.
+        UnconfirmedError: If it would leave the record impossible.
     """
     meeting_id = subject.id
     own_id = None
@@ -100,12 +98,9 @@ def changing_facts(
     )
     if before.has_quorum and after.has_quorum is False:
         consequences.append(Text("correction-loses-quorum"))
-    if before.has_true_minutes and not after.has_true_minutes:
-        consequences.append(Text("correction-outdates-minutes"))
-    elif before.has_true_minutes and after.minutes_differences - before.minutes_differences:
-        consequences.append(Text("correction-misses-minutes"))
-    if consequences:
-        own = _describe_ballots(request, [pair for pair in pairs if pair[0].ballot.id == own_id])
+    own = _describe_ballots(request, [pair for pair in pairs if pair[0].ballot.id == own_id])
+    # A ballot's own new verdict is what she meant, and is asked about only once it is minuted.
+    if consequences or (own and request.store.minutes.find_latest(meeting_id)):
         blocks = (Heading(question.heading), Closing(lines(question.preface, *own, *consequences)))
         warning = Confirmation(blocks, question.yes, marker=Marker.ERROR, instead=question.instead)
         require_agreement(request, warning)
@@ -128,11 +123,7 @@ def _read_facts(request: Request, meeting_id: int) -> _Facts:
     for ballot in request.store.ballots.list_for_meeting(meeting_id):
         if ballot.opened_at and not ballot.is_final_or_cancelled:
             counts[ballot.id] = _load_count(request, ballot)
-    has_true_minutes = any(check(request, meeting) for check in request.app.features.true_minutes)
-    differences: set[object] = set()
-    for find in request.app.features.minutes_differences:
-        differences |= find(request, meeting)
-    return _Facts(counts, _has_quorum(request, meeting), has_true_minutes, differences)
+    return _Facts(counts, _has_quorum(request, meeting))
 
 
 def _load_count(request: Request, ballot: Ballot) -> _Count:

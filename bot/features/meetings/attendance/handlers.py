@@ -50,7 +50,6 @@ from bot.features.people.callbacks import NewListing
 from bot.features.people.policies import may_manage_people
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.callbacks import Callback
-from bot.framework.confirmation import if_required
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import picked_ids, to_picked
@@ -255,7 +254,7 @@ def _list_expected(request: Request, meeting: Meeting, who: Arrivals) -> list[in
     return sorted(map(invitee_key, rows))
 
 
-@routes.button(CheckInAll, refresh=show_attendance, rests_on=_list_expected, confirm=if_required)
+@routes.button(CheckInAll, refresh=show_attendance, rests_on=_list_expected)
 def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seats = list_seats(request, meeting)
@@ -415,7 +414,7 @@ def _take_mark_off(request: Request, meeting: Meeting, seat: Seat) -> None:
             refuse(request, refusal_text(refusal), question.instead)
 
 
-@routes.button(AddToCounts, refresh=show_seat, confirm=if_required)
+@routes.button(AddToCounts, refresh=show_seat)
 def add_to_counts(request: Request, meeting: Meeting, invitee: int) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seat = get_seat(request, meeting, invitee)
@@ -437,7 +436,7 @@ def add_to_counts(request: Request, meeting: Meeting, invitee: int) -> Screen:
     )
 
 
-@routes.button(SetPresence, refresh=show_attendance, confirm=if_required)
+@routes.button(SetPresence, refresh=show_attendance)
 def set_presence(request: Request, meeting: Meeting, invitee: int, presence: Presence) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seat = get_seat(request, meeting, invitee)
@@ -471,7 +470,7 @@ def _show_list_after(request: Request, meeting: Meeting, seat: Seat) -> Screen:
     return shown.prepend_buttons(all_along.in_row(1))
 
 
-@routes.button(SetGuestPresence, refresh=show_attendance, confirm=if_required)
+@routes.button(SetGuestPresence, refresh=show_attendance)
 def set_guest_presence(
     request: Request, meeting: Meeting, guest: int, presence: Presence
 ) -> Screen:

@@ -54,7 +54,7 @@ from bot.features.meetings.hall.hands_page import hall_page
 from bot.features.meetings.hall.selection import Selection, save_selection
 from bot.features.meetings.hall.state import Hall, load_hall
 from bot.features.minutes.forms import ISSUE_FORM
-from bot.framework.confirmation import Confirmation, UnconfirmedError, if_required
+from bot.framework.confirmation import Confirmation, UnconfirmedError
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, Draft, Form, Widget, answers_to_submit
 from bot.framework.forms.questions import text_question
@@ -255,7 +255,7 @@ def submit_amendment(request: Request, ballot: Ballot, answers: Answers) -> Scre
     return _show_new(request, request.store.ballots.add(amendment))
 
 
-@routes.button(PutToVote, refresh=show_hands, confirm=if_required)
+@routes.button(PutToVote, refresh=show_hands)
 def put_to_vote(request: Request, ballot: Ballot) -> Screen:
     hall = _load(request, ballot)
     unable = secret_warning.list_unable(request, hall)
@@ -272,7 +272,7 @@ def vote_on_paper(request: Request, ballot: Ballot) -> Screen:
     return open_and_send(request, request.store.ballots.get(ballot.id))
 
 
-@routes.button(SendAnyway, refresh=show_hands, confirm=if_required)
+@routes.button(SendAnyway, refresh=show_hands)
 @changes_ballot
 def open_and_send(request: Request, ballot: Ballot) -> Screen:
     hall = _open(request, _load(request, ballot))
@@ -298,7 +298,7 @@ def _open(request: Request, hall: Hall) -> Hall:
 # Hands. The first that is entered opens a prepared ballot, without sending it to anybody.
 
 
-@routes.button(EnterHand, refresh=ask_for_hands, confirm=if_required)
+@routes.button(EnterHand, refresh=ask_for_hands)
 @changes_ballot
 def enter_hand(
     request: Request, ballot: Ballot, voter: int, is_ticked: int, mark: HandMark
@@ -367,7 +367,7 @@ def _select(request: Request, hall: Hall, selected_ids: frozenset[int]) -> Scree
     return show_voters(request, hall.ballot).with_toast(toast)
 
 
-@routes.button(EnterSelectedHands, refresh=show_voters, confirm=if_required)
+@routes.button(EnterSelectedHands, refresh=show_voters)
 def enter_selected_hands(request: Request, ballot: Ballot, mark: HandMark) -> Screen:
     """Give a mark to the organisations that the user has selected, and clear the selection."""
     hall = _load_for_hands(request, ballot)
@@ -379,9 +379,7 @@ def enter_selected_hands(request: Request, ballot: Ballot, mark: HandMark) -> Sc
             if not ballot.opened_at:
                 hall = _open(request, hall)
             ballot = _write_selected(request, hall, mark)
-    except UnconfirmedError as error:
-        if error.confirmation.yes:  # agreeing repeats this press, with the same selection
-            raise
+    except UnconfirmedError as error:  # it would leave the record impossible
         save_selection(request, ballot, Selection(silent=hall.selection.silent))
         back = Button(Text("form-back"), callbacks.ShowHands(ballot.id)).as_back()
         return error.to_screen(EnterSelectedHands(ballot.id, mark)).append_buttons(back)
@@ -447,9 +445,7 @@ def _list_whether_sent(request: Request, ballot: Ballot) -> list[bool]:
     return [was_sent(request, ballot)]
 
 
-@routes.button(
-    EnterOtherHands, refresh=show_hands_or_result, rests_on=_list_whether_sent, confirm=if_required
-)
+@routes.button(EnterOtherHands, refresh=show_hands_or_result, rests_on=_list_whether_sent)
 @changes_ballot
 def enter_other_hands(
     request: Request, ballot: Ballot, attendance_checksum: int, mark: HandMark

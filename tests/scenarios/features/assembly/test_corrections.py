@@ -116,7 +116,7 @@ async def test_a_late_mark_joins_a_count_only_on_purpose(world, meeting):
     await minutes.issue_minutes(world, meeting)
 
     question = await press(world, ORGANISER, SetPresence(meeting.id, 6, Presence.IN_PERSON))
-    assert has_text(question, "correction-outdates-minutes")
+    assert has_text(question, "minutes-will-be-outdated", minutes=..., topics=...)
     await world.presses_keys(ORGANISER, "correction-yes")
     assert await list_verdicts(world) == ["adopted"]
     await minutes.open_minutes(world, meeting, CHAIR)
@@ -249,7 +249,9 @@ async def test_a_guest_or_a_name_that_issued_minutes_lack_is_warned_of(world, me
     await minutes.issue_minutes(world, meeting)
 
     unmark = SetGuestPresence(meeting.id, guest_id, Presence.ABSENT)
-    assert has_text(await press(world, ORGANISER, unmark), "correction-misses-minutes")
+    assert has_text(
+        await press(world, ORGANISER, unmark), "minutes-will-be-outdated", minutes=..., topics=...
+    )
     assert await world.rows("SELECT is_present FROM meeting_guests") == [(1,)]
     await world.presses_keys(ORGANISER, "correction-yes")
     for form, name in (
@@ -257,8 +259,7 @@ async def test_a_guest_or_a_name_that_issued_minutes_lack_is_warned_of(world, me
         (NameAttendee(meeting.id, 3), "Орлов Ян"),
     ):
         await press(world, ORGANISER, form)
-        assert has_text(await world.says(ORGANISER, name), "correction-misses-minutes")
-        await world.presses_keys(ORGANISER, "correction-yes")
+        await world.says(ORGANISER, name)  # they are outdated already, so nothing is asked
 
     await minutes.issue_minutes(world, meeting)
     text = " ".join(await minutes.read_minutes(world, meeting))
@@ -268,22 +269,21 @@ async def test_a_guest_or_a_name_that_issued_minutes_lack_is_warned_of(world, me
 
 
 @pytest.mark.parametrize(
-    ("field", "warning", "can_sign"),
+    ("field", "topic"),
     [
-        ("label-item_heard", "correction-misses-minutes", True),
-        ("label-item_decided", "correction-outdates-minutes", False),
+        ("label-item_heard", "minutes-topic-agenda"),
+        ("label-item_decided", "minutes-topic-resolutions"),
     ],
 )
-async def test_edited_notes_say_what_becomes_of_the_minutes(
-    world, meeting, field, warning, can_sign
-):
+async def test_edited_notes_say_what_becomes_of_the_minutes(world, meeting, field, topic):
     ballot = await hold(world, meeting, THREE_TO_TWO)
     await minutes.issue_minutes(world, meeting)
     await press(world, ORGANISER, EditRecord(ballot.agenda_item_id, "agenda_item"))
     await world.presses_keys(ORGANISER, field)
     await world.says(ORGANISER, "Собраться в марте")
 
-    assert has_text(await world.presses_keys(ORGANISER, "record-save"), warning)
+    question = await world.presses_keys(ORGANISER, "record-save")
+    assert has_text(question, "minutes-will-be-outdated", minutes=..., topics=ru(topic))
     assert "Собраться в марте" in await world.presses_keys(ORGANISER, "correction-yes")
     await minutes.open_minutes(world, meeting, CHAIR)
-    assert (ru("minutes-sign") in world.labels(CHAIR)) == can_sign
+    assert ru("minutes-sign") not in world.labels(CHAIR)

@@ -167,9 +167,6 @@ async def test_organiser_who_chairs_cannot_sign_alone(world: World, meeting: Mee
 async def test_only_those_who_took_part_and_were_listed_before_sign(world: World, meeting: Meeting):
     await issue_minutes(world, meeting)
     await add_colleague(world, users.participant(2))
-    current = await world.app.database.read(lambda store: store.meetings.get(meeting.id))
-    changed = replace(current, chair_id=await person_id(world, SECOND_ORGANISER))
-    await as_organiser(world, lambda request: request.store.meetings.update(changed))
     for account in (ABSENTEE, COLLEAGUE, SECOND_ORGANISER, ORGANISER):
         await open_minutes(world, meeting, account)
         assert ru("minutes-sign") not in await world.all_labels(account)
@@ -204,7 +201,7 @@ async def test_outdated_request_and_reminder_say_so(world: World, meeting: Meeti
     await wait(world, days=2)
     await vote_by_hands(world, meeting, "Утвердить смету", "+++++++")
     await wait(world, seconds=10)
-    assert len(texts(world, CHAIR, ru("minutes-are-outdated"))) == 2
+    assert len(world.find_messages(CHAIR, "minutes-are-outdated", topics=...)) == 2
     assert ru("minutes-sign") not in str(
         [each.get("reply_markup") for each in world.messages(CHAIR)]
     )
@@ -460,10 +457,10 @@ async def test_without_a_chair_an_attendee_is_asked_and_named(world: World, meet
 
 
 async def test_edition_is_frozen_and_staff_see_that_records_changed(world: World, meeting: Meeting):
-    assert "записи изменились" not in await issue_minutes(world, meeting)
+    assert ru("minutes-state-outdated") not in await issue_minutes(world, meeting)
     await samples.take_notes(world, meeting, 1, heard="Доклад о плане")
 
-    assert "записи изменились" in await open_minutes(world, meeting)
+    assert ru("minutes-state-outdated") in await open_minutes(world, meeting)
     assert world.labels(ORGANISER)[0] == ru("minutes-reissue")
     assert "СЛУШАЛИ: Доклад о плане." not in await read_minutes(world, meeting)
     await issue_minutes(world, meeting)

@@ -117,7 +117,9 @@ async def test_unsigned_minutes_can_still_get_the_vote(world: World, meeting: Me
     await issue_minutes(world, meeting)
     await review_minutes(world, meeting)
 
-    await world.presses_keys(ORGANISER, "typed-record-vote", "hall-unanimously")
+    question = await world.presses_keys(ORGANISER, "typed-record-vote")
+    assert has_text(question, "minutes-will-be-outdated", minutes=..., topics=...)
+    await world.presses_keys(ORGANISER, "correction-yes", "hall-unanimously")
 
     await assert_issued_as_one_voted_resolution(world, meeting)
 

@@ -1,0 +1,134 @@
+"""Compares an edition of minutes with what the records would give now (product rule 2).
+
+This is the one meaning of "outdated": whatever route has changed the records, an unsigned edition
+that differs from them cannot be signed. People and organisations are compared by id, so a new name
+is no difference. Nor is a later dissent.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+
+from bot.features.assembly.views import join_texts
+from bot.features.minutes.models import FORMAT, Assignment, Content, Participant, Topic
+from bot.framework.request import Context
+from bot.framework.screen import Text
+
+_TOPIC_TEXTS = {
+    Topic.TITLE: Text("minutes-topic-title"),
+    Topic.TIME: Text("minutes-topic-time"),
+    Topic.PLACE: Text("minutes-topic-place"),
+    Topic.CHAIR: Text("minutes-topic-chair"),
+    Topic.SECRETARY: Text("minutes-topic-secretary"),
+    Topic.ATTENDANCE: Text("minutes-topic-attendance"),
+    Topic.AGENDA: Text("minutes-topic-agenda"),
+    Topic.RESOLUTIONS: Text("minutes-topic-resolutions"),
+    Topic.RESULTS: Text("minutes-topic-results"),
+    Topic.ACTION_ITEMS: Text("minutes-topic-action-items"),
+    Topic.NAMES: Text("minutes-topic-names"),
+    Topic.DISSENTS: Text("minutes-topic-dissents"),
+}
+
+
+def name_topics(topics: tuple[Topic, ...]) -> Text:
+    """Return at least one topic in words, as in "the place, the chair"."""
+    return join_texts([_TOPIC_TEXTS[topic] for topic in topics], "minutes-comma")
+
+
+def list_differences(context: Context, issued: Content, current: Content) -> tuple[Topic, ...]:
+    """Return the topics on which the two state different facts."""
+    if issued.format < FORMAT:  # it states no hours
+        current = replace(current, began_at=None, ended_at=None)
+    assignments = [each for section in issued.sections for each in section.assignments]
+    identities = _Identities(
+        joined_ids=context.store.minutes.list_joined_ids(),
+        has_assignee_ids=all(each.action_item_id for each in assignments),
+    )
+    issued_facts = _list_facts(issued, identities)
+    current_facts = _list_facts(current, identities)
+    return tuple(topic for topic in issued_facts if issued_facts[topic] != current_facts[topic])
+
+
+def list_changes(context: Context, earlier: Content, later: Content) -> tuple[Topic, ...]:
+    """Return what a new edition says has changed: the differences, new names and new dissents."""
+    topics = list_differences(context, earlier, later)
+    if _has_new_names(earlier, later):
+        topics += (Topic.NAMES,)
+    if earlier.dissents != later.dissents:
+        topics += (Topic.DISSENTS,)
+    return topics
+
+
+def _has_new_names(earlier: Content, later: Content) -> bool:
+    earlier_names = _list_names(earlier)
+    later_names = _list_names(later)
+    in_both = earlier_names.keys() & later_names.keys()
+    return any(earlier_names[key] != later_names[key] for key in in_both)
+
+
+def _list_names(content: Content) -> dict[tuple[str, int], str | None]:
+    names: dict[tuple[str, int], str | None] = {}
+    for attendance in content.attendance:
+        names["organisation", attendance.organisation_id] = attendance.name
+    for person_id, person in content.people.items():
+        names["person", person_id] = person.name
+    return names
+
+
+def _list_facts(content: Content, identities: _Identities) -> dict[Topic, object]:
+    """Return what the content states about the meeting, in a form that can be compared."""
+    items = [section.item for section in content.sections]
+    assignments = []
+    for section in content.sections:
+        for each in section.assignments:
+            assignments.append((section.item.id, each.text, each.due, identities.of_assignee(each)))
+    return {
+        Topic.TITLE: content.title,
+        Topic.TIME: (content.day, content.began_at, content.ended_at),
+        Topic.PLACE: content.place or "",
+        Topic.CHAIR: identities.of_person(content.chair),
+        Topic.SECRETARY: identities.of_person(content.secretary),
+        Topic.ATTENDANCE: _describe_attendance(content, identities),
+        Topic.AGENDA: [replace(item, decided="") for item in items],
+        Topic.RESOLUTIONS: {item.id: item.decided for item in items if item.decided},
+        Topic.RESULTS: {result.ballot.id: result for result in content.results},
+        Topic.ACTION_ITEMS: set(assignments),
+    }
+
+
+def _describe_attendance(content: Content, identities: _Identities) -> object:
+    if content.is_remote:  # those who took part are the voters, whom the results cover
+        return None
+    seats = {}
+    for each in content.attendance:
+        attendee = identities.of_person(each.attendee)
+        seats[each.organisation_id] = (
+            each.votes,
+            each.took_part,
+            attendee,
+            each.is_online,
+            each.has_left,
+        )
+    return content.quorum, seats, {identities.of_person(guest) for guest in content.guests}
+
+
+@dataclass(frozen=True)
+class _Identities:
+    """Says who somebody is, whatever they are called."""
+
+    joined_ids: Mapping[int | None, int]
+    """The present id of each person whose two accounts have been joined, by their former one."""
+    has_assignee_ids: bool
+    """False for an edition from before 1.4, which knows its assignees only by name."""
+
+    def of_person(self, person: Participant | None) -> object:
+        if person is None or person.person_id is None:
+            return person  # a name that was only typed
+        return self.joined_ids.get(person.person_id, person.person_id)
+
+    def of_assignee(self, assignment: Assignment) -> object:
+        if assignment.assignee is None or not self.has_assignee_ids:
+            return assignment.assignee
+        person_id = self.joined_ids.get(assignment.person_id, assignment.person_id)
+        return assignment.organisation_id, person_id

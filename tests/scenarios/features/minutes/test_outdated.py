@@ -1,0 +1,137 @@
+"""An unsigned edition is signed only while it agrees with the records, however they changed."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.features.assembly.callbacks import AddDissent
+from bot.features.assembly.models import Meeting
+from bot.features.people.models import ListingRole
+from bot.features.people.privacy.services import erase_person
+from bot.framework.records.callbacks import EditRecord
+from tests.support import users
+from tests.support.labels import has_text, ru
+from tests.support.samples import minutes as samples
+from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
+from tests.support.snapshots import cached_step
+from tests.support.steps.callbacks import press
+from tests.support.steps.minutes import (
+    issue_minutes,
+    open_minutes,
+    person_id,
+    read_minutes,
+    sign_minutes,
+)
+from tests.support.steps.people import add_colleague, as_organiser
+from tests.support.steps.records import wait
+from tests.support.users import COLLEAGUE, ORGANISER
+from tests.support.world import World
+
+MEMBER = CHAIR + 1
+MINUTES = "Протокол № 1 от 2 марта"
+
+
+@pytest.fixture
+@cached_step
+async def meeting(world: World) -> Meeting:
+    """The chair has been asked to sign. MEMBER and a guest came, and MEMBER has an action item."""
+    await samples.add_members(world)
+    await add_colleague(world, users.participant(8), role=ListingRole.CONTACT)
+    held = await hold_meeting(world, place="Малый зал")
+    await vote_by_hands(world, held, "Утвердить план работы", "+-+++++")
+    await samples.assign(world, held, 1, "Подготовить справку", to=2)
+    member_id = await person_id(world, MEMBER)
+    guest_id = await person_id(world, COLLEAGUE)
+    await world.execute(f"UPDATE action_items SET assignee_id = {member_id}")
+    await world.execute(
+        "INSERT INTO meeting_guests (meeting_id, person_id, listed_at, is_present) "
+        f"VALUES ({held.id}, {guest_id}, 0, 1)"
+    )
+    await issue_minutes(world, held)
+    return held
+
+
+async def edit(world: World, meeting: Meeting, label_key: str, answer: str) -> str:
+    await press(world, ORGANISER, EditRecord.of(meeting))
+    await world.presses_keys(ORGANISER, label_key)
+    await world.says(ORGANISER, answer)
+    return await world.presses_keys(ORGANISER, "record-save")
+
+
+async def count_decisions(world: World) -> int:
+    return len(await world.rows("SELECT id FROM decisions"))
+
+
+@pytest.mark.parametrize(
+    ("label_key", "answer", "topic_key"),
+    [
+        ("label-meeting_place", "Большой зал", "minutes-topic-place"),
+        ("label-meeting_start", "27.02.2026 11:00", "minutes-topic-time"),
+        ("label-meeting_chair", "Лугов", "minutes-topic-chair"),
+        ("label-meeting_title", "Учредительное собрание", "minutes-topic-title"),
+    ],
+)
+async def test_an_edit_warns_stops_the_signature_and_is_named_by_the_new_edition(
+    world, meeting, label_key, answer, topic_key
+):
+    topics = ru(topic_key)
+    question = await edit(world, meeting, label_key, answer)
+    assert has_text(question, "minutes-will-be-outdated", minutes=MINUTES, topics=topics)
+    await world.presses_keys(ORGANISER, "correction-yes")
+    await wait(world, seconds=10)
+
+    assert world.find_messages(CHAIR, "minutes-are-outdated", topics=topics)
+    keyboards = [each.get("reply_markup") for each in world.messages(CHAIR)]
+    assert ru("minutes-sign") not in str(keyboards)
+
+    page = await issue_minutes(world, meeting)
+    assert has_text(page, "minutes-edition-changes", topics=topics)
+    assert ru("minutes-edition-changes", topics=topics) in await read_minutes(world, meeting)
+
+
+async def test_the_edition_can_be_signed_until_she_says_yes(world, meeting):
+    await edit(world, meeting, "label-meeting_place", "Большой зал")
+    await sign_minutes(world, meeting, CHAIR)
+    assert await count_decisions(world) == 1
+    assert await world.rows("SELECT place FROM meetings") == [("Малый зал",)]
+
+
+async def test_undoing_the_edit_gives_the_signer_her_button_back(world, meeting):
+    await edit(world, meeting, "label-meeting_place", "Большой зал")
+    await world.presses_keys(ORGANISER, "correction-yes")
+    await wait(world, seconds=10)
+    await edit(world, meeting, "label-meeting_place", "Малый зал")
+    await wait(world, seconds=10)
+
+    await world.presses_keys(CHAIR, "minutes-sign")
+    assert await count_decisions(world) == 1
+
+
+async def test_new_names_leavers_and_a_later_dissent_outdate_nothing(world, meeting):
+    chair_id = await person_id(world, CHAIR)
+    member_id = await person_id(world, MEMBER)
+    guest_id = await person_id(world, COLLEAGUE)
+    await press(world, MEMBER, AddDissent(1, 2))
+    await world.says(MEMBER, "Срок нереален")
+    await world.presses_keys(MEMBER, "form-send-dissent")
+    await as_organiser(world, lambda r: r.store.people.rename(chair_id, "Светлова Анна Павловна"))
+    await world.execute("UPDATE organisations SET short_name = 'ООО «Новое имя»' WHERE id = 2")
+    await as_organiser(world, lambda r: erase_person(r, r.store.people.get(member_id)))
+    await as_organiser(world, lambda r: erase_person(r, r.store.people.get(guest_id)))
+    await world.execute("UPDATE action_items SET assignee_id = NULL")  # as its next save does
+
+    await sign_minutes(world, meeting, CHAIR)
+    assert await count_decisions(world) == 1
+
+
+async def test_signed_minutes_stay_in_force_and_she_is_told_that_they_keep_their_words(
+    world, meeting
+):
+    await sign_minutes(world, meeting, CHAIR)
+
+    question = await edit(world, meeting, "label-meeting_place", "Большой зал")
+    assert has_text(
+        question, "minutes-will-keep", minutes=MINUTES, topics=ru("minutes-topic-place")
+    )
+    await world.presses_keys(ORGANISER, "correction-yes")
+    assert ru("minutes-state-outdated") not in await open_minutes(world, meeting, MEMBER)
