@@ -149,12 +149,15 @@ def run_if_agreed(
         with asking_first(request, object_ids(callback), agreed_digest):
             if warn and (confirmation := warn(request, callback)):
                 require_agreement(request, confirmation)
-            return route.handler(request, callback)
+            reply = route.handler(request, callback)
     except UnconfirmedError as error:
         question = _ask(route, request, callback, error)
         if agreed_digest is None:
             return question
         return question.prepend(Text("confirm-changed"))
+    if agreed_digest is not None and reply == screen():  # a browser would stay on the question
+        return route.read_only_handler(request, callback)
+    return reply
 
 
 def _ask(route: Route, request: Request, callback: Callback, error: UnconfirmedError) -> Screen:

@@ -9,6 +9,7 @@ ballot-is-not-open = This ballot is not open now.
 ballot-is-not-counted = The votes have not been counted yet. Close the ballot first.
 ballot-is-on-paper = This ballot is held on paper. Ask the secretary for a ballot paper.
 ballot-needs-totals = To close a paper ballot, enter its totals.
+ballot-has-pressed-votes = Somebody has already pressed a vote, so totals alone cannot be entered. Mark the other hands by name.
 ballot-has-no-voters = Nobody could vote. If you left everybody out, change “{ label-ballot_left_out }”. Otherwise add organisations with a vote to the participants or to the council or group.
 ballot-has-no-next-round = A next round is not needed, or has already been called.
 ballot-differs-from-journal = The data of ballot No. { $number } differ from the journal, so its result cannot become final. Tell the operator, cancel the ballot and hold it again.
@@ -43,6 +44,7 @@ correction-erases = { $question }: { $count ->
         [one] a vote is erased.
        *[other] { $count } votes are erased.
     }
+correction-erases-totals = { $question }: the totals are erased, and every vote must then be marked by name.
 correction-recounts = { $question } is counted again, with { $present } taking part.
 correction-overturns = <b>Its result changes: { $old } → { $new }.</b>
 correction-verdict = { $verdict ->
@@ -55,8 +57,8 @@ correction-verdict = { $verdict ->
     }
 correction-verdict-with = { $verdict } ({ $options })
 correction-loses-quorum = <b>The meeting loses its quorum,</b> so its resolutions without a vote are no longer decisions.
-correction-surplus-papers = { $question } would have more papers than the { $present } present. Correct the number of papers first.
-correction-mend-papers = Correct the papers
+correction-surplus-papers = { $question } would have more voters than the { $present } present. Correct the count first.
+correction-mend-papers = Correct the count
 correction-breaks-round = The next round of { $question } has already opened. After this change it would be needless, or have other candidates or seats. Cancel it first, and then make this change again.
 correction-cancel-round = Cancel the next round
 ballot-later-round = { $question } (further round)

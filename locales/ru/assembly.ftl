@@ -9,6 +9,7 @@ ballot-is-not-open = Сейчас это голосование не идёт.
 ballot-is-not-counted = Голоса ещё не подсчитаны. Сначала завершите голосование.
 ballot-is-on-paper = Это голосование идёт бумажными бюллетенями. Возьмите бюллетень у секретаря.
 ballot-needs-totals = Чтобы завершить голосование бюллетенями, внесите его итоги.
+ballot-has-pressed-votes = Кто-то уже проголосовал сам, поэтому внести одни числа нельзя. Отметьте остальные руки поимённо.
 ballot-has-no-voters = Голосовать некому. Если вы исключили всех, измените «{ label-ballot_left_out }». Иначе добавьте организации с правом голоса в список участников, совет или группу.
 ballot-has-no-next-round = Следующий тур не нужен или уже назначен.
 ballot-differs-from-journal = Данные голосования № { $number } расходятся с журналом, поэтому его итог не может вступить в силу. Сообщите оператору, отмените голосование и проведите его заново.
@@ -44,6 +45,7 @@ correction-erases = { $question }: { $count ->
         [few] будут удалены { $count } голоса.
        *[many] будут удалены { $count } голосов.
     }
+correction-erases-totals = { $question }: внесённые числа будут удалены, и все голоса нужно будет отметить поимённо.
 correction-recounts = { $question }: итог будет пересчитан, участвующих — { $present }.
 correction-overturns = <b>Итог изменится: { $old } → { $new }.</b>
 correction-verdict = { $verdict ->
@@ -56,8 +58,8 @@ correction-verdict = { $verdict ->
     }
 correction-verdict-with = { $verdict } ({ $options })
 correction-loses-quorum = <b>У собрания не будет кворума,</b> и решения без голосования потеряют силу.
-correction-surplus-papers = { $question }: бюллетеней окажется больше, чем присутствующих ({ $present }). Сначала исправьте число бюллетеней.
-correction-mend-papers = Исправить бюллетени
+correction-surplus-papers = { $question }: голосовавших окажется больше, чем присутствующих ({ $present }). Сначала исправьте подсчёт.
+correction-mend-papers = Исправить подсчёт
 correction-breaks-round = { $question }: следующий тур уже начат, а после исправления он окажется лишним или с другими кандидатами и местами. Сначала отмените этот тур, затем повторите исправление.
 correction-cancel-round = Отменить следующий тур
 ballot-later-round = { $question } (следующий тур)

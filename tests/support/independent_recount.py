@@ -18,6 +18,7 @@ def recount(text: str | bytes) -> dict[str, Any]:
     voted = sum(entry["voted"] for entry in roll)
     if paper:
         votes = [total["choice"] for total in paper["totals"] for _ in range(total["count"])]
+    if rules["procedure"] == "paper":
         took_part = voted = paper["issued"]
     quorum = {
         "gte_half": ceil(len(roll) / 2),

@@ -410,7 +410,7 @@ class Procedure(StrEnum):
     """How the votes of a ballot are cast and published."""
 
     OPEN = "open"
-    """Published by name with the result."""
+    """Published by name with the result, unless only the totals of a show of hands are entered."""
     SECRET = "secret"  # noqa: S105 - not a password
     """Cast in the bot and stored apart from the voters."""
     PAPER = "paper"
@@ -473,10 +473,13 @@ class Option:
 
 @dataclass(frozen=True)
 class PaperCount:
-    """What was found in the ballot box."""
+    """Totals without names: what was found in the ballot box, or counted in a show of hands."""
 
     issued: int
-    """How many papers were handed out. Whoever got one took part, even without casting it."""
+    """How many papers were handed out. Whoever got one took part, even without casting it.
+
+    In a show of hands it is the fewest voters who can give the totals, and all present took part.
+    """
     invalid: int
     totals: Mapping[str, int]
     """Valid papers by choice. Marks are counted for each option separately."""
@@ -578,8 +581,18 @@ class Ballot:
 
     @property
     def has_public_votes(self) -> bool:
-        """Whether it is counted and not secret, so that each vote may be shown."""
-        return bool(self.verdict) and not self.is_secret
+        """Whether it is counted by name, so that each vote may be shown."""
+        return bool(self.verdict) and self.names_voters
+
+    @property
+    def names_voters(self) -> bool:
+        """Whether its count says who voted how."""
+        return not (self.is_secret or self.paper_count)
+
+    @property
+    def has_hand_totals(self) -> bool:
+        """Whether it is a show of hands of which only the totals were entered."""
+        return bool(self.paper_count) and not self.is_on_paper
 
     @property
     def awaits_signature(self) -> bool:
@@ -633,6 +646,11 @@ class Ballot:
             return False
         is_single_choice = self.kind is BallotKind.CHOICE and self.seats == self.max_marks == 1
         return not is_single_choice
+
+    @property
+    def has_several_marks(self) -> bool:
+        """Whether one vote can add to several totals."""
+        return self.has_selection and not self.is_ranked and self.max_marks > 1
 
     @property
     def is_ranked(self) -> bool:

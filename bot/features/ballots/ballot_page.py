@@ -296,7 +296,7 @@ def _list_staff_buttons(
 
     if not meeting.is_remote:
         show_hands = callbacks.ShowHands(ballot.id)
-        if ballot.paper_count:
+        if ballot.is_on_paper and ballot.verdict:
             correct_totals = callbacks.EnterPaperCount(ballot.id)
             buttons.append(Button(Text("paper-correct"), correct_totals, row=1))
         elif ballot.verdict:

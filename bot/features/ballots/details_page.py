@@ -256,7 +256,7 @@ def _roll_tables(request: Request, meeting: Meeting, ballot: Ballot, eligible: i
         return roll_changes.representative_rows(request, page.roll)
 
     sees_turnout = ballot.verdict or (ballot.is_open and runs_meeting(request, meeting))
-    shows_votes = sees_turnout and not ballot.is_on_paper
+    shows_votes = sees_turnout and not (ballot.is_on_paper or ballot.paper_count)
     if shows_votes:
         roll = replace(paged_table(list_votes, Text("ballot-roll")), columns=_VOTE_COLUMNS)
     else:
@@ -306,13 +306,13 @@ def _describe_votes(
 
 
 def export_votes(context: Context, language: Language) -> spreadsheet_writer.Table:
-    """Build a row for each voter of each counted ballot, the latest first, except on paper."""
+    """Build a row for each voter of each counted ballot, the latest first, unless by totals."""
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
     store = context.store
     rows = []
     for ballot_id in reversed(store.ballots.list_opened_ids()):
         ballot = store.ballots.get(ballot_id)
-        if ballot.verdict is None or ballot.is_on_paper:
+        if ballot.verdict is None or ballot.paper_count:
             continue
         meeting = store.meetings.get(ballot.meeting_id)
         box = store.votes.load_box(ballot)

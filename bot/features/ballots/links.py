@@ -73,7 +73,7 @@ def result_rows(ballot: Ballot, *, has_minutes: bool, dissent: Sequence[Button])
     if has_minutes:
         minutes = callbacks.ShowMinutes(ballot.meeting_id)
         buttons.append(Button(Text("ballot-minutes"), minutes, row=3))
-    if not ballot.is_secret:
+    if ballot.names_voters:
         buttons.append(Button(Text("ballot-all-votes"), ShowBallotVotes(ballot.id), row=3))
     buttons += [button.in_row(4) for button in (*dissent, details_button(ballot))]
     return [button.chat_only() for button in buttons]

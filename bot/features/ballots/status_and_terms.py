@@ -323,6 +323,8 @@ def _election_note(ballot: Ballot) -> Text:
 
 def publicity_text(ballot: Ballot) -> Text:
     """Say whether votes are published by name, and whether they can be changed."""
+    if ballot.has_hand_totals:
+        return Text("ballot-hand-totals")
     return _PUBLICITY_TEXTS[ballot.procedure]
 
 

@@ -66,8 +66,11 @@ def count_towards_quorum(outcome: Outcome) -> int:
 
 
 def count_silent(ballot: Ballot, outcome: Outcome) -> int:
-    """Return how many of those shown beside the quorum were in the hall without voting."""
-    if ballot.is_on_paper:
+    """Return how many of those shown beside the quorum were in the hall without voting.
+
+    It is 0 where totals cannot tell: on paper, and if a voter could raise a hand several times.
+    """
+    if ballot.is_on_paper or (ballot.has_hand_totals and ballot.has_several_marks):
         return 0
     return count_towards_quorum(outcome) - outcome.voted
 
@@ -141,7 +144,7 @@ def election_aloud(ballot: Ballot, outcome: Outcome, silent_names: Sequence[str]
     blocks.append(bars(ballot, outcome, ballot.built_in_choices))
 
     notes = list_turnout_notes(ballot, outcome)
-    if silent_names and not ballot.is_on_paper:
+    if silent_names and not ballot.paper_count:
         notes = [Text.of("result-silent-names", names="; ".join(silent_names))]
     _votes, *ties = _explain_verdict(ballot, outcome)
     turnout = _describe_turnout(ballot, outcome)
@@ -364,7 +367,7 @@ def tally_text(ballot: Ballot, outcome: Outcome, key: str) -> Text:
 
 
 def list_turnout_notes(ballot: Ballot, outcome: Outcome) -> list[Text]:
-    """Say how many of those who took part gave no valid vote."""
+    """Say how many of those who took part gave no valid vote, and if no names were taken."""
     if outcome.is_withheld and outcome.took_part >= outcome.quorum:
         return [Text.of("result-too-few-voted", present=outcome.took_part, of=outcome.eligible)]
     if outcome.is_withheld:
@@ -374,4 +377,6 @@ def list_turnout_notes(ballot: Ballot, outcome: Outcome) -> list[Text]:
         notes.append(Text.of("result-silent", count=silent_count))
     if outcome.invalid:
         notes.append(Text.of("result-invalid", count=outcome.invalid))
+    if ballot.has_hand_totals:
+        notes.append(Text("ballot-hand-totals"))
     return notes

@@ -316,8 +316,8 @@ def _find_earlier_round(context: Context, ballot: Ballot) -> EarlierRound | None
 
 
 def _list_named_votes(ballot: Ballot, box: BallotBox) -> tuple[NamedVote, ...]:
-    """Return what each voter that voted or was in the hall did; nothing for a secret ballot."""
-    if ballot.is_secret:
+    """Return what each voter that voted or was in the hall did; nothing if it names nobody."""
+    if not ballot.names_voters:
         return ()
     votes = []
     for entry in box.voters:

@@ -112,7 +112,7 @@ class Result:
     outcome: Outcome
     """Without `pairwise`."""
     votes: tuple[NamedVote, ...] = field(default=(), compare=False)
-    """Empty for a secret ballot. The file's hash covers them."""
+    """Empty for a secret ballot, and for totals. The file's hash covers them."""
     left_out: tuple[str, ...] = ()
     """The names of the members that had no vote in it."""
     own_count: int = 0

@@ -141,8 +141,8 @@ class VotingPart:
         translate = self.phrases.translate
         question = self._find_question()
         text = ""
-        if self.ballot.is_on_paper:
-            text = " " + translate("minutes-doc-on-paper")
+        if self.ballot.paper_count:
+            text = " " + translate("minutes-doc-by-totals", procedure=self.ballot.procedure.value)
             if question:
                 text += ","
         elif self.ballot.is_secret:
@@ -181,13 +181,15 @@ class VotingPart:
             return ""
         key = "minutes-doc-seats-election" if ballot.has_candidates else "minutes-doc-seats"
         cast = self.outcome.voted + self.outcome.invalid
+        if ballot.has_hand_totals and ballot.has_several_marks:
+            cast = 0  # it is not known, and is left out
         return self.phrases.translate(
             key, seats=ballot.seats, options=len(ballot.options), cast=cast
         )
 
     def _count_papers(self) -> str:
         count = self.ballot.paper_count
-        if count is None or self.outcome.is_withheld:
+        if count is None or self.ballot.has_hand_totals or self.outcome.is_withheld:
             return ""
         return self.phrases.translate(
             "minutes-doc-papers", issued=count.issued, invalid=self.outcome.invalid

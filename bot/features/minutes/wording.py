@@ -24,7 +24,7 @@ from bot.features.assembly.models import (
     Verdict,
 )
 from bot.features.assembly.views import join_texts
-from bot.features.ballots.verdict_and_bars import count_unfilled
+from bot.features.ballots.verdict_and_bars import count_silent, count_unfilled
 from bot.features.decisions.wording import voted_resolution
 from bot.features.minutes.models import Content, MinutedItem, Resolution, Result
 from bot.framework.i18n import Language, Translator
@@ -167,7 +167,7 @@ def _numbers(result: Result) -> Text:
     issued = ballot.paper_count.issued if ballot.paper_count else 0
     return Text.of(
         "minutes-numbers",
-        procedure=ballot.procedure.value,
+        procedure="hands" if ballot.has_hand_totals else ballot.procedure.value,
         issued=issued,
         invalid=result.outcome.invalid,
         kind=kind.value,
@@ -192,8 +192,7 @@ def list_tallies(result: Result) -> list[Text]:
     for key in list_keys_in_order(result):
         choice = _CHOICE_LABELS[key] if key in BUILT_IN_CHOICES else _titles_text(ballot, [key])
         tallies.append(Text.of("minutes-tally", choice=choice, votes=outcome.tallies[key]))
-    not_voting = outcome.took_part - outcome.voted - outcome.invalid
-    if not_voting and not ballot.is_on_paper:
+    if not_voting := count_silent(ballot, outcome):
         tallies.append(Text.of("minutes-not-voting", count=not_voting))
     return tallies
 

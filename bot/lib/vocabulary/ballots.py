@@ -3,6 +3,8 @@
 A name that ends in `_PATTERN` is the source of a regular expression, and `_PATTERNS` several.
 """
 
+from bot.lib.vocabulary.dates import NUMBER_WORDS
+
 # The options of a ballot
 
 BUILT_IN_CHOICE_PATTERN = (
@@ -21,6 +23,21 @@ BUILT_IN_CHOICE_PATTERN = (
     r"|(?:none|neither)(?: of (?:the above|these|them))?|nobody|no one|nota)"
 )
 """An option that means "against all" or "abstain", as lower-case words with single spaces."""
+
+# Typed totals, in lower case: «за 12, против 2, воздержавшихся нет»
+
+TOTAL_FOR_PATTERN = r"за|for|in favou?r"
+TOTAL_AGAINST_PATTERN = r"против(?: всех)?|against(?: all)?"
+TOTAL_ABSTAIN_PATTERN = r"воздерж\w*|возд|abstain\w*|abstentions?"
+TOTAL_FILLER_PATTERN = r"(?:про)?голосова\w+|голос(?:а|ов)?|человека?|чел|и|voted|votes?|and|with"
+"""Words that change nothing: the forms of "voted", "votes" and "people", and "and"."""
+TOTAL_NUMBER_WORDS = {
+    **NUMBER_WORDS,
+    **dict.fromkeys(("нет", "ноль", "никто", "никого", "no", "none", "nobody"), 0),
+    "двое": 2,
+    "трое": 3,
+}
+"""The numbers that people spell out, with "none", "zero", "nobody", "two of" and "three of"."""
 
 # A typed list of questions
 

@@ -101,6 +101,7 @@ ballot-altered = This ballot’s records are damaged, or were changed outside th
 ballot-publicity-open = Until the close a vote can be changed, and nobody sees the others’ votes. They are then published by name.
 ballot-publicity-secret = A secret ballot shows only who took part. A vote cannot be changed.
 ballot-publicity-paper = Secret ballot on paper, in the hall.
+ballot-hand-totals = Counted by a show of hands, without names.
 ballot-on-paper = Ballot papers are handed out in the hall
 ballot-awaits-votes = The representatives are voting
 ballot-awaits-count = Voting is over, and the count is still to come

@@ -63,6 +63,7 @@ hall-sent = <b>The ballots have been sent.</b> Count the votes when everybody ha
 hall-refresh = Refresh
 hall-open = Open the vote
 hall-mark-hands = Mark the raised hands
+hall-enter-totals = Enter only the totals
 hall-how = <b>How do they vote?</b> Marks can be corrected until the minutes are signed.
 hall-tick = Mark
 hall-who-abstain = Who abstains?
@@ -147,7 +148,7 @@ hall-attendance-changed = The attendance has changed, so no votes were entered. 
 
 paper-enter = Enter the count
 paper-correct = Correct the count
-form-name-paper_count = the count of ballot papers
+form-name-paper_count = the count of votes
 form-send-paper_count = Save the count
 paper-review = <b>Check the count:</b> { $question }
 paper-tally = { $choice } — { $papers }
@@ -158,10 +159,10 @@ question-paper_invalid = <b>How many of them are invalid?</b>
     Type a number: 0 if there are none.
 question-paper_totals = <b>How many votes does each option have?</b>
 
-    Numbers only, without names or words: one for each line of the list, in order. An example for three lines: “4 2 0”.
+    Type the numbers in the order of the list, or with the names. For example: “4 2 0” or “for 4, against 2”.
 question-paper_rankings = <b>How were the options ranked?</b>
 
-    A line for each ranking: the numbers from best to worst and how many papers have it, such as “3 1 2 = 5”.
+    A line for each ranking: the numbers from best to worst and how many voted so, such as “3 1 2 = 5”.
 label-paper_issued = Papers issued
 label-paper_invalid = Invalid papers
 label-paper_totals = Votes
@@ -170,10 +171,15 @@ paper-missing = <b>{ $count ->
         [one] One paper was
        *[other] { $count } papers were
     } issued but not accounted for.</b> This happens if a paper is not put in the box.
-paper-not-a-number = Use whole numbers only, without names or words. For “none”, type 0.
+paper-not-a-number = Use whole numbers. For “none”, type 0.
+paper-not-understood = It is not clear which option has how many votes. Name each once, as the list does, with its number. Or type only the numbers, in order.
 paper-too-many-invalid = There cannot be more invalid papers than were issued: { $issued }.
 paper-wrong-length = One number is needed for each line of the list: { $expected }, but you gave { $given }.
-paper-bad-ranking = The line “{ $line }” is not clear. It needs numbers from 1 to { $options } without repeats, “=” and the number of papers.
-paper-too-many-votes = The votes add up to { $total }, more than the valid papers: { $valid }.
-paper-too-many-for-option = One option’s votes and the abstentions add up to { $needed }, more than the valid papers: { $valid }.
-paper-too-many-marks = The marks add up to { $marks }, but there can be at most { $most }: up to { $each } on a paper.
+paper-bad-ranking = The line “{ $line }” is not clear. It needs numbers from 1 to { $options } without repeats, “=” and the number of votes.
+paper-too-many-votes = { $has_several_marks ->
+        [True] So many marks need at least { $needed } voters
+       *[False] The votes add up to { $needed }
+    }, { $procedure ->
+        [paper] more than the valid papers: { $most }.
+       *[open] more than the voting organisations present: { $most }. Correct the numbers, or record who came. After the count, also open that organisation in the list and press “Was here from the start”.
+    }

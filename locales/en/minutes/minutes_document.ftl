@@ -92,7 +92,10 @@ minutes-doc-voted = VOTED
 minutes-doc-voted-cancelled = VOTED (ballot cancelled)
 minutes-doc-openly = by open ballot
 minutes-doc-in-secret = by secret ballot
-minutes-doc-on-paper = by secret ballot on paper
+minutes-doc-by-totals = { $procedure ->
+        [paper] by secret ballot on paper
+       *[open] openly, by a show of hands
+    }
 minutes-doc-on-question = on the question: “{ $question }”
 minutes-doc-on-motion = on the motion “{ $question }”
 minutes-doc-earlier-round = The { $round ->
@@ -103,8 +106,14 @@ minutes-doc-earlier-round-day = The { $round ->
         [2] first
        *[other] previous
     } round ended on { $day }.
-minutes-doc-seats = Places: { $seats }; options: { $options }; voters: { $cast }.
-minutes-doc-seats-election = Seats: { $seats }; candidates: { $options }; voters: { $cast }.
+minutes-doc-seats = Places: { $seats }; options: { $options }{ $cast ->
+        [0] .
+       *[other] ; voters: { $cast }.
+    }
+minutes-doc-seats-election = Seats: { $seats }; candidates: { $options }{ $cast ->
+        [0] .
+       *[other] ; voters: { $cast }.
+    }
 minutes-doc-papers = Papers issued: { $issued }; spoilt: { $invalid }.
 minutes-doc-column-option = Option
 minutes-doc-column-candidate = Candidate
@@ -257,6 +266,7 @@ minutes-not-voting = did not vote – { $count }
 minutes-numbers = { $procedure ->
         [secret] Secret ballot
         [paper] Secret ballot on paper (papers issued – { $issued }, spoilt – { $invalid })
+        [hands] Open vote by a show of hands
        *[open] Votes
     }{ $kind ->
         [ranking] {" "}(first preferences)

@@ -92,7 +92,10 @@ minutes-doc-voted = ГОЛОСОВАЛИ
 minutes-doc-voted-cancelled = ГОЛОСОВАЛИ (голосование отменено)
 minutes-doc-openly = открыто
 minutes-doc-in-secret = тайно
-minutes-doc-on-paper = тайно, бюллетенями
+minutes-doc-by-totals = { $procedure ->
+        [paper] тайно, бюллетенями
+       *[open] открыто, поднятием рук
+    }
 minutes-doc-on-question = по вопросу: «{ $question }»
 minutes-doc-on-motion = по предложению «{ $question }»
 minutes-doc-earlier-round = Итоги { $round ->
@@ -103,8 +106,14 @@ minutes-doc-earlier-round-day = { $round ->
         [2] Первый
        *[other] Предыдущий
     } тур завершился { $day }.
-minutes-doc-seats = Мест — { $seats }, вариантов — { $options }, голосовавших — { $cast }.
-minutes-doc-seats-election = Мест — { $seats }, кандидатов — { $options }, голосовавших — { $cast }.
+minutes-doc-seats = Мест — { $seats }, вариантов — { $options }{ $cast ->
+        [0] .
+       *[other] , голосовавших — { $cast }.
+    }
+minutes-doc-seats-election = Мест — { $seats }, кандидатов — { $options }{ $cast ->
+        [0] .
+       *[other] , голосовавших — { $cast }.
+    }
 minutes-doc-papers = Выдано бюллетеней — { $issued }, недействительных — { $invalid }.
 minutes-doc-column-option = Вариант
 minutes-doc-column-candidate = Кандидат
@@ -257,6 +266,7 @@ minutes-not-voting = не голосовали — { $count }
 minutes-numbers = { $procedure ->
         [secret] Голосовали тайно
         [paper] Голосовали тайно, бюллетенями (выдано — { $issued }, недействительных — { $invalid })
+        [hands] Голосовали открыто, поднятием рук
        *[open] Голосовали
     }{ $kind ->
         [ranking] {" "}(первые предпочтения)

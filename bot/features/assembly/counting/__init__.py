@@ -5,5 +5,6 @@
 * `schulze`: the order of the options in a ranking.
 * `choices`: the short strings in which a vote's choice is stored.
 * `tracking_codes`: the codes by which voters find their votes.
+* `worded_totals`: totals that are typed with words, such as "for 12, against 2".
 * `ballot_file`: the published file from which anybody can recount a ballot.
 """

@@ -206,7 +206,8 @@ def recount_ballot_file(data: bytes) -> dict[str, Any]:
     roll = content["roll"]
     roll_ids = {entry["id"] for entry in roll}
     _require(roll and len(roll_ids) == len(roll), "the roll is empty or repeats")
-    if ballot.is_on_paper:
+    has_hand_totals = not ballot.is_secret and content.get("paper") is not None
+    if ballot.is_on_paper or has_hand_totals:
         choices, took_part = _read_totals(ballot, content)
     else:
         choices, took_part = _read_votes(ballot, content)
@@ -318,7 +319,7 @@ def _read_votes(ballot: Ballot, content: Mapping[str, Any]) -> tuple[Counter[str
 
 
 def _read_totals(ballot: Ballot, content: Mapping[str, Any]) -> tuple[Counter[str], int]:
-    """Return the number of papers for each choice, and how many papers were issued."""
+    """Return the total of each choice, and how many organisations took part."""
     _check_shape(content.get("paper"), _PAPER_SHAPE, "paper")
     _require(not content["votes"], "a ballot with paper totals has electronic votes")
     paper = content["paper"]
@@ -327,6 +328,10 @@ def _read_totals(ballot: Ballot, content: Mapping[str, Any]) -> tuple[Counter[st
         choice = _read_choice(ballot, total["choice"], f"paper.totals[{index}]")
         choices[choice] += total["count"]
     _require(paper["issued"] <= len(content["roll"]), "there are more papers than voters")
+    took_part = paper["issued"]
+    if not ballot.is_on_paper:
+        took_part = sum(entry["present"] for entry in content["roll"])
+        _require(paper["issued"] <= took_part, "there are more hands than voters present")
     valid_papers = paper["issued"] - paper["invalid"]
     marks_per_paper = 1
     if ballot.has_selection and ballot.kind is not BallotKind.RANKING:
@@ -336,4 +341,4 @@ def _read_totals(ballot: Ballot, content: Mapping[str, Any]) -> tuple[Counter[st
         largest_total <= valid_papers and choices.total() <= valid_papers * marks_per_paper
     )
     _require(is_possible, "the totals exceed the valid papers")
-    return choices, paper["issued"]
+    return choices, took_part

@@ -43,11 +43,11 @@ class CountSummary:
     outcome: Outcome
     file_sha256: str
     vote_count: int
-    """How many votes were pressed or entered; none on paper."""
+    """How many votes were pressed or entered; none if it has only totals."""
     own_count: int
     hand_count: int
     voters_by_key: Mapping[str, str]
-    """Who chose each of `Ballot.keys`, and under NO_VOTE who did not vote; empty if it is secret.
+    """Who chose each of `Ballot.keys`, and under NO_VOTE who did not vote; empty without names.
 
     They are organisation ids in the order of names, separated by spaces. A ranking counts for its
     first preference.

@@ -55,11 +55,12 @@ def count_box(ballot: Ballot, box: BallotBox) -> Outcome:
 
 
 def count_totals(ballot: Ballot, totals: VoteTotals) -> Outcome:
-    """Count a ballot from the sums of its box or, if it was on paper, from those of its papers."""
+    """Count a ballot from the sums of its box or, if only totals were entered, from those."""
     eligible = totals.eligible
     paper = ballot.paper_count
     if paper:
-        outcome = count_choices(ballot, paper.totals, eligible=eligible, took_part=paper.issued)
+        took_part = paper.issued if ballot.is_on_paper else totals.took_part
+        outcome = count_choices(ballot, paper.totals, eligible=eligible, took_part=took_part)
         voted = min(outcome.voted, paper.issued - paper.invalid)
         return replace(outcome, voted=voted, invalid=paper.invalid)
     return count_choices(ballot, totals.choices, eligible=eligible, took_part=totals.took_part)

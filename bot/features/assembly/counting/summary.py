@@ -29,7 +29,7 @@ def summarise_count(ballot: Ballot, box: BallotBox) -> CountSummary:
 
 
 def _group_voters(ballot: Ballot, box: BallotBox) -> dict[str, str]:
-    if ballot.is_secret:
+    if not ballot.names_voters:
         return {}
     ids_by_key = defaultdict(list)
     for entry in box.voters:

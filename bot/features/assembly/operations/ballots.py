@@ -21,6 +21,7 @@ from bot.features.assembly.models import (
     BallotKind,
     Meeting,
     Outcome,
+    Procedure,
     VotingTerms,
 )
 from bot.features.assembly.operations import integrity, times
@@ -121,9 +122,12 @@ def save_check(context: Context, ballot_id: int) -> None:
 
 
 def check_takes_paper_count(ballot: Ballot) -> None:
+    """Raise Refusal unless it is on paper, or is a show of hands without a pressed vote."""
     check_is_unfinished(ballot)
-    if not (ballot.is_on_paper and ballot.opened_at):
-        raise Refusal("ballot-is-not-open")
+    if ballot.procedure is Procedure.SECRET:
+        raise Refusal("ballot-secret-no-entry")
+    if ballot.is_pressed:
+        raise Refusal("ballot-has-pressed-votes")
 
 
 def open_ballot(context: Context, ballot: Ballot) -> Ballot:

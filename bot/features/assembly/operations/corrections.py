@@ -100,10 +100,18 @@ def changing_facts(
         consequences.append(Text("correction-loses-quorum"))
     own = _describe_ballots(request, [pair for pair in pairs if pair[0].ballot.id == own_id])
     # A ballot's own new verdict is what she meant, and is asked about only once it is minuted.
-    if consequences or (own and request.store.minutes.find_latest(meeting_id)):
+    is_minuted = own and request.store.minutes.find_latest(meeting_id)
+    if consequences or is_minuted or any(_replaces_entries(old, new) for old, new in pairs):
         blocks = (Heading(question.heading), Closing(lines(question.preface, *own, *consequences)))
         warning = Confirmation(blocks, question.yes, marker=Marker.ERROR, instead=question.instead)
         require_agreement(request, warning)
+
+
+def _replaces_entries(old: _Count, new: _Count) -> bool:
+    """Return whether totals have replaced hands that were entered by name, or the reverse."""
+    if old.ballot.has_hand_totals:
+        return not new.ballot.has_hand_totals
+    return new.ballot.has_hand_totals and bool(old.box.votes)
 
 
 def changes_ballot(handler: Callable[..., Screen]) -> Callable[..., Screen]:
@@ -145,7 +153,7 @@ def _has_quorum(request: Request, meeting: Meeting) -> bool | None:
 
 
 def _check_is_possible(request: Request, old: _Count, new: _Count, question: Question) -> None:
-    """Refuse a change that leaves more papers than people, or a round that no longer follows."""
+    """Refuse a change that leaves more votes than people, or a round that no longer follows."""
     ballot = new.ballot
     words = _name_ballot(request, ballot)
     if new.surplus_papers > old.surplus_papers:
@@ -176,6 +184,8 @@ def _describe_ballots(request: Request, pairs: Sequence[tuple[_Count, _Count]]) 
         erased_count = len(old.box.votes.keys() - new.box.votes.keys())
         if erased_count:
             consequences.append(Text.of("correction-erases", question=words, count=erased_count))
+        elif _replaces_entries(old, new):
+            consequences.append(Text.of("correction-erases-totals", question=words))
         elif old.ballot.verdict and (is_overturned or old.box.present != new.box.present):
             present = new.outcome.took_part
             consequences.append(Text.of("correction-recounts", question=words, present=present))

@@ -265,7 +265,7 @@ def _has_committed_votes(ballot: Ballot, box: BallotBox, committed: dict[int, _C
     secret_count = len(box.votes) if ballot.is_secret else 0
     if len(box.secret_choices) != secret_count:
         return False
-    may_have_totals = ballot.is_on_paper and ballot.verdict is not None
+    may_have_totals = ballot.verdict is not None and not box.votes
     return may_have_totals or ballot.paper_count is None
 
 

@@ -246,7 +246,8 @@ def _redraw_votes(
 def enter_hands(request: Request, ballot: Ballot, choices: Mapping[int, str | None]) -> Ballot:
     """Enter or correct open votes for organisations, and recount if the ballot is closed.
 
-    In a hall, a hand shows that the organisation was there. The caller checks who may enter.
+    In a hall, a hand shows that the organisation was there, and the first one replaces any totals.
+    The caller checks who may enter.
 
     Args:
         choices: By organisation id. None takes an entry back.
@@ -288,7 +289,7 @@ def enter_hands(request: Request, ballot: Ballot, choices: Mapping[int, str | No
 
     voter_ids = {vote.organisation_id for vote in new_votes}
     store.votes.set_presence(ballot.id, voter_ids, is_present=True)
-    ballot = ballots.recount(request, ballot)
+    ballot = ballots.recount(request, replace(ballot, paper_count=None))
     _check_in_by_hands(request, meeting, voter_ids)
     return ballot
 
@@ -335,13 +336,21 @@ def mark_not_voting(request: Request, ballot: Ballot, voter_ids: Collection[int]
 
 
 def enter_paper_count(request: Request, ballot: Ballot, paper_count: PaperCount) -> Ballot:
-    """Save or correct the totals of a paper ballot, which closes and counts it.
+    """Save or correct the totals of a ballot in a hall, which closes and counts it.
+
+    The totals of a show of hands replace any hands that were entered by name.
 
     Raises:
-        Refusal: If it is not an opened paper ballot, or is finished.
+        Refusal: If it is remote or not opened, or `check_takes_paper_count` refuses it.
     """
     ballots.check_takes_paper_count(ballot)
+    if request.store.meetings.get(ballot.meeting_id).is_remote:
+        raise Refusal("ballot-is-not-open")
+    named_ids = list(_load_box(request, ballot).votes)
     ballots.check_is_intact(request, ballot)
+    if named_ids:
+        request.store.votes.delete(ballot.id, named_ids)
+        integrity.commit_votes(request, ballot, (), named_ids)
     counted = replace(ballot, paper_count=paper_count)
     if ballot.verdict:
         return ballots.recount(request, counted)

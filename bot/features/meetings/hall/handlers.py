@@ -295,6 +295,13 @@ def _open(request: Request, hall: Hall) -> Hall:
     return load_hall(request, hall.meeting, ballot)
 
 
+def open_for_totals(request: Request, ballot: Ballot) -> Ballot:
+    """Open a show of hands if it is only prepared, as its first hand would."""
+    if ballot.opened_at:
+        return ballot
+    return _open(request, _load_for_hands(request, ballot)).ballot
+
+
 # Hands. The first that is entered opens a prepared ballot, without sending it to anybody.
 
 

@@ -199,6 +199,7 @@ def _marking_screen(request: Request, hall: Hall, found: Sequence[int]) -> Scree
         buttons=[
             *_list_mark_buttons(ballot, labels | _name_undoings(hall, labels)),
             _count_button(hall).in_row(4),
+            *(button.in_row(5) for button in views.list_totals_buttons(hall)),
             *_list_early_count(hall),
             *views.list_next_round_buttons(request, hall),
             who_came_button(hall.meeting).as_rare(),
@@ -332,7 +333,7 @@ def _list_groups(hall: Hall, entry: RollEntry) -> list[str]:
         return split_marks(choice)
     if not entry.is_present:
         return [ABSENT]
-    if hall.ballot.verdict or hall.is_silent(entry):
+    if hall.ballot.has_public_votes or hall.is_silent(entry):
         return [SILENT]
     return [UNMARKED]
 

@@ -1,9 +1,10 @@
-"""The form with the totals of a ballot held on paper. It closes the ballot, and corrects it."""
+"""The form with the totals of a paper ballot or a show of hands. It counts, and corrects."""
 
 from __future__ import annotations
 
 from bot.features.assembly.ballot_words import (
     show_wording,
+    translate_ballot,
 )
 from bot.features.assembly.callbacks import EnterPaperCount
 from bot.features.assembly.models import Ballot, PaperCount
@@ -12,8 +13,10 @@ from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.ballots.status_and_terms import choice_text, key_text
 from bot.features.meetings.agenda import services
 from bot.features.meetings.hall import rules
-from bot.features.meetings.hall.handlers import show_hands, show_result
+from bot.features.meetings.hall.handlers import open_for_totals, show_hands, show_result
+from bot.features.meetings.hall.state import Hall, load_hall
 from bot.framework.forms.engine import (
+    HIDDEN_KEY,
     Answers,
     Draft,
     Form,
@@ -76,10 +79,15 @@ PAPER_COUNT_FORM = Form(
 routes = Routes(Permission.RUN_MEETING, marker=Marker.BALLOT)
 
 
+def _load_hall(request: Request, ballot: Ballot) -> Hall:
+    return load_hall(request, services.get_meeting(request, ballot), ballot)
+
+
 def start_count(request: Request, ballot: Ballot) -> Answers:
     """Return the legend and, for a correction, the numbers that were entered."""
-    services.check_is_changeable(request, ballot)
     ballots.check_takes_paper_count(ballot)
+    if not _load_hall(request, ballot).takes_totals:
+        raise Refusal("ballot-is-not-open")
     lines = tuple(
         Text.of("paper-legend", number=choice_number, choice=key_text(ballot, key))
         for choice_number, key in rules.number_keys(ballot).items()
@@ -91,11 +99,15 @@ def start_count(request: Request, ballot: Ballot) -> Answers:
     if count := ballot.paper_count:
         totals = rules.format_totals(ballot, count)
         answers |= {ISSUED: str(count.issued), INVALID: str(count.invalid), TOTALS: totals}
+    if not ballot.is_on_paper:
+        answers[HIDDEN_KEY] = f"{ISSUED} {INVALID}"
     return answers
 
 
 def check_issued(request: Request, draft: Draft, answer: str) -> None:
     """Raise Refusal if more papers were handed out than there were voters in the hall."""
+    if not answer:  # it is not asked for a show of hands
+        return
     ballot = request.store.ballots.get(draft.subject)
     box = request.store.votes.load_box(ballot)
     present = len(box.present)
@@ -104,28 +116,44 @@ def check_issued(request: Request, draft: Draft, answer: str) -> None:
 
 
 def check_totals(request: Request, draft: Draft, answer: str) -> None:
-    """Raise Refusal if the totals cannot be read, or the valid papers cannot give them."""
+    """Raise Refusal if the totals cannot be read, or there were too few voters to give them."""
     ballot = request.store.ballots.get(draft.subject)
-    rules.parse_totals(ballot, answer)
-    answers = {**draft.answers, TOTALS: answer}
-    if ISSUED in answers and INVALID in answers:
-        rules.check_totals(ballot, _read_count(ballot, answers))
+    answers = draft.answers
+    totals = _parse_totals(request, ballot, answer)
+    if not ballot.is_on_paper:
+        rules.check_totals(ballot, totals, len(_load_hall(request, ballot).present))
+    elif ISSUED in answers and INVALID in answers:
+        rules.check_totals(ballot, totals, int(answers[ISSUED]) - int(answers[INVALID]))
 
 
-def _read_count(ballot: Ballot, answers: Answers) -> PaperCount:
-    totals = rules.parse_totals(ballot, answers[TOTALS])
+def _parse_totals(request: Request, ballot: Ballot, text: str) -> dict[str, int]:
+    return rules.parse_totals(translate_ballot(ballot, request.language), text)
+
+
+def _read_count(request: Request, ballot: Ballot, answers: Answers) -> PaperCount:
+    totals = _parse_totals(request, ballot, answers[TOTALS])
+    if not ballot.is_on_paper:
+        return PaperCount(rules.count_fewest_voters(ballot, totals), 0, totals)
+    if ISSUED not in answers:  # it was a show of hands when the form was opened
+        raise Refusal("button-expired")
     return PaperCount(int(answers[ISSUED]), int(answers[INVALID]), totals)
 
 
-def describe_count(_request: Request, ballot: Ballot, answers: Answers) -> Text:
-    """Show the totals as they were understood, and how many papers they leave unaccounted for."""
-    count = _read_count(ballot, answers)
+def describe_count(request: Request, ballot: Ballot, answers: Answers) -> Text:
+    """Show the totals as they were understood, and how many voters they leave unaccounted for."""
+    count = _read_count(request, ballot, answers)
     lines = [Text.of("paper-review", question=show_wording(ballot))]
-    for choice, papers in count.totals.items():
-        lines.append(Text.of("paper-tally", choice=choice_text(ballot, choice), papers=papers))
-    missing = count.issued - count.invalid - sum(count.totals.values())
-    if missing > 0:
-        lines.append(Text.of("paper-missing", count=missing))
+    for choice, total in count.totals.items():
+        lines.append(Text.of("paper-tally", choice=choice_text(ballot, choice), papers=total))
+
+    voter_count = count.issued - count.invalid
+    missing_key = "paper-missing"
+    if not ballot.is_on_paper:
+        voter_count = len(_load_hall(request, ballot).present)
+        missing_key = "result-silent"
+    missing = voter_count - sum(count.totals.values())
+    if missing > 0 and not ballot.has_several_marks:
+        lines.append(Text.of(missing_key, count=missing))
     return Text.of("lines", lines=tuple(lines))
 
 
@@ -138,8 +166,10 @@ def describe_count(_request: Request, ballot: Ballot, answers: Answers) -> Text:
     checks={ISSUED: check_issued, TOTALS: check_totals},
 )
 def submit_count(request: Request, ballot: Ballot, answers: Answers) -> Screen:
+    services.check_is_changeable(request, ballot)
+    count = _read_count(request, ballot, answers)
     with changing_facts(request, ballot):
-        counted = votes.enter_paper_count(request, ballot, _read_count(ballot, answers))
+        counted = votes.enter_paper_count(request, open_for_totals(request, ballot), count)
     return show_result(request, counted)
 
 

@@ -1,13 +1,15 @@
-"""Shows of hands and counts of ballot papers."""
+"""Shows of hands, and totals without names."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from math import ceil
 from zlib import crc32
 
 from bot.features.assembly.counting.choices import choice_from_keys, join_marks, split_marks
+from bot.features.assembly.counting.worded_totals import read_worded_totals
 from bot.features.assembly.models import (
     ABSTAIN,
     AGAINST,
@@ -126,10 +128,11 @@ def number_keys(ballot: Ballot) -> dict[str, str]:
 
 
 def parse_totals(ballot: Ballot, text: str) -> dict[str, int]:
-    """Return the papers by choice, or raise Refusal.
+    """Return the votes by choice, or raise Refusal.
 
-    The text has a number for each of `Ballot.keys`. For a ranking it has a line for each order,
-    such as "3 1 = 5": five papers put option 3 before option 1. In "0 = 2", two abstain.
+    The text has a number for each of `Ballot.keys`, in order or with words: "12 2 1", or "for 12,
+    against 2, abstained 1". For a ranking it has a line for each order, such as "3 1 = 5": five
+    voters put option 3 before option 1. In "0 = 2", two abstain.
     """
     if ballot.is_ranked:
         rankings = Counter[str]()
@@ -137,7 +140,10 @@ def parse_totals(ballot: Ballot, text: str) -> dict[str, int]:
             choice, papers = _parse_ranking(ballot, line)
             rankings[choice] += papers
         return dict(rankings)
-    numbers = [parse_number(number) for number in re.findall(r"[^\s,;]+", text)]
+    if any(map(str.isalpha, text)):
+        numbers = read_worded_totals(ballot, text)
+    else:
+        numbers = [parse_number(number) for number in re.findall(r"[^\s,;/]+", text)]
     if len(numbers) != len(ballot.keys):
         raise Refusal("paper-wrong-length", expected=len(ballot.keys), given=len(numbers))
     return {
@@ -176,33 +182,28 @@ def format_totals(ballot: Ballot, count: PaperCount) -> str:
     return "\n".join(lines)
 
 
-def has_several_marks(ballot: Ballot) -> bool:
-    """Return whether one paper can add to several totals."""
-    return ballot.has_selection and not ballot.is_ranked and ballot.max_marks > 1
+def count_fewest_voters(ballot: Ballot, totals: Mapping[str, int]) -> int:
+    """Return how many voters it takes to give these totals."""
+    if not ballot.has_several_marks:
+        return sum(totals.values())
 
-
-def check_totals(ballot: Ballot, count: PaperCount) -> None:
-    """Raise Refusal if the valid papers cannot give these totals. Some may not have been cast."""
-    valid = count.issued - count.invalid
-    total = sum(count.totals.values())
-    if not has_several_marks(ballot):
-        if total > valid:
-            raise Refusal("paper-too-many-votes", total=total, valid=valid)
-        return
-
-    # A paper either marks options, each at most once, or has a choice such as "abstain".
-    marks_by_option = dict(count.totals)
-    unmarked_papers = 0
+    # A voter either marks options, each at most once, or has a choice such as "abstain".
+    marks_by_option = dict(totals)
+    without_marks = 0
     for choice in ballot.built_in_choices:
-        unmarked_papers += marks_by_option.pop(choice, 0)
+        without_marks += marks_by_option.pop(choice, 0)
+    marks = marks_by_option.values()
+    return without_marks + max(*marks, ceil(sum(marks) / ballot.max_marks))
 
-    papers_needed = max(marks_by_option.values()) + unmarked_papers
-    if papers_needed > valid:
-        raise Refusal("paper-too-many-for-option", needed=papers_needed, valid=valid)
 
-    marks = total - unmarked_papers
-    possible_marks = (valid - unmarked_papers) * ballot.max_marks
-    if marks > possible_marks:
+def check_totals(ballot: Ballot, totals: Mapping[str, int], voter_count: int) -> None:
+    """Raise Refusal if so many valid papers, or voters present, cannot give these totals."""
+    needed = count_fewest_voters(ballot, totals)
+    if needed > voter_count:
         raise Refusal(
-            "paper-too-many-marks", marks=marks, each=ballot.max_marks, most=possible_marks
+            "paper-too-many-votes",
+            needed=needed,
+            most=voter_count,
+            procedure=ballot.procedure.value,
+            has_several_marks=str(ballot.has_several_marks),
         )

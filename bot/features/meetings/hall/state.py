@@ -68,6 +68,13 @@ class Hall:
         may_open = self.has_quorum and self.stage is not MeetingStage.BEFORE
         return not self.ballot.is_secret and (bool(self.ballot.opened_at) or may_open)
 
+    @property
+    def takes_totals(self) -> bool:
+        """Whether totals can be entered: of papers, or of hands while nobody has pressed a vote."""
+        if self.ballot.is_on_paper:
+            return bool(self.ballot.opened_at)
+        return self.has_table and not self.ballot.is_pressed
+
     def is_marking(self, mark: str) -> bool:
         """Return whether to list the voters. A prepared ballot first asks how they vote."""
         return self.has_table and bool(self.ballot.opened_at or mark)

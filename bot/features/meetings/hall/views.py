@@ -39,6 +39,7 @@ from bot.framework.screen import (
     ButtonKind,
     Options,
     Text,
+    by_channel,
 )
 
 _MOTION_LABELS = {
@@ -73,6 +74,8 @@ def list_hints(hall: Hall) -> list[Text]:
         hints.append(Text.of("hall-no-quorum", present=present, needed=max(hall.quorum, 1)))
     if ballot.is_open and ballot.is_on_paper:
         hints.append(Text("hall-on-paper"))
+    if ballot.has_hand_totals:
+        hints.append(by_channel(chat=Text("ballot-hand-totals")))  # a page shows the result
     if (
         not ballot.verdict
         and ballot.procedure is Procedure.SECRET
@@ -131,11 +134,19 @@ def list_actions(request: Request, hall: Hall) -> list[Button]:
             return []
         return _prepared_actions(hall)
 
-    actions = []
-    if ballot.is_on_paper:
-        label = Text("paper-correct") if ballot.verdict else Text("paper-enter")
-        actions.append(Button(label, callbacks.EnterPaperCount(ballot.id)))
-    return [*actions, *list_next_round_buttons(request, hall)]
+    return [*list_totals_buttons(hall), *list_next_round_buttons(request, hall)]
+
+
+def list_totals_buttons(hall: Hall) -> list[Button]:
+    ballot = hall.ballot
+    if not hall.takes_totals:
+        return []
+    label = Text("hall-enter-totals")
+    if ballot.paper_count:
+        label = Text("paper-correct")
+    elif ballot.is_on_paper:
+        label = Text("paper-enter")
+    return [Button(label, callbacks.EnterPaperCount(ballot.id))]
 
 
 def list_next_round_buttons(request: Request, hall: Hall) -> list[Button]:
@@ -154,7 +165,7 @@ def _prepared_actions(hall: Hall) -> list[Button]:
     if hall.may_be_unanimous:
         actions.append(_others_button(hall, Text("hall-unanimously"), FOR))
     if hall.has_table:
-        actions.append(mark_hands_button(ballot))
+        actions += [mark_hands_button(ballot), *list_totals_buttons(hall)]
     if not hall.has_quorum:
         actions.append(who_came_button(hall.meeting))
     if hall.stage is MeetingStage.RUNNING and not ballot.is_on_paper:
@@ -184,9 +195,13 @@ def list_marking_steps(request: Request, hall: Hall, mark: str, label: Text) -> 
     """
     ballot = hall.ballot
     count = len(hall.list_others(mark))
+    totals = list_totals_buttons(hall)
     steps = []
     if ballot.opened_at:
-        steps = [*list_actions(request, hall), closing_button(hall)]
+        steps = [*list_next_round_buttons(request, hall), closing_button(hall)]
+    if ballot.has_hand_totals:
+        return with_primary_first(hall, [*totals, *steps])
+    steps += totals
     fillers = []
     if ballot.is_for_or_against:
         fillers = list_others_for_buttons(hall)

@@ -106,7 +106,6 @@ async def test_an_open_ballot_is_not_reopened_or_made_final(world: World):
     await prepare(world, "open")
     await check_refused(world, ["open"], "ballot-is-opened")
     await check_refused(world, ["finalise"], "ballot-is-not-counted")
-    await check_refused(world, ["totals"], "ballot-is-not-open")
 
 
 async def test_a_paper_ballot_takes_only_totals(world: World):

@@ -423,7 +423,7 @@ async def test_marks_move_no_button_and_one_who_was_away_is_not_filled_in(world,
     assert shown.index("Против — 1") < shown.index(NAMES[LAST]) < shown.index("Без отметки — 5")
     assert NAMES[7] not in shown
     assert "Не было в зале — 1" in await world.presses(ORGANISER, NAMES[SECOND], ru("hall-absent"))
-    assert world.keyboard(ORGANISER)[:-2] == keyboard[:-2]
+    assert world.keyboard(ORGANISER)[:-3] == keyboard[:-3]
     await world.presses(ORGANISER, ru("hall-others-for", count=4))
     assert (await read_votes(world)).keys() == set(PRESENT) - {SECOND}
 
@@ -787,7 +787,7 @@ async def test_paper_totals_are_checked_and_wait_for_a_signature(world, meeting)
     assert "чем выдано: 6" in await world.says(ORGANISER, "6", "7")
     assert "напишите 0" in await world.says(ORGANISER, "нет")
     assert "2. Против" in await world.says(ORGANISER, "1")
-    assert "без имён и слов" in await world.says(ORGANISER, "за 4, против 1")
+    assert ru("paper-not-understood") in await world.says(ORGANISER, "за 4, мимо 1")
     assert "3, а у вас 2" in await world.says(ORGANISER, "1 0")
     assert "действительных бюллетеней только 5" in await world.says(ORGANISER, "5 1 0")
     assert "Не учтён 1 выданный бюллетень" in await world.says(ORGANISER, "4 0 0")

@@ -36,6 +36,7 @@ WITHHELD = write_ballot_file(
     replace(MOTION, procedure=Procedure.SECRET), make_box({1: "for"}, ROLL, is_secret=True)
 )
 PAPER = on_paper({"A": 2, "B": 1})
+NO_PAPERS = {"issued": 0, "invalid": 0, "totals": []}
 FORGERIES = [
     (OPEN, ["roll"], [], "roll is empty or repeats"),
     (OPEN, ["roll", 3, "id"], 1, "roll is empty or repeats"),
@@ -43,7 +44,8 @@ FORGERIES = [
     (OPEN, ["rules", "kind"], "motion", "wrong option count"),
     (OPEN, ["options"], [], "wrong option count"),
     (OPEN, ["options", 2, "key"], "a", "option key is repeated"),
-    (OPEN, ["paper"], {}, "electronic ballot has paper totals"),
+    (OPEN, ["paper"], NO_PAPERS, "a ballot with paper totals has electronic votes"),
+    (SECRET, ["paper"], NO_PAPERS, "electronic ballot has paper totals"),
     (OPEN, ["votes"], [], "votes and of voters differ"),
     (OPEN, ["votes", 0, "organisation"], 4, "do not match the voters"),
     (OPEN, ["votes", 0, "choice"], ["a", "b"], "not a valid choice"),

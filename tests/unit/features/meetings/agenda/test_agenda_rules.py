@@ -139,12 +139,51 @@ def test_the_attendance_checksum_ignores_the_order_and_the_absent() -> None:
 def test_marks_are_read_per_option() -> None:
     totals = parse_totals(ELECTION, "4, 3\n1 0 1")
     assert totals == {"A": 4, "B": 3, "C": 1, "against_all": 0, "abstain": 1}
-    check_totals(ELECTION, PaperCount(6, 1, totals))
+    check_totals(ELECTION, totals, 5)
     assert format_totals(ELECTION, PaperCount(6, 1, totals)) == "4 3 1 0 1"
 
 
+CANDIDATES = replace(
+    CHOICE,
+    options=(Option("1", "Иванов Пётр"), Option("2", "Иванов Олег"), Option("3", "Завод 12")),
+)
+
+
+@pytest.mark.parametrize(
+    ("ballot", "text", "numbers"),
+    [
+        (MOTION, "12/2/1", [12, 2, 1]),
+        (MOTION, "за 12, против 2, воздержались 1", [12, 2, 1]),
+        (MOTION, "Против — 2; «за» — 12 голосов, один воздержался.", [12, 2, 1]),
+        (MOTION, "Голосовали: 12 за, против нет, воздержавшихся нет", [12, 0, 0]),
+        (MOTION, "1. За 12\n2. Против 2\n3. Воздержаться 1", [12, 2, 1]),
+        (MOTION, "12 in favour, two against and no abstentions", [12, 2, 0]),
+        (MOTION, "for 4, against 2", [4, 2, 0]),
+        (CANDIDATES, "Завод 12 5, за Олега Иванова 3, против всех 1", [0, 3, 5, 1, 0]),
+    ],
+)
+def test_totals_are_read_as_people_say_them(ballot: Ballot, text: str, numbers: list[int]) -> None:
+    assert list(parse_totals(ballot, text).values()) == numbers
+
+
+@pytest.mark.parametrize(
+    ("ballot", "text"),
+    [
+        (MOTION, "единогласно"),
+        (MOTION, "за 12, за 2"),
+        (MOTION, "за 12, против"),
+        (MOTION, "за против 12 2"),
+        (CANDIDATES, "Иванов 5"),
+        (CANDIDATES, "за 5"),
+    ],
+)
+def test_doubtful_totals_are_not_guessed(ballot: Ballot, text: str) -> None:
+    with pytest.raises(Refusal, match="paper-not-understood"):
+        parse_totals(ballot, text)
+
+
 def test_a_paper_need_not_use_all_its_marks() -> None:
-    check_totals(ELECTION, PaperCount(6, 0, parse_totals(ELECTION, "4 2 1 0 0")))
+    check_totals(ELECTION, parse_totals(ELECTION, "4 2 1 0 0"), 6)
 
 
 def test_equal_rankings_are_added_up() -> None:
@@ -164,9 +203,9 @@ def test_an_invalid_ranking_is_refused(line: str) -> None:
 @pytest.mark.parametrize(
     ("ballot", "text", "key"),
     [
-        (ELECTION, "5 0 0 0 1", "paper-too-many-for-option"),
-        (ELECTION, "5 0 0 1 0", "paper-too-many-for-option"),
-        (ELECTION, "4 4 1 0 1", "paper-too-many-marks"),
+        (ELECTION, "5 0 0 0 1", "paper-too-many-votes"),
+        (ELECTION, "5 0 0 1 0", "paper-too-many-votes"),
+        (ELECTION, "4 4 1 0 1", "paper-too-many-votes"),
         (ELECTION, "1 -1 0 0 0", "paper-not-a-number"),
         (ELECTION, "1 1 1", "paper-wrong-length"),
         (MOTION, "3 2 1", "paper-too-many-votes"),
@@ -174,7 +213,7 @@ def test_an_invalid_ranking_is_refused(line: str) -> None:
 )
 def test_impossible_totals_are_refused(ballot: Ballot, text: str, key: str) -> None:
     with pytest.raises(Refusal, match=key):
-        check_totals(ballot, PaperCount(6, 1, parse_totals(ballot, text)))
+        check_totals(ballot, parse_totals(ballot, text), 5)
 
 
 @pytest.mark.parametrize("text", ["Договорились ждать", "We agreed to wait", "Утвердить план"])
