@@ -80,6 +80,7 @@ typed-has-no-vote = The minutes will say “without a vote”
 typed-record-vote = Voted on? Enter the votes
 typed-which-was-voted = Which resolution was voted on?
 typed-has-changed = This resolution has since been changed or moved into a vote. Check it again.
+typed-vote-left-out = Left out of the resolution: “{ $words }”. If that is a part of it, press “Edit”.
 
 dissent-button = Add a dissent
 dissent-to-which = Choose what you disagree with

@@ -14,6 +14,7 @@ from bot.framework.request import Context
 from bot.lib.parsing.edited_lines import match_lines
 from bot.lib.parsing.text import filled_lines
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary import ballots as ballot_words
 from bot.lib.vocabulary import meetings as vocabulary
 
 _BULLET = r"[-–—•*]\s+"
@@ -22,6 +23,24 @@ _LIST_MARK = re.compile(rf"{_BULLET}|\w{{1,2}}[.)]\s+")
 _DETAIL = re.compile(rf"(?:{vocabulary.RESOLUTION_DETAIL})(?: ?[:–—]| - )", re.IGNORECASE)
 """The start of a line such as "Deadline: 1 March", which is no resolution of its own."""
 _DECIDED_WORD = re.compile(rf"\b(?:{vocabulary.DECIDED})\b", re.IGNORECASE)
+
+_CHOICE = (
+    rf"[«\"“]?(?:{ballot_words.TOTAL_FOR_PATTERN}|{ballot_words.TOTAL_AGAINST_PATTERN}"
+    rf"|{ballot_words.TOTAL_ABSTAIN_PATTERN})[»\"”]?"
+)
+_NUMBER = "(?:" + "|".join(["[0-9]{1,3}", *ballot_words.TOTAL_NUMBER_WORDS]) + ")"
+_GAP = r"[ :–—-]{1,3}"
+_TOTAL = rf"(?:{_CHOICE}{_GAP}{_NUMBER}|{_NUMBER}{_GAP}{_CHOICE})"
+"""Such as "for 12" or "2 against"."""
+_VOTE_REMARK = re.compile(
+    rf"^(?P<opening>{vocabulary.UNANIMOUSLY})[ ,:]+(?=\w)"
+    rf"|(?:[,;.] ?|\n| [–—-] | ?(?P<bracket>\())\n?"
+    rf"(?P<ending>(?:(?:{vocabulary.VOTE_LABEL}){_GAP})?"
+    rf"(?:{vocabulary.VOTE_MANNER}|{_TOTAL}(?:[,;]? {_TOTAL})+))"
+    r"(?(bracket)\))(?=[.!]?(?:\n|$)|\. )",
+    re.IGNORECASE,
+)
+"""Words on how the vote went, which begin a resolution or are set off at a sentence's end."""
 
 
 def has_stray_resolution(item: AgendaItem) -> bool:
@@ -67,6 +86,16 @@ def take_out_resolution(item: AgendaItem, digest: int) -> tuple[AgendaItem, str]
             del groups[index]
             return replace(item, decided="\n".join(chain.from_iterable(groups))), text
     raise Refusal("typed-has-changed")
+
+
+def split_off_vote(text: str) -> tuple[str, list[str]]:
+    """Return a resolution without its remarks on how the vote went, and those remarks.
+
+    "Found a union, unanimously" has one. "Admit members unanimously" has none, since nothing sets
+    the word off, and it may be a part of what was resolved.
+    """
+    remarks = [match["opening"] or match["ending"] for match in _VOTE_REMARK.finditer(text)]
+    return capitalise(_VOTE_REMARK.sub("", text).strip() or text), remarks
 
 
 def _continues(lines: Sequence[str], line: str) -> bool:

@@ -99,6 +99,20 @@ DECISION = "решение|решения|decisions?|resolutions?"
 DECIDED_FILLER = "единогласно|следующее|unanimously|the following"
 """What may stand between that heading and its colon: "unanimously", "the following"."""
 
+VOTE_LABEL = (
+    r"(?:решение )?принято|(?:про)?голосовали|голосование|carried|adopted|passed|voted|votes?"
+)
+"""What may introduce a remark on the vote: "(the decision is) adopted", "voted", "voting"."""
+
+UNANIMOUSLY = "единогласно|unanimous(?:ly)?"
+"""The adverb "unanimously"."""
+
+VOTE_MANNER = (
+    rf"{UNANIMOUSLY}|все «?за»?|большинством(?: голосов)?"
+    r"|all in favou?r|by (?:a )?majority(?: vote)?"
+)
+"""How a vote went, without numbers: "unanimously", "all for", "by a majority (of votes)"."""
+
 RESOLUTION_OPENING = r".*\b[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b|(?:not )?to\s"
 """How a resolution goes on if "decided" has no colon: with an infinitive, anywhere in Russian."""
 

@@ -29,7 +29,7 @@ from bot.features.ballots.new_body import add_new_body
 from bot.features.ballots.record import BALLOT
 from bot.features.ballots.review import review_for_item
 from bot.features.ballots.sending_to_phones import send_ballot, was_sent
-from bot.features.decisions.typed import check_keeps_final, take_out_resolution
+from bot.features.decisions.typed import check_keeps_final, split_off_vote, take_out_resolution
 from bot.features.decisions.views import typed_resolution_rows
 from bot.features.meetings.agenda import cards, services
 from bot.features.meetings.agenda.handlers import show_item, take_note
@@ -177,7 +177,11 @@ def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Scr
     # A form of minutes that was begun before this vote would be refused at its last press.
     if draft := store.drafts.find(request.actor.id, ISSUE_FORM.name, item.meeting_id):
         store.drafts.delete(request.actor.id, draft)
-    return submit_motion(request, item, {"text": forms.parse_question(text)})
+    motion, remarks = split_off_vote(text)
+    shown = submit_motion(request, item, {"text": forms.parse_question(motion)})
+    if remarks:
+        return shown.prepend(Text.of("typed-vote-left-out", words="; ".join(remarks)))
+    return shown
 
 
 def start_ballot(request: Request, agenda_item: AgendaItem) -> Answers:

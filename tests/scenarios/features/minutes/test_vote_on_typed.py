@@ -20,9 +20,9 @@ from tests.support.steps.minutes import issue_minutes, load_content, review_minu
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
-PLAN = "Утвердить план, единогласно"
+PLAN = "Утвердить план"
 NOTE = "Решили утвердить план, единогласно"
-VOTE_ON_PLAN = callbacks.VoteOnTyped(1, resolution_digest(PLAN))
+VOTE_ON_PLAN = callbacks.VoteOnTyped(1, resolution_digest(f"{PLAN}, единогласно"))
 
 
 @pytest.fixture
@@ -39,7 +39,7 @@ async def assert_issued_as_one_voted_resolution(world: World, meeting: Meeting) 
     await issue_minutes(world, meeting)
     [section] = (await load_content(world, meeting)).sections
     assert len(section.resolutions) == 1
-    assert f"Принято единогласно\n{PLAN}" in world.unfolded(CHAIR)
+    assert f"Принято единогласно\n{PLAN}." in world.unfolded(CHAIR)
 
 
 async def test_reply_to_the_note_warns_and_offers_the_vote(world: World, meeting: Meeting):
@@ -65,7 +65,8 @@ async def test_vote_is_recorded_without_retyping(
         review = await secretary.send(ResumeForm(meeting.id, "minutes_issue"))
         assert has_text(review, "minutes-will-resolve", clause="1.1")
 
-    await secretary.press(callbacks.VoteOnTyped)
+    shown = await secretary.press(callbacks.VoteOnTyped)
+    assert has_text(shown, "typed-vote-left-out", words="единогласно")
     await secretary.press(EnterOtherHands, mark="for")
 
     await assert_issued_as_one_voted_resolution(world, meeting)
@@ -87,6 +88,14 @@ async def test_other_resolutions_stay_as_typed(
     [item] = await list_items(world, meeting)
     assert item.decided == others
     assert await world.rows("SELECT question FROM ballots") == [(PLAN,)]
+
+
+async def test_only_the_totals_can_be_entered(world: World, meeting: Meeting):
+    await world.presses_keys(ORGANISER, "typed-record-vote", "hall-enter-totals")
+    await world.says(ORGANISER, "за 7")
+    await world.presses_keys(ORGANISER, "form-send-paper_count")
+
+    await assert_issued_as_one_voted_resolution(world, meeting)
 
 
 async def test_issuer_is_warned_if_the_votes_were_never_entered(world: World, meeting: Meeting):

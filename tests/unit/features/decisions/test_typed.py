@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.features.assembly.models import AgendaItem
-from bot.features.decisions.typed import match_resolutions, split_resolutions
+from bot.features.decisions.typed import match_resolutions, split_off_vote, split_resolutions
 
 
 @pytest.mark.parametrize(
@@ -59,3 +59,34 @@ def test_a_resolution_is_recognised_by_its_exact_words_or_its_place(
     texts: list[str], expected: dict
 ):
     assert match_resolutions(EARLIER, texts) == expected
+
+
+@pytest.mark.parametrize(
+    ("typed", "motion", "remark"),
+    [
+        ("Создать союз, единогласно", "Создать союз", "единогласно"),
+        ("Создать союз (единогласно).", "Создать союз.", "единогласно"),
+        ("Создать союз. Принято единогласно.", "Создать союз.", "Принято единогласно"),
+        ("Единогласно создать союз", "Создать союз", "Единогласно"),
+        ("Создать союз — большинством голосов", "Создать союз", "большинством голосов"),
+        ("Создать союз, все за\nСрок: май", "Создать союз\nСрок: май", "все за"),
+        ("Создать союз, за 12, против нет", "Создать союз", "за 12, против нет"),
+        ("Создать.\nГолосовали: «за» — 5, 1 против", "Создать", "Голосовали: «за» — 5, 1 против"),
+        ("Found a union, carried unanimously", "Found a union", "carried unanimously"),
+    ],
+)
+def test_a_remark_on_the_vote_is_no_part_of_the_motion(typed: str, motion: str, remark: str):
+    assert split_off_vote(typed) == (motion, [remark])
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "Принимать новых членов единогласно",
+        "Признать, единогласно принятый устав не менять",
+        "Утвердить отчёт, за 2026 год",
+        "Единогласно",
+    ],
+)
+def test_other_words_stay_in_the_motion(typed: str):
+    assert split_off_vote(typed) == (typed, [])
