@@ -311,7 +311,7 @@ class AgendaItem:
     is_late: bool = False
     """Whether it was added, or retitled in the agenda, after the notice was sent."""
     is_reached: bool = False
-    """Whether the meeting considered it."""
+    """Whether the meeting has come to it. See also `was_considered`."""
     heard: str = ""
     spoke: str = ""
     decided: str = ""
@@ -320,6 +320,14 @@ class AgendaItem:
     @property
     def has_notes(self) -> bool:
         return bool(self.heard or self.spoke or self.decided)
+
+    def was_considered(self, *, has_outcome: bool) -> bool:
+        """Return what the minutes and all screens say of it once the meeting is over.
+
+        Args:
+            has_outcome: Whether it has a counted ballot or an action item.
+        """
+        return self.is_reached or self.has_notes or has_outcome
 
 
 @dataclass(frozen=True)

@@ -192,8 +192,7 @@ class MinutedItem:
 
     @property
     def was_considered(self) -> bool:
-        item = self.item
-        return bool(item.is_reached or item.has_notes or self.results or self.assignments)
+        return self.item.was_considered(has_outcome=bool(self.results or self.assignments))
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -19,6 +19,17 @@ def find_current(items: Sequence[AgendaItem], meeting: Meeting) -> AgendaItem | 
     return items[0] if items else None
 
 
+def list_considered_ids(
+    context: Context, meeting: Meeting, items: Sequence[AgendaItem]
+) -> set[int]:
+    """Return the ids of those of a meeting's items that its minutes would print as considered."""
+    ballots = context.store.ballots.list_for_meeting(meeting.id)
+    action_items = context.store.action_items.list_for_meeting(meeting.id)
+    with_outcome = {action_item.agenda_item_id for action_item in action_items}
+    with_outcome |= {ballot.agenda_item_id for ballot in ballots if ballot.verdict}
+    return {item.id for item in items if item.was_considered(has_outcome=item.id in with_outcome)}
+
+
 def make_current(context: Context, meeting: Meeting, item: AgendaItem) -> None:
     """Move the meeting to an item, which then counts as considered."""
     context.store.meetings.update(replace(meeting, current_item_id=item.id))

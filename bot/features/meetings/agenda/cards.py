@@ -12,7 +12,7 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question, show_wording
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingStage, filter_open
-from bot.features.assembly.operations.agenda import find_current
+from bot.features.assembly.operations.agenda import find_current, list_considered_ids
 from bot.features.assembly.operations.ballots import count, list_counted
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import card_status, speaker_meta
@@ -225,7 +225,7 @@ def _status(request: Request, state: ItemState) -> Status | None:
         return Status(Text("meeting-cancelled-heading"))
     if meeting.stage(request.now) is not MeetingStage.AFTER:
         return card_status(meeting, request.now)
-    if state.item.is_reached:
+    if list_considered_ids(request, meeting, [state.item]):
         return Status(Text("label-item_reached"), "good")
     return Status(Text("item-not-considered"))
 

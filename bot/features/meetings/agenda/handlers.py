@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AgendaItem, Meeting, MeetingStage, filter_open
-from bot.features.assembly.operations.agenda import find_current, make_current
+from bot.features.assembly.operations.agenda import find_current, list_considered_ids, make_current
 from bot.features.assembly.operations.cards import redraw_minutes
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.assembly.operations.times import record_business, record_finish
@@ -168,7 +168,8 @@ def warn_of_finishing(request: Request, meeting: Meeting) -> Confirmation:
         raise Refusal("item-not-running")
     ballots = request.store.ballots.list_for_meeting(meeting.id)
     items = request.store.agenda.list_for(meeting.id)
-    skipped = [str(item.number) for item in items if not item.is_reached]
+    considered_ids = list_considered_ids(request, meeting, items)
+    skipped = [str(item.number) for item in items if item.id not in considered_ids]
 
     blocks: list[Block] = [Heading(Text("item-finish-sure")), Text("item-finish-effect")]
     if any(ballot.is_open_electronically for ballot in ballots):

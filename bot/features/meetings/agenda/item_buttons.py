@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.rules import is_unsettled, needs_next_round
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Verdict, filter_open
+from bot.features.assembly.operations.agenda import list_considered_ids
 from bot.features.assembly.operations.ballots import count
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.ballots.links import next_round_button
@@ -120,7 +121,7 @@ def reading_buttons(request: Request, state: ItemState) -> list[Button]:
         buttons.append(show_minutes.as_primary())
     if state.following:
         buttons.append(Button(Text("item-next"), _show(state.following)))
-    if has_minutes and item.is_reached:
+    if has_minutes and list_considered_ids(request, state.meeting, [item]):
         buttons.append(Button(Text("item-extract"), callbacks.GetExtract(item.id)))
     if state.is_runner:
         buttons.append(add_vote_button(item))

@@ -8,7 +8,7 @@ from datetime import timedelta
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingStage
-from bot.features.assembly.operations.agenda import find_current
+from bot.features.assembly.operations.agenda import find_current, list_considered_ids
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import name_meeting
 from bot.features.ballots import status_and_terms
@@ -68,6 +68,7 @@ def _agenda_table(
     times = plan_times(request, meeting, items)
     stage = meeting.stage(request.now)
     current = find_current(items, meeting)
+    done_ids = _list_done_ids(request, meeting, items)
     last_ballots = _find_last_ballots(request, meeting)
 
     def to_row(item: AgendaItem) -> Row:
@@ -86,13 +87,20 @@ def _agenda_table(
             return replace(row, status=Status(Text("item-is-current"), "active"), tone="active")
         if ballot and ballot.verdict:
             return replace(row, status=status_and_terms.status(ballot), tone="good")
-        if item.is_reached:
+        if item.id in done_ids:
             return replace(row, status=Text("label-item_reached"), tone="good")
         if stage is MeetingStage.AFTER:
             return replace(row, status=Text("item-not-considered"))
         return replace(row, status=times.get(item.id))
 
     return Table(items, to_row, is_numbered=True)
+
+
+def _list_done_ids(request: Request, meeting: Meeting, items: Sequence[AgendaItem]) -> set[int]:
+    """Return the items to mark as considered. Until the end, notes may be only preparation."""
+    if meeting.stage(request.now) is MeetingStage.AFTER:
+        return list_considered_ids(request, meeting, items)
+    return {item.id for item in items if item.is_reached}
 
 
 def _find_last_ballots(request: Request, meeting: Meeting) -> dict[int, Ballot]:
@@ -113,12 +121,13 @@ def short_agenda(
     times = plan_times(request, meeting, items)
     stage = meeting.stage(request.now)
     current = find_current(items, meeting)
+    done_ids = _list_done_ids(request, meeting, items)
 
     def to_row(item: AgendaItem) -> Row:
         row = Row(item.title, link=callbacks.ShowAgendaItem(item.id))
         if stage is MeetingStage.RUNNING and item is current:
             return replace(row, details=[Text("item-is-current")], tone="active")
-        if item.is_reached:
+        if item.id in done_ids:
             return replace(row, details=[Text("label-item_reached")], tone="good")
         if stage is not MeetingStage.AFTER and item.id in times:
             return replace(row, details=[Text.of("item-planned-at", time=times[item.id])])
