@@ -377,12 +377,15 @@ def _new_vote(request: Request, organisation_id: int, choice: str, source: VoteS
 def _check_in_voter(
     request: Request, meeting: Meeting, ballot: Ballot, organisation_id: int
 ) -> None:
-    """Check in an organisation that pressed a vote in a hall, with the user as its attendee."""
+    """Check in an organisation that pressed a vote in a hall, with the user as its attendee.
+
+    If it is checked in already, the user is recorded only where no attendee was named.
+    """
     request.store.votes.set_presence(ballot.id, [organisation_id], is_present=True)
     arrived = [
         replace(seat, attendee_id=request.actor.id, attendee_name=None, attendee_position=None)
         for seat in list_seats(request, meeting, [organisation_id])
-        if not seat.is_in_hall
+        if not (seat.is_in_hall and (seat.attendee_id or seat.attendee_name))
     ]
     if arrived:
         attendance.check_in(request, meeting, arrived)

@@ -8,9 +8,17 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting
 from tests.support.labels import ru
 from tests.support.records.clients import ChatClient, Client, PageClient
-from tests.support.samples.minutes import CHAIR, add_members, assign, hold_meeting, take_notes
+from tests.support.samples.minutes import (
+    CHAIR,
+    NAMES,
+    add_members,
+    assign,
+    hold_meeting,
+    take_notes,
+)
 from tests.support.snapshots import cached_step
-from tests.support.steps.minutes import issue_minutes, read_minutes
+from tests.support.steps import assembly
+from tests.support.steps.minutes import issue_minutes, load_content, read_minutes
 from tests.support.world import World
 
 
@@ -35,3 +43,18 @@ async def test_an_item_with_an_action_item_or_notes_was_considered(
     assert (await member.send(callbacks.ShowAgenda(meeting.id))).count(skipped) == 1
     assert skipped not in await member.send(callbacks.ShowAgendaItem(1))
     assert skipped in await member.send(callbacks.ShowAgendaItem(3))
+
+
+async def test_a_vote_from_a_phone_names_an_attendee_who_was_left_blank(world, meeting):
+    await world.execute("UPDATE seats SET attendee_id = NULL")
+    await world.execute("UPDATE seats SET attendee_name = 'Иван Гостев' WHERE organisation_id = 2")
+    ballot = await assembly.add_ballot(world, meeting)
+    for account in (CHAIR, CHAIR + 1):
+        await assembly.cast_vote(world, ballot, account, "for")
+    await assembly.close_ballot(world, ballot)
+
+    await issue_minutes(world, meeting)
+
+    attendance = (await load_content(world, meeting)).attendance
+    names = {each.organisation_id: each.attendee.name for each in attendance if each.attendee}
+    assert names == {1: NAMES[0], 2: "Иван Гостев"}
