@@ -167,6 +167,10 @@ def verdict_callout(ballot: Ballot, outcome: Outcome, ending: Text | None = None
     """Return the verdict, the resolution, and a sentence on the votes and on what comes next."""
     if ballot.mismatches:
         return altered_callout()
+    if ballot.cancel_reason:
+        long_motion = None if ballot.options else _find_quotation(ballot, outcome)
+        title = Text("ballot-state-cancelled")
+        return Callout("neutral", title, long_motion, _describe_force(ballot, outcome))
     explanation = _explain_verdict(ballot, outcome)
     if unfilled := count_unfilled(ballot, outcome):
         explanation.append(Text.of("result-empty-seats", count=unfilled))
@@ -180,7 +184,7 @@ def verdict_callout(ballot: Ballot, outcome: Outcome, ending: Text | None = None
 
 
 def _choose_tone(ballot: Ballot, outcome: Outcome) -> StatusTone:
-    if ballot.cancel_reason or outcome.verdict is Verdict.NO_QUORUM:
+    if outcome.verdict is Verdict.NO_QUORUM:
         return "neutral"
     if outcome.verdict is Verdict.NOT_ADOPTED:
         return "bad"

@@ -13,8 +13,10 @@ from tests.support.samples.minutes import (
     NAMES,
     add_members,
     assign,
+    cancel,
     hold_meeting,
     take_notes,
+    vote_by_hands,
 )
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
@@ -58,3 +60,17 @@ async def test_a_vote_from_a_phone_names_an_attendee_who_was_left_blank(world, m
     attendance = (await load_content(world, meeting)).attendance
     names = {each.organisation_id: each.attendee.name for each in attendance if each.attendee}
     assert names == {1: NAMES[0], 2: "Иван Гостев"}
+
+
+@pytest.mark.parametrize("channel", [ChatClient, PageClient])
+async def test_a_cancelled_result_is_not_called_adopted(
+    world: World, meeting: Meeting, channel: type[Client]
+):
+    ballot = await vote_by_hands(world, meeting, "Утвердить смету", "+++++--")
+    await cancel(world, ballot, "Ошибка в смете")
+    member = await channel.connect(world, CHAIR)
+
+    shown = await member.send(callbacks.ShowBallot(ballot.id))
+
+    assert ru("result-cancelled") in shown
+    assert ru("ballot-verdict-adopted") not in shown
