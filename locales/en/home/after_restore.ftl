@@ -5,7 +5,7 @@ restored-copy = The backup was made on { $copied }. Applications, replies, votes
 restored-ballots = Any ballots that were open then are cancelled.
 restored-invitations = Earlier invitation links no longer work: create new ones.
 restored-people = Organisers, listed people and participants removed since then are back: remove them again.
-restored-sign-in-methods = If the previous database was lost, removed sign-in methods are back too: ask people to check theirs.
+restored-sign-in-methods = If the server or its database was lost, sign-in methods removed since then are back too. Erasures of personal data and requests to stop emails may also have been undone. Ask people to check, and to repeat them.
 restored-pending = { $messages ->
         [one] { $messages } message is
        *[other] { $messages } messages are

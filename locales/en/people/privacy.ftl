@@ -13,7 +13,7 @@ data-what-remains = <b>What remains after erasure.</b>
     • Votes, answers, comments and documents given for an organisation or the cluster stay with it, without the author’s name.
     • What other people wrote does not change, nor does an earlier or duplicate record of the same person: the organisers edit or erase these on request. Messages delivered to others stay with them, and copies are kept for up to 180 days.
     • The dates of consent stay, without a name. If mail to an address was stopped, a fingerprint (hash) of the address stays, so that we do not write to it again. For a day, the same kind of fingerprint counts recent messages against the daily limit.
-    • Backups keep everything until they are deleted after 30 days; a failure of the server can delay that. If one is restored, the erasure is repeated.
+    • Backups keep everything until they are deleted after 30 days; a failure of the server can delay that. If one is restored, the erasure is repeated. But if the server is lost before the next backup, the data comes back and must be erased again.
 erase-yes = Yes, erase
 erase-done = Your consent has been withdrawn and your data has been erased
 erase-done-note = If you no longer need the messages you have received, delete them yourself. You can come back at any time, by giving your consent again.

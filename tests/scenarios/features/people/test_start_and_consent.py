@@ -51,9 +51,20 @@ async def test_consent_is_saved_with_version_hash_and_time(world: World) -> None
     [(version, language, digest, agreed_at)] = await world.rows(
         "SELECT version, language, sha256, agreed_at FROM consents"
     )
-    assert (version, language) == ("2027-04", "ru")
+    assert (version, language) == ("2027-05", "ru")
     assert digest == sha256(consent.encode()).hexdigest()
     assert agreed_at == int(world.clock.now().timestamp() * 1_000_000)
+
+
+async def test_consent_to_an_earlier_version_is_not_asked_again(world: World) -> None:
+    await world.starts(users.STRANGER)
+    assert "если сервер будет утрачен" in full_consent_text(world, users.STRANGER)
+    await world.presses(users.STRANGER, ru("consent-agree"))
+    await world.execute("UPDATE consents SET version = '2027-04', sha256 = 'another text'")
+
+    await world.starts(users.STRANGER)
+
+    assert ru("newcomer-apply") in world.labels(users.STRANGER)
 
 
 async def test_language_defaults_to_telegrams_and_can_be_switched(
