@@ -15,14 +15,6 @@ class ClusterSettingsRepository(Repository):
     def save(self, settings: ClusterSettings) -> None:
         self._sql.change("update_cluster_settings", **asdict(settings))
 
-    def find_signer_name(self) -> str | None:
-        """Return the name that staff have typed to stand under the cluster's papers."""
-        name: str | None = self._sql.one("get_cluster_settings")["signer_name"]
-        return name
-
-    def erase_signer_name(self) -> None:
-        self._sql.change("erase_signer_name")
-
     def count_public_figures(self) -> PublicFigures:
         by_role = {}
         for row in self._sql.all("count_participants_by_role"):

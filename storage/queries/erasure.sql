@@ -1,9 +1,5 @@
 -- Deleting what other records may refer to. It reaches every table, also those of plug-ins.
 
--- name: erase_signer_name!
--- Erase the name under the cluster's papers.
-UPDATE cluster_settings SET signer_name = NULL WHERE id = 1;
-
 -- name: is_ballot_referred_to$
 -- Return whether a plug-in's records refer to a ballot.
 SELECT EXISTS (SELECT 1 FROM ballot_comments WHERE ballot_id = :id);

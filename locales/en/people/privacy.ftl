@@ -41,7 +41,6 @@ erase-nothing-left = This data has already been erased or joined to another reco
 # The /mydata file. A column is printed only if it has a label here: never give one to a secret.
 
 data-title = Your personal data
-data-signer = The name under the dossier: { $name }
 data-line = { $label }: { $value }
 
 data-table-people = You

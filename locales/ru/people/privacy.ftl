@@ -41,7 +41,6 @@ erase-nothing-left = Эти данные уже стёрты или объеди
 # The /mydata file. A column is printed only if it has a label here: never give one to a secret.
 
 data-title = Что о вас хранится
-data-signer = Имя под досье: { $name }
 data-line = { $label }: { $value }
 
 data-table-people = Вы

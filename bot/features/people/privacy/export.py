@@ -13,7 +13,6 @@ from collections.abc import Mapping
 from typing import Any
 
 from bot.features.people.labels import LISTING_ROLE_LABELS
-from bot.features.people.privacy.signer import find_signer_name
 from bot.framework.i18n import LANGUAGE_LABELS, Translator, restore_links
 from bot.framework.request import Request
 from bot.framework.screen import Text, TextFile, Value
@@ -83,8 +82,6 @@ def _collect_paragraphs(request: Request) -> dict[str, list[Text]]:
         for table, count in counts.items()
         if count
     ]
-    if signer_name := find_signer_name(request, accounts):
-        paragraphs["others"].append(Text.of("data-signer", name=signer_name))
     return paragraphs
 
 

@@ -9,7 +9,6 @@ from bot.features.people.listings.rules import is_same_name
 from bot.features.people.listings.services import end_silently, tell_organisation
 from bot.features.people.models import Act, Listing, Person
 from bot.features.people.organisations.views import people_buttons
-from bot.features.people.privacy.signer import find_signer_name
 from bot.framework.request import Context
 from bot.framework.screen import Heading, Text, screen
 
@@ -24,8 +23,6 @@ def erase_person(context: Context, person: Person) -> None:
     store = context.store
     privacy = store.privacy
     accounts = privacy.list_accounts(person.id)
-    if find_signer_name(context, accounts):
-        store.cluster_settings.erase_signer_name()
     for account in [*accounts, *_list_records_before_invitation(context, person, accounts)]:
         listings = store.listings.list_for_person(account.id)
         scans = []

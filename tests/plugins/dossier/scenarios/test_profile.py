@@ -13,7 +13,7 @@ from bot.plugins.dossier.repository import DossierRepository
 from tests.plugins.dossier.steps import download_dossier, open_dossier
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
-from tests.support.steps.people import as_organiser, download_personal_data, register_organisers
+from tests.support.steps.people import as_organiser, register_organisers
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.web_client import WebClient, telegram_user_browser
 from tests.support.world import World
@@ -99,21 +99,19 @@ async def test_a_stored_specialisation_stays_until_she_removes_it(world: World):
 
 
 @pytest.mark.parametrize(
-    ("signer", "is_hers"),
-    [("О. Н. Ветрова", True), ("Ветрова Ольга Николаевна", True), ("А. Б. Ветрова", False)],
+    "signer", ["Иванов Иван Петрович", "И. П. Сидоров", "Сидоров Иван Петрович"]
 )
-async def test_the_signers_name_is_exported_and_erased_with_that_person(
-    world: World, signer: str, is_hers: bool
-):
+async def test_an_erasure_leaves_the_signer_whom_staff_have_typed(world: World, signer: str):
     await save(world, ClusterProfile(signer_name=signer))
     await as_organiser(
-        world, lambda request: request.store.people.rename(request.actor.id, "Ольга Ветрова")
+        world,
+        lambda request: request.store.people.rename(request.actor.id, "Сидоров Иван Петрович"),
     )
 
-    assert (signer in await download_personal_data(world, ORGANISER)) is is_hers
     await press(world, ORGANISER, EraseMyData())
 
-    assert ((await load(world)).signer_name is None) is is_hers
+    assert await world.rows("SELECT id FROM people WHERE name LIKE 'Сидоров%'") == []
+    assert (await load(world)).signer_name == signer
 
 
 async def test_the_address_of_the_page_works_as_a_command(world: World):
