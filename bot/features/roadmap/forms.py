@@ -289,7 +289,10 @@ TEMPLATE_FORM = Form(
             replace(questions.pick_organisation(key, optional=True), default=None)
             for key in TEMPLATE_OWNERS.values()
         ),
-        questions.pick(LEGAL_FORM_BALLOT, options=_list_legal_form_ballots, optional=True),
+        replace(
+            questions.pick(LEGAL_FORM_BALLOT, options=_list_legal_form_ballots, optional=True),
+            default=None,
+        ),
     ),
 )
 

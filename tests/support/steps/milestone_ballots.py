@@ -17,12 +17,13 @@ from tests.support.users import ORGANISER
 from tests.support.world import World
 
 
-async def start_template(world: World, day: str, *, picks_ballot: bool = False) -> str:
+async def start_template(world: World, day: str, *, ballot: str = "") -> str:
+    """Make the road map. `ballot` is the button to press if there is a ballot on the legal form."""
     await press(world, ORGANISER, ApplyTemplate())
     await world.says(ORGANISER, day)
     await world.presses(ORGANISER, *[ru("pick-none")] * 3)
-    if picks_ballot:
-        await world.presses(ORGANISER, ru("label-template_ballot"), "марта")
+    if ballot:
+        await world.presses(ORGANISER, ballot)
     return await world.presses(ORGANISER, ru("form-send-roadmap_template"))
 
 

@@ -31,6 +31,7 @@ from tests.support.steps.roadmap import (
     start_item,
 )
 from tests.support.users import ORGANISER
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 
@@ -40,7 +41,7 @@ async def test_what_has_happened_is_done_on_its_day_and_is_no_news(cluster: Worl
     await send_ballot_and_vote(cluster, ru("guide-option-ano"))
     await close_ballot(cluster)
 
-    receipt = await start_template(cluster, "10.02.2026", picks_ballot=True)
+    receipt = await start_template(cluster, "10.02.2026", ballot="марта")
 
     [(decided_on,)] = await cluster.rows("SELECT decided_on FROM decisions")
     done = await list_done(cluster)
@@ -55,10 +56,27 @@ async def test_what_has_happened_is_done_on_its_day_and_is_no_news(cluster: Worl
     assert await list_messages_of_days(cluster, 3, OTHER) == [[]]
 
 
+async def test_the_website_asks_about_a_finished_ballot_too(cluster: World) -> None:
+    await meetings.call_meeting(cluster, when="10.02.2026 10:00")
+    await draft_legal_form_ballot(cluster)
+    await send_ballot_and_vote(cluster, ru("guide-option-ano"))
+    await close_ballot(cluster)
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    await browser.opens("/roadmap")
+
+    page = await browser.presses(ru("roadmap-template"))
+
+    assert "Какое голосование завершает выбор правовой формы?" in page
+    assert 'name="template_ballot"' in browser.html.partition("<main")[2].partition("<details")[0]
+    await browser.fills(template_date="2026-02-10", template_ballot="1")
+    await browser.presses(ru("form-send-roadmap_template"))
+    assert set(await list_done(cluster)) == {"assembly", "legal_form"}
+
+
 async def test_ballot_that_nobody_picked_completes_nothing(cluster: World) -> None:
     await draft_legal_form_ballot(cluster)
     await send_ballot_and_vote(cluster, ru("guide-option-ano"))
-    await start_template(cluster, "20.01.2026")
+    await start_template(cluster, "20.01.2026", ballot=ru("pick-none"))
 
     await close_ballot(cluster)
 
@@ -69,7 +87,7 @@ async def test_open_ballot_is_not_late_and_its_result_is_told(cluster: World) ->
     await draft_legal_form_ballot(cluster)
     await send_ballot_and_vote(cluster, ru("guide-option-ano"))
 
-    assert "прош" not in await start_template(cluster, "20.01.2026", picks_ballot=True)
+    assert "прош" not in await start_template(cluster, "20.01.2026", ballot="марта")
     await close_ballot(cluster)
 
     assert "legal_form" in await list_done(cluster)
@@ -139,7 +157,7 @@ async def test_step_is_not_late_while_its_ballot_runs_longer_or_awaits_a_signatu
     await draft_legal_form_ballot(cluster)
     await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     await wait(cluster)
-    await start_template(cluster, "20.02.2026", picks_ballot=True)
+    await start_template(cluster, "20.02.2026", ballot="марта")
     vote = await absentee.latest_vote(cluster)
     await absentee.open_vote_card(cluster, vote)
     await edit_fields(cluster, ORGANISER, {ru("label-absentee_open_until"): "17.03.2026 18:00"})
