@@ -22,6 +22,12 @@ class TypedMessageRepository(Repository):
             "find_typed_message", _from_row, person_id=person_id, message_id=message_id
         )
 
+    def list_later(self, person_id: int, message_id: int) -> list[TypedMessage]:
+        """Return the person's messages after this one, newest first."""
+        return self._sql.list_of(
+            "list_later_typed_messages", _from_row, person_id=person_id, message_id=message_id
+        )
+
     def save(self, person_id: int, message: TypedMessage, now: datetime) -> None:
         params = asdict(message)
         params["given"] = json.dumps(message.given, ensure_ascii=False)

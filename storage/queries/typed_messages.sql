@@ -3,6 +3,11 @@
 SELECT message_id, form, subject, step, given, earlier, fingerprints, record_type, record_id FROM typed_messages
 WHERE person_id = :person_id AND message_id = :message_id;
 
+-- name: list_later_typed_messages
+-- List what a person's chat messages after this one gave, newest first.
+SELECT message_id, form, subject, step, given, earlier, fingerprints, record_type, record_id FROM typed_messages
+WHERE person_id = :person_id AND message_id > :message_id ORDER BY message_id DESC;
+
 -- name: upsert_typed_message!
 -- Record what a message, or its latest edit, gave.
 INSERT INTO typed_messages (person_id, message_id, form, subject, step, given, earlier, fingerprints, record_type, record_id, changed_at)

@@ -167,9 +167,9 @@ def hold(request: Request, message: FreeMessage) -> InboxItem:
     item = find_earlier_parts(request, message) or new_item(request, request.actor.id)
     # Staff word their own announcements, so a forward of theirs does not name its author.
     content = message.content if request.actor.is_organiser else _content_of(request, message)
-    item = request.store.inbox.save(_with_content(request, item, content))
-    request.link_message(item, sanitise_html(content.html))
-    return item
+    held = request.store.inbox.save(_with_content(request, item, content))
+    request.link_message(held, held.html.removeprefix(item.html).strip())
+    return held
 
 
 def offer(request: Request, message: FreeMessage) -> Screen:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from hashlib import sha256
@@ -24,27 +23,21 @@ class TypedMessage:
     earlier: Mapping[str, str | None] = field(default_factory=dict)
     """The same answers before it came, and those that it cleared."""
     fingerprints: str = ""
-    """For a part of a formatted text, the `fingerprint` of each of its versions, newest first.
+    """For a part of a formatted text, its `fingerprint`.
 
-    They are separated by spaces. The words themselves are kept only in the draft or the record.
+    After a space comes that of an edit which was offered for a saved record, and may have been
+    accepted. The words themselves are kept only in the draft or the record.
     """
     record_type: str = ""
     """With `record_id`, the record that has it; "" if it was saved as something else."""
     record_id: int = 0
 
+    @property
+    def destination(self) -> tuple[object, ...]:
+        """What it went into. Messages with the same destination are parts of one text."""
+        return (self.form, self.subject, self.record_type, self.record_id, self.step)
+
 
 def fingerprint(html: str) -> str:
-    """Return the length and a hash of a text, by which `replace_part` finds it in a longer one."""
+    """Return the length and a hash of a text."""
     return f"{len(html)}:{sha256(html.encode()).hexdigest()[:16]}"
-
-
-def replace_part(html: str, fingerprints: str, new_part: str) -> str | None:
-    """Replace the lines that one message gave; return None if the text no longer has them."""
-    for wanted in fingerprints.split():
-        length = int(wanted.partition(":")[0])
-        for line in re.finditer("^", html, re.MULTILINE):
-            start = line.start()
-            rest = html[start + length :]
-            if rest[:1] in {"", "\n"} and fingerprint(html[start : start + length]) == wanted:
-                return html[:start] + new_part + rest
-    return None

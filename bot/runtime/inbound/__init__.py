@@ -19,7 +19,7 @@ The modules:
 * `events`, `reply`: what comes in, and what goes back to the channel.
 * `dispatch`, `router`: the two steps described above.
 * `form_input`, `form_post`: answers to a form, from a chat and from a web page.
-* `message_edits`: what an edited message changes.
+* `message_edits`, `message_parts`: what an edited message changes.
 * `free_messages`: what a reply is about, and long texts that came in parts.
 * `masking`: removes secret codes from input before it can be stored.
 * `throttling`, `quick_presses`, `quarantine`: guard against floods, double taps and crashes.

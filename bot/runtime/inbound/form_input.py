@@ -109,7 +109,7 @@ def tracking_answer(
     finally:
         if updated := request.store.drafts.find(request.actor.id, draft.form, draft.subject):
             typed = _with_effect(typed, form, draft.answers, updated.answers)
-            if html and html in (typed.given.get(text_key) or ""):
+            if html and (typed.given.get(text_key) or "").endswith(html):
                 typed = replace(typed, step=text_key, fingerprints=fingerprint(html))
             typed_messages.save(request.actor.id, typed, request.now)
 

@@ -14,7 +14,7 @@ from bot.framework.forms.services import (
     save_draft,
     show_step,
 )
-from bot.framework.forms.typed_messages import TypedMessage, fingerprint, replace_part
+from bot.framework.forms.typed_messages import TypedMessage, fingerprint
 from bot.framework.records import access
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.declaration import type_of
@@ -25,6 +25,7 @@ from bot.lib.parsing.rich_text import sanitise_html
 from bot.lib.refusal import Refusal
 from bot.runtime.inbound import form_input
 from bot.runtime.inbound.events import TextMessage
+from bot.runtime.inbound.message_parts import Part, find_part
 
 _INCLUDED = Closing(Text("edit-included"))
 
@@ -69,10 +70,16 @@ def _replace_part(
     request: Request, typed: TypedMessage, draft: Draft, message: TextMessage
 ) -> Screen:
     """Replace the paragraphs that the message gave to a formatted text."""
-    text = _with_new_words(request, typed, draft.answers.get(typed.step, ""), message)
-    if text is None:
+    part = _find_part(request, typed, draft.answers.get(typed.step, ""))
+    if part is None:
         raise Refusal("edit-replaced")
-    return handle_answer(request, _reopen(request, draft, typed.step), text)
+    words = sanitise_html(message.html)
+    _remember(request, typed, words)  # first, since the answer may submit the draft
+    draft = _reopen(request, draft, typed.step)
+    response = handle_answer(request, draft, part.replaced_with(words))
+    if response.is_refusal:
+        _remember(request, typed, part.words)
+    return response
 
 
 def _answer_again(
@@ -90,18 +97,15 @@ def _answer_again(
         return form_input.apply_form_input(request, message, form, draft)
 
 
-def _with_new_words(
-    request: Request, typed: TypedMessage, html: str, message: TextMessage
-) -> str | None:
-    """Return a text with the edit in it; None if it no longer has what the message gave.
+def _find_part(request: Request, typed: TypedMessage, html: str) -> Part | None:
+    later = request.store.typed_messages.list_later(request.actor.id, typed.message_id)
+    return find_part(html, typed, later)
 
-    The new words may be refused or never saved, so the next edit looks for both versions.
-    """
-    new_part = sanitise_html(message.html)
-    versions = f"{fingerprint(new_part)} {typed.fingerprints}"
-    remembered = replace(typed, fingerprints=versions)
+
+def _remember(request: Request, typed: TypedMessage, *versions: str) -> None:
+    """Note which words the text now has from this message, or may have."""
+    remembered = replace(typed, fingerprints=" ".join(map(fingerprint, versions)))
     request.store.typed_messages.save(request.actor.id, remembered, request.now)
-    return replace_part(html, typed.fingerprints, new_part)
 
 
 def _edit_saved(request: Request, typed: TypedMessage, message: TextMessage) -> Screen:
@@ -112,10 +116,12 @@ def _edit_saved(request: Request, typed: TypedMessage, message: TextMessage) -> 
         return screen(heading, buttons=request.app.list_ways_out(request))
     record = record_type.get(request, typed.record_id)
     if inbox.is_held(record):
-        html = _with_new_words(request, typed, record.html, message)
-        if html is None:
+        part = _find_part(request, typed, record.html)
+        if part is None:
             raise Refusal("edit-ignored")
-        return inbox.mend_held(request, record, html).append(_INCLUDED)
+        words = sanitise_html(message.html)
+        _remember(request, typed, words)
+        return inbox.mend_held(request, record, part.replaced_with(words)).append(_INCLUDED)
     if not access.may_edit(request, record) or access.is_cancelled(request, record):
         return screen(heading, buttons=request.app.list_ways_out(request))
     if offer := _offer_new_text(request, typed, record, message):
@@ -130,7 +136,9 @@ def _offer_new_text(
     """Offer the edited words as a record's correction, if its type can and it has the old ones."""
     record_type = type_of(request, record)
     old_text = record_type.read_answers(request, record).get(typed.step, "")
-    new_text = _with_new_words(request, typed, old_text, message)
-    if new_text is None or new_text == old_text:
+    part = _find_part(request, typed, old_text)
+    words = sanitise_html(message.html)
+    if part is None or part.words == words:
         return None
-    return record_type.editing.offer_new_text(request, record, new_text)
+    _remember(request, typed, part.words, words)
+    return record_type.editing.offer_new_text(request, record, part.replaced_with(words))

@@ -58,6 +58,33 @@ async def test_an_edit_replaces_only_what_its_message_gave(cluster: World) -> No
     assert cluster.screen(ANNA) == "Взнос — 7000\nСрок — пятница"
 
 
+@pytest.mark.parametrize("is_sent", [False, True])
+@pytest.mark.parametrize("edited", [0, 1, 2, 3])
+async def test_an_edit_finds_its_own_part_among_the_same_words(
+    cluster: World, edited: int, is_sent: bool
+) -> None:
+    parts = ["Секция 1\nНачало в 10:00", "Начало в 10:00", "Секция 2", "Начало в 10:00"]
+    await cluster.says(ORGANISER, "/announce")
+    message_ids = [await send(cluster, part) for part in parts]
+    if is_sent:
+        await cluster.presses(ORGANISER, ru("announcement-send-together"))
+
+    for words in (f"Зал 5\n\n{parts[edited]}", parts[edited], "Начало в 11:00"):
+        await edit(cluster, message_ids[edited], words)
+    await cluster.presses(ORGANISER, ru("record-save-silently") if is_sent else "Отправить")
+
+    parts[edited] = "Начало в 11:00"
+    assert await cluster.rows("SELECT html FROM announcements") == [("\n\n".join(parts),)]
+
+
+async def test_an_edit_does_not_reach_the_same_words_of_a_later_text(cluster: World) -> None:
+    first = await send(cluster, "/announce Взнос")
+    second = await send(cluster, "Взнос")
+    await cluster.presses(ORGANISER, ru("announcement-keep-new-text"))
+    assert await edit(cluster, first, "Субботник") == ru("edit-replaced")
+    assert ru("edit-included") in await edit(cluster, second, "Взнос — 5000")
+
+
 async def test_an_edit_is_checked_like_a_new_answer(cluster: World) -> None:
     await cluster.says(ORGANISER, "/announce Взнос")
     await cluster.presses(ORGANISER, ru("label-announcement_send_at"))
