@@ -9,6 +9,8 @@ answers-too-long = The answer is too long: the limit is { $limit } { $limit ->
        *[other] characters
     } and send it again.
 answers-name-letters = A name needs at least one letter. Enter it in full and send it again.
+answers-surplus-contact = A person can have one phone and one email address, so there is no place for { $value }. Keep one of each and send it again.
+answers-public-contact = Others will see this, so it takes no telephone or email address. Leave out { $value } and send it again.
 answers-nonsense = “{ $typed }” does not look like an answer. Enter it in full and send it again.
 
 answers-number-absent = { $field ->

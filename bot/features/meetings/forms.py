@@ -38,7 +38,7 @@ from bot.framework.forms.questions import Condition, to_picked_id
 from bot.framework.request import Context, Request
 from bot.framework.screen import Capitalised, Linkified, ShortDate, Text, Value, lines
 from bot.lib.parsing.datetimes import parse_period
-from bot.lib.parsing.phone_and_email import parse_email
+from bot.lib.parsing.phone_and_email import check_no_contacts, parse_email
 from bot.lib.parsing.text import (
     filled_lines,
     join_filled,
@@ -227,6 +227,8 @@ def read_guests(text: str) -> list[GuestLine]:
 
 def _parse_guests(text: str) -> str:
     guests = read_guests("\n".join(normalise_filled(text.splitlines())))
+    for guest in guests:
+        check_no_contacts(guest.name)
     return paragraph_parser(MAX_GUEST_LIST_CHARS)("\n".join(map(str, guests)))
 
 

@@ -137,7 +137,7 @@ def extract_person(text: str, *, label: str) -> NameAndPosition:
 
 
 def _looks_like_position(text: str) -> bool:
-    return bool(re.match(r"\W*[^\W\d_]{4}", text)) and not re.search(r"\d", text)
+    return bool(re.match(r"\W*[^\W\d_]{4}", text)) and not re.search(r"[\d@]", text)
 
 
 def split_name_and_position(text: str) -> NameAndPosition:

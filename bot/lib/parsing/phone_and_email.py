@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
+from typing import NamedTuple
 
 import phonenumbers
 from email_validator import EmailNotValidError, validate_email
@@ -43,6 +45,69 @@ _CYRILLIC_AT_LATIN_DOMAIN = re.compile(
     rf"[^@{CYRILLIC_LOWER}]*[{CYRILLIC_LOWER}][^@]*@(?!.*xn--)[^{CYRILLIC_LOWER}]*", re.IGNORECASE
 )
 """A Cyrillic name at a Latin domain. Providers issue none: the keyboard layout was wrong."""
+
+_EMAIL_IN_TEXT = re.compile(
+    rf"(?:\b(?i:{EMAIL_LABEL})[:\s]+|(?<![^\s,;<(]))"
+    r"(?P<value>[^\s,;<>()@]+@[^\s,;<>()]+(?:,[a-z]{2,3}(?![^\s,;>)]))?)"
+)
+"""What is meant as an address, even with a comma for its last dot, and any label before it."""
+_DIGIT_GAP = "[ \xa0()\\-\u2010-\u2015\u2212]{0,3}"
+_PHONE_IN_TEXT = re.compile(
+    rf"(?:\b(?i:{PHONE_LABEL})[.:\s]{{0,3}})?(?P<value>\+?\(?(?:"
+    rf"[0-9](?:(?:\.|{_DIGIT_GAP})[0-9]){{9,19}}"
+    rf"|(?<![0-9№])(?<!№ )(?![0-9]{{5}}(?!{_DIGIT_GAP}[0-9]))[0-9](?:{_DIGIT_GAP}[0-9]){{4,8}}"
+    rf")(?:,? \(?(?i:{EXTENSION_LABEL})\.? ?[0-9]+\)?)?)"
+)
+"""What is meant as a telephone, even one that is too short, and any label before it.
+
+Dates and short numbers are not: «доверенность № 12-2026 от 01.02.2026», «командир в/ч 12345».
+"""
+
+
+class TextWithContacts(NamedTuple):
+    """A text without the address and telephone that stood in it; "" for one that did not."""
+
+    words: str
+    email: str
+    phone: str
+
+
+def split_off_contacts(text: str) -> TextWithContacts:
+    """Take what is meant as an address or a telephone out of a text, without validating them.
+
+    Raises:
+        Refusal: If there is a second address or telephone.
+    """
+    text, email = _split_off(_EMAIL_IN_TEXT, text)
+    text, phone = _split_off(_PHONE_IN_TEXT, text)
+    return TextWithContacts(re.sub(r"[\s,;<(]*,[\s,;>).]*", ", ", text), email, phone)
+
+
+def _split_off(pattern: re.Pattern[str], text: str) -> tuple[str, str]:
+    match = pattern.search(text)
+    if match is None:
+        return text, ""
+    rest = text.replace(match[0], ",")
+    if surplus := pattern.search(rest):
+        raise Refusal("answers-surplus-contact", value=surplus["value"])
+    return rest, match["value"]
+
+
+def check_no_contacts(name: str) -> None:
+    """Raise Refusal if a name or position, which others see, has a telephone or an address."""
+    if contact := _EMAIL_IN_TEXT.search(name) or _PHONE_IN_TEXT.search(name):
+        raise Refusal("answers-public-contact", value=contact["value"])
+
+
+def reject_contacts(parse: Callable[[str], str]) -> Callable[[str], str]:
+    """Wrap the parser of a name or position so that it also does `check_no_contacts`."""
+
+    def validate(text: str) -> str:
+        value = parse(text)
+        check_no_contacts(value)
+        return value
+
+    return validate
 
 
 def parse_phone(text: str, *, region: str | None = "RU") -> str:

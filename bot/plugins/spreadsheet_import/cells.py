@@ -14,7 +14,7 @@ from bot.framework.i18n import Language, Translator
 from bot.lib.parsing import shapes
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, find_legal_form
 from bot.lib.parsing.person_names import split_leading_title
-from bot.lib.parsing.phone_and_email import parse_email, parse_phone
+from bot.lib.parsing.phone_and_email import parse_email, parse_phone, reject_contacts
 from bot.lib.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import (
     MAX_MESSAGE_UTF16_UNITS,
@@ -68,7 +68,7 @@ _PARSERS: Mapping[str, Callable[[str], str]] = {
     "needs": paragraph_parser(500),
     "address": name_parser(300),
     "name": name_parser(_MAX_NAME_CHARS),
-    "position": name_parser(_MAX_NAME_CHARS),
+    "position": reject_contacts(name_parser(_MAX_NAME_CHARS)),
     "email": parse_email,
 }
 _IDENTIFIER_LENGTHS = {"inn": (10, 12), "kpp": (9,)}
@@ -163,7 +163,7 @@ class RowParser:
 
     def _find_misplaced_contacts(self, cells: Mapping[str, str]) -> dict[str, str]:
         """Return a telephone or an address that has no cell, but is written in a related one."""
-        contacts = [cells[key] for key in ("phone", "email", "name") if key in cells]
+        contacts = [cells[key] for key in ("phone", "email", "name", "position") if key in cells]
         text = "; ".join(contacts)[:MAX_MESSAGE_UTF16_UNITS]
         found = {}
         for column, pattern in shapes.CONTACT_PATTERNS.items():

@@ -33,6 +33,8 @@ question-applicant_phone = <b>Which number should we call?</b>
 field-applicant_phone = <b>Which number should we call?</b>
 
     A work number is best. Other organisations will not see it.
+question-applicant_email = <b>Your email address, for the organisers</b>
+label-applicant_email = Email
 label-applicant_organisation = Organisation
 label-applicant_full_name = Full name
 label-applicant_inn = INN

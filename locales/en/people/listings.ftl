@@ -28,7 +28,6 @@ listing-mailbox-of-organiser = An organiser signs in with this address: { $name 
 listing-mailbox-has-no-name = This is a shared mailbox and has no name. To name a person, add them to the organisation separately.
 listing-mailbox-notice = The address { $email } is now marked as a shared mailbox
 listing-mailbox-notice-body = It gets the cluster’s messages but cannot vote. { $name } is still listed, and needs Telegram or a personal email to sign in: ask the organisers for an invitation.
-listing-surplus-contact = A person can have one phone and one email address, so there is no place for { $value }. Keep one of each and send it again.
 listing-power-ends-early = A power of attorney cannot end before it was issued. Check the dates.
 question-listing_name = <b>What is the person’s full name?</b>
 

@@ -33,6 +33,8 @@ question-applicant_phone = <b>По какому телефону вам звон
 field-applicant_phone = <b>По какому телефону вам звонить?</b>
 
     Лучше рабочий. Другие организации его не увидят.
+question-applicant_email = <b>Ваша почта — для организаторов</b>
+label-applicant_email = Почта
 label-applicant_organisation = Название
 label-applicant_full_name = Полное название
 label-applicant_inn = ИНН

@@ -15,6 +15,7 @@ from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, Suggestions
 from bot.framework.request import Context
 from bot.framework.screen import Text
+from bot.lib.parsing.phone_and_email import reject_contacts
 from bot.lib.parsing.text import join_filled, name_parser
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
@@ -91,7 +92,7 @@ def to_attendee(answer: str, listings: Sequence[Listing]) -> Listing | tuple[str
 def _parse_attendee(text: str) -> str:
     if len(text.strip().splitlines()) > 1:
         raise Refusal("attendance-one-person")
-    return name_parser(MAX_ATTENDEE_CHARS)(text)
+    return reject_contacts(name_parser(MAX_ATTENDEE_CHARS))(text)
 
 
 def _suggest_listed(answers: Answers) -> Suggestions:
@@ -114,7 +115,7 @@ ATTENDEE_FORM = Form(
 def _parse_guest(text: str) -> str:
     if "@" in text or "\n" in text.strip():
         raise Refusal("attendance-one-guest")
-    return name_parser(MAX_GUEST_CHARS)(text)
+    return reject_contacts(name_parser(MAX_GUEST_CHARS))(text)
 
 
 GUEST_FORM = Form("hall_guest", (questions.text_question(GUEST, _parse_guest),))

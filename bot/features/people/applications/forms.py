@@ -25,11 +25,12 @@ from bot.framework.forms.engine import (
     Suggestions,
     Widget,
 )
-from bot.framework.forms.phone_question import COUNTRY, phone_question
+from bot.framework.forms.phone_question import COUNTRY, ContactFields, parse_address, phone_question
 from bot.framework.screen import Text, by_channel
 from bot.lib.parsing import requisites
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form
 from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_introduction
+from bot.lib.parsing.phone_and_email import reject_contacts
 from bot.lib.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import (
     count_letters,
@@ -56,6 +57,7 @@ SPECIALISATION = models.SPECIALISATION_KEY
 NAME = models.NAME_KEY
 POSITION = models.POSITION_KEY
 PHONE = models.PHONE_KEY
+EMAIL = models.EMAIL_KEY
 PARTICIPANT = "applicant_participant"
 
 IS_RUSSIAN = "is_russian"
@@ -74,7 +76,8 @@ _ONE_NUMBER = re.compile(rf"(?:{INN_LABEL})?\W*((?:\w[ -]?){{1,15}})\W*", re.IGN
 _Updates = Mapping[str, str | None]
 """New answers by question key. None removes an answer, so that its question is asked again."""
 
-_parse_person = reject_gibberish(name_parser(_MAX_NAME_CHARS))
+_CONTACTS = ContactFields(EMAIL, PHONE)
+_parse_person = reject_contacts(reject_gibberish(name_parser(_MAX_NAME_CHARS)))
 _parse_short_name = reject_gibberish(name_parser(requisites.MAX_SHORT_NAME_CHARS))
 _parse_full_name = reject_gibberish(name_parser(requisites.MAX_FULL_NAME_CHARS))
 
@@ -176,11 +179,12 @@ def _parse_ogrn(text: str, context: ParseContext) -> str:
     return number
 
 
-def _read_name_and_position(text: str, _context: ParseContext) -> _Updates:
-    person = split_introduction(re.sub(SELF_INTRODUCTION, "", text))
-    if person.position and not person.name:
+def _read_name_and_position(text: str, context: ParseContext) -> _Updates:
+    words, updates = _CONTACTS.read(text, context)
+    person = split_introduction(re.sub(SELF_INTRODUCTION, "", words))
+    if not person.name and (person.position or updates):
         raise Refusal("application-name-first")
-    updates = {NAME: _parse_person(person.name)}
+    updates[NAME] = _parse_person(person.name)
     if person.position:
         updates[POSITION] = _parse_person(person.position)
     return updates
@@ -198,7 +202,7 @@ def _needs_inn(answers: Answers) -> bool:
 
 
 def _pasted(question: Question) -> Question:
-    """Show a question only if pasted details have answered it."""
+    """Show a question only if the answer to another, such as pasted details, has answered it."""
     return replace(question, when=lambda answers: bool(answers.get(question.key)))
 
 
@@ -225,8 +229,9 @@ APPLICATION_FORM = Form(
             parse_many=_read_name_and_position,
             suggest=_suggest_head,
         ),
-        questions.optional_text(POSITION, name_parser(MAX_POSITION_CHARS)),
-        replace(phone_question(PHONE), asks_own_number=True),
+        questions.optional_text(POSITION, reject_contacts(name_parser(MAX_POSITION_CHARS))),
+        replace(_CONTACTS.accept_both(phone_question(PHONE)), asks_own_number=True),
+        _pasted(questions.optional_text(EMAIL, parse_address, Widget.EMAIL)),
     ),
 )
 

@@ -23,6 +23,8 @@ SPECIALISATION_KEY = "applicant_specialisation"
 NAME_KEY = "applicant_name"
 POSITION_KEY = "applicant_position"
 PHONE_KEY = "applicant_phone"
+EMAIL_KEY = "applicant_email"
+"""An address that was typed beside the name or telephone. Staff read it; nothing is sent to it."""
 FORM_NAME = "application"
 
 MAX_APPLICATIONS_PER_DAY = 3

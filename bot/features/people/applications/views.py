@@ -78,6 +78,7 @@ _ANSWERS_SHOWN_ELSEWHERE = {
     models.NAME_KEY,
     models.POSITION_KEY,
     models.PHONE_KEY,
+    models.EMAIL_KEY,
 }
 
 
@@ -137,7 +138,11 @@ def card_heading(context: Context, application: Application) -> Heading:
 
 def _describe_applicant(answers: Answers) -> Text:
     person = join_filled(", ", [answers[models.NAME_KEY], answers.get(models.POSITION_KEY)])
-    return lines(person, phone_text(answers[models.PHONE_KEY]))
+    return lines(person, _describe_contacts(answers))
+
+
+def _describe_contacts(answers: Answers) -> Text | None:
+    return joined(phone_text(answers[models.PHONE_KEY]), answers.get(models.EMAIL_KEY))
 
 
 def _fold_company_details(context: Context, application: Application) -> list[Block]:
@@ -200,7 +205,7 @@ def staff_card(
 
 def _list_answer_blocks(context: Context, answers: Answers) -> list[Block]:
     name = answers[models.NAME_KEY]
-    contacts = joined(answers.get(models.POSITION_KEY), phone_text(answers[models.PHONE_KEY]))
+    contacts = joined(answers.get(models.POSITION_KEY), _describe_contacts(answers))
     row = Row(name, [contacts], lead=Avatar(name))
     requisites = []
     for question in context.app.forms[models.FORM_NAME].form.questions:

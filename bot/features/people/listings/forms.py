@@ -2,23 +2,21 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 from datetime import date
 
 from bot.features.people.models import Listing, ListingDetails, ListingRole, PowerOfAttorney
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Draft, Form, ParseContext, Question, Widget
-from bot.framework.forms.phone_question import parse_local_phone, phone_question
+from bot.framework.forms.phone_question import ContactFields, parse_address, phone_question
 from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.request import Context, Request
 from bot.lib.address import EMAIL as EMAIL_CHANNEL
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_name_and_position
-from bot.lib.parsing.phone_and_email import parse_email
+from bot.lib.parsing.phone_and_email import reject_contacts
 from bot.lib.parsing.text import line_parser, name_parser
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.people import EXTENSION_LABEL
 
 NAME = "listing_name"
 EMAIL = "listing_email"
@@ -40,19 +38,9 @@ KNOWN_EMAIL = "known_email"
 _EMAIL_PROMPT = "email_prompt"
 """Another such entry: the prompt for EMAIL, which promises no messages if there is no mail."""
 
-_EMAIL = re.compile(r"(?<![^\s,;<(])[^\s,;<>()@]+@[^\s,;<>()]+(?:,[a-z]{2,3}(?![^\s,;>)]))?")
-"""What is meant as an address, even with a comma for its last dot."""
-_PHONE = re.compile(
-    r"\+?\(?[0-9](?:[ ()-]{0,3}[0-9]){4,19}"
-    rf"(?:,? \(?(?i:{EXTENSION_LABEL})\.? ?[0-9]+\)?)?"
-)
-"""What is meant as a telephone, even one that is too short."""
-_parse_name = name_parser(150)
-_parse_position = line_parser(MAX_POSITION_CHARS)
-
-
-def _parse_address(text: str) -> str:
-    return parse_email(text).lower()
+_CONTACTS = ContactFields(EMAIL, PHONE)
+_parse_name = reject_contacts(name_parser(150))
+_parse_position = reject_contacts(line_parser(MAX_POSITION_CHARS))
 
 
 def parse_person(text: str, context: ParseContext) -> dict[str, str]:
@@ -61,18 +49,8 @@ def parse_person(text: str, context: ParseContext) -> dict[str, str]:
     Raises:
         Refusal: If one of them is invalid, or there is a second address or telephone.
     """
-    answers = {}
-    if email := _EMAIL.search(text):
-        answers[EMAIL] = _parse_address(email[0])
-        text = text.replace(email[0], ",")
-    if surplus := _EMAIL.search(text):
-        raise Refusal("listing-surplus-contact", value=surplus[0])
-    if phone := _PHONE.search(text):
-        answers[PHONE] = parse_local_phone(phone[0], context)
-        text = text.replace(phone[0], ",")
-    if surplus := _PHONE.search(text):
-        raise Refusal("listing-surplus-contact", value=surplus[0])
-    person = split_name_and_position(re.sub(r"[\s,;<(]*,[\s,;>)]*", ", ", text))
+    words, answers = _CONTACTS.read(text, context)
+    person = split_name_and_position(words)
     if person.position:
         answers[POSITION] = _parse_position(person.position)
     if person.name or not answers:
@@ -115,7 +93,9 @@ LISTING_FORM = Form(
     (
         replace(questions.text_question(NAME, _parse_name, optional=True), parse_many=parse_person),
         replace(
-            questions.text_question(EMAIL, _parse_address, Widget.EMAIL, optional=True),
+            _CONTACTS.accept_both(
+                questions.text_question(EMAIL, parse_address, Widget.EMAIL, optional=True)
+            ),
             look_up=_look_up_email_prompt,
             prompt_key=lambda answers: answers.get(_EMAIL_PROMPT, EMAIL),
         ),
@@ -126,7 +106,7 @@ LISTING_FORM = Form(
         ),
         role_question(ListingRole.REPRESENTATIVE, ListingRole.CONTACT, ListingRole.MAIN),
         questions.optional_text(POSITION, _parse_position),
-        replace(phone_question(PHONE), optional=True, default=""),
+        replace(_CONTACTS.accept_both(phone_question(PHONE)), optional=True, default=""),
         questions.switch(HAS_POWER, default=False),
         questions.text_question(POWER_NUMBER, line_parser(50), when=_has_power, optional=True),
         # Required, because a power without a date of issue is void (Civil Code, art. 186).

@@ -232,6 +232,13 @@ def test_invalid_cell_is_left_out_with_a_reason(column: str, text: str, reason: 
     assert entry.values["short_name"] == "ООО «Ромашка»"
 
 
+def test_a_telephone_in_a_position_is_not_published():
+    entry = parse_cells(name="Вера Орлова", position="директор, 8 913 000-00-02")
+    assert [note.column for note in entry.notes] == ["position"]
+    assert "position" not in entry.values
+    assert entry.values["phone"] == "+79130000002"
+
+
 def test_altered_values_are_reported():
     [entry] = parse_lines(
         "Название;ИНН;Почта", "Лад;549900018;a@example.org, b@example.org"

@@ -121,6 +121,7 @@ import-note-invalid = { $column } “{ $cell }” { $outcome }: { $expected ->
         [status] write “with a vote” or “observer”, or a new participant will be an observer
         [role] write “main representative”, “representative” or “contact person”
         [name] the name of a person is needed
+        [position] a position is needed, without a telephone or email
         [phone] a number with its area code is needed
         [country_code] this does not look like a local number; begin it with + and the country code
         [email] an address like name@example.org is needed
