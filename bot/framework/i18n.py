@@ -50,15 +50,15 @@ _DAYS_WITHOUT_YEAR = 182
 
 _WORD_JOINER = "\u2060"
 _AUTOLINK_POSITION = re.compile(
-    r"\(https?://\S+\)"  # not in the address of a link under a word, which is written in brackets
-    r"|(?<=[@#$])(?=\w)"  # in @mention, #hashtag or $CASHTAG
+    r"(?<=[@#$])(?=\w)"  # in @mention, #hashtag, $CASHTAG or an email address
+    r"|(?<=\+)(?=\d(?:[ \xa0()-]{0,2}\d){9})"  # in a telephone number
     r"|(?<=(?<![\w<])/)(?=[\w/])"  # in /command or the // of a URL
     r"|(?<=\.)(?=[^\W\d_]{2}|\d+\.\d+\.\d)",  # in a host name or an IP address
 )
-"""The places where an invisible word joiner stops Telegram from making a link."""
+"""The places where an invisible word joiner stops Telegram, mail clients and pages from linking.
 
-_EMAIL = re.compile(r"[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
-"""Matches an email address. It gets no word joiners, so that it can be copied."""
+It has no exceptions: any string may be a name, which an outsider can choose.
+"""
 
 _TAGS = re.compile(r"</?[a-z][^<>]*>")
 _FIRST_LETTER = re.compile(rf"\A((?:{_TAGS.pattern})*)(\w)")
@@ -189,8 +189,6 @@ class Translator:
             case Text():
                 return self._format(value, language)
             case str():
-                if "@" in value and _EMAIL.fullmatch(value):
-                    return html.escape(value, quote=False)
                 return escape_user_text(value)
             case int():
                 return value
@@ -317,9 +315,13 @@ def format_utc_offset(local: datetime) -> str:
 
 
 def escape_user_text(text: str) -> str:
-    """Return HTML in which mentions, commands and links other than "word (URL)" are disabled."""
-    unlinked = _AUTOLINK_POSITION.sub(lambda match: match[0] or _WORD_JOINER, text)
-    return html.escape(unlinked, quote=False)
+    """Return HTML in which nothing can be clicked."""
+    return html.escape(disable_links(text), quote=False)
+
+
+def disable_links(text: str) -> str:
+    """Return plain text that looks the same, but has no link, address, mention or command."""
+    return _AUTOLINK_POSITION.sub(_WORD_JOINER, text)
 
 
 def html_to_plain_text(markup: str) -> str:

@@ -16,6 +16,7 @@ from typing import Literal
 
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.block_text import bold, list_lines, row_text
+from bot.framework.i18n import escape_user_text
 from bot.framework.rendered import (
     RenderedBlock,
     RenderedButton,
@@ -212,7 +213,7 @@ class ContentBuilder:
         """Return the options as links or, if they are only to be read, with numbers."""
         items = []
         for number, option in enumerate(options, 1):
-            item = Item(self._anchor(option), note=escape(option.hint, quote=False))
+            item = Item(self._anchor(option), note=escape_user_text(option.hint))
             if not option.target:
                 item = replace(item, label=f"{number}.")
             items.append(item)
@@ -226,7 +227,7 @@ class ContentBuilder:
     def _anchor(self, button: RenderedButton) -> str:
         """Return the HTML of a link, or only its label if there is nowhere to lead to."""
         link = self._link(button)
-        label = escape(link.label, quote=False)
+        label = escape_user_text(link.label)
         if not link.url:
             return label
         return f'<a href="{escape(link.url)}">{label}</a>'

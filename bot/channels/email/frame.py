@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from bot.channels.email.content import Link
 from bot.framework.app_context import AppContext
-from bot.framework.i18n import Language, Translator
+from bot.framework.i18n import Language, Translator, disable_links
 from bot.framework.screen import Text
 from bot.lib.parsing.person_names import split_name_and_position
 from bot.lib.parsing.polite_names import find_polite_name
@@ -35,14 +35,15 @@ class Frame:
     @classmethod
     def of_cluster(cls, app: AppContext, language: Language) -> Frame:
         """Return the frame that names no person. Its footer has the operator's name and address."""
-        frame = cls(app.renderer.translator, language, app.cluster_name)
+        frame = cls(app.renderer.translator, language, disable_links(app.cluster_name))
         operator = join_filled(", ", [app.operator_name, app.operator_address])
         if not operator:
             return frame
         return replace(frame, footer=(operator,))
 
     def translate(self, text: Text) -> str:
-        return self.translator.to_plain_text(text, self.language)
+        """Return plain text in which a mail client finds no link, whatever names it has."""
+        return disable_links(self.translator.to_plain_text(text, self.language))
 
     @property
     def greeting(self) -> str:

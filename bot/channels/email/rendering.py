@@ -16,7 +16,7 @@ from bot.channels.email.content import Content, ContentBuilder, Item, Link, Part
 from bot.channels.email.courtesies import find_courtesies
 from bot.channels.email.frame import Frame
 from bot.channels.web.markup import link_urls, name_sections
-from bot.framework.i18n import restore_links
+from bot.framework.i18n import disable_links, restore_links
 from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import Text
 from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
@@ -171,7 +171,7 @@ class _TextWriter:
 
 
 def _link_line(link: Link) -> str:
-    return f"{link.label}: {link.url}"
+    return f"{disable_links(link.label)}: {link.url}"
 
 
 def _subject(rendered: RenderedScreen, content: Content, clean: Callable[[str], str]) -> str:

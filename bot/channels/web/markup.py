@@ -20,7 +20,7 @@ _MARKED_TIME = re.compile("\ue002([0-9]{1,11})\ue003([^<]*?)\ue004")
 """Users cannot type these private characters: `normalise_text` drops them."""
 _LINKABLE = re.compile(
     r"""
-    <a\ .*?</a> | <[^>]*>  # left as they are
+    <a\ .*?</a> | <pre>.*?</pre> | <[^>]*>  # left as they are
     | (?P<url> https?://(?:[^\s<"«»“”&]|&amp;)+ (?<![.,;:!?)]) )
     | (?<![\w.+\u2060-]) (?P<email> [\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+ )
     | (?P<phone> \+\d(?:[\ \xa0()-]{0,2}\d){9,14} )

@@ -14,6 +14,7 @@ from bot.framework.request import Context
 from bot.framework.screen import (
     Button,
     Heading,
+    Linkified,
     Markup,
     NotInChat,
     Options,
@@ -45,7 +46,9 @@ def text_blocks(announcement: Announcement) -> tuple[Heading, Text]:
     """Return the heading and the text of a message. A chat shows one paragraph as it was typed."""
     text = split_off_subject(announcement)
     html = announcement.html if text.is_excerpt else text.html
-    heading = Heading(text.subject, eyebrow=number(announcement), is_excerpt=text.is_excerpt)
+    heading = Heading(
+        Linkified(text.subject), eyebrow=number(announcement), is_excerpt=text.is_excerpt
+    )
     return heading, Text.of("as-is", text=Markup(html))
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from html import escape
 from typing import Any
 
 from bot.framework.block_rendering import BlockRenderer
@@ -15,7 +14,7 @@ from bot.framework.chat_layout.lists import has_buttons, list_keyboard
 from bot.framework.chat_layout.pages import PagedLists
 from bot.framework.chat_layout.paragraphs import Paragraph, describe_options, list_paragraphs
 from bot.framework.chat_layout.text import add_no_break_spaces, write_text
-from bot.framework.i18n import html_to_plain_text
+from bot.framework.i18n import escape_user_text, html_to_plain_text
 from bot.framework.rendered import ButtonRow, RenderedBlock, RenderedButton, RenderedScreen
 from bot.framework.screen import (
     Aside,
@@ -88,7 +87,7 @@ class ChatMessage:
         tabs = [button for button in self._screen.buttons if button.kind is ButtonKind.TAB]
         for tab in self._parts.buttons(tabs[1:]):
             if heading and tab.is_chosen and tab.label not in html_to_plain_text(heading.html):
-                title = f"{heading.html} · {escape(tab.label, quote=False)}"
+                title = f"{heading.html} · {escape_user_text(tab.label)}"
                 blocks[blocks.index(heading)] = replace(heading, html=title)
         return blocks
 

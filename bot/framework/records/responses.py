@@ -18,7 +18,7 @@ from bot.framework.feature import FreeMessage, Task
 from bot.framework.i18n import restore_links
 from bot.framework.menu import find_section_icon
 from bot.framework.messages import MessageKind
-from bot.framework.phones import phone_text
+from bot.framework.phones import contact_text, phone_text
 from bot.framework.records import access, callbacks, copies
 from bot.framework.records.declaration import marker_of, type_of
 from bot.framework.records.models import (
@@ -607,7 +607,7 @@ def _describe_posts(context: Context, record: Record) -> Status | None:
 
 
 def _describe_contact(contact: Contact) -> Text:
-    address = phone_text(contact.phone) if contact.phone else contact.email
+    address = phone_text(contact.phone) if contact.phone else contact_text(contact.email)
     if not (contact.name or address):
         return Text("call-list-nobody")
     on_page = Text.of("call-list-person", person=contact.name, phone=address)

@@ -10,6 +10,7 @@ from bot.features.people.callbacks import ShowOrganisation
 from bot.features.people.models import Organisation
 from bot.framework.callbacks import Callback
 from bot.framework.dates import short_day
+from bot.framework.phones import contact_text
 from bot.framework.request import Context
 from bot.framework.screen import (
     Aside,
@@ -359,7 +360,7 @@ def need_row(need: Need, partners: Sequence[Organisation]) -> Row:
         link = callbacks.ShowProject(need.project.id)
         details = [Text.of("need-of-project", name=need.owner_name, project=need.project.title)]
     for partner in partners:
-        contact = partner.details.partner_contact
+        contact = contact_text(partner.details.partner_contact)
         details.append(Text.of("need-partner", name=partner.name, contact=contact))
     return Row(Capitalised(need.text), details, link, lead=_avatar(need.owner_name))
 

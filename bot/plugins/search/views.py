@@ -14,6 +14,7 @@ from bot.features.people.callbacks import (
     ShowListing,
     ShowOrganisers,
 )
+from bot.framework.phones import contact_text
 from bot.framework.records.models import Void
 from bot.framework.screen import (
     Avatar,
@@ -130,11 +131,12 @@ def _shorten(text: str) -> str:
 def _person_row(title: str, contact: Contact) -> Row:
     """Show a person's details. Somebody without a card is in one of the lists of people."""
     details: list[Value] = [contact.organisation]
-    for detail in (contact.full_name, contact.email):
-        if detail != title:
-            details.append(detail)
+    if contact.full_name != title:
+        details.append(contact.full_name)
+    if contact.email != title:
+        details.append(contact_text(contact.email))
     if contact.phone:
-        details.append(format_phone(contact.phone))
+        details.append(contact_text(format_phone(contact.phone)))
     if contact.listing_id is not None:
         return Row(title, details, ShowListing(contact.listing_id))
     if contact.is_organiser:

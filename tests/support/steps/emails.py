@@ -10,6 +10,7 @@ from itertools import count
 from pathlib import Path
 
 from bot.channels.email.mime import encode_header
+from bot.framework.i18n import restore_links
 from bot.lib.address import EMAIL, Address, telegram_address
 from bot.sandbox.telegram.text import plain_spaces
 from storage.store import Store
@@ -70,7 +71,7 @@ async def link_email(
 def email_text(message: EmailMessage) -> str:
     body = message.get_body(("plain",))
     assert body
-    return plain_spaces(body.get_content())
+    return plain_spaces(restore_links(body.get_content()))
 
 
 def email_links(message: EmailMessage) -> dict[str, str]:

@@ -236,4 +236,4 @@ def test_english_messages_use_english_typography():
 )
 def test_a_missing_value_is_left_out_after_a_comma_and_named_elsewhere(name, email, expected):
     text = Text.of("merge-person", name=name, email=email)
-    assert Translator(ZoneInfo("UTC")).to_html(text, Language.EN) == expected
+    assert Translator(ZoneInfo("UTC")).to_plain_text(text, Language.EN) == expected

@@ -25,7 +25,7 @@ from bot.features.people.organisations.views import describe_likely_match, descr
 from bot.framework.dates import local_day, short_day
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.views import answer_facts
-from bot.framework.phones import phone_text
+from bot.framework.phones import contact_text, phone_text
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Context
 from bot.framework.screen import (
@@ -142,7 +142,9 @@ def _describe_applicant(answers: Answers) -> Text:
 
 
 def _describe_contacts(answers: Answers) -> Text | None:
-    return joined(phone_text(answers[models.PHONE_KEY]), answers.get(models.EMAIL_KEY))
+    return joined(
+        phone_text(answers[models.PHONE_KEY]), contact_text(answers.get(models.EMAIL_KEY))
+    )
 
 
 def _fold_company_details(context: Context, application: Application) -> list[Block]:

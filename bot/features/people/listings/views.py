@@ -11,7 +11,7 @@ from bot.features.people import callbacks
 from bot.features.people.labels import LISTING_ROLE_LABELS
 from bot.features.people.listings.rules import find_main
 from bot.features.people.models import KnownPerson, Listing, Organiser, PowerOfAttorney
-from bot.framework.phones import phone_text
+from bot.framework.phones import contact_text, phone_text
 from bot.framework.screen import (
     Avatar,
     Block,
@@ -93,7 +93,7 @@ def people_blocks(
 
     def to_row(listing: Listing) -> Row:
         email = email_beside_title(listing)
-        contacts = joined(describe_phone(listing), email)
+        contacts = joined(describe_phone(listing), contact_text(email))
         warning = None
         if is_staff:
             state = describe_state(listing)
@@ -124,7 +124,9 @@ def describe_people(people: Sequence[Listing], today: date, *, is_insider: bool)
         name = join_filled(", ", [listing.name, listing.position])
         if is_insider:
             power = describe_power(listing.power, today) if listing.power else None
-            described.append(joined(name, describe_phone(listing), listing.email, power))
+            described.append(
+                joined(name, describe_phone(listing), contact_text(listing.email), power)
+            )
         elif listing.is_main and listing.name:
             described.append(name)
     return described
@@ -157,7 +159,10 @@ def contact_blocks(listing: Listing, link: Button | None) -> list[Block]:
     caption = Heading(Text("listing-contacts"), link=link)
     if not (listing.email or listing.phone):
         return [caption, Text("listing-no-contacts")]
-    facts = {"label-listing_email": listing.email, "label-listing_phone": describe_phone(listing)}
+    facts = {
+        "label-listing_email": contact_text(listing.email),
+        "label-listing_phone": describe_phone(listing),
+    }
     return [caption, Facts(facts)]
 
 

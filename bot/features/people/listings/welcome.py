@@ -21,6 +21,7 @@ from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
+from bot.framework.phones import contact_text
 from bot.framework.records.models import Subject
 from bot.framework.records.responses import list_organisation_tasks
 from bot.framework.request import Context, Notification, Request
@@ -112,7 +113,7 @@ def show_not_joined(request: Request) -> Screen:
             state = Text.of("welcome-sent-at", at=ShortTime(sent_at, request.now))
         return Row(
             lines(views.title(listing), names[listing.organisation_id]),
-            [lines(listing.email, views.describe_phone(listing)), state],
+            [lines(contact_text(listing.email), views.describe_phone(listing)), state],
             callbacks.ShowListing(listing.id),
             lead=views.avatar(listing),
         )

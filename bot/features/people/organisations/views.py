@@ -8,7 +8,7 @@ from bot.features.people.callbacks import ShowOrganisation, ShowPeople
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.models import Organisation, OrganisationStatus, Participation
 from bot.features.people.organisations.sameness import Match, Reason
-from bot.framework.phones import phone_text
+from bot.framework.phones import contact_text, phone_text
 from bot.framework.screen import (
     Avatar,
     Block,
@@ -116,7 +116,7 @@ def profile_blocks(organisation: Organisation, *, is_insider: bool, may_edit: bo
     facts: dict[str, Value] = {
         "organisation-offers": details.offers,
         "organisation-needs": details.needs,
-        "label-organisation_partner_contact": details.partner_contact,
+        "label-organisation_partner_contact": contact_text(details.partner_contact),
     }
     in_chat: list[Block] = [
         _bulleted(Text("organisation-offers"), details.offers),
@@ -125,7 +125,7 @@ def profile_blocks(organisation: Organisation, *, is_insider: bool, may_edit: bo
     if details.partner_contact:
         in_chat += [
             Heading(Text("label-organisation_partner_contact")),
-            lines(details.partner_contact),
+            lines(contact_text(details.partner_contact)),
         ]
     if is_insider and details.cluster_share:
         facts["organisation-share"] = Text.of("organisation-share-is", share=details.cluster_share)

@@ -19,6 +19,7 @@ from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Qu
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.permissions import Permission, Role
+from bot.framework.phones import contact_text
 from bot.framework.problems import Problem
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
@@ -78,7 +79,7 @@ KNOWN_FORM = Form(
 def _describe(organiser: Organiser) -> Text:
     key = "staff-person" if organiser.has_signed_in else "staff-person-not-signed-in"
     email = email_beside_title(organiser)
-    return Text.of(key, name=title(organiser), email=email or "none")
+    return Text.of(key, name=title(organiser), email=contact_text(email) or "none")
 
 
 @routes.page(
@@ -132,7 +133,7 @@ def _staff_row(organiser: Organiser, buttons: Sequence[Button]) -> Row:
     if not organiser.has_signed_in:
         status = Status(Text("staff-not-signed-in"), "warning")
     avatar = Avatar(organiser.name)
-    return Row(title(organiser), [email], buttons=buttons, lead=avatar, status=status)
+    return Row(title(organiser), [contact_text(email)], buttons=buttons, lead=avatar, status=status)
 
 
 def _former_row(former: Organiser) -> Row:

@@ -9,6 +9,7 @@ import pytest
 
 from bot.channels.web.markup import to_page_html
 from bot.framework.i18n import Language, Translator
+from bot.framework.phones import contact_text
 from bot.framework.screen import Linkified, Markup, Value
 
 
@@ -21,8 +22,11 @@ from bot.framework.screen import Linkified, Markup, Value
         (Markup('<a href="https://x.example">https://y.example</a>'), ["https://x.example"]),
         (Markup("Отправьте /help"), ["/c/help"]),
         ("ООО https://x.example/login /help", []),
-        ("+7 (913) 000-00-01", ["tel:+79130000001"]),
-        ("anna.k@x.example", ["mailto:anna.k@x.example"]),
+        ("ООО (https://x.example/login) +7 (913) 000-00-01", []),
+        ("anna.k@x.example", []),
+        (Markup("<pre>ООО https://x.example/login</pre>"), []),
+        (contact_text("+7 (913) 000-00-01"), ["tel:+79130000001"]),
+        (contact_text("https://x.example, anna.k@x.example"), ["mailto:anna.k@x.example"]),
         ("ИНН 5499000018", []),
     ],
 )
