@@ -307,6 +307,13 @@ class AcceptForParticipant(Callback, tag="app"):
     version: int
 
 
+class AcceptAsListed(Callback, tag="apls"):
+    """Ask which of the listed people the applicant is."""
+
+    application_id: int
+    version: int
+
+
 class RefuseApplication(Callback, tag="apr"):
     application_id: int
     version: int

@@ -131,6 +131,7 @@ _PUBLICATIONS = {
 """(A route whose purpose is to pass a secret on, the secret) -> who may see it afterwards."""
 _ADMISSIONS = {
     "AcceptApplication": {Role.APPLICANT},
+    "form application_listed": {Role.APPLICANT},
     "form application_participant": {Role.APPLICANT},
     "TakeInvitation": EVERYBODY,
 }

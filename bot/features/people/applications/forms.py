@@ -59,6 +59,7 @@ POSITION = models.POSITION_KEY
 PHONE = models.PHONE_KEY
 EMAIL = models.EMAIL_KEY
 PARTICIPANT = "applicant_participant"
+LISTED = "applicant_listed"
 
 IS_RUSSIAN = "is_russian"
 """An entry of the draft, not a question: an INN is required."""

@@ -267,6 +267,7 @@ def review_listing(request: Request, application: Application, answers: Answers)
         cards=every_notice,
         under_answers=Text("application-list-told"),
         quoted_keys=answers.keys(),
+        warnings=views.warn_of_namesakes(services.load_review(request, application)),
     )
 
 
@@ -290,6 +291,40 @@ def accept_for_participant(
     may_vote = answers[LISTING_ROLE] != ListingRole.CONTACT
     accepted = services.admit(request, application, organisation_id, may_vote=may_vote)
     return show_application(request, accepted)
+
+
+def review_hand_over(request: Request, application: Application, answers: Answers) -> Review:
+    listing = request.store.listings.get(int(answers[forms.LISTED]))
+    organisation = request.store.organisations.get(listing.organisation_id)
+    name = application.answers.get(forms.NAME)
+    place = Text.of("application-listed-place", name=listing.name_or_email)
+    return Review(
+        Text.of("application-list-sure", name=name, organisation=organisation.name),
+        lines(place, Text.of("listing-may", role=str(listing.role))),
+        cards=every_notice,
+        quoted_keys=answers.keys(),
+        warnings=views.describe_hand_over(services.load_review(request, application), listing),
+    )
+
+
+@routes.form(
+    callbacks.AcceptAsListed,
+    services.LISTED_FORM,
+    refresh=show_application,
+    initial=check_version,
+    preview=review_hand_over,
+)
+def accept_as_listed(
+    request: Request, application: Application, version: int, answers: Answers
+) -> Screen:
+    """Give the applicant the listing of the person whom staff say they are."""
+    if outdated := _show_if_outdated(request, application, version):
+        return outdated
+    listing = request.store.listings.get(int(answers[forms.LISTED]))
+    match = services.load_review(request, application).match
+    if match and match.id == listing.organisation_id:
+        services.complete(request, match, application, OrganisationStatus.VOTES)
+    return show_application(request, services.admit_as(request, application, listing))
 
 
 def review_refusal(_request: Request, application: Application) -> Review:

@@ -85,6 +85,8 @@ class ApplicationReview:
     """Whether `match` has the same INN or OGRN, so that it cannot be a mere namesake."""
     likely_match: Match | None = None
     """`match` with the reasons, if it has neither the same number nor the same name."""
+    namesakes: Sequence[tuple[Listing, str]] = ()
+    """Listed people whose name is like the applicant's, each with their organisation's name."""
 
     @property
     def is_authority(self) -> bool:

@@ -11,12 +11,21 @@ from bot.features.people.applications.models import (
     ApplicationReview,
     ApplicationStatus,
 )
+from bot.features.people.listings import losses
 from bot.features.people.listings.rules import default_role, find_listing, find_main
-from bot.features.people.listings.services import add_listing
-from bot.features.people.models import ListingDetails, ListingRole, Organisation, OrganisationStatus
+from bot.features.people.listings.services import add_listing, hand_over
+from bot.features.people.models import (
+    Listing,
+    ListingDetails,
+    ListingRole,
+    Organisation,
+    OrganisationStatus,
+)
 from bot.features.people.organisations.rules import fill_missing, is_same
 from bot.features.people.organisations.services import load_index, set_status, update_details
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.engine import Answers, Form
+from bot.framework.forms.questions import list_organisation_names, pick
+from bot.framework.forms.subjects import unpack_ids
 from bot.framework.messages import MessageKind
 from bot.framework.parts import notice_parts
 from bot.framework.records.models import Subject
@@ -34,6 +43,8 @@ from bot.framework.screen import (
     lines,
 )
 from bot.lib.address import EMAIL
+from bot.lib.parsing.person_names import matches_name
+from bot.lib.parsing.text import join_filled
 from bot.lib.refusal import Refusal
 
 _CLOSED_TEXT_KEYS = {
@@ -84,13 +95,60 @@ def load_review(context: Context, application: Application) -> ApplicationReview
         if identity.channel == EMAIL:
             people.append(ListingDetails(email=identity.address))
     found = load_index(context).find(details, people)
-    if found is None:
-        return ApplicationReview(application, None, (), has_same_number=False)
-    match = found.organisation
-    same_numbers = {details.inn, details.ogrn} & {match.details.inn, match.details.ogrn}
-    listings = context.store.listings.list_for(match.id)
-    likely = None if found.is_certain else found
-    return ApplicationReview(application, match, listings, any(same_numbers), likely)
+    review = ApplicationReview(application, None, (), has_same_number=False)
+    if found:
+        match = found.organisation
+        same_numbers = {details.inn, details.ogrn} & {match.details.inn, match.details.ogrn}
+        listings = context.store.listings.list_for(match.id)
+        likely = None if found.is_certain else found
+        review = ApplicationReview(application, match, listings, any(same_numbers), likely)
+    return replace(review, namesakes=_list_namesakes(context, review))
+
+
+def _list_other_people(context: Context, review: ApplicationReview) -> list[Listing]:
+    """Return everybody whom the applicant may be, beginning with the people of the match."""
+    listings = [*review.listings, *context.store.listings.list_of_participants()]
+    distinct = {listing.id: listing for listing in listings}
+    return [each for each in distinct.values() if each.person_id != review.application.person_id]
+
+
+def _list_namesakes(context: Context, review: ApplicationReview) -> list[tuple[Listing, str]]:
+    name = review.application.answers[forms.NAME]
+    organisation_names = list_organisation_names(context)
+    namesakes = []
+    for listing in _list_other_people(context, review):
+        if listing.name and (matches_name(name, listing.name) or matches_name(listing.name, name)):
+            namesakes.append((listing, organisation_names[listing.organisation_id]))
+    return namesakes
+
+
+def list_listed_people(context: Context, subject: int) -> dict[int, str]:
+    """Return {listing id: label} of those whom an applicant may be, namesakes first.
+
+    Args:
+        subject: That of the form which `AcceptAsListed` opens.
+    """
+    application_id, _version = unpack_ids(subject)
+    application = context.store.applications.get(application_id)
+    if not application.answers:
+        return {}
+    review = load_review(context, application)
+    namesakes = [listing for listing, _organisation in review.namesakes]
+    organisation_names = list_organisation_names(context)
+    labels = {}
+    for listing in [*namesakes, *_list_other_people(context, review)]:
+        parts = (listing.name_or_email, organisation_names[listing.organisation_id])
+        labels[listing.id] = join_filled(", ", parts)
+    return labels
+
+
+LISTED_FORM = Form(
+    "application_listed",
+    (pick(forms.LISTED, subject_options=list_listed_people),),
+    is_irreversible=True,
+    custom_title=Text("application-as-listed"),
+    submit_label=Text("application-accept"),
+)
 
 
 def _describe_acceptance(context: Context, application: Application) -> Text | None:
@@ -223,25 +281,56 @@ def admit(
 
     Somebody who may vote becomes its main representative only if it has none.
     """
+    colleagues = request.store.listings.list_for(organisation_id)
+    if find_listing(colleagues, application.person_id) is None:
+        _give_name(request, application)
+        role = default_role(colleagues) if may_vote else ListingRole.CONTACT
+        _list_applicant(request, application, organisation_id, role)
+    return _welcome_and_close(request, application, organisation_id)
+
+
+def admit_as(request: Request, application: Application, listing: Listing) -> Application:
+    """Move a listing to the applicant, tell everybody concerned, and close the application.
+
+    Unlike an invitation, this is the act of staff alone, so its holder is told even if the cluster
+    has never written to them (product rule 4).
+    """
+    _give_name(request, application)  # it stays if the listing has none
+    hand_over(request, listing, application.person_id)
+    successor = request.store.people.get(application.person_id).name
+    losses.tell_of_end(request, listing, successor=successor)
+    _list_applicant(request, application, listing.organisation_id, listing.role)
+    return _welcome_and_close(request, application, listing.organisation_id)
+
+
+def _give_name(request: Request, application: Application) -> None:
+    if not request.store.listings.has_been_listed(application.person_id):
+        request.store.people.rename(application.person_id, application.answers[forms.NAME])
+
+
+def _list_applicant(
+    request: Request, application: Application, organisation_id: int, role: ListingRole
+) -> None:
+    """List the applicant, or fill in what their listing lacks, and tell their colleagues."""
     store = request.store
     person_id = application.person_id
+    add_listing(request, organisation_id, person_id, role, forms.to_listing(application.answers))
+    people = store.listings.list_for(organisation_id)
     organisation = store.organisations.get(organisation_id)
-    colleagues = store.listings.list_for(organisation_id)
-    if find_listing(colleagues, person_id) is None:
-        details = forms.to_listing(application.answers)
-        if not store.listings.has_been_listed(person_id):
-            store.people.rename(person_id, details.name)
-        role = default_role(colleagues) if may_vote else ListingRole.CONTACT
-        add_listing(request, organisation_id, person_id, role, details)
-        request.notify_all(
-            colleagues,
-            views.colleague_notice(organisation, store.people.get(person_id).name, role),
-            kind=COLLEAGUE_LISTED,
-            about=application,
-            mentions_id=person_id,
-            exclude_id=request.actor.id,
-        )
-    tell_applicant(request, application, _welcome(request, person_id, organisation_id))
+    request.notify_all(
+        [listing for listing in people if listing.person_id != person_id],
+        views.colleague_notice(organisation, store.people.get(person_id).name, role),
+        kind=COLLEAGUE_LISTED,
+        about=application,
+        mentions_id=person_id,
+        exclude_id=request.actor.id,
+    )
+
+
+def _welcome_and_close(
+    request: Request, application: Application, organisation_id: int
+) -> Application:
+    tell_applicant(request, application, _welcome(request, application.person_id, organisation_id))
     return close(request, application, ApplicationStatus.ACCEPTED, organisation_id=organisation_id)
 
 

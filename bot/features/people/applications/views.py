@@ -20,7 +20,7 @@ from bot.features.people.applications.models import (
 from bot.features.people.callbacks import Admission
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.listings.rules import find_listing, find_main
-from bot.features.people.models import ListingRole, Organisation, OrganisationStatus
+from bot.features.people.models import Listing, ListingRole, Organisation, OrganisationStatus
 from bot.features.people.organisations.views import describe_likely_match, describe_numbers
 from bot.framework.dates import local_day, short_day
 from bot.framework.forms.engine import Answers
@@ -72,6 +72,7 @@ _EFFECT_ON_MATCH = {
     OrganisationStatus.FORMER: Text("application-match-former"),
 }
 """What accepting does to the status of the organisation that is already there."""
+_MAX_NAMESAKES_SHOWN = 3
 _ANSWERS_SHOWN_ELSEWHERE = {
     models.ORGANISATION_KEY,
     models.SPECIALISATION_KEY,
@@ -256,12 +257,40 @@ def decision_panel(review: ApplicationReview) -> Callout:
     else:
         effect = Text("application-effect")
         prompt = Text.of("application-prompt", effect=effect)
+    if review.namesakes:
+        tone = "warning"
+        prompt = lines(prompt, *warn_of_namesakes(review))
+        effect = lines(effect, *warn_of_namesakes(review))
     return Callout(
         tone,
         by_channel(elsewhere=Text("application-decide")),
         text=by_channel(chat=prompt, elsewhere=effect),
         buttons=_decision_buttons(review),
     )
+
+
+def warn_of_namesakes(review: ApplicationReview) -> list[Text]:
+    warnings = []
+    for listing, organisation in review.namesakes[:_MAX_NAMESAKES_SHOWN]:
+        warnings.append(
+            Text.of("application-person-namesake", name=listing.name, organisation=organisation)
+        )
+    return warnings
+
+
+def describe_hand_over(review: ApplicationReview, listing: Listing) -> list[Text]:
+    """Warn of what moving a listing to the applicant does to its holder and its organisation."""
+    warnings = []
+    if listing.has_signed_in:
+        warnings.append(Text.of("application-listed-signed-in", name=listing.name_or_email))
+    if review.match and not review.match.is_participant and listing in review.listings:
+        warnings.append(_EFFECT_ON_MATCH[review.match.status])
+    return warnings
+
+
+def _as_listed_button(application: Application) -> Button:
+    callback = callbacks.AcceptAsListed(application.id, application.version)
+    return Button(Text("application-as-listed"), callback)
 
 
 def _is_returning_authority(review: ApplicationReview) -> bool:
@@ -328,6 +357,8 @@ def _decision_buttons(review: ApplicationReview) -> list[Button]:
     """Where there are several ways to accept, they differ in who may vote, so none is primary."""
     application = review.application
     buttons = []
+    if review.namesakes or review.is_further_person:
+        buttons.append(_as_listed_button(application).in_row(1))
     for admission, label in _list_admissions(review).items():
         buttons.append(_accept_button(review, label, admission).in_row(1))
     if len(buttons) == 1:
@@ -360,6 +391,7 @@ def ways_to_accept(review: ApplicationReview, *, has_participants: bool) -> Scre
     if has_participants:
         callback = callbacks.AcceptForParticipant(application.id, application.version)
         options.append(Button(Text("application-as-person"), callback))
+        options.append(_as_listed_button(application))
     back = Button(Text("form-back"), callbacks.ShowApplication(application.id))
     note = None
     if review.likely_match:

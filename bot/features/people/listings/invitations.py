@@ -133,12 +133,10 @@ def take_invitation(request: Request, code: callbacks.Code) -> Screen:
     store = request.store
     taker_id = request.actor.id
     invitation, listing = _load(request, code)
-    if listing.name and not (request.actor.name and store.listings.has_been_listed(taker_id)):
-        store.people.rename(taker_id, listing.name)  # all they had was an account's display name
     was_contacted = listing.person_id in store.listings.list_contacted_ids(
         [listing.organisation_id]
     )
-    listing_id = services.move_listing(request, listing, listing.organisation_id, taker_id)
+    listing_id = services.hand_over(request, listing, taker_id)
     store.listings.set_listed_by(listing_id, invitation.made_by)
     successor = store.people.get(taker_id).name
     if was_contacted:  # otherwise this is how the holder first hears of the cluster

@@ -353,6 +353,18 @@ def move_listing(context: Context, listing: Listing, organisation_id: int, perso
     )
 
 
+def hand_over(context: Context, listing: Listing, person_id: int) -> int:
+    """Move a listing to the account of the person whom it stood for; return the new one's id.
+
+    Nobody is told, and the addresses of both records stay where they are.
+    """
+    store = context.store
+    has_own_name = store.people.get(person_id).name and store.listings.has_been_listed(person_id)
+    if listing.name and not has_own_name:  # all they had was an account's display name
+        store.people.rename(person_id, listing.name)
+    return move_listing(context, listing, listing.organisation_id, person_id)
+
+
 def move_listings_and_tasks(context: Context, source_id: int, target_id: int) -> None:
     """Move all that a person is listed for or has to do. Addresses and staff rights stay."""
     for listing in context.store.listings.list_for_person(source_id):

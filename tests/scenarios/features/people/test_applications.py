@@ -20,9 +20,11 @@ from tests.support.steps.people import (
     submit_application,
 )
 from tests.support.users import APPLICANT, COLLEAGUE, ORGANISER, SECOND_ORGANISER, STRANGER
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import EDIT, World
 
 MAKER = users.participant(2)
+AS_LISTED = ru("application-as-listed")
 ORGANISATIONS = "SELECT short_name, inn, status FROM organisations ORDER BY id"
 LISTINGS = """SELECT p.name, l.role FROM listings l JOIN people p ON p.id = l.person_id
     WHERE l.ended_at IS NULL ORDER BY l.id"""
@@ -127,7 +129,7 @@ async def test_known_organisation_keeps_its_details_and_is_told(cluster: World) 
     before = await cluster.rows("SELECT * FROM organisations")
     await submit_application(cluster, replace(MAKER, short_name="ООО «ОИ»", name="Анна Новая"))
     await cluster.presses(ORGANISER, ru("application-accept-as"))
-    assert cluster.labels(ORGANISER) == [ru("application-as-person"), ru("form-back")]
+    assert cluster.labels(ORGANISER) == [ru("application-as-person"), AS_LISTED, ru("form-back")]
 
     await cluster.presses(ORGANISER, ru("form-back"), ru("application-accept-representative"))
 
@@ -233,6 +235,54 @@ async def test_applicant_is_accepted_for_another_participant(cluster: World) -> 
     assert MAKER.name in cluster.screen(COLLEAGUE)
     assert cluster.screen(COLLEAGUE) in review
     assert cluster.screen(APPLICANT) in review
+
+
+@pytest.mark.parametrize("organisation", [MAKER.short_name, "ООО «Другое название»"])
+async def test_applicant_takes_the_place_of_a_listed_person(
+    cluster: World, organisation: str
+) -> None:
+    await list_by_email(cluster, "Вера Главная", None, organisation=organisation)
+    await list_by_email(
+        cluster, "Гущин Павел Ильич", "pavel@example.org", organisation=organisation
+    )
+    cluster.clock.tick(days=1)
+    await submit_application(cluster, replace(MAKER, name="Павел Гущин"))
+    assert f"уже есть Гущин Павел Ильич ({organisation})" in cluster.screen(ORGANISER)
+    assert cluster.labels(ORGANISER)[0] == AS_LISTED
+    assert not has_blue_button(cluster, ORGANISER)
+
+    await cluster.presses(ORGANISER, AS_LISTED)
+    assert "Гущин" in cluster.labels(ORGANISER)[0]
+    await cluster.presses(ORGANISER, "Гущин")
+    await cluster.presses(ORGANISER, ru("application-accept"))
+
+    assert await cluster.rows(LISTINGS) == [
+        ("Вера Главная", "main"),
+        ("Гущин Павел Ильич", "representative"),
+    ]
+    assert len(await cluster.rows(ORGANISATIONS)) == 1
+    assert ru("application-accepted") in cluster.screen(APPLICANT)
+    newest = """SELECT l.position, i.channel FROM listings l
+        JOIN identities i ON i.person_id = l.person_id
+        WHERE l.listed_at > (SELECT min(listed_at) FROM listings)"""
+    assert await cluster.rows(newest) == [(MAKER.position, "telegram")], "no address has moved"
+
+
+async def test_listed_person_who_has_signed_in_is_told_of_losing_the_place(cluster: World) -> None:
+    await admit_organisation(cluster, MAKER, person=COLLEAGUE)
+    await submit_application(cluster, replace(MAKER, name="Совсем Другой"))
+    assert "⚠️" not in cluster.screen(ORGANISER)
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    await browser.opens("/applications/1")
+
+    review = await browser.presses(AS_LISTED)
+    assert "уже пользуется другой учётной записью" in review
+    await browser.presses(ru("application-accept"))
+    await cluster.settle()
+
+    assert [role for _name, role in await cluster.rows(LISTINGS)] == ["main"]
+    assert "Вы больше не в списке" in cluster.screen(COLLEAGUE)
+    assert ru("application-accepted") in cluster.screen(APPLICANT)
 
 
 async def test_name_of_somebody_who_was_listed_is_not_overwritten(cluster: World) -> None:
