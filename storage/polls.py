@@ -39,7 +39,7 @@ class PollRepository(Repository):
         return [row["id"] for row in self._sql.all("list_open_poll_ids", now=now)]
 
     def list_answers(self, poll_id: int) -> list[PollAnswer]:
-        """Return a `PollAnswer`, empty or not, for each participant that was asked, by name."""
+        """Return a `PollAnswer`, empty or not, for each organisation that is asked, by name."""
         answers = self._sql.list_of("list_poll_answers", _answer_from_row, poll_id=poll_id)
         return sorted(answers, key=lambda answer: name_sort_key(answer.name))
 
@@ -53,21 +53,25 @@ class PollRepository(Repository):
     def replace_answers(self, poll_id: int, answers: Iterable[PollAnswer]) -> None:
         """Replace a poll's answers, and with them the list of the organisations that are asked."""
         self._sql.change("delete_poll_answers", poll_id=poll_id)
-        self._save(poll_id, answers)
-
-    def save_marks(self, poll_id: int, organisation_id: int, keys: frozenset[int]) -> None:
-        """Store a new answer, and forget one that an edit had dropped."""
-        self._save(poll_id, [PollAnswer(organisation_id, "", keys)])
-
-    def _save(self, poll_id: int, answers: Iterable[PollAnswer]) -> None:
         rows = []
         for answer in answers:
-            marks = " ".join(map(str, sorted(answer.keys)))
             dropped = None
             if answer.dropped is not None:
                 dropped = json.dumps(asdict(answer.dropped), default=str)
-            rows.append({"id": answer.organisation_id, "marks": marks, "dropped": dropped})
-        self._sql.change("upsert_poll_answers", poll_id=poll_id, rows=json.dumps(rows))
+            rows.append(
+                {
+                    "id": answer.organisation_id,
+                    "marks": _to_marks(answer.keys),
+                    "dropped": dropped,
+                    "has_vote": int(answer.has_vote),
+                }
+            )
+        self._sql.change("insert_poll_answers", poll_id=poll_id, rows=json.dumps(rows))
+
+    def save_marks(self, poll_id: int, organisation_id: int, keys: frozenset[int]) -> None:
+        """Store the new answer of one who is asked, and forget one that an edit had dropped."""
+        params = {"poll_id": poll_id, "organisation_id": organisation_id}
+        self._sql.change("update_poll_marks", **params, marks=_to_marks(keys))
 
     def list_search_entries(self) -> Iterator[SearchEntry]:
         for poll_id, at, question, options, void in self._sql.all("list_searched_polls"):
@@ -75,6 +79,10 @@ class PollRepository(Repository):
             yield SearchEntry(
                 poll_id, question, titles, from_micros(at), void=Void.from_column(void)
             )
+
+
+def _to_marks(keys: frozenset[int]) -> str:
+    return " ".join(map(str, sorted(keys)))
 
 
 def _columns(poll: Poll) -> dict[str, object]:

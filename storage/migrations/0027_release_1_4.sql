@@ -121,3 +121,36 @@ SELECT c.*, o.short_name AS organisation FROM review_comments c JOIN organisatio
 -- The key of the road map's news ends with a fingerprint of its items and their ids; see bot/features/roadmap/news.py.
 -- The keys of 1.2.0 have neither. They get the fingerprint of no items, so that their messages keep their words.
 UPDATE outbox SET key = key || ' 223132457' WHERE kind IN ('roadmap news', 'milestones soon') AND key NOT LIKE '% %';
+
+-- =============================================================================
+-- A closed poll keeps its numbers
+-- =============================================================================
+
+-- poll_answers now has exactly the organisations that a poll asks or, once it is closed, asked at its close.
+--   has_vote: whether the organisation counts for the body's quorum, or did at the close.
+ALTER TABLE poll_answers ADD COLUMN has_vote BIGINT NOT NULL DEFAULT 1 CHECK (has_vote IN (0, 1));
+
+-- Until now, the rows of those who had left stayed, and were skipped when read. The activity log has each organisation's
+-- status at the deadline; for an open poll, that is the present one.
+CREATE TABLE statuses_at_close (poll_id BIGINT NOT NULL, organisation_id BIGINT NOT NULL, status TEXT);
+INSERT INTO statuses_at_close (poll_id, organisation_id, status)
+SELECT a.poll_id, a.organisation_id, (
+    SELECT CASE WHEN e.act IN ('organisation_added', 'status_changed') THEN e.value ELSE 'former' END FROM activity e
+    WHERE e.organisation_id = a.organisation_id AND e.at <= p.closes_at
+        AND e.act IN ('organisation_added', 'status_changed', 'organisation_deleted', 'organisations_merged')
+    ORDER BY e.id DESC LIMIT 1
+)
+FROM poll_answers a JOIN polls p ON p.id = a.poll_id;
+
+-- Only in the general assembly do observers have no vote.
+UPDATE poll_answers SET has_vote = 0 WHERE (poll_id, organisation_id) IN (
+    SELECT s.poll_id, s.organisation_id FROM statuses_at_close s JOIN polls p ON p.id = s.poll_id
+    WHERE p.body_id = 1 AND s.status = 'observes'
+);
+
+-- A poll that hid names counted every answer. Totals without one of them would give that answer away.
+DELETE FROM poll_answers
+WHERE (poll_id, organisation_id) IN (SELECT poll_id, organisation_id FROM statuses_at_close WHERE status = 'former')
+    AND (marks = '' OR poll_id IN (SELECT id FROM polls WHERE hides_names = 0));
+
+DROP TABLE statuses_at_close;

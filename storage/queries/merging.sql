@@ -191,8 +191,8 @@ DELETE FROM body_members WHERE organisation_id = :duplicate_id;
 -- name: copy_open_poll_answers!
 -- Copy the duplicate's answers in open polls to the survivor, unless the survivor has answered itself.
 -- Full scan: once for a merge.
-INSERT INTO poll_answers (poll_id, organisation_id, marks, dropped)
-SELECT a.poll_id, :survivor_id, a.marks, a.dropped FROM poll_answers a JOIN polls p ON p.id = a.poll_id
+INSERT INTO poll_answers (poll_id, organisation_id, marks, dropped, has_vote)
+SELECT a.poll_id, :survivor_id, a.marks, a.dropped, a.has_vote FROM poll_answers a JOIN polls p ON p.id = a.poll_id
 WHERE a.organisation_id = :duplicate_id AND p.closes_at > :now
 ON CONFLICT (poll_id, organisation_id) DO UPDATE SET marks = excluded.marks, dropped = excluded.dropped
 WHERE poll_answers.marks = '' AND (excluded.marks <> '' OR poll_answers.dropped IS NULL);

@@ -35,20 +35,23 @@ SELECT * FROM polls WHERE closes_at > :now AND cancel_reason IS NULL ORDER BY cl
 SELECT id FROM polls WHERE closes_at > :now AND cancel_reason IS NULL ORDER BY id;
 
 -- name: list_poll_answers
--- List a poll's answers of present participants, by name. A closed poll also keeps the answer of an organisation that
--- has been merged since. One that hides names keeps every answer, or its totals would tell how a leaver had answered.
-SELECT a.organisation_id, o.short_name AS name, a.marks, a.dropped
-FROM poll_answers a JOIN organisations o ON o.id = a.organisation_id JOIN polls p ON p.id = a.poll_id
+-- List a poll's answers, given or not, by name. An organisation's present status does not matter: a closed poll keeps
+-- those who have left or been merged since.
+SELECT a.organisation_id, o.short_name AS name, a.marks, a.dropped, a.has_vote
+FROM poll_answers a JOIN organisations o ON o.id = a.organisation_id
 WHERE a.poll_id = :poll_id
-    AND (o.status <> 'former' OR (a.marks <> '' AND (o.merged_into_id IS NOT NULL OR p.hides_names = 1)))
 ORDER BY o.folded_name, o.id;
 
--- name: upsert_poll_answers!
--- Insert or overwrite answers to a poll. :rows is a JSON array of objects with an organisation's id, its marks and its
--- dropped answer.
-INSERT INTO poll_answers (poll_id, organisation_id, marks, dropped)
-SELECT :poll_id, CAST(value ->> 'id' AS BIGINT), value ->> 'marks', value ->> 'dropped' FROM json_each(:rows) WHERE true
-ON CONFLICT (poll_id, organisation_id) DO UPDATE SET marks = excluded.marks, dropped = excluded.dropped;
+-- name: insert_poll_answers!
+-- Insert answers to a poll. :rows is a JSON array of objects with an organisation's id, its marks, its dropped answer
+-- and whether it has a vote.
+INSERT INTO poll_answers (poll_id, organisation_id, marks, dropped, has_vote)
+SELECT :poll_id, CAST(value ->> 'id' AS BIGINT), value ->> 'marks', value ->> 'dropped', CAST(value ->> 'has_vote' AS BIGINT)
+FROM json_each(:rows);
+
+-- name: update_poll_marks!
+-- Overwrite one organisation's marks, and forget its dropped answer.
+UPDATE poll_answers SET marks = :marks, dropped = NULL WHERE poll_id = :poll_id AND organisation_id = :organisation_id;
 
 -- name: delete_poll_answers!
 -- Delete all answers to a poll.

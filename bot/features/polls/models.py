@@ -69,6 +69,8 @@ class PollAnswer:
     """The keys of the marked options; empty until it answers."""
     dropped: DroppedAnswer | None = None
     """The answer before an edit took marks from it. It is kept until it answers again."""
+    has_vote: bool = False
+    """Whether it counts for the body's quorum or, in a closed poll, did at the close."""
 
     @property
     def has_lost_marks(self) -> bool:

@@ -71,15 +71,14 @@ def save(context: Context, old: Poll, poll: Poll) -> None:
     old_responses = {
         response.organisation_id: response for response in responses.list_for(context, poll)
     }
-    asked_ids = list_member_ids(context, poll.body_id) if is_open else list(old_answers)
-    answers = []
-    for organisation_id in asked_ids:
-        old_answer = old_answers.get(organisation_id)
-        if old_answer is None:
-            answers.append(PollAnswer(organisation_id, "", frozenset()))
-        else:
-            response = old_responses.get(organisation_id)
-            answers.append(_carry_over(context, old, poll, old_answer, response))
+    asked = list(old_answers.values())
+    if is_open:
+        asked = _match_to_members(context, poll, old_answers)
+    asked_ids = [answer.organisation_id for answer in asked]
+    answers = [
+        _carry_over(context, old, poll, answer, old_responses.get(answer.organisation_id))
+        for answer in asked
+    ]
     repository.update(poll)
     repository.replace_answers(poll.id, answers)
 
@@ -92,6 +91,17 @@ def save(context: Context, old: Poll, poll: Poll) -> None:
         responses.stop_asking(context, poll)
     if poll != old:
         copies.schedule_posts(context, poll)
+
+
+def _match_to_members(
+    context: Context, poll: Poll, answers: Mapping[int, PollAnswer]
+) -> list[PollAnswer]:
+    """Return an answer for each present member of the poll's body. A newcomer's is empty."""
+    matched = []
+    for member in context.store.bodies.list_members(poll.body_id):
+        empty = PollAnswer(member.organisation_id, member.name, frozenset())
+        matched.append(replace(answers.get(member.organisation_id, empty), has_vote=member.votes))
+    return matched
 
 
 def _carry_over(
@@ -147,20 +157,19 @@ def schedule_member_updates(context: Context) -> None:
 
 
 def update_members(job: JobContext) -> None:
-    """Send an open poll to its body's new members, and stop asking and counting those who left."""
+    """Send an open poll to its body's new members, and stop asking and counting those who left.
+
+    A closed poll keeps the members that it had, so its numbers never follow the register.
+    """
     repository = job.store.polls
     poll = repository.find(int(job.key))
     if poll is None or not poll.is_open(job.now):
         return
     old_answers = repository.load_answers_by_id(poll.id)
-    member_ids = list_member_ids(job, poll.body_id)
-    answers = []
-    for member_id in member_ids:
-        answers.append(old_answers.get(member_id) or PollAnswer(member_id, "", frozenset()))
-    changed_ids = old_answers.keys() ^ set(member_ids)
-    if changed_ids:
-        repository.replace_answers(poll.id, answers)
-        job.store.responses.clear(Subject.of(poll), changed_ids)
+    answers = _match_to_members(job, poll, old_answers)
+    member_ids = [answer.organisation_id for answer in answers]
+    repository.replace_answers(poll.id, answers)
+    job.store.responses.clear(Subject.of(poll), old_answers.keys() ^ set(member_ids))
     responses.update_asked(job, poll, member_ids, poll.closes_at)
     copies.schedule_posts(job, poll)
     look_again_at = copies.catch_up(job, poll)

@@ -34,12 +34,11 @@ class DateTally:
 
 
 def tally_dates(context: Context, poll: Poll, answers: Sequence[PollAnswer]) -> DateTally:
-    bodies = context.store.bodies
-    voter_ids = set(bodies.list_voter_ids(poll.body_id))
+    voter_answers = [answer for answer in answers if answer.has_vote]
     quorum = 0
-    if voter_ids:
-        quorum = quorum_needed(bodies.get(poll.body_id).terms.quorum, len(voter_ids))
-    voter_answers = [answer for answer in answers if answer.organisation_id in voter_ids]
+    if voter_answers:
+        body = context.store.bodies.get(poll.body_id)
+        quorum = quorum_needed(body.terms.quorum, len(voter_answers))
     voter_counts = rules.count_marks(voter_answers)
     counts = rules.count_marks(answers)
     best_keys = rules.best_date_keys(poll, counts, voter_counts, local_now=context.local_now)

@@ -37,8 +37,8 @@ from tests.support.steps.emails import (
 from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.meetings import PLACE, call_meeting, edit_meeting
 from tests.support.steps.minutes import read_minutes
-from tests.support.steps.people import as_organiser, change_status, list_by_email
-from tests.support.steps.polls import PLACES, send_poll
+from tests.support.steps.people import add_by_name, as_organiser, change_status, list_by_email
+from tests.support.steps.polls import PLACES, send_date_poll, send_poll
 from tests.support.steps.records import delayed_delivery, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.users import ORGANISER
@@ -245,6 +245,29 @@ async def test_poll_neither_awaits_nor_counts_those_who_left(cluster: World):
     await wait(cluster, days=10)
     [recall] = texts(cluster, SECOND, QUESTION)
     assert recall.startswith(RECALL)
+
+
+@pytest.mark.parametrize("has_job_run", [True, False])
+async def test_closed_poll_keeps_its_numbers_whatever_happens_to_the_register(
+    cluster: World, has_job_run: bool
+):
+    await add_by_name(cluster, "Ошибка", "Двойник")
+    await send_date_poll(cluster)
+    await cluster.all_press({FIRST: "11 марта", SECOND: "11 марта"})
+    cluster.clock.tick(days=8, hours=10)
+    if not has_job_run:
+        await cluster.execute("DELETE FROM jobs WHERE kind = 'close poll'")
+    before = await press(cluster, FIRST, callbacks.ShowPoll(1))
+    assert ru("poll-turnout", count=2, total=5) in before
+    assert ru("poll-best-quorum", missing=1) in before
+
+    await as_organiser(cluster, lambda r: organisations.delete(r, r.store.organisations.get(4)))
+    await merge(cluster, 5, 1)
+    await change_status(cluster, NAMES[1], OrganisationStatus.FORMER)
+    await change_status(cluster, NAMES[2], OrganisationStatus.OBSERVES)
+    await accept_newcomer(cluster)
+
+    assert await press(cluster, FIRST, callbacks.ShowPoll(1)) == before
 
 
 async def test_opened_ballot_keeps_its_roll(cluster: World):
