@@ -102,4 +102,4 @@ def _answer_from_row(row: Any) -> PollAnswer:  # noqa: ANN401 - untyped database
         fields = json.loads(row["dropped"])
         fields["answered_at"] = datetime.fromisoformat(fields["answered_at"])
         dropped = DroppedAnswer(**fields)
-    return from_row(PollAnswer, row, keys=keys, dropped=dropped)
+    return from_row(PollAnswer, row, keys=keys, dropped=dropped, withheld=None)

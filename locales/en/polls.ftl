@@ -40,14 +40,14 @@ question-poll_options = <b>What are the options?</b>
 
     One on each line.
 poll-options-how-to-add = A single line is added to these; a list replaces them.
-label-poll_names = Who answered what
-question-poll_names = <b>Hide who answered what?</b>
+label-poll_anonymity = Anonymity
+question-poll_anonymity = <b>With names, or anonymous?</b>
 
-    If you do, only the organisers see it. Participants get the totals after the close, if at least three organisations answer.
+    In an anonymous poll, organisers see who has answered, but not how. Everybody gets the totals after the close, if at least three organisations answer.
 
     You cannot show the names later, or reopen such a poll.
-poll-names-shown = Show it to all participants
-poll-names-hidden = Hide it from participants
+poll-anonymity-named = With names
+poll-anonymity-anonymous = Anonymous
 label-poll_several = Allow several
 question-poll_several = <b>Several options can be chosen</b>
 label-poll_until = Deadline
@@ -86,16 +86,19 @@ poll-state-closed = Poll closed
 poll-state-cancelled = Poll withdrawn
 poll-why-cancelled = Why the poll was withdrawn
 poll-is-by-name = Answers are shown by name
-poll-seen-by-staff = Only the organisers see who answered what
+poll-is-anonymous = Anonymous: organisers see who has answered, but not how
 poll-totals-follow = The totals are shown after the close, if at least three organisations answer.
-poll-too-few-answers = There are fewer than three answers, so only the organisers see the totals.
+poll-too-few-answers = There are fewer than three answers, so the totals are not shown.
+poll-given-by-another = <b>Somebody else has answered for your organisation.</b> If you choose now, your answer replaces that one.
+poll-answered-meanwhile = Nothing was recorded: somebody else has answered for your organisation. You can replace that answer on the poll’s card.
+poll-not-shown-by-link = An email can be forwarded, so you see your marks only after signing in
 poll-date = { $weekday } { $day }, { $time }
 poll-none-suits = None of these
 poll-terms = { $several ->
         [1] Several options can be chosen.
        *[0] One option can be chosen.
-    } { $hidden ->
-        [1] Only the organisers see who answered what.
+    } { $anonymous ->
+        [1] The poll is anonymous.
        *[0] All participants see the answers by name.
     } The poll closes on { $at }.
 
@@ -182,6 +185,8 @@ poll-closes-itself = At the deadline the poll closes, and everybody gets the out
 poll-staff-choose-date = The organisers will choose the date from these answers.
 
 poll-answers = Who answered what
+poll-who-answered = Who has answered
+poll-has-answered = has answered
 poll-grid = Who can come when
 poll-organisation = Organisation
 poll-own-name = <b>{ $name } (you)</b>
@@ -201,7 +206,7 @@ poll-correct-entry = Correct the answer
 
 poll-close = Close and send the outcome
 poll-close-sure = Close the poll?
-poll-cannot-reopen = It hides names, so it cannot be opened again.
+poll-cannot-reopen = It is anonymous, so it cannot be opened again.
 poll-is-closed = The poll is closed.
 poll-closed = The poll “{ $title }” is closed. { $outcome }
 poll-outcome = The outcome

@@ -154,3 +154,29 @@ WHERE (poll_id, organisation_id) IN (SELECT poll_id, organisation_id FROM status
     AND (marks = '' OR poll_id IN (SELECT id FROM polls WHERE hides_names = 0));
 
 DROP TABLE statuses_at_close;
+
+-- =============================================================================
+-- Polls that hid names are anonymous
+-- =============================================================================
+
+ALTER TABLE polls RENAME COLUMN hides_names TO is_anonymous;
+
+-- The history names the form's question and its answers. A draft is asked the new question, since it promises more.
+UPDATE changes SET
+    field = 'poll_anonymity',
+    old_value = CASE old_value WHEN 'shown' THEN 'named' WHEN 'hidden' THEN 'anonymous' ELSE old_value END,
+    new_value = CASE new_value WHEN 'shown' THEN 'named' WHEN 'hidden' THEN 'anonymous' ELSE new_value END
+WHERE subject_type = 'poll' AND field = 'poll_names';
+
+-- "Your mark was removed" would tell a colleague that the removed option had been chosen.
+UPDATE poll_answers SET dropped = NULL WHERE poll_id IN (SELECT id FROM polls WHERE is_anonymous = 1);
+
+-- The cards in the chats of staff and colleagues show answers, so they are redrawn.
+UPDATE cards SET due_at = 0 WHERE subject_type = 'poll' AND subject_id IN (SELECT id FROM polls WHERE is_anonymous = 1);
+
+-- An organiser's notice of the close has the totals even of one or two answers. If it is still queued, it is not sent.
+UPDATE outbox SET state = 'cancelled', finished_at = created_at
+WHERE kind = 'poll closed' AND state = 'ready' AND person_id IN (SELECT person_id FROM organisers) AND subject_id IN (
+    SELECT p.id FROM polls p
+    WHERE p.is_anonymous = 1 AND (SELECT count(*) FROM poll_answers a WHERE a.poll_id = p.id AND a.marks <> '') < 3
+);

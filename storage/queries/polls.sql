@@ -1,13 +1,13 @@
 -- name: insert_poll$
 -- Insert a poll and return its id.
-INSERT INTO polls (body_id, question, is_on_dates, hides_names, options, last_key, allows_several, closes_at)
-VALUES (:body_id, :question, CAST(:is_on_dates AS INTEGER), CAST(:hides_names AS INTEGER), :options, :last_key,
+INSERT INTO polls (body_id, question, is_on_dates, is_anonymous, options, last_key, allows_several, closes_at)
+VALUES (:body_id, :question, CAST(:is_on_dates AS INTEGER), CAST(:is_anonymous AS INTEGER), :options, :last_key,
     CAST(:allows_several AS INTEGER), :closes_at) RETURNING id;
 
 -- name: update_poll!
 -- Overwrite every column of a poll but its kind.
 UPDATE polls SET body_id = :body_id, question = :question, options = :options, last_key = :last_key,
-    hides_names = CAST(:hides_names AS INTEGER), allows_several = CAST(:allows_several AS INTEGER),
+    is_anonymous = CAST(:is_anonymous AS INTEGER), allows_several = CAST(:allows_several AS INTEGER),
     closes_at = :closes_at, cancel_reason = :cancel_reason
 WHERE id = :id;
 
@@ -37,8 +37,10 @@ SELECT id FROM polls WHERE closes_at > :now AND cancel_reason IS NULL ORDER BY i
 -- name: list_poll_answers
 -- List a poll's answers, given or not, by name. An organisation's present status does not matter: a closed poll keeps
 -- those who have left or been merged since.
-SELECT a.organisation_id, o.short_name AS name, a.marks, a.dropped, a.has_vote
+SELECT a.organisation_id, o.short_name AS name, a.marks, a.dropped, a.has_vote, s.answered_by AS given_by
 FROM poll_answers a JOIN organisations o ON o.id = a.organisation_id
+LEFT JOIN responses s
+    ON s.subject_type = 'poll' AND s.subject_id = a.poll_id AND s.organisation_id = a.organisation_id AND s.is_entered = 0
 WHERE a.poll_id = :poll_id
 ORDER BY o.folded_name, o.id;
 

@@ -18,6 +18,7 @@ from bot.sandbox.telegram.models import Message
 from tests.support.steps import assembly as steps
 from tests.support.world import World
 
+DATE_POLL_ID = 2
 STAFF = ORGANISERS[0]
 MEMBER = REPRESENTATIVE_ID_BASE + 20
 CHAIR = REPRESENTATIVE_ID_BASE + 1
@@ -135,7 +136,7 @@ class ChatFlows:
         await self._press("poll-body", STAFF, "ballot-kind-opinion_poll")
         await self._press("poll-question", STAFF, "body-assembly")
         await self._say("poll-names", STAFF, self._content.meeting_title, options)
-        await self._press("poll-review", STAFF, "poll-names-shown")
+        await self._press("poll-review", STAFF, "poll-anonymity-named")
         await self._press("poll-card", STAFF, "form-send-poll")
         await self._press_at("long-options", MEMBER, 0, 1)
 
@@ -224,7 +225,7 @@ class ChatFlows:
         await self._open("signed", CHAIR, callbacks.ShowMinutes(1))
 
     async def _pass_the_deadlines(self) -> None:
-        await self._open("date-poll-card", STAFF, callbacks.ShowPoll(1))
+        await self._open("date-poll-card", STAFF, callbacks.ShowPoll(DATE_POLL_ID))
         await self._world.presses_keys(STAFF, "poll-close")
         self._keep_notice("poll-result", MEMBER, "poll-best-date", day=...)
         await self._open("meeting", MEMBER, ShowNextMeeting())

@@ -17,7 +17,7 @@ from bot.features.decisions.wording import decision_source, decision_title
 from bot.features.meetings.attendance.cards import own_answer
 from bot.features.meetings.attendance.seats import Quorum, count_quorum
 from bot.features.meetings.services import list_visible_upcoming
-from bot.features.polls.cards import may_see_names
+from bot.features.polls.cards import may_see_turnout
 from bot.features.polls.models import Poll
 from bot.features.polls.rules import count_answered, option_dates
 from bot.framework.callbacks import Callback
@@ -76,7 +76,7 @@ def build_overview(request: Request) -> Overview:
     elif votes:
         deadline = min(vote.ends_at for vote in votes)
         summary = Text.of("overview-vote-summary", until=until_time(request, deadline))
-    running += [_poll_figure(request, poll) for poll in polls if may_see_names(request, poll)]
+    running += [_poll_figure(request, poll) for poll in polls if may_see_turnout(request, poll)]
 
     return Overview(
         summary=summary,

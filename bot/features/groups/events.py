@@ -21,7 +21,7 @@ from bot.features.groups.models import (
 from bot.features.meetings.attendance.callbacks import RecordRsvp
 from bot.features.meetings.attendance.labels import RSVP_LABELS
 from bot.features.polls import services as poll_services
-from bot.features.polls.callbacks import AnswerPoll
+from bot.features.polls.callbacks import TICK, UNTICK, AnswerPoll
 from bot.features.polls.rules import takes_several
 from bot.features.polls.wording import marks_text
 from bot.framework.acting import FIELD, ActingFor, resolve
@@ -111,12 +111,13 @@ def _answer_rsvp(request: Request, callback: RecordRsvp, acting_for: ActingFor) 
 def _answer_poll(request: Request, callback: AnswerPoll, acting_for: ActingFor) -> Text:
     """Mark an option or, in a poll that takes several marks, take an existing mark back.
 
-    Shared buttons cannot show an organisation's ticks, so the same button has to do both.
+    Shared buttons cannot show an organisation's ticks, so the same button has to do both. Nor
+    can they say that a colleague has answered an anonymous poll, so they never replace that answer.
     """
     poll = access.load(request, Subject("poll", callback.poll_id))
     old_marks = poll_services.list_marks(request, poll, acting_for.organisation_id)
     takes_mark_back = callback.option in old_marks and takes_several(poll)
-    _run(request, replace(callback, is_ticked=int(not takes_mark_back)))
+    _run(request, replace(callback, effect=UNTICK if takes_mark_back else TICK))
 
     marks = poll_services.list_marks(request, poll, acting_for.organisation_id)
     key = "group-answer-saved" if marks else "group-answer-removed"

@@ -24,11 +24,20 @@ class ShowPollAnswers(Callback, tag="pollwho"):
     poll_id: int
 
 
+UNTICK = 0
+TICK = 1
+REPLACE = 2
+"""Ticks, and discards a colleague's anonymous answer. Only a card that mentions one offers it."""
+
+
 class AnswerPoll(Callback, tag="pollans"):
+    FIELDS_WITHOUT_POLICY = ("effect",)
+
     poll_id: int
     acting_for: int
     option: int
-    is_ticked: int
+    effect: int
+    """`UNTICK`, `TICK` or `REPLACE`."""
 
 
 class ClosePoll(Callback, tag="pollend"):

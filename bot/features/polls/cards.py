@@ -8,9 +8,10 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.polls import results, rules, views
 from bot.features.polls.callbacks import ClosePoll, ShowPollAnswers, ShowPollFor
-from bot.features.polls.models import Poll, PollAnswer
+from bot.features.polls.models import Poll, PollAnswer, Withheld
+from bot.features.polls.services import as_shown, list_own_answers
 from bot.features.polls.tally import chat_bars, meeting_buttons, tally_dates
-from bot.features.polls.wording import marks_text, numbered_options, short_marks_text
+from bot.features.polls.wording import answer_text, marks_text, numbered_options, short_marks_text
 from bot.framework.records.answered import find_colleagues_receipt
 from bot.framework.records.cards import card
 from bot.framework.request import Request
@@ -36,8 +37,9 @@ from bot.framework.screen import (
 )
 
 
-def may_see_names(request: Request, poll: Poll) -> bool:
-    return request.actor.is_organiser or not poll.hides_names
+def may_see_turnout(request: Request, poll: Poll) -> bool:
+    """Return whether the user may know who has answered. That says nothing of how."""
+    return request.actor.is_organiser or not poll.is_anonymous
 
 
 def poll_card(request: Request, poll: Poll) -> Screen:
@@ -46,27 +48,22 @@ def poll_card(request: Request, poll: Poll) -> Screen:
         reason = Callout("neutral", Text("poll-why-cancelled"), text=poll.cancel_reason)
         return card(request, poll, reason, heading=heading)
     is_open = poll.is_open(request.now)
-    is_run_by_user = is_open and request.actor.is_organiser
     answers = request.store.polls.list_answers(poll.id)
-    own_answers = list_own_answers(request, answers)
+    own_answers = list_own_answers(request, poll, answers)
     question = None
     if is_open:
         question = _question_block(request, poll, own_answers)
-    if not may_see_names(request, poll):
-        blocks = [question, *_blocks_without_names(request, poll, answers)]
+    blocks = [question, *_card_results(request, poll, answers)]
+    if not may_see_turnout(request, poll):
         return card(request, poll, *blocks, heading=heading, has_progress=False)
 
-    link_label = Text("poll-enter") if is_run_by_user else views.answers_title(poll)
-    blocks = [question, *_result_blocks(request, poll, answers, link_label)]
-    if not is_open:
-        blocks.append(ChatOnly(Closing(*_repeat_answers(poll, own_answers))))
     buttons = [views.answers_button(poll)]
     if request.actor.is_organiser:
         for call in meeting_buttons(request, poll, tally_dates(request, poll, answers)):
             kind = ButtonKind.SECONDARY if is_open else call.kind
             buttons.append(replace(call, kind=kind).chat_only())
 
-    if is_run_by_user:  # the card's progress has the turnout
+    if is_open and request.actor.is_organiser:  # the card's progress has the turnout
         close = Button(Text("poll-close"), ClosePoll(poll.id), row=3)
         next_steps = Aside(Heading(Text("poll-what-next"), link=close), Text("poll-closes-itself"))
         buttons.append(close)
@@ -76,7 +73,7 @@ def poll_card(request: Request, poll: Poll) -> Screen:
             *blocks,
             heading=heading,
             buttons=buttons,
-            has_own_turnout=True,
+            has_own_turnout=not poll.is_anonymous,
             edit_row=3,
         )
         return staff_card.append(NotInChat(next_steps))
@@ -90,22 +87,40 @@ def poll_card(request: Request, poll: Poll) -> Screen:
     )
 
 
-def _blocks_without_names(
-    request: Request, poll: Poll, answers: Sequence[PollAnswer]
-) -> list[Block | None]:
-    """Return all that a member learns of the answers to a poll that hides names."""
-    own_answers = list_own_answers(request, answers)
+def _card_results(request: Request, poll: Poll, answers: Sequence[PollAnswer]) -> list[Block]:
+    if poll.is_anonymous:
+        return _anonymous_blocks(request, poll, answers)
     if poll.is_open(request.now):
-        return [] if own_answers else [numbered_options(poll), Text("poll-totals-follow")]
-    blocks: list[Block | None] = [Text("poll-too-few-answers")]
-    if rules.has_public_totals(poll, answers, request.now):
-        blocks = [chat_bars(request, poll, answers), views.outcome_text(poll, answers)]
-    return [*blocks, *_repeat_answers(poll, own_answers)]
+        link_label = Text("poll-enter") if request.actor.is_organiser else views.answers_title(poll)
+        return _result_blocks(request, poll, answers, link_label)
+    own_lines = _repeat_answers(poll, list_own_answers(request, poll, answers))
+    blocks = _result_blocks(request, poll, answers, views.answers_title(poll))
+    return [*blocks, ChatOnly(Closing(*own_lines))]
+
+
+def _anonymous_blocks(request: Request, poll: Poll, answers: Sequence[PollAnswer]) -> list[Block]:
+    """Return what an anonymous poll has in place of results. Staff also get who has answered."""
+    own_answers = list_own_answers(request, poll, answers)
+    blocks: list[Block] = []
+    if not poll.is_open(request.now):
+        blocks = [Text("poll-too-few-answers")]
+        if rules.has_totals(poll, answers, request.now):
+            blocks = [chat_bars(request, poll, answers), views.outcome_text(poll, answers)]
+        blocks += _repeat_answers(poll, own_answers)
+    elif not own_answers:
+        blocks = [numbered_options(poll), Text("poll-totals-follow")]
+    if any(answer.withheld is Withheld.EMAILED_LINK for answer in own_answers):
+        path = request.app.renderer.codec.paths[callbacks.ShowPoll].format(poll.id)
+        sign_in = Button(Text("page-login"), url=request.app.public_url + path)
+        blocks.append(Callout("neutral", Text("poll-not-shown-by-link"), buttons=[sign_in]))
+    if request.actor.is_organiser:
+        blocks.append(NotInChat(Section(views.answers_title(poll), ShowPollAnswers(poll.id))))
+    return blocks
 
 
 def _repeat_answers(poll: Poll, own_answers: Sequence[PollAnswer]) -> list[Text]:
     return [
-        Text.of("poll-answer-named", name=answer.name, answer=marks_text(poll, answer.keys))
+        Text.of("poll-answer-named", name=answer.name, answer=answer_text(poll, answer))
         for answer in own_answers
     ]
 
@@ -115,7 +130,7 @@ def _result_blocks(
 ) -> list[Block]:
     """Return the results. With `link_label`, a page also leads to the answers by name."""
     is_open = poll.is_open(request.now)
-    is_asked = is_open and bool(list_own_answers(request, answers))
+    is_asked = is_open and bool(list_own_answers(request, poll, answers))
     if request.is_in_chat:
         return _chat_blocks(request, poll, answers, is_asked=is_asked)
     show_answers = ShowPollAnswers(poll.id)
@@ -143,12 +158,6 @@ def _chat_blocks(
     return blocks
 
 
-def list_own_answers(request: Request, answers: Sequence[PollAnswer]) -> list[PollAnswer]:
-    """Return them in the order of "For which organisation?", so that the numbers agree."""
-    by_id = {answer.organisation_id: answer for answer in answers}
-    return [by_id[own.id] for own in request.list_own_organisations() if own.id in by_id]
-
-
 def _question_block(
     request: Request, poll: Poll, own_answers: Sequence[PollAnswer]
 ) -> Block | None:
@@ -158,7 +167,7 @@ def _question_block(
     if len(own_answers) == 1:
         [own] = own_answers
         receipt = None
-        if own.keys and not poll.hides_names:
+        if own.keys:
             marks = short_marks_text(poll, own.keys)
             receipt = find_colleagues_receipt(request, poll, own.organisation_id, marks)
         return views.options(poll, own, receipt)
@@ -166,7 +175,7 @@ def _question_block(
     def to_row(answer: PollAnswer) -> Row:
         return Row(
             answer.name,
-            [marks_text(poll, answer.keys)],
+            [answer_text(poll, answer)],
             link=ShowPollFor(poll.id, answer.organisation_id),
             lead=Avatar(answer.name, is_organisation=True),
         )
@@ -221,6 +230,7 @@ def options_screen(
 ) -> Screen:
     """Show one organisation's options, to staff or to somebody who answers for several."""
     [answer] = [answer for answer in answers if answer.organisation_id == organisation_id]
+    answer = as_shown(request, poll, answer)
     options = views.options(poll, answer)
     prompt = Text.of("poll-answer-of", name=answer.name)
     if answer.keys:
@@ -231,7 +241,7 @@ def options_screen(
     options = replace(options, prompt=prompt, note=options.prompt)
     source = ShowPollFor(poll.id, organisation_id)
     heading = views.heading(request, poll)
-    if answer not in list_own_answers(request, answers):
+    if answer not in list_own_answers(request, poll, answers):
         back = Button(Text("form-back"), ShowPollAnswers(poll.id)).as_back()
         return screen(heading, options, Text("acting-entered"), buttons=[back], source=source)
 
@@ -239,16 +249,18 @@ def options_screen(
     # A redrawn notice has no Back, and the user still has to answer for the others.
     switch = Button(Text("poll-other-organisation"), back.callback, row=1)
     buttons = [switch.chat_only(), back.not_in_chat()]
-    blocks = _result_blocks(request, poll, answers) if may_see_names(request, poll) else []
+    blocks = [] if poll.is_anonymous else _result_blocks(request, poll, answers)
     return screen(heading, options, *blocks, buttons=buttons, source=source)
 
 
 def answers_screen(request: Request, poll: Poll) -> Screen:
     blocks: list[Block | None] = [Heading(views.answers_title(poll), summary=poll.question)]
+    answers = request.store.polls.list_answers(poll.id)
     if poll.cancel_reason:
         blocks.append(Callout("neutral", Text("poll-state-cancelled")))
+    elif poll.is_anonymous:
+        blocks += results.turnout_blocks(answers)
     else:
-        answers = request.store.polls.list_answers(poll.id)
         if views.has_long_options(poll) or not rules.count_answered(answers):
             blocks.append(ChatOnly(chat_bars(request, poll, answers)))
         blocks += results.answer_blocks(request, poll, answers)

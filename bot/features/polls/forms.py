@@ -57,7 +57,7 @@ BODY = "poll_body"
 QUESTION = "poll_question"
 DATES = "poll_dates"
 OPTIONS = "poll_options"
-NAMES = "poll_names"
+ANONYMITY = "poll_anonymity"
 SEVERAL = "poll_several"
 DEADLINE = "poll_until"
 _FURTHER_LINES = "further_lines"
@@ -66,9 +66,9 @@ _FURTHER_LINES = "further_lines"
 DATE = "date"
 OPINION = "opinion"
 """The answers to `KIND`."""
-SHOWN = "shown"
-HIDDEN = "hidden"
-"""The answers to `NAMES`."""
+NAMED = "named"
+ANONYMOUS = "anonymous"
+"""The answers to `ANONYMITY`."""
 USUAL = "usual"
 """The answer that stands for `rules.default_deadline`."""
 
@@ -272,7 +272,7 @@ POLL_FORM = Form(
             suggest=partial(_explain_editing, OPTIONS),
             tell=Tell.ALWAYS,
         ),
-        questions.choice_question(NAMES, (SHOWN, HIDDEN), when=_asks_for_options),
+        questions.choice_question(ANONYMITY, (NAMED, ANONYMOUS), when=_asks_for_options),
         replace(questions.switch(SEVERAL, default=False), when=_asks_for_options),
         Question(
             DEADLINE,
@@ -302,18 +302,26 @@ def to_answers(poll: Poll) -> Answers:
         return answers | {DATES: titles}
     return answers | {
         OPTIONS: titles,
-        NAMES: HIDDEN if poll.hides_names else SHOWN,
+        ANONYMITY: ANONYMOUS if poll.is_anonymous else NAMED,
         SEVERAL: yes_or_no(poll.allows_several),
     }
 
 
 def list_editable(request: Request, poll: Poll) -> set[str]:
-    """Hidden names stay hidden, and their poll stays closed: new totals would give answers away."""
+    """Return the answers that can change without giving an anonymous answer away.
+
+    Removing an option would show who had marked it, and so would the difference between the totals
+    of two closings. Answers that were shown by name could be subtracted from the totals.
+    """
     keys = set(to_answers(poll))
     is_closed = not poll.is_open(request.now)
-    if poll.hides_names or is_closed:
-        keys.discard(NAMES)
-    if poll.hides_names and is_closed:
+    answers = request.store.polls.list_answers(poll.id)
+    is_answered = any(answer.keys or answer.dropped for answer in answers)
+    if poll.is_anonymous or is_answered or is_closed:
+        keys.discard(ANONYMITY)
+    if poll.is_anonymous and is_answered:
+        keys.discard(OPTIONS)
+    if poll.is_anonymous and is_closed:
         keys.discard(DEADLINE)
     return keys
 
@@ -325,7 +333,7 @@ def from_answers(context: Context, answers: Answers, old: Poll | None = None) ->
         body_id=picked_body_id(answers, BODY),
         question=answers[QUESTION],
         is_on_dates=bool(dates),
-        hides_names=answers.get(NAMES) == HIDDEN,
+        is_anonymous=answers.get(ANONYMITY) == ANONYMOUS,
         allows_several=answers.get(SEVERAL) == YES,
         closes_at=datetime.fromisoformat(_resolve_deadline(context, answers)),
     )

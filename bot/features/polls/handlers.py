@@ -6,6 +6,7 @@ from bot.features.assembly import callbacks
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.features.polls import cards, forms, rules, services, views
 from bot.features.polls.callbacks import (
+    UNTICK,
     AnswerPoll,
     ClosePoll,
     NewDatePoll,
@@ -25,6 +26,7 @@ from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import get_resumable_draft, handle_answer, open_form_with_defaults
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
+from bot.framework.records import responses
 from bot.framework.records.declaration import (
     Editing,
     Messages,
@@ -73,13 +75,20 @@ def _warn_of_edit(request: Request, poll: Poll, answers: Answers) -> list[Text]:
     return warnings
 
 
+def _becomes_card(request: Request, poll: Poll) -> bool:
+    """Only the card knows who may see an anonymous answer, so it replaces an answered notice."""
+    if not poll.is_open(request.now):
+        return True
+    return poll.is_anonymous and not responses.is_awaited_from(request, request.actor.id, poll)
+
+
 def _list_scheduled_ids(context: Context) -> list[int]:
     return context.store.polls.list_open_ids(context.now)
 
 
 POLL = RecordType[Poll](
     model=Poll,
-    wording=lambda poll: (poll.question, poll.titles, poll.allows_several, poll.hides_names),
+    wording=lambda poll: (poll.question, poll.titles, poll.allows_several, poll.is_anonymous),
     load=lambda context, poll_id: context.store.polls.find(poll_id),
     policy=Policy(any_object={Permission.READ, Permission.MANAGE}),
     title=lambda poll: poll.question,
@@ -101,7 +110,7 @@ POLL = RecordType[Poll](
     messages=Messages(
         audience=services.audience,
         notice=views.notice,
-        becomes_card=lambda request, poll: not poll.is_open(request.now),
+        becomes_card=_becomes_card,
         useful_until=lambda poll: poll.closes_at,
     ),
     responding=Responding(
@@ -141,7 +150,8 @@ def show_poll(request: Request, poll: Poll) -> Screen:
 def show_poll_for(request: Request, poll: Poll, organisation_id: int) -> Screen:
     """Show one organisation's options, or the card if that has them or the user may not answer."""
     answers = request.store.polls.list_answers(poll.id)
-    own_ids = [answer.organisation_id for answer in cards.list_own_answers(request, answers)]
+    own_answers = services.list_own_answers(request, poll, answers)
+    own_ids = [answer.organisation_id for answer in own_answers]
     may_answer = organisation_id in services.list_answerable(request, poll, answers)
     if not may_answer or own_ids == [organisation_id]:
         return show_poll(request, poll)
@@ -150,16 +160,20 @@ def show_poll_for(request: Request, poll: Poll, organisation_id: int) -> Screen:
 
 @routes.page(ShowPollAnswers, path="/polls/{}/answers", allows_email_link=True)
 def show_answers(request: Request, poll: Poll) -> Screen:
-    if not cards.may_see_names(request, poll):
+    if not cards.may_see_turnout(request, poll):
         return show_poll(request, poll)
     return cards.answers_screen(request, poll)
 
 
 def _list_asked_ids(request: Request, poll: Poll) -> list[int]:
+    """Return the organisations among which "For which organisation?" chooses."""
     refuse_if_cancelled(poll)
     if not poll.is_open(request.now):
         raise Refusal("poll-is-closed")
-    return request.store.polls.list_asked_ids(poll.id)
+    asked_ids = request.store.polls.list_asked_ids(poll.id)
+    if poll.is_anonymous:  # staff enter no answers
+        return list(set(asked_ids).intersection(request.list_own_ids()))
+    return asked_ids
 
 
 @routes.button(
@@ -170,16 +184,16 @@ def _list_asked_ids(request: Request, poll: Poll) -> list[int]:
     allows_email_link=True,
 )
 def answer_poll(
-    request: Request, poll: Poll, acting_for: ActingFor, option: int, is_ticked: int
+    request: Request, poll: Poll, acting_for: ActingFor, option: int, effect: int
 ) -> Screen:
-    services.answer(request, poll, acting_for, option, is_ticked=bool(is_ticked))
-    toast = Text("poll-answer-recorded" if is_ticked else "poll-mark-removed")
+    services.answer(request, poll, acting_for, option, effect)
+    toast = Text("poll-mark-removed" if effect == UNTICK else "poll-answer-recorded")
     return show_poll_for(request, poll, acting_for.organisation_id).with_toast(toast)
 
 
 def _confirm_closing(request: Request, poll: Poll) -> Confirmation | None:
-    """Ask only if the poll hides names. A later deadline opens any other poll again."""
-    if not (poll.hides_names and poll.is_open(request.now)):
+    """Ask only if the poll is anonymous. A later deadline opens any other poll again."""
+    if not (poll.is_anonymous and poll.is_open(request.now)):
         return None
     heading = Heading(Text("poll-close-sure"), summary=poll.question)
     return Confirmation([heading, Text("poll-cannot-reopen")], Text("poll-close"))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import datetime
+from enum import Enum, auto
 
 NONE_SUITS = 0
 """The key of the built-in answer to a poll on dates."""
@@ -25,8 +26,8 @@ class Poll:
     question: str
     is_on_dates: bool = False
     """Whether it finds a date. The options of any other poll are never read as dates."""
-    hides_names: bool = False
-    """Whether only staff see who answered and how."""
+    is_anonymous: bool = False
+    """Whether an answer is seen only by the person who gave it."""
     options: tuple[PollOption, ...] = ()
     last_key: int = 0
     """The greatest key that an option has ever had."""
@@ -59,6 +60,14 @@ class DroppedAnswer:
     is_entered: bool
 
 
+class Withheld(Enum):
+    """Why a user does not see the answer of their own organisation to an anonymous poll."""
+
+    GIVEN_BY_ANOTHER = auto()
+    EMAILED_LINK = auto()
+    """The link is that of the person who gave it, but the email may have been forwarded."""
+
+
 @dataclass(frozen=True)
 class PollAnswer:
     """An organisation that was asked, and what it has marked."""
@@ -71,6 +80,10 @@ class PollAnswer:
     """The answer before an edit took marks from it. It is kept until it answers again."""
     has_vote: bool = False
     """Whether it counts for the body's quorum or, in a closed poll, did at the close."""
+    given_by: int | None = None
+    """The id of the person who gave the answer; None if there is none, or staff entered it."""
+    withheld: Withheld | None = None
+    """Set if it has answered, but `keys` were emptied for one reader."""
 
     @property
     def has_lost_marks(self) -> bool:

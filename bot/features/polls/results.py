@@ -161,6 +161,17 @@ def answer_blocks(
     return [NotInChat(hint), table, _silent_text(silent_names)]
 
 
+def turnout_blocks(answers: Sequence[PollAnswer]) -> list[Block | None]:
+    """List who has answered an anonymous poll, and who has not."""
+
+    def to_row(name: str) -> Row:
+        return Row(name, lead=Avatar(name, is_organisation=True))
+
+    names = [answer.name for answer in answers if answer.keys]
+    silent_names = [answer.name for answer in answers if not answer.keys]
+    return [Table(names, to_row), _silent_text(silent_names)]
+
+
 def _silent_text(names: Sequence[str]) -> Text | None:
     if not names:
         return None

@@ -15,6 +15,7 @@ from bot.features.polls.models import (
     Poll,
     PollAnswer,
     PollOption,
+    Withheld,
 )
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
@@ -22,7 +23,7 @@ from bot.lib.work_calendar import WorkCalendar
 
 USUAL_WORKING_DAYS = 5
 MIN_ANSWERS_FOR_TOTALS = 3
-"""In a poll that hides names, the totals of fewer answers would give them away."""
+"""In an anonymous poll, the totals of fewer answers would give them away."""
 DEFAULT_MEETING_TIME = time(10)
 END_OF_DAY = time(18)
 _END_IN_TITLE = re.compile(r"(?<= \d\d:\d\d)-((?:[01]\d|2[0-3]):[0-5]\d)$")
@@ -176,9 +177,20 @@ def count_answered(answers: Sequence[PollAnswer]) -> int:
     return sum(bool(answer.keys) for answer in answers)
 
 
-def has_public_totals(poll: Poll, answers: Sequence[PollAnswer], now: datetime) -> bool:
-    """Return whether others than staff may know how many have answered, and what."""
-    if not poll.hides_names:
+def as_shown_to(poll: Poll, answer: PollAnswer, person_id: int, *, is_by_link: bool) -> PollAnswer:
+    """Return an answer without its marks, if the poll is anonymous and they are not the user's."""
+    if not (poll.is_anonymous and answer.keys):
+        return answer
+    if answer.given_by != person_id:
+        return replace(answer, keys=frozenset(), withheld=Withheld.GIVEN_BY_ANOTHER)
+    if is_by_link:
+        return replace(answer, keys=frozenset(), withheld=Withheld.EMAILED_LINK)
+    return answer
+
+
+def has_totals(poll: Poll, answers: Sequence[PollAnswer], now: datetime) -> bool:
+    """Return whether the totals may be shown. The answer is the same for staff and members."""
+    if not poll.is_anonymous:
         return True
     return not poll.is_open(now) and count_answered(answers) >= MIN_ANSWERS_FOR_TOTALS
 

@@ -9,7 +9,8 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from bot.features.polls import rules, views, wording
-from bot.features.polls.models import NONE_SUITS, DroppedAnswer, Poll, PollAnswer
+from bot.features.polls.callbacks import REPLACE, TICK, UNTICK
+from bot.features.polls.models import NONE_SUITS, DroppedAnswer, Poll, PollAnswer, Withheld
 from bot.framework.acting import ActingFor
 from bot.framework.messages import MessageKind
 from bot.framework.records import copies, responses
@@ -185,13 +186,33 @@ def cancel(request: Request, poll: Poll, reason: str) -> None:
     request.store.polls.update(replace(poll, cancel_reason=reason))
 
 
+def list_own_answers(
+    request: Request, poll: Poll, answers: Collection[PollAnswer]
+) -> list[PollAnswer]:
+    """Return the answers of the user's organisations, as far as the user may see them.
+
+    They are in the order of "For which organisation?", so that the numbers agree.
+    """
+    by_id = {answer.organisation_id: answer for answer in answers}
+    own_ids = [own.id for own in request.list_own_organisations() if own.id in by_id]
+    return [as_shown(request, poll, by_id[own_id]) for own_id in own_ids]
+
+
+def as_shown(request: Request, poll: Poll, answer: PollAnswer) -> PollAnswer:
+    is_by_link = request.actor.link_subject is not None
+    return rules.as_shown_to(poll, answer, request.actor.id, is_by_link=is_by_link)
+
+
 def list_answerable(request: Request, poll: Poll, answers: Collection[PollAnswer]) -> set[int]:
-    """Return for whom the user may answer now. Staff never replace an organisation's own answer."""
+    """Return for whom the user may answer now.
+
+    Staff never replace an organisation's own answer, and enter none in an anonymous poll.
+    """
     if not poll.is_open(request.now):
         return set()
     asked_ids = {answer.organisation_id for answer in answers}
     own_ids = set(request.list_own_ids())
-    if not request.actor.is_organiser:
+    if poll.is_anonymous or not request.actor.is_organiser:
         return own_ids & asked_ids
     self_answered_ids = set()
     for response in responses.list_for(request, poll):
@@ -205,8 +226,8 @@ def answer(
     poll: Poll,
     acting_for: ActingFor,
     key: int,
+    effect: int,
     *,
-    is_ticked: bool,
     is_filed: bool = False,
 ) -> None:
     """Mark or unmark an option. An organisation with no mark left is awaited again.
@@ -216,13 +237,14 @@ def answer(
 
     Raises:
         Refusal: If the option is gone, or staff would replace the organisation's own answer.
+            See also `_marks_to_build_on`.
     """
     answers = request.store.polls.load_answers_by_id(poll.id)
     organisation_id = acting_for.organisation_id
     if organisation_id not in list_answerable(request, poll, answers.values()):
         raise Refusal("poll-own-answer-stands", name=acting_for.name)
-    old_marks = answers[organisation_id].keys
-    marks = rules.updated_marks(poll, old_marks, key, is_ticked=is_ticked)
+    old_marks = _marks_to_build_on(request, poll, answers[organisation_id], effect)
+    marks = rules.updated_marks(poll, old_marks, key, is_ticked=effect != UNTICK)
     request.store.polls.save_marks(poll.id, organisation_id, marks)
     if marks:
         is_complete = is_filed or not rules.takes_several(poll)
@@ -238,8 +260,29 @@ def answer(
     copies.schedule_posts(request, poll)
 
 
+def _marks_to_build_on(
+    request: Request, poll: Poll, present: PollAnswer, effect: int
+) -> frozenset[int]:
+    """Return the marks that a press changes: none, if it replaces a colleague's anonymous answer.
+
+    Raises:
+        Refusal: If the button did not say that there is such an answer. Also if an emailed link
+            unticks: the poll would await an answer again only if that was the one mark.
+    """
+    withheld = as_shown(request, poll, present).withheld
+    if withheld is Withheld.GIVEN_BY_ANOTHER:
+        if effect != REPLACE:
+            raise Refusal("poll-answered-meanwhile")
+        return frozenset()
+    if withheld is Withheld.EMAILED_LINK and effect == UNTICK:
+        raise Refusal("press-outdated")
+    return present.keys
+
+
 def list_filing_options(context: Context, poll: Poll) -> Mapping[int, Text]:
-    return wording.answer_labels(poll) if poll.is_open(context.now) else {}
+    if poll.is_anonymous or not poll.is_open(context.now):
+        return {}
+    return wording.answer_labels(poll)
 
 
 def file_answer(
@@ -250,7 +293,7 @@ def file_answer(
     Where several options can be marked, the earlier marks stay.
     """
     responses.make_way_for_reply(request, poll, acting_for, reply.sent_at)
-    answer(request, poll, acting_for, key, is_ticked=True, is_filed=True)
+    answer(request, poll, acting_for, key, TICK, is_filed=True)
 
 
 def list_marks(context: Context, poll: Poll, organisation_id: int) -> list[int]:

@@ -7,8 +7,15 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.polls import rules
-from bot.features.polls.callbacks import AnswerPoll, ShowPollAnswers, ShowPollFor
-from bot.features.polls.models import NONE_SUITS, Poll, PollAnswer
+from bot.features.polls.callbacks import (
+    REPLACE,
+    TICK,
+    UNTICK,
+    AnswerPoll,
+    ShowPollAnswers,
+    ShowPollFor,
+)
+from bot.features.polls.models import NONE_SUITS, Poll, PollAnswer, Withheld
 from bot.features.polls.tally import chat_bars, meeting_buttons, tally_dates
 from bot.features.polls.wording import (
     answer_labels,
@@ -55,10 +62,10 @@ def heading(context: Context, poll: Poll) -> Heading:
     if poll.cancel_reason:
         return replace(head, status=Status(Text("poll-state-cancelled")))
     who_sees = by_channel(elsewhere=Text("poll-is-by-name"))
-    if poll.hides_names:
-        who_sees = Text("poll-seen-by-staff")
+    if poll.is_anonymous:
+        who_sees = Text("poll-is-anonymous")
     if not poll.is_open(context.now):
-        if poll.hides_names:
+        if poll.is_anonymous:
             head = replace(head, meta=[*head.meta, Meta(Icon.EYE, who_sees)])
         return replace(head, status=Status(Text("poll-state-closed")))
     deadline = deadline_meta(context, poll.closes_at)
@@ -81,7 +88,7 @@ def terms_text(poll: Poll) -> Text:
     return Text.of(
         "poll-terms",
         several=int(rules.takes_several(poll)),
-        hidden=int(poll.hides_names),
+        anonymous=int(poll.is_anonymous),
         at=Deadline(poll.closes_at),
     )
 
@@ -93,21 +100,8 @@ def options(
 
     Without `answer` they suit every recipient: the organisation is found at the press.
     """
-    organisation_id = answer.organisation_id if answer else 0
-    labels = answer_labels(poll)
-    dates = rules.option_dates(poll)
-    buttons = []
-    for key, label in labels.items():
-        is_chosen = answer is not None and key in answer.keys
-        toggle = AnswerPoll(poll.id, organisation_id, key, int(not is_chosen))
-        button = Button(label, toggle, is_chosen=is_chosen)
-        if key in dates:
-            button = _with_weekday_as_hint(button, poll, key)
-        elif key == NONE_SUITS:
-            button = button.in_row(1)
-        buttons.append(button)
-
-    if dates:
+    buttons = _option_buttons(poll, answer)
+    if rules.option_dates(poll):
         prompt = Text("poll-prompt-dates")
     elif poll.allows_several:
         prompt = Text("poll-prompt-several")
@@ -117,10 +111,14 @@ def options(
     block = Options(prompt, buttons, is_multiple=rules.takes_several(poll), is_ballot=True)
     terms = by_channel(chat=Text("poll-seen-by-name"))
     totals_follow = None
-    if poll.hides_names:
+    if poll.is_anonymous:
         terms = totals_follow = Text("poll-totals-follow")
     if answer is None:
         return replace(block, note=terms)
+    if answer.withheld is Withheld.GIVEN_BY_ANOTHER:
+        return replace(block, note=lines(Text("poll-given-by-another"), terms))
+    if answer.withheld is Withheld.EMAILED_LINK:
+        return replace(block, receipt=lines(Text("poll-receipt"), terms))
     if answer.keys:
         how_to_change = Text.of("poll-how-to-change", several=int(block.is_multiple))
         receipt = lines(colleagues_receipt or _name_answer(poll, answer.keys), how_to_change)
@@ -129,6 +127,24 @@ def options(
     if answer.has_lost_marks:
         return replace(block, note=lines(Text("poll-answer-dropped"), terms))
     return replace(block, note=lines(by_channel(elsewhere=Text("poll-awaits-answer")), terms))
+
+
+def _option_buttons(poll: Poll, answer: PollAnswer | None) -> list[Button]:
+    organisation_id = answer.organisation_id if answer else 0
+    labels = answer_labels(poll)
+    dates = rules.option_dates(poll)
+    tick = REPLACE if answer and answer.withheld is Withheld.GIVEN_BY_ANOTHER else TICK
+    buttons = []
+    for key, label in labels.items():
+        is_chosen = answer is not None and key in answer.keys
+        toggle = AnswerPoll(poll.id, organisation_id, key, UNTICK if is_chosen else tick)
+        button = Button(label, toggle, is_chosen=is_chosen)
+        if key in dates:
+            button = _with_weekday_as_hint(button, poll, key)
+        elif key == NONE_SUITS:
+            button = button.in_row(1)
+        buttons.append(button)
+    return buttons
 
 
 def has_long_options(poll: Poll) -> bool:
@@ -160,6 +176,8 @@ def _with_weekday_as_hint(button: Button, poll: Poll, key: int) -> Button:
 
 
 def answers_title(poll: Poll) -> Text:
+    if poll.is_anonymous:
+        return Text("poll-who-answered")
     if rules.option_dates(poll):
         return Text("poll-grid")
     return Text("poll-answers")
@@ -171,7 +189,7 @@ def answers_button(poll: Poll) -> Button:
 
 
 def _public_answers_button(poll: Poll) -> Button | None:
-    return None if poll.hides_names else answers_button(poll)
+    return None if poll.is_anonymous else answers_button(poll)
 
 
 def notice(context: Context, poll: Poll) -> Screen:
@@ -190,8 +208,11 @@ def notice(context: Context, poll: Poll) -> Screen:
 def list_given_answers(context: Context, poll: Poll) -> list[tuple[Audience, GivenAnswer]]:
     """Return each answer with those who gave it, for a corrected notice to show.
 
-    Those from whom an edit took marks are told why they are asked again.
+    Those from whom an edit took marks are told why they are asked again. The answers to an
+    anonymous poll are left out: a corrected notice goes to colleagues, and staff can preview it.
     """
+    if poll.is_anonymous:
+        return []
     ids_by_marks: dict[frozenset[int], list[int]] = {}
     dropped_ids = []
     for answer in context.store.polls.list_answers(poll.id):
@@ -202,14 +223,15 @@ def list_given_answers(context: Context, poll: Poll) -> list[tuple[Audience, Giv
     given = [(Audience(dropped_ids), GivenAnswer(Text("poll-answer-dropped"), is_dropped=True))]
     for keys, ids in ids_by_marks.items():
         ticked = options(poll, PollAnswer(0, "", keys)).buttons
-        shown = GivenAnswer(_name_answer(poll, keys), options=ticked)
-        if not poll.hides_names:
-            shown = replace(shown, words=short_marks_text(poll, keys))
+        words = short_marks_text(poll, keys)
+        shown = GivenAnswer(_name_answer(poll, keys), words=words, options=ticked)
         given.append((Audience(ids), shown))
     return given
 
 
-def entry_button(poll: Poll, response: Response) -> Button:
+def entry_button(poll: Poll, response: Response) -> Button | None:
+    if poll.is_anonymous:
+        return None
     label = Text("poll-correct-entry") if response.answered_at else Text("poll-enter")
     return Button(label, ShowPollFor(poll.id, response.organisation_id))
 
@@ -219,10 +241,9 @@ def closing_notice(context: Context, poll: Poll, *, is_for_staff: bool) -> Scree
     tally = tally_dates(context, poll, answers)
     outcome = Text("poll-too-few-answers")
     bars = None
-    if is_for_staff or rules.has_public_totals(poll, answers, context.now):
+    if rules.has_totals(poll, answers, context.now):
         outcome = outcome_text(poll, answers)
         bars = chat_bars(context, poll, answers)
-    show_answers = answers_button(poll) if is_for_staff else _public_answers_button(poll)
     news = Text("poll-state-closed")
     if len(tally.best_keys) == 1:
         news = Text.of("poll-best-date", day=day_and_time(poll, tally.best_keys[0]))
@@ -230,7 +251,7 @@ def closing_notice(context: Context, poll: Poll, *, is_for_staff: bool) -> Scree
         news,
         replace(heading(context, poll), status=None),
         bars,
-        buttons=[show_answers, _open_button(poll)],
+        buttons=[_public_answers_button(poll), _open_button(poll)],
     ).marked(Marker.POLL)
     if not tally.best_keys:
         message = message.append(Closing(outcome))
@@ -247,7 +268,7 @@ def closing_text(context: Context, poll: Poll, *, title: str) -> Text:
     """Return the outcome as a group may see it."""
     answers = context.store.polls.list_answers(poll.id)
     outcome = Text("poll-too-few-answers")
-    if rules.has_public_totals(poll, answers, context.now):
+    if rules.has_totals(poll, answers, context.now):
         outcome = outcome_text(poll, answers)
     return Text.of("poll-closed", title=title, outcome=outcome)
 

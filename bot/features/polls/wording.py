@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from datetime import date, datetime
 
 from bot.features.assembly.views import join_texts
-from bot.features.polls.models import NONE_SUITS, Poll
+from bot.features.polls.models import NONE_SUITS, Poll, PollAnswer
 from bot.features.polls.rules import (
     option_dates,
     read_date_title,
@@ -84,6 +84,13 @@ def distinct_day(poll: Poll, key: int) -> Text:
 
 def marks_text(poll: Poll, keys: Collection[int]) -> Text:
     return join_labels([label for key, label in answer_labels(poll).items() if key in keys])
+
+
+def answer_text(poll: Poll, answer: PollAnswer) -> Text:
+    """Return the marks or, if they are withheld, only that there is an answer."""
+    if answer.withheld:
+        return Text("poll-has-answered")
+    return marks_text(poll, answer.keys)
 
 
 def short_marks_text(poll: Poll, keys: Collection[int]) -> Text:

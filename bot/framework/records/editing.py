@@ -148,7 +148,7 @@ def ask_again(
     form = request.app.forms[draft.form].form
     initial_answer = draft.initial_answers.get(key, "")
     submitted = engine.answers_to_submit(form, draft.answers)
-    current = record_type.read_answers(request, record_type.get(request, draft.subject))
+    current = record_type.list_editable(request, record_type.get(request, draft.subject))
     is_changed_by_user = key in submitted and submitted[key] != initial_answer
     if not is_changed_by_user or current.get(key) in {initial_answer, answer}:
         return None

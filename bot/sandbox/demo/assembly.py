@@ -1,4 +1,4 @@
-"""Seeds the demo's bodies, meetings, ballots and poll.
+"""Seeds the demo's bodies, meetings, ballots and polls.
 
 The first assembly has elected a council and decided that the cluster needs a legal entity. A
 working group has compared the legal forms, and the council has put them to a ballot, which is still
@@ -62,6 +62,8 @@ RSVPS = {"rsvp-coming": 9, "rsvp-online": 3, "rsvp-not_coming": 2}
 """How many give each answer to the second assembly's notice, by the locale key of its button."""
 POLL_ANSWERS = ((0, 1), (1,), (1, 2), (0, 1), (1,), (2,)) + ((1,), (0, 1), (1, 2)) * 2
 """For each user, the positions of the dates that suit them."""
+ANONYMOUS_ANSWERS = (1, 0, 1, 2, 1, 0, 1)
+"""For each user, the position of the option that they choose."""
 MEETING_LINK = "https://meet.example.org/assembly"
 XLSX_MIME = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
@@ -151,6 +153,16 @@ class AssemblyScript:
         await self._say(self._content.legal_form_covering_text)
         await self._press("absentee-start-choice")
         await self._press_as_voters(LEGAL_FORM_VOTES)
+
+    async def hold_anonymous_poll(self) -> None:
+        """Ask an opinion anonymously and close the poll, so that it shows its totals."""
+        options = self._content.anonymous_poll.splitlines()[1:]
+        await self._say(f"/poll {self._content.anonymous_poll}")
+        await self._press("poll-kind-opinion", "body-assembly", "poll-anonymity-anonymous")
+        await self._press("form-send-poll")
+        choices = [options[position] for position in ANONYMOUS_ANSWERS]
+        await self.driver.all_press(dict(zip(self._user_ids(VOTERS), choices, strict=False)))
+        await self._press("poll-close", "poll-close")
 
     async def send_date_poll(self) -> None:
         """Send a poll on three working days; the second would reach a quorum."""

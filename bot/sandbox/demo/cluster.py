@@ -232,6 +232,7 @@ async def _play_script(
     await scene.let_plugins_act(Moment.FIRST_MEETINGS_HELD)
     await _seed_activities(scene, in_telegram)
     on_progress(80)
+    await assembly.hold_anonymous_poll()
     await assembly.call_second_assembly()
     on_progress(85)
     await assembly.open_legal_form_ballot()

@@ -89,6 +89,8 @@ class DemoContent(BaseModel):
     agenda_motion: str
     legal_form_covering_text: str
     date_poll: str
+    anonymous_poll: str
+    """Its question and options, one on each line."""
     overdue_milestone: tuple[str, str]
     announcement_subject: str
     announcement: str

@@ -7,8 +7,10 @@ from __future__ import annotations
 
 import asyncio
 import re
+import sqlite3
 from collections import defaultdict
 from collections.abc import AsyncIterator
+from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 
@@ -24,6 +26,7 @@ from bot.features.assembly.models import FOR, Ballot
 from bot.features.assembly.operations import integrity
 from bot.features.meetings.hall.callbacks import CloseInHall
 from bot.features.minutes.callbacks import SignMinutes
+from bot.features.polls.callbacks import ClosePoll, ShowPollAnswers
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import PickOption, SubmitForm
@@ -32,6 +35,7 @@ from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile, Sho
 from bot.framework.request import Context, Request
 from bot.runtime.workers.monitor import find_current_problems
 from bot.sandbox.demo import cluster as demo
+from storage.sql import to_micros
 from storage.store import Store
 from tests.support.labels import ru
 from tests.support.records.clients import open_chat
@@ -51,7 +55,7 @@ from tests.support.releases.saved import (
     unpack,
 )
 from tests.support.steps.assembly import as_person, load_ballot
-from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.callbacks import dispatch_callbacks, press
 from tests.support.steps.files import docx_text, last_file
 from tests.support.steps.minutes import answer_questions
 from tests.support.web_client import WebSite, telegram_user_browser
@@ -149,6 +153,53 @@ async def test_polls_keep_their_kinds(upgraded: World):
         await upgraded.says(SECRETARY, "/menu")
         await upgraded.all_trigger({SECRETARY: callbacks.ShowPoll(poll_id)})
         assert ru(button) in upgraded.labels(SECRETARY)
+
+
+async def test_poll_that_hid_names_goes_on_as_an_anonymous_one(upgraded: World, release: Path):
+    if release == RELEASE:
+        pytest.skip("1.2.0 hid no names")
+    world = upgraded
+    [(poll_id,)] = await world.rows("SELECT id FROM polls WHERE is_anonymous = 1")
+    await deliver_queue(world)
+    assert "Технопарк" not in await press(world, SECRETARY, ShowPollAnswers(poll_id))
+    assert "Ваш ответ: Технопарк" in await press(world, CHAIR, callbacks.ShowPoll(poll_id))
+
+    for voter in VOTERS[2:4]:
+        await world.presses_under(voter, "Где аренда слишком дорога?", "Университет")
+        assert world.alert(voter) == ru("poll-answer-recorded")
+    await press(world, SECRETARY, ClosePoll(poll_id))
+    card = await world.presses(SECRETARY, ru("poll-close"))
+
+    assert "Технопарк — 1" in card
+    assert "Университет — 2" in card
+    await assert_nothing_failed(world)
+
+
+@pytest.mark.sqlite_only
+async def test_closed_poll_counts_those_who_were_members_at_its_close(
+    release: Path, tmp_path: Path
+):
+    """Of two that did not answer the demo's poll, one left before its close and one after."""
+    settings, facts = install_release(release, tmp_path)
+    closed_at = to_micros(facts.saved_at)
+    with closing(sqlite3.connect(settings.database_path)) as old, old:
+        old.execute("UPDATE polls SET closes_at = ? WHERE id = 1", [closed_at])
+        rows = old.execute("SELECT organisation_id, marks FROM poll_answers WHERE poll_id = 1")
+        marks_by_id = dict(rows)
+        silent_ids = [id_ for id_, marks in marks_by_id.items() if not marks]
+        for id_, left_at in zip(silent_ids[-2:], (closed_at - 1, closed_at + 1), strict=True):
+            old.execute("UPDATE organisations SET status = 'former' WHERE id = ?", [id_])
+            old.execute(
+                "INSERT INTO activity (at, act, is_by_organiser, organisation_id, value)"
+                " VALUES (?, 'status_changed', 1, ?, 'former')",
+                [left_at, id_],
+            )
+
+    async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as world:
+        card = await press(world, SECRETARY, callbacks.ShowPoll(1))
+
+    answered_count = len(marks_by_id) - len(silent_ids)
+    assert ru("poll-turnout", count=answered_count, total=len(marks_by_id) - 1) in card
 
 
 async def test_every_record_opens_with_its_history_and_files(upgraded: World):

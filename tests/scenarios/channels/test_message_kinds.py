@@ -249,7 +249,7 @@ async def test_a_pasted_list_gives_the_options_of_a_poll(cluster: World, label: 
     await cluster.says(ORGANISER, "/poll")
     await cluster.presses(ORGANISER, ru("poll-kind-opinion"))
     await paste(cluster, ORGANISER, paragraph("Где?"), numbered("В зале", "В парке", label=label))
-    await cluster.presses(ORGANISER, ru("poll-names-shown"), ru("form-send-poll"))
+    await cluster.presses(ORGANISER, ru("poll-anonymity-named"), ru("form-send-poll"))
     assert cluster.labels(ANNA)[:2] == ["В зале", "В парке"]
 
 

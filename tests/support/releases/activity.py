@@ -335,7 +335,7 @@ class Activity:
     async def _add_other_records(self) -> None:
         await self._add_edited_poll()
         await self._file_inbox_item()
-        await self._add_poll_with_hidden_names()
+        await self._add_anonymous_poll()
         await self._add_milestones()
 
         await self.press(NewAnnouncement())
@@ -369,16 +369,16 @@ class Activity:
     async def _add_edited_poll(self) -> None:
         """Take away an option that was chosen, so that the poll keeps a dropped answer."""
         answers = {"poll_question": "Где обедать?", "poll_options": PLACES}
-        answers |= {"poll_kind": "opinion", "poll_names": "shown"}
+        answers |= {"poll_kind": "opinion", "poll_anonymity": "named"}
         await self.submit(callbacks.NewPoll(), {**answers, "poll_body": str(self.body_id)})
         poll_id = await self.find_latest_id("polls")
         await self.press(AnswerPoll(poll_id, 0, 1, 1), CHAIR)
         await self.press(AnswerPoll(poll_id, 0, 3, 1), DISSENTER)
         await self.submit(EditRecord(poll_id, "poll"), {"poll_options": "Технопарк\nУниверситет"})
 
-    async def _add_poll_with_hidden_names(self) -> None:
+    async def _add_anonymous_poll(self) -> None:
         answers = {"poll_question": "Где аренда слишком дорога?", "poll_options": PLACES}
-        answers |= {"poll_kind": "opinion", "poll_names": "hidden"}
+        answers |= {"poll_kind": "opinion", "poll_anonymity": "anonymous"}
         await self.submit(callbacks.NewPoll(), {**answers, "poll_body": str(self.body_id)})
         await self.press(AnswerPoll(await self.find_latest_id("polls"), 0, 1, 1), CHAIR)
 

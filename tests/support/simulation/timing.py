@@ -292,7 +292,7 @@ class TimingSimulation:
             assembly.NewPoll(),
             poll_kind="opinion",
             poll_body="1",
-            poll_names="shown",
+            poll_anonymity="named",
             poll_question=poll.title,
             poll_options="Да\nНет",
             poll_until=poll.deadline,

@@ -20,11 +20,11 @@ async def write_poll(world: World, text: str, kind: str, *, body: str = "") -> s
 
 
 async def send_poll(
-    world: World, text: str = PLACES, *labels: str, body: str = "", hides_names: bool = False
+    world: World, text: str = PLACES, *labels: str, body: str = "", is_anonymous: bool = False
 ) -> str:
     """Write an opinion poll, press `labels` in its review, send it and return the card."""
     await write_poll(world, text, "poll-kind-opinion", body=body)
-    names = ru("poll-names-hidden" if hides_names else "poll-names-shown")
+    names = ru("poll-anonymity-anonymous" if is_anonymous else "poll-anonymity-named")
     return await world.presses(ORGANISER, names, *labels, ru("form-send-poll"))
 
 

@@ -241,7 +241,9 @@ async def test_vote_on_one_question_has_only_the_page_of_its_ballot(cluster: Wor
 async def test_tabs_list_polls_too_and_show_outcomes(cluster: World):
     vote = await send_vote(cluster, "Где провести форум?", CHOICE)
     await cluster.says(ORGANISER, "/poll Когда обедаем?\nРано\nПоздно")
-    await cluster.presses_keys(ORGANISER, "poll-kind-opinion", "poll-names-shown", "form-send-poll")
+    await cluster.presses_keys(
+        ORGANISER, "poll-kind-opinion", "poll-anonymity-named", "form-send-poll"
+    )
     await cluster.presses(ANNA, "Рано")
 
     shown = await press(cluster, ANNA, ShowBallots())

@@ -167,7 +167,7 @@ async def test_body_that_has_met_is_dissolved_and_leaves_the_pickers(cluster: Wo
     assert "Совет: состав распущен" in log
     assert "Задача выполнена" not in log
     await cluster.says(ORGANISER, "/poll Где?\nТут\nТам")
-    await cluster.presses_keys(ORGANISER, "poll-kind-opinion", "poll-names-shown")
+    await cluster.presses_keys(ORGANISER, "poll-kind-opinion", "poll-anonymity-named")
     assert ru("label-poll_body") not in await cluster.all_labels(ORGANISER)
 
 

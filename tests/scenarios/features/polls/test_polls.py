@@ -64,7 +64,7 @@ async def read_grid(world: World, person: int) -> str:
 async def test_a_poll_is_sent_as_reviewed_and_one_press_answers_in_the_notice(cluster: World):
     await choose_kind(cluster, "opinion_poll")
     await cluster.says(ORGANISER, PLACES)
-    review = await cluster.presses(ORGANISER, ru("poll-names-shown"))
+    review = await cluster.presses(ORGANISER, ru("poll-anonymity-named"))
     assert "Кнопки ответа: В зале · В парке" in review
     assert "Всем участникам: 4 организации, сразу" in review
     assert "поимённо" in review
@@ -213,7 +213,7 @@ async def test_the_examples_of_the_prompts_work(cluster: World, language: Langua
 
     await press(cluster, ORGANISER, NewOpinionPoll())
     _question, *options = (await copy_example()).splitlines()
-    await cluster.presses(ORGANISER, words("poll-names-hidden"), words("label-poll_until"))
+    await cluster.presses(ORGANISER, words("poll-anonymity-anonymous"), words("label-poll_until"))
     for deadline in re.findall(r"[«“](.+?)[»”]", words("question-poll_until")):
         await cluster.says(ORGANISER, deadline)
         assert words("form-send-poll") in cluster.labels(ORGANISER)
@@ -456,8 +456,8 @@ async def test_poll_is_created_on_the_page_and_answered_from_an_email(tmp_path: 
         await staff.opens("/ballots")
         await staff.presses(ru("absentee-new"), ru("ballot-kind-opinion_poll"))
         await staff.fills(poll_question="Где встретимся?", poll_options="В зале\nВ парке")
-        assert staff.errors.keys() == {"poll_names"}
-        await staff.fills(poll_names="shown")
+        assert staff.errors.keys() == {"poll_anonymity"}
+        await staff.fills(poll_anonymity="named")
         await staff.presses(ru("form-send-poll"))
         await world.settle()
         link = re.search(
@@ -547,7 +547,7 @@ async def test_a_very_long_list_is_told_how_many_options_fit(cluster: World) -> 
 
     cluster.clock.tick(minutes=1)
     await cluster.says(ORGANISER, "\n".join(options[:20]))
-    assert ru("poll-names-shown") in cluster.labels(ORGANISER)
+    assert ru("poll-anonymity-named") in cluster.labels(ORGANISER)
 
 
 @pytest.mark.parametrize(
@@ -562,11 +562,11 @@ async def test_a_review_gives_consecutive_numbers_as_a_range(
 ):
     await press(cluster, ORGANISER, NewOpinionPoll())
     await cluster.says(ORGANISER, "\n".join(["На каком этаже?", *options]))
-    review = await cluster.presses(ORGANISER, ru("poll-names-shown"))
+    review = await cluster.presses(ORGANISER, ru("poll-anonymity-named"))
     assert f"Кнопки ответа: {listed}\n" in review
 
 
 async def test_review_asks_about_the_deadline_that_nobody_chose(cluster: World) -> None:
     await write_poll(cluster, PLACES, "poll-kind-opinion")
-    review = await cluster.presses(ORGANISER, ru("poll-names-shown"))
+    review = await cluster.presses(ORGANISER, ru("poll-anonymity-named"))
     assert review.splitlines()[0].endswith("10 марта, 18:00?")
