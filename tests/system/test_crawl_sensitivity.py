@@ -8,12 +8,14 @@ from unittest.mock import patch
 import pytest
 
 from bot.features.assembly.callbacks import ShowPoll
+from bot.features.ballots.callbacks import Choose
 from bot.features.people.callbacks import InviteEverybody
 from bot.features.polls.callbacks import AnswerPoll
 from bot.framework import stamps
 from bot.framework.feature import Route
 from bot.framework.policies import Policy
-from bot.runtime.inbound.quick_presses import QuickPressGuard
+from bot.runtime.inbound import quick_presses
+from bot.runtime.inbound.quick_presses import Keyboard, QuickPressGuard, list_in_place
 from storage.people.organisations import OrganisationRepository
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
@@ -82,3 +84,21 @@ async def test_the_crawl_fails_without_a_guard_of_presses(
         with patch.object(owner, mechanism, return_value=result):
             list(ChatCrawler(cluster, roles=[Role.MAIN], observer=presses).crawl(routes))
     assert any(each.startswith(finding) for each in presses.findings)
+
+
+async def test_the_crawl_fails_if_options_that_have_moved_count_as_quick_marks(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A phoned "For" adds the row "Take back", which lifts "Abstain" under the finger."""
+
+    def list_except_options(pressed: str, before: Keyboard, after: Keyboard) -> list[str]:
+        tag = pressed.partition(":")[0]
+        options = {data for row in before for data in row if data.startswith(f"{tag}:")} - {pressed}
+        return [data for data in list_in_place(pressed, before, after) if data not in options]
+
+    monkeypatch.setattr(quick_presses, "list_in_place", list_except_options)
+    routes = [route for route in ALL_FEATURES.routes if route.trigger is Choose]
+    async with Cluster.build(tmp_path, is_imported=False) as cluster:
+        presses = PressCheck(cluster, is_thorough=False)
+        list(ChatCrawler(cluster, roles=[Role.ORGANISER], observer=presses).crawl(routes))
+    assert any(each.startswith("second tap: CastVote after CastVote") for each in presses.findings)

@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import AsyncIterator, Iterator
 from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 
 from bot.runtime.inbound.quick_presses import QuickPressGuard
 from bot.sandbox.demo.cluster import ORGANISERS, REPRESENTATIVE_ID_BASE
 from tests.support.demo import open_demo
+from tests.support.tapping import Keyboard, list_under_finger, read_keyboard
 from tests.support.world import Snapshot, World
 
 MEMBER = REPRESENTATIVE_ID_BASE + 2
@@ -22,20 +24,23 @@ RECORDS = (
     "SELECT * FROM votes",
 )
 
-Button = tuple[int, int, int, str]
-"""The message, the row counted from the bottom, the left edge in sixtieths, and the data."""
+
+class Button(NamedTuple):
+    message_id: int
+    keyboard: Keyboard
+    data: str
 
 
 def list_buttons(world: World, person: int) -> Iterator[Button]:
     message = next(world._newest_first(person))
-    for row_number, row in enumerate(reversed(message["buttons"])):
-        for column, button in enumerate(row):
-            if "data" in button:
-                yield message["message_id"], row_number, 60 * column // len(row), button["data"]
+    keyboard = read_keyboard(message)
+    for row in reversed(keyboard):
+        for data in filter(None, row):
+            yield Button(message["message_id"], keyboard, data)
 
 
 def name(world: World, button: Button) -> str:
-    return type(world.app.context.renderer.codec.find(button[-1])).__name__
+    return type(world.app.context.renderer.codec.find(button.data)).__name__
 
 
 async def go_back(world: World, snapshot: Snapshot) -> None:
@@ -56,17 +61,18 @@ async def find_harm(world: World, person: int, limit: int) -> AsyncIterator[str]
         if not waiting:
             return
         snapshot, first = waiting.popleft()
-        message_id, row, left, data = first
         await go_back(world, snapshot)
-        world.telegram.press(person, message_id, data)
+        world.telegram.press(person, first.message_id, first.data)
         await world.settle()
         after = await world.take_snapshot()
         records = [await world.rows(query) for query in RECORDS]
         buttons = list(list_buttons(world, person))
 
-        under_finger = [each for each in buttons if each[1] == row and each[2] <= left][-1:]
+        keyboard = read_keyboard(next(world._newest_first(person)))
+        hit = list_under_finger(first.data, first.keyboard, keyboard)
+        under_finger = [button for button in buttons if button.data in hit]
         for second in (first, *under_finger):  # before the redraw, and after it
-            world.telegram.press(person, second[0], second[-1], quick=True)
+            world.telegram.press(person, second.message_id, second.data, quick=True)
             await world.settle()
             if records != [await world.rows(query) for query in RECORDS]:
                 yield f"{name(world, first)}, then {name(world, second)}"

@@ -59,9 +59,7 @@ def poll_card(request: Request, poll: Poll) -> Screen:
 
     buttons = [views.answers_button(poll)]
     if request.actor.is_organiser:
-        for call in meeting_buttons(request, poll, tally_dates(request, poll, answers)):
-            kind = ButtonKind.SECONDARY if is_open else call.kind
-            buttons.append(replace(call, kind=kind).chat_only())
+        buttons += _list_meeting_buttons(request, poll, answers)
 
     if is_open and request.actor.is_organiser:  # the card's progress has the turnout
         close = Button(Text("poll-close"), ClosePoll(poll.id), row=3)
@@ -85,6 +83,23 @@ def poll_card(request: Request, poll: Poll) -> Screen:
     return card(
         request, poll, *blocks, heading=heading, buttons=buttons, has_progress=False, edit_row=3
     )
+
+
+def _list_meeting_buttons(
+    request: Request, poll: Poll, answers: Sequence[PollAnswer]
+) -> list[Button]:
+    """Return the chat's buttons that call a meeting on the best dates.
+
+    An organiser who answers the poll herself finds them under "More" until it closes. Otherwise
+    each of her marks could add a row, and so move the dates while she ticks them.
+    """
+    tally = tally_dates(request, poll, answers)
+    calls = [call.chat_only() for call in meeting_buttons(request, poll, tally)]
+    if not poll.is_open(request.now):
+        return calls
+    if list_own_answers(request, poll, answers):
+        return [call.in_row(0).as_rare() for call in calls]
+    return [replace(call, kind=ButtonKind.SECONDARY) for call in calls]
 
 
 def _card_results(request: Request, poll: Poll, answers: Sequence[PollAnswer]) -> list[Block]:

@@ -263,6 +263,7 @@ class Screen:
 
         Those of options and callouts come first, then `buttons`, then links, sections and filters.
         To move a block's button in the chat, repeat it in `buttons`; a page still shows it once.
+        An option never moves: "Abstain" stays, though "Confirm" would then cast the same vote.
         """
         first: list[Button] = []
         last: list[Button] = []
@@ -272,7 +273,8 @@ class Screen:
                 own_targets.append((button.callback, button.url))
         for block in self.flat_blocks:
             for button in list_block_buttons(block):
-                if (button.callback, button.url) in own_targets:
+                is_repeated = (button.callback, button.url) in own_targets
+                if is_repeated and not isinstance(block, Options):
                     continue
                 if isinstance(block, Options | Callout):
                     first.append(button)

@@ -14,7 +14,6 @@ from itertools import chain
 
 from bot.framework import acting
 from bot.framework.app_context import AppContext
-from bot.framework.permissions import Permission
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
 from bot.runtime.inbound.recent_dict import RecentDict
 from bot.runtime.inbound.reply import Reply
@@ -142,6 +141,7 @@ class QuickPressGuard:
             self._last_presses.pop(incoming.chat_id, None)
             return
         keyboard = [[button.data for button in row] for row in reply.rendered.buttons]
+        in_place = list_in_place(press.data, press.keyboard, keyboard)
         now = self._clock()
         self._last_presses[incoming.chat_id] = _Press(
             at=now,
@@ -150,7 +150,7 @@ class QuickPressGuard:
             alert=reply.rendered.alert,
             has_succeeded=not reply.refused,
             has_redrawn_card=reply.kind.redraws,
-            successors=self._list_successors(press, keyboard),
+            successors=set(map(self._identify, in_place)),
         )
         message = (incoming.chat_id, press.message_id)
         if reply.has_marks:
@@ -160,26 +160,6 @@ class QuickPressGuard:
             self._drawings.pop(message, None)
             if reply.is_permanent_after(press):
                 self._permanent_messages[message] = True
-
-    def _list_successors(self, press: ButtonPress, keyboard: Keyboard) -> set[int]:
-        """Leave out the list's other marks if they stay put, though rows come or go below them.
-
-        That serves quick marks in polls and the hall. An organiser's desk work needs no such haste.
-        """
-        pressed = self._codec.find(press.data)
-        kind = type(pressed)
-        in_place = set(list_in_place(press.data, press.keyboard, keyboard))
-        if pressed and self._app.routes[type(pressed)].permission is Permission.MANAGE:
-            return set(map(self._identify, in_place))
-        for old, new in zip(chain(*press.keyboard), chain(*keyboard), strict=False):
-            if new in in_place and isinstance(self._codec.find(old), kind) and old != press.data:
-                is_unmoved = self._identify(old) in {
-                    self._identify(new),
-                    self._identify_action(new),
-                }
-                if is_unmoved:
-                    in_place.remove(new)
-        return set(map(self._identify, in_place))
 
     def _identify(self, data: str) -> int:
         return hash(repr(self._codec.find(data)))
@@ -197,6 +177,12 @@ def list_in_place(pressed: str, before: Keyboard, after: Keyboard) -> list[str]:
 
     Rows are counted both from the top and from the bottom: which edge of a message stays where it
     was depends on the scrolling. The buttons of a row share its width equally.
+
+    For example, "For" stands above "Abstain", and the reply to "For" adds a row at the bottom. In a
+    chat that is scrolled to its end both move up, so "Abstain" is now under the finger.
+
+    If the keyboard keeps its shape, the only such button is the pressed one's own replacement. So
+    quick marks on other options or names all count, provided that a mark adds and removes no row.
     """
     found = []
     for index, old_row in enumerate(before):

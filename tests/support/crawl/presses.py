@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterator
 from dataclasses import replace
 from functools import partial
+from itertools import chain
 from unittest.mock import patch
 
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
+from bot.framework.email_links import subject_of
 from bot.framework.forms.callbacks import EditAnswer, StepCallback, SubmitForm
 from bot.framework.forms.engine import Widget
 from bot.framework.policies import form_object_ids, object_ids
@@ -21,6 +23,7 @@ from tests.support.crawl.chat import ChatCrawler, Observer
 from tests.support.crawl.cluster import Action, Cluster, make_update
 from tests.support.crawl.roles import Role
 from tests.support.crawl.visits import Visit
+from tests.support.tapping import Place, list_under_finger
 
 _NO_RECORDS = {"drafts", "jobs"}
 _WRITTEN_BY_OPENING = {"outbox", "sessions"}
@@ -40,6 +43,11 @@ def _list_changed_tables(visit: Visit) -> set[str]:
     return {change.table for change in visit.changes} - _NO_RECORDS
 
 
+def _read_keyboard(visit: Visit) -> tuple[tuple[str, ...], ...]:
+    rows = visit.reply.rendered.buttons
+    return tuple(tuple(button.data.lstrip("=#") for button in row) for row in rows)
+
+
 class PressCheck(ChatCrawler, Observer):
     """Observes another crawler, and rolls back all that it tries."""
 
@@ -52,8 +60,7 @@ class PressCheck(ChatCrawler, Observer):
         self.findings: set[str] = set()
 
     def continue_from(self, visit: Visit) -> None:
-        if isinstance(visit.request, Callback):
-            self._tap_again(visit)
+        self._tap_buttons_twice(visit)
         for name, data in self._list_kinds(visit).items():
             if self._is_shared(data) and self._is_new("held", name, visit):
                 self._hold(visit, data)
@@ -96,33 +103,43 @@ class PressCheck(ChatCrawler, Observer):
 
     # A double tap
 
-    def _tap_again(self, visit: Visit) -> None:
-        """Tap the same button, and any other: the first may have stood in any of their rows."""
-        first = visit.event.data
-        if visit.changes and self._is_new("repeat", self._name(visit.request), visit):
-            self._tap_second(visit, 0, first)
-        for row_number, row in enumerate(visit.reply.rendered.buttons):
-            for button in row:
-                second = self._codec.find(button.data)
-                if second is None or self._app.routes[type(second)].is_read_only:
-                    continue
-                if self._is_new("successor", self._name(second), visit):
-                    self._tap_second(visit, row_number, button.data)
-
-    def _tap_second(self, visit: Visit, row_number: int, data: str) -> None:
-        first = visit.event.data
-        press = ButtonPress(first, "query", 1, keyboard=((),) * row_number + ((first,),))
-        guard = QuickPressGuard(self._app, clock=lambda: 0)
-        guard.remember(make_update(visit.role, press), visit.reply)
-        with patch.object(self._cluster.dispatcher, "_quick_presses", guard):
-            second = self._try(visit.role, replace(press, data=data))
-        callback = self._codec.decode(data)
-        tables = _list_changed_tables(second)
-        if self._app.routes[type(callback)].only_opens:
-            tables -= _WRITTEN_BY_OPENING
-        if tables:
+    def _tap_buttons_twice(self, visit: Visit) -> None:
+        """Try each kind of button on the screen once, and each answer to each record."""
+        keyboard = _read_keyboard(visit)
+        for data in filter(None, chain(*keyboard)):
+            callback = self._codec.decode(data)
             name = self._name(callback)
-            self.findings.add(f"second tap: {name} after {visit.route} changes {sorted(tables)}")
+            if self._app.routes[type(callback)].is_answer:
+                name = f"{subject_of(callback)} {Place.of(data, keyboard)}"
+            if self._is_new("double tap", name, visit):
+                with self._rolled_back():
+                    self._tap_twice(visit.role, ButtonPress(data, "query", 1, keyboard=keyboard))
+
+    def _tap_twice(self, role: Role, press: ButtonPress) -> None:
+        """Tap a button, and then its place: before the reply is drawn, and after it."""
+        first = self._send(role, press, "press")
+        if not first.is_accepted:
+            return
+        keyboard = _read_keyboard(first)
+        second_taps = [press]
+        for data in list_under_finger(press.data, press.keyboard, keyboard):
+            second_taps.append(replace(press, data=data, keyboard=keyboard))
+
+        guard = QuickPressGuard(self._app, clock=lambda: 0)
+        guard.remember(make_update(role, press), first.reply)
+        first_name = self._name(self._codec.decode(press.data))
+        for tap in second_taps:
+            callback = self._codec.decode(tap.data)
+            route = self._app.routes[type(callback)]
+            if route.is_read_only:
+                continue
+            with patch.object(self._cluster.dispatcher, "_quick_presses", guard):
+                tables = _list_changed_tables(self._try(role, tap))
+            if route.only_opens:
+                tables -= _WRITTEN_BY_OPENING
+            if tables:
+                name = self._name(callback)
+                self.findings.add(f"second tap: {name} after {first_name} changes {sorted(tables)}")
 
     # Two people
 
