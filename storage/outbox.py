@@ -18,11 +18,6 @@ from storage.sql import Repository, from_optional_micros, from_row, to_micros
 
 CRASHES_BEFORE_SUSPECT = 2
 """How many crashes during its attempts make a message suspect; see `Delivery.is_suspect`."""
-_KINDS_WITHOUT_ACCESS_CHECK = {"listing ended"}
-"""The kinds of message that are sent even if the recipient has lost access since they were queued.
-
-Otherwise nobody could be told that their listing has ended.
-"""
 
 
 class DeliveryState(StrEnum):
@@ -60,6 +55,15 @@ class QueuedMessage:
     """The rendered screen as JSON."""
     is_automatic: bool = False
     """Whether the bot started it by itself, and no person."""
+    is_for_group: bool = False
+    subject_type: str | None = None
+    subject_id: int | None = None
+
+    @property
+    def subject(self) -> Subject | None:
+        if self.subject_type is None or self.subject_id is None:
+            return None
+        return Subject(self.subject_type, self.subject_id)
 
 
 MessagePreparer = Callable[[QueuedMessage], str | None]
@@ -218,7 +222,6 @@ class OutboxRepository(Repository):
                 **message,
                 "body": None,
                 "position": position,
-                "skips_access_check": int(message["kind"] in _KINDS_WITHOUT_ACCESS_CHECK),
                 "is_deletion": int(message["is_deletion"]),
                 "is_automatic": int(message["is_automatic"]),
                 "priority": priority,
@@ -327,9 +330,7 @@ class OutboxRepository(Repository):
         if row["address"] is None or row["unreachable_since"] is not None:
             self.fail_queued(row["person_id"], now, only_chat=bool(row["is_chat_only"]))
             return None
-        body = None
-        if row["has_access"]:
-            body = prepare(from_row(QueuedMessage, row))
+        body = prepare(from_row(QueuedMessage, row))
         if body is None:
             self._sql.change("expire_obsolete_delivery", id=row["id"], now=now)
         return body

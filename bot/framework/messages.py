@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import Enum, auto
 from typing import TYPE_CHECKING, Any, ClassVar
 
+from bot.framework.permissions import Permission
 from bot.framework.records.models import Subject
 from bot.framework.screen import Screen
 
@@ -31,12 +32,19 @@ class MessageKind:
 
     name: str
     """The unique name under which the outbox stores the kind."""
+    permission: Permission | None = field(default=None, kw_only=True)
+    """What a person needs, at the moment of sending, to get the message.
+
+    By default that is the right to open the card of its record, or READ if it has no card. Give
+    MANAGE to a message for staff, and PUBLIC to one that must reach somebody who has lost their
+    rights, such as "You are no longer an organiser".
+    """
     before_send: Callable[[Context, int, Subject], bool | Screen] | None = None
     """Decides at the last moment whether to send a message, or gives a screen to send instead.
 
     The arguments are the context, the recipient's id and the subject. It runs when the message is
     taken from the outbox, perhaps hours after it was queued, and must not write. A Refusal drops
-    the message too. Messages of such a kind must be about a record.
+    the message too. Messages of such a kind must be about a record. It need not check rights.
     """
     before_email: Callable[[Context, int, Subject], bool | Screen] | None = None
     """Takes the place of `before_send` if the message goes by email, which may have to say less."""
@@ -69,5 +77,5 @@ class MessageKind:
 
 RECEIPT = MessageKind("receipt", sound=Sound.ALWAYS)
 """The copy of a vote's receipt that is sent if the direct reply does not arrive."""
-ERROR_NOTICE = MessageKind("error notice", sound=Sound.ALWAYS)
+ERROR_NOTICE = MessageKind("error notice", permission=Permission.MANAGE, sound=Sound.ALWAYS)
 """Tells the organisers of a technical problem."""

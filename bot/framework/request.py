@@ -13,7 +13,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.forms.typed_messages import TypedMessage, fingerprint
 from bot.framework.i18n import Language
 from bot.framework.messages import RECEIPT, MessageKind
-from bot.framework.permissions import Actor, Permission, is_allowed
+from bot.framework.permissions import Actor, Permission, is_allowed, load_actor
 from bot.framework.records.models import Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.rendering import FIRST_PAGE, Renderer, Viewport
@@ -159,6 +159,17 @@ class Context:
         """Return a record, or None if there is none. Does not check permissions."""
         return record_type.load(self, record_id)
 
+    def as_person(self, person_id: int) -> Request:
+        """Return a request with a person's present roles, to ask a policy what they may see.
+
+        They need not have signed in. The request has no address, so it is of no use for a reply.
+        """
+        facts = self.store.people.get_role_facts(person_id)
+        address = Address("", "")
+        actor = load_actor(address, facts)
+        language = Language(facts.person.language)
+        return Request(self.now, self.store, self.app, actor, language, Sender(address, ""))
+
     def audit(self, action: str, **details: str | int | None) -> str:
         """Append an action by the current actor to the journal and return the entry's hash."""
         return self.store.journal.append(
@@ -225,7 +236,7 @@ class Context:
         Args:
             recipient: Who receives the message.
             screen: The content, rendered now.
-            kind: Decides its priority, and how it is checked before sending.
+            kind: Decides its priority, and who may still get it when it is sent.
             key: Tells apart messages of one kind about one record.
             about: The record. Recall, replies and the call list find the message by it.
             mentions_id: The person whom the message names or quotes. Erasing them cancels and

@@ -8,13 +8,14 @@ from bot.framework.forms import engine
 from bot.framework.forms.engine import Draft
 from bot.framework.forms.views import resume_draft_button
 from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
 from bot.framework.request import Context, Recipient
 from bot.framework.screen import Screen, Text, screen
 from bot.lib.address import Address
 from storage.files import FileRecord, FileState
 
-NOT_RECEIVED = MessageKind("file not received")
-NOT_SENT = MessageKind("file not sent")
+NOT_RECEIVED = MessageKind("file not received", permission=Permission.PUBLIC)
+NOT_SENT = MessageKind("file not sent", permission=Permission.PUBLIC)
 
 
 def report_not_received(context: Context, file: FileRecord, message_key: str) -> None:

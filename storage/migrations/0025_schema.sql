@@ -222,7 +222,7 @@ CREATE INDEX live_cards_dormant_by_age ON live_cards (opened_at) WHERE is_dorman
 --   priority: 0 for direct messages, 1 for broadcasts, 2 for messages on hold.
 --   held_priority: the original priority of a message put on hold by restoring a backup.
 --   channel, preferred_channel: the channel that was used, and the one to try first.
---   needs_access: its recipient was in `insiders` when it was queued, and must still be when it is sent.
+--   needs_access: its recipient was in `insiders` when it was queued. One who has left since is not told of its recall.
 --   emailed_title: the title with which a notice went out by email, once an edit has given its body another one.
 --     NULL while the two are the same, and '' once erased.
 --   is_automatic: the bot started it by itself. Only such messages wait for a working morning.

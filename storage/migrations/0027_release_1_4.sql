@@ -180,3 +180,24 @@ WHERE kind = 'poll closed' AND state = 'ready' AND person_id IN (SELECT person_i
     SELECT p.id FROM polls p
     WHERE p.is_anonymous = 1 AND (SELECT count(*) FROM poll_answers a WHERE a.poll_id = p.id AND a.marks <> '') < 3
 );
+
+-- =============================================================================
+-- Present rights decide who is sent a message
+-- =============================================================================
+
+-- The facts that determine each person's roles; see RoleFacts. A press and a queued message are judged by the same ones.
+-- CROSS JOIN fixes the join order: start from the person instead of scanning all participants.
+CREATE VIEW people_with_roles AS
+SELECT
+    p.id, p.ref, p.name, p.language, p.signed_in_at IS NOT NULL AS has_signed_in, p.is_shared_mailbox,
+    EXISTS (SELECT 1 FROM organisers o WHERE o.person_id = p.id AND o.ended_at IS NULL) AS is_organiser,
+    (
+        SELECT MAX(CASE o.status WHEN 'votes' THEN 1 ELSE 0 END)
+        FROM listings r
+        CROSS JOIN organisations o
+        WHERE r.person_id = p.id AND r.ended_at IS NULL
+            AND o.id = r.organisation_id AND o.status <> 'former'
+    ) AS votes,
+    EXISTS (SELECT 1 FROM applications a WHERE a.person_id = p.id AND a.status = 'pending') AS has_applied,
+    EXISTS (SELECT 1 FROM meeting_guests g WHERE g.person_id = p.id) AS is_guest
+FROM people p;

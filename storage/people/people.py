@@ -21,6 +21,10 @@ class PersonRepository(Repository):
         """Return an address's owner and their roles; None unless they proved it and consented."""
         return self._sql.find("find_role_facts", _role_facts_from_row, **address._asdict())
 
+    def get_role_facts(self, person_id: int) -> RoleFacts:
+        """Return a person's roles, even if they have never signed in. The id must exist."""
+        return _role_facts_from_row(self._sql.one("get_role_facts", id=person_id))
+
     def get(self, person_id: int) -> Person:
         """Return a person, even an erased one. The id must exist."""
         return from_row(Person, self._sql.one("get_person", id=person_id))

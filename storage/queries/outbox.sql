@@ -1,8 +1,7 @@
 -- name: insert_delivery$
 -- Queue a message; returns no row if the person already has one with this kind and key.
-INSERT INTO outbox (person_id, kind, key, body, state, created_at, due_at, not_before, expires_at, priority, is_chat_only, needs_access)
-VALUES (:person_id, :kind, :key, :body, 'ready', :created_at, :due_at, :due_at, :expires_at, :priority, :is_chat_only,
-    (SELECT count(*) FROM insiders WHERE person_id = :person_id))
+INSERT INTO outbox (person_id, kind, key, body, state, created_at, due_at, not_before, expires_at, priority, is_chat_only)
+VALUES (:person_id, :kind, :key, :body, 'ready', :created_at, :due_at, :due_at, :expires_at, :priority, :is_chat_only)
 ON CONFLICT (kind, key, person_id) DO NOTHING
 RETURNING id;
 
@@ -16,10 +15,8 @@ SELECT CAST(m.value ->> 'person_id' AS BIGINT), CAST(m.value ->> 'mentions_id' A
     shared.key, 'ready', :now, :now, :now, CAST(m.value ->> 'is_automatic' AS BIGINT),
     CAST(m.value ->> 'expires_at' AS BIGINT), m.value ->> 'subject_type', CAST(m.value ->> 'subject_id' AS BIGINT),
     CAST(m.value ->> 'replaces_message_id' AS BIGINT), CAST(m.value ->> 'is_deletion' AS BIGINT),
-    CASE WHEN m.value ->> 'replaces_message_id' IS NULL THEN 0 ELSE 1 END, CAST(m.value ->> 'priority' AS BIGINT), CASE
-        WHEN CAST(m.value ->> 'skips_access_check' AS BIGINT) = 1 THEN 0
-        ELSE (SELECT count(*) FROM insiders WHERE person_id = CAST(m.value ->> 'person_id' AS BIGINT))
-    END
+    CASE WHEN m.value ->> 'replaces_message_id' IS NULL THEN 0 ELSE 1 END, CAST(m.value ->> 'priority' AS BIGINT),
+    (SELECT count(*) FROM insiders WHERE person_id = CAST(m.value ->> 'person_id' AS BIGINT))
 FROM json_each(:messages) AS shared, json_each(shared.value) AS m
 ORDER BY CAST(m.value ->> 'position' AS BIGINT)
 ON CONFLICT (kind, key, person_id) DO NOTHING;
@@ -69,7 +66,7 @@ WHERE subject_type = :type AND subject_id = :id AND kind = :kind AND state = 're
 -- people without an address go to the first channel, which fails them. A message whose body names a file in :uploading waits.
 SELECT d.*, i.address, p.language, i.unreachable_since,
        (SELECT g.topic_id FROM group_chats g WHERE g.id = d.person_id) AS topic_id,
-       (d.needs_access = 0 OR EXISTS (SELECT 1 FROM insiders WHERE person_id = d.person_id)) AS has_access,
+       EXISTS (SELECT 1 FROM group_chats g WHERE g.id = d.person_id) AS is_for_group,
        CASE WHEN d.uncertain_attempts < :min_crashes THEN 0
             ELSE (SELECT count(*) FROM outbox_attempts AS a WHERE a.outbox_id = d.id AND a.outcome = 'crashed')
        END AS crash_count

@@ -1,23 +1,14 @@
 -- name: find_role_facts^
 -- Find the owner of an address and the facts that determine their roles; no row unless they proved it and consented.
--- CROSS JOIN fixes the join order: start from the person instead of scanning all participants.
-SELECT
-    p.id, p.ref, p.name, p.language, p.signed_in_at IS NOT NULL AS has_signed_in, p.is_shared_mailbox,
-    EXISTS (SELECT 1 FROM organisers o WHERE o.person_id = p.id AND o.ended_at IS NULL) AS is_organiser,
-    (
-        SELECT MAX(CASE o.status WHEN 'votes' THEN 1 ELSE 0 END)
-        FROM listings r
-        CROSS JOIN organisations o
-        WHERE r.person_id = p.id AND r.ended_at IS NULL
-            AND o.id = r.organisation_id AND o.status <> 'former'
-    ) AS votes,
-    EXISTS (SELECT 1 FROM applications a WHERE a.person_id = p.id AND a.status = 'pending') AS has_applied,
-    EXISTS (SELECT 1 FROM meeting_guests g WHERE g.person_id = p.id) AS is_guest,
-    i.unreachable_since IS NOT NULL AS is_unreachable
+SELECT p.*, i.unreachable_since IS NOT NULL AS is_unreachable
 FROM identities i
-JOIN people p ON p.id = i.person_id
+JOIN people_with_roles p ON p.id = i.person_id
 WHERE i.channel = :channel AND i.address = :value
-    AND i.verified_at IS NOT NULL AND p.signed_in_at IS NOT NULL AND p.is_shared_mailbox = 0;
+    AND i.verified_at IS NOT NULL AND p.has_signed_in AND p.is_shared_mailbox = 0;
+
+-- name: get_role_facts^
+-- Find the facts that determine a person's roles, whether or not they have signed in.
+SELECT *, 0 AS is_unreachable FROM people_with_roles WHERE id = :id;
 
 -- name: get_person^
 -- Find a person by id, even an erased one.

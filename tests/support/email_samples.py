@@ -36,7 +36,8 @@ from bot.features.people.applications import services as applications
 from bot.features.people.applications import views as application_views
 from bot.features.people.listings import handlers as listings
 from bot.features.people.listings import losses, welcome
-from bot.features.people.models import OrganisationStatus, PowerOfAttorney
+from bot.features.people.listings.services import change_role
+from bot.features.people.models import ListingRole, OrganisationStatus, PowerOfAttorney
 from bot.features.people.organisations import services as organisations
 from bot.features.people.staff import services as staff
 from bot.features.polls import services as polls
@@ -335,6 +336,7 @@ def _change_listing(request: Request) -> None:
     losses.tell_of_end(request, listing)
     organisation = request.store.organisations.get(listing.organisation_id)
     organisations.set_status(request, organisation, OrganisationStatus.OBSERVES)
+    change_role(request, listing, ListingRole.REPRESENTATIVE)
 
 
 def _delete_action_item(request: Request) -> None:
@@ -370,7 +372,8 @@ def _reach_milestone(request: Request) -> None:
 
 
 def _miss_milestone(request: Request) -> None:
-    _tell(request, (Event.OVERDUE, _list_milestones(request, ActionItemStage.OVERDUE)[0]))
+    late = (Event.OVERDUE, _list_milestones(request, ActionItemStage.OVERDUE)[0])
+    news._send(_job(request), {READER_ID: (late,), request.actor.id: (late,)})
 
 
 def _move_milestone(request: Request) -> None:

@@ -14,6 +14,7 @@ from bot.channels.telegram.channel import TelegramChannel
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
 from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import Screen
 from bot.lib.address import telegram_address
@@ -145,4 +146,4 @@ def declare_kind(
     """Declare a kind of message, or replace one, for the length of a test."""
     others = {key: kind for key, kind in MessageKind.DECLARED.items() if key != name}
     monkeypatch.setattr(MessageKind, "DECLARED", others)
-    MessageKind(name, before_send)
+    MessageKind(name, before_send, permission=Permission.PUBLIC)

@@ -24,6 +24,7 @@ from bot.features.roadmap.template import follow_moved_meeting
 from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.forms.questions import NOW
 from bot.framework.messages import MessageKind, Sound
+from bot.framework.permissions import Permission
 from bot.framework.records import copies
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
@@ -46,7 +47,12 @@ def _is_unsent(context: Context, _person_id: int, subject: Subject) -> bool:
 
 RESULT = MessageKind("absentee result", is_bulk=True, keeps_words=True)
 EXTENDED = MessageKind("absentee vote extended", before_send=_is_running, is_bulk=True)
-NOT_OPENED = MessageKind("absentee vote not opened", before_send=_is_unsent, sound=Sound.ALWAYS)
+NOT_OPENED = MessageKind(
+    "absentee vote not opened",
+    permission=Permission.MANAGE,
+    before_send=_is_unsent,
+    sound=Sound.ALWAYS,
+)
 
 
 def find(context: Context, vote_id: int) -> AbsenteeVote | None:

@@ -14,6 +14,7 @@ from bot.features.groups.models import ChatProblem, GroupChat
 from bot.features.roadmap.notices import News
 from bot.features.roadmap.rules import Event
 from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
 from bot.framework.records import copies
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Addressee, Record, Subject
@@ -29,8 +30,8 @@ _USED_CODE = "group code"
 _SHOWN_CODE = "group code shown"
 """The rate limit that counts how often a code was posted: in all, and in each chat."""
 _SIGNATURE_CHARS = 24
-CONNECTED = MessageKind("chat connected")
-FAILED = MessageKind("chat failed")
+CONNECTED = MessageKind("chat connected", permission=Permission.MANAGE)
+FAILED = MessageKind("chat failed", permission=Permission.MANAGE)
 
 
 # Connecting

@@ -33,7 +33,7 @@ RESTORE_NOTICE_DELAY = timedelta(seconds=10)
 """How long the notice waits, so that overdue jobs run first and their messages are counted too."""
 
 RESTORE_NOTICE_JOB = "notify of restore"
-RESTORE_NOTICE = MessageKind("restore notice")
+RESTORE_NOTICE = MessageKind("restore notice", permission=Permission.MANAGE)
 
 _CONSEQUENCES = (
     Text("restored-ballots"),

@@ -28,13 +28,15 @@ _WEEK = timedelta(weeks=1)
 
 
 def _write_note(context: Context, person_id: int, _subject: Subject) -> Screen | bool:
-    """Return the person's note; False if nothing waits, or if they are no longer staff."""
-    if person_id not in context.store.organisers.list_ids() or _may_have_been_sent(context):
+    """Return the person's note; False if nothing waits."""
+    if _may_have_been_sent(context):
         return False
     return weekly_note_view.build_note(_request_of_organiser(context, person_id)) or False
 
 
-WEEKLY_NOTE = MessageKind("weekly note", before_send=_write_note, is_bulk=True)
+WEEKLY_NOTE = MessageKind(
+    "weekly note", permission=Permission.MANAGE, before_send=_write_note, is_bulk=True
+)
 
 
 def ensure_scheduled(context: Context) -> None:

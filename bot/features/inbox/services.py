@@ -17,7 +17,7 @@ from bot.framework.feature import FreeMessage, Quote, SourceEmail
 from bot.framework.forms.questions import MAX_FILES
 from bot.framework.invitation_links import has_invitation
 from bot.framework.messages import MessageKind
-from bot.framework.permissions import Role
+from bot.framework.permissions import Permission, Role
 from bot.framework.records import access
 from bot.framework.records.declaration import type_of
 from bot.framework.records.editing import created
@@ -63,7 +63,7 @@ def _emailed_notice(context: Context, person_id: int, subject: Subject) -> Scree
 NEW_ITEM = MessageKind(
     "inbox item", before_send=_current_notice, before_email=_emailed_notice, keeps_old_values=True
 )
-EMAIL_RECEIPT = MessageKind("inbox receipt")
+EMAIL_RECEIPT = MessageKind("inbox receipt", permission=Permission.PUBLIC)
 
 
 def is_stranger(request: Request) -> bool:

@@ -358,6 +358,7 @@ class _Duty(Enum):
     SIGN = auto()
     UPLOAD_SCAN = auto()
     CALL_SIGNER = auto()
+    REPLACE_SIGNER = auto()
     CLOSE_WITHOUT_MINUTES = auto()
 
 
@@ -367,6 +368,7 @@ _TASK_TEXT_KEYS = {
     _Duty.SIGN: ("task-minutes-sign", "task-minutes-sign-button"),
     _Duty.UPLOAD_SCAN: ("task-minutes-scan", "task-minutes-scan-button"),
     _Duty.CALL_SIGNER: ("task-minutes-call", "task-minutes-call-button"),
+    _Duty.REPLACE_SIGNER: ("task-minutes-no-signer", "task-minutes-reissue-button"),
     _Duty.CLOSE_WITHOUT_MINUTES: ("task-minutes-close", "task-minutes-close-button"),
 }
 """The text of each task, and the label of its button."""
@@ -405,10 +407,7 @@ def _task(
 
 
 def _find_issuer_task(request: Request, state: MinutesState) -> Task | None:
-    """Return the next step for a user who may issue these minutes.
-
-    There is none while the person who was asked still has time to sign, and is being reminded.
-    """
+    """Return the next step for a user who may issue these minutes."""
     edition = state.edition
     meeting = state.meeting
     show = callbacks.ShowMinutes(meeting.id)
@@ -427,13 +426,22 @@ def _find_issuer_task(request: Request, state: MinutesState) -> Task | None:
     if edition.asked_id is None:
         add_scan = AddMinutesScan(meeting.id, edition.edition)
         return _task(request, meeting, _Duty.UPLOAD_SCAN, add_scan)
+    return _follow_up_signature(request, state, edition, edition.asked_id)
 
-    has_time = request.now < services.signature_due_at(request, edition)
-    if has_time and services.is_asked_to_sign(request, state, edition.asked_id):
+
+def _follow_up_signature(
+    request: Request, state: MinutesState, edition: Edition, signer_id: int
+) -> Task | None:
+    """Return nothing while the signer can sign, still has time, and is being reminded."""
+    meeting = state.meeting
+    if not services.is_asked_to_sign(request, state, signer_id):
+        return _task(request, meeting, _Duty.REPLACE_SIGNER, callbacks.IssueMinutes(meeting.id))
+    if request.now < services.signature_due_at(request, edition):
         return None
-    signer = name_person(request, edition.asked_id).name
-    phone = _find_phone(request, edition.asked_id)
+    signer = name_person(request, signer_id).name
+    phone = _find_phone(request, signer_id)
     contact = Text.of("task-minutes-signer", signer=signer, phone=phone)
+    show = callbacks.ShowMinutes(meeting.id)
     return replace(_task(request, meeting, _Duty.CALL_SIGNER, show, contact), is_late=True)
 
 

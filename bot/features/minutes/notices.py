@@ -15,6 +15,7 @@ from bot.features.people.models import Listing
 from bot.features.roadmap.news import describe_for_minutes
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
 from bot.framework.records.models import Addressee, Audience, Subject
 from bot.framework.request import Context, Notification, Request
@@ -60,13 +61,14 @@ def _restate_notice(request: Request, subject: Subject, key: str) -> Screen | No
 
 ISSUED = MessageKind(
     "minutes issued",
+    permission=Permission.SEE_MEETINGS,
     before_send=_check_notice,
     is_bulk=True,
     keeps_words=True,
     restate=_restate_notice,
 )
-SIGNED = MessageKind("minutes signed")
-SCANNED = MessageKind("minutes scanned", is_bulk=True)
+SIGNED = MessageKind("minutes signed", permission=Permission.SEE_MEETINGS)
+SCANNED = MessageKind("minutes scanned", permission=Permission.SEE_MEETINGS, is_bulk=True)
 
 
 def _list_roll_people(context: Context, content: Content) -> dict[int, dict[int, Listing]]:

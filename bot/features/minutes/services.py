@@ -11,6 +11,7 @@ from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.meetings import close_meeting
+from bot.features.assembly.policies import may_see
 from bot.features.minutes import messages, notices, register, signers
 from bot.features.minutes.content import collect, name_person, with_current_dissents
 from bot.features.minutes.differences import list_changes
@@ -22,6 +23,7 @@ from bot.features.roadmap.news import take_for_minutes
 from bot.features.roadmap.template import follow_held_meeting
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
 from bot.framework.records.models import Audience, Subject
 from bot.framework.records.responses import find_next_reminder_time
@@ -53,6 +55,7 @@ def _restate_reminder(request: Request, subject: Subject, key: str) -> Screen | 
 
 REMINDER = MessageKind(
     "minutes reminder",
+    permission=Permission.SEE_MEETINGS,
     before_send=_check_reminder,
     is_reminder=True,
     keeps_words=True,
@@ -194,8 +197,10 @@ def is_asked_to_sign(context: Context, state: MinutesState, person_id: int) -> b
     content = state.content
     if not (edition and content) or not state.is_current:
         return False
-    is_awaited = edition.awaits_signature and edition.asked_id == person_id
-    return is_awaited and signers.may_sign(context, person_id, edition, content)
+    if not edition.awaits_signature or edition.asked_id != person_id:
+        return False
+    has_access = may_see(context.as_person(person_id), state.meeting)
+    return has_access and signers.may_sign(context, person_id, edition, content)
 
 
 def _schedule_reminder(context: Context, edition: Edition) -> None:

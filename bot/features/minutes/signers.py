@@ -102,7 +102,7 @@ def list_candidates(context: Context, meeting: Meeting, content: Content) -> dic
     """Return {id: label} of those whom the user can ask to sign, the chair first.
 
     A signature is pressed in the chat or on the website, so they need an address that works, and
-    a chair who has left the cluster cannot be asked.
+    nobody who has left the cluster can be asked.
     """
     labels = {}
     chair = content.chair
@@ -112,9 +112,10 @@ def list_candidates(context: Context, meeting: Meeting, content: Content) -> dic
         and context.store.people.is_reachable(chair.person_id, context.app.channels)
     ):
         labels[chair.person_id] = chair.name or ""
+    participant_ids = {each.id for each in context.store.organisations.list_participants()}
     reachable = []
     for listing, name in list_representatives(context, content):
-        if listing.channel in context.app.channels:
+        if listing.organisation_id in participant_ids and listing.channel in context.app.channels:
             reachable.append((listing, name))
     for person_id, text in label_representatives(context, reachable).items():
         labels.setdefault(person_id, text)

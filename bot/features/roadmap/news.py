@@ -22,6 +22,7 @@ from bot.features.roadmap.rules import Event
 from bot.framework import dates, sending_time
 from bot.framework.forms.questions import list_participants
 from bot.framework.messages import MessageKind, Sound
+from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
 from bot.framework.records import copies, responses
 from bot.framework.records.models import CORRECTION_WINDOW, Action, Audience, Subject
@@ -85,13 +86,16 @@ def _describe_now(context: Context, item: ActionItem) -> Group:
 
 NEWS = MessageKind(
     "roadmap news",
+    permission=Permission.SEE_MEETINGS,
     is_bulk=True,
     keeps_old_values=True,
     redraw=copies.redraw_notice,
     restate=_restate_several,
 )
 SOON = replace(NEWS, name="milestones soon", sound=Sound.NEVER)
-WITHDRAWN = MessageKind("action item withdrawn", is_bulk=True)
+STAFF_NEWS = replace(NEWS, name="staff roadmap news", permission=Permission.MANAGE)
+"""News that somebody else is late, which members must not get."""
+WITHDRAWN = MessageKind("action item withdrawn", permission=Permission.SEE_MEETINGS, is_bulk=True)
 ROADMAP = Subject("roadmap", 0)
 """The subject of a message about several items, which deleting one of them must not recall."""
 
@@ -242,6 +246,8 @@ def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
             reader = Reader.OWNER
         elif person.person_id in staff_ids:
             reader = Reader.STAFF
+            if any(event is Event.OVERDUE for event, _item in news):
+                kind = STAFF_NEWS
         message = build_message(news, reader)
         items = [item for _event, item in news[:MAX_FOLLOWED_ITEMS]]
         key = " ".join([ref, fingerprint(items), *(str(item.id) for item in items)])

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise
 from bot.framework.records.declaration import type_of
@@ -22,6 +23,23 @@ def check_may_read(request: Request, subject: Subject) -> None:
     """Raise Refusal unless the user may open the record's card."""
     card = type_of(request, subject).show(subject.id)
     authorise(request, request.app.routes[type(card)].permission, {subject.type: subject.id})
+
+
+def check_may_receive(request: Request, kind: MessageKind, subject: Subject | None) -> None:
+    """Raise Refusal unless the user may now be sent such a message; see `MessageKind.permission`.
+
+    The subject's policy is applied if it covers that permission. For example, a message about
+    minutes needs SEE_MEETINGS, which their policy narrows to the guests of that very meeting.
+    """
+    features = request.app.features
+    if subject and subject.type in features.record_types and kind.permission is None:
+        check_may_read(request, subject)
+        return
+    permission = kind.permission or Permission.READ
+    objects = {}
+    if subject and (policy := features.policies.get(subject.type)) and policy.covers(permission):
+        objects[subject.type] = subject.id
+    authorise(request, permission, objects)
 
 
 def check_may_edit(request: Request, subject: Subject) -> None:

@@ -15,6 +15,7 @@ from math import ceil
 from bot.framework.forms.questions import list_participants
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind, Sound
+from bot.framework.permissions import Permission
 from bot.framework.records import recalls
 from bot.framework.records.access import is_cancelled
 from bot.framework.records.answered import ReadersAnswers
@@ -55,9 +56,9 @@ def redraw_notice(request: Request, record: Record) -> Screen | None:
 
 NOTICE = MessageKind("notice", is_bulk=True, redraw=redraw_notice, is_whole_card=True)
 REPLACEMENT = MessageKind("notice replacement", is_bulk=True)
-TEXT_REMOVAL = MessageKind("text removal", is_bulk=True)
+TEXT_REMOVAL = MessageKind("text removal", permission=Permission.PUBLIC, is_bulk=True)
 """Deletes a message or, once Telegram forbids that, replaces its text."""
-FILE_REMOVAL = MessageKind("file removal", is_bulk=True)
+FILE_REMOVAL = MessageKind("file removal", permission=Permission.PUBLIC, is_bulk=True)
 CHANGED = MessageKind(
     "notice changed",
     before_send=lambda context, _person_id, subject: not is_cancelled(context, subject),
@@ -68,7 +69,7 @@ CHANGED = MessageKind(
 )
 PART_WITHDRAWN = replace(CHANGED, name="part withdrawn", is_whole_card=False)
 """A correction that does not repeat the notice."""
-RECALLED = MessageKind("notice recalled", is_bulk=True)
+RECALLED = MessageKind("notice recalled", permission=Permission.PUBLIC, is_bulk=True)
 NEWS_POST = MessageKind("group news", is_bulk=True, keeps_old_values=True)
 """A post that says what was so on its day. It is never edited, and goes only with its record."""
 SILENT_NEWS_POST = replace(NEWS_POST, name="silent group news", sound=Sound.NEVER)

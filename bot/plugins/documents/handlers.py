@@ -68,7 +68,7 @@ from bot.plugins.documents.review import services as reviews
 
 BALLOT_SUBJECT_KIND = "document"
 """The `subject_kind` of a ballot that adopts a version. Its `subject_id` is the version's."""
-UPLOADED = MessageKind("version uploaded")
+UPLOADED = MessageKind("version uploaded", permission=Permission.MANAGE)
 
 
 def _list_editable(request: Request, version: DocumentVersion) -> Collection[str]:

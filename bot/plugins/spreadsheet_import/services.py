@@ -11,6 +11,7 @@ from bot.features.people.models import Listing
 from bot.features.people.organisations import services as organisations
 from bot.features.people.sheet_columns import PERSON_COLUMNS
 from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Marker, Screen
@@ -49,7 +50,12 @@ def _emailed_preview(context: Context, person_id: int, subject: Subject) -> bool
     return _current_preview(context, person_id, subject)
 
 
-LIST_READ = MessageKind("list read", before_send=_current_preview, before_email=_emailed_preview)
+LIST_READ = MessageKind(
+    "list read",
+    permission=Permission.MANAGE,
+    before_send=_current_preview,
+    before_email=_emailed_preview,
+)
 
 
 def read_again(request: Request, pending: Import) -> Screen:

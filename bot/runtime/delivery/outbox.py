@@ -19,6 +19,7 @@ from bot.framework.app_context import AppContext
 from bot.framework.email_links import subject_of
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
+from bot.framework.records.access import check_may_receive
 from bot.framework.records.copies import UPDATE_COPIES_JOB, schedule_posts
 from bot.framework.records.models import Subject
 from bot.framework.rendered import RenderedScreen
@@ -452,32 +453,44 @@ def _update_group_state(context: Context, delivery: Delivery, result: AttemptRes
 def prepare_message(
     context: Context, message: QueuedMessage, *, is_email: bool = False
 ) -> str | None:
-    """Apply the kind's `before_send` to a due message; return the body to send, or None to drop it.
+    """Return the body to send for a due message, or None to drop it.
 
-    If the check fails, the message is sent as queued, so that one bad row cannot block the outbox.
+    Its reader must still have the right to it, and the kind's `before_send` must agree. A group has
+    no rights: its settings have decided what is posted there. If a check crashes, the message is
+    sent as queued, so that one bad row cannot block the outbox.
     """
     kind = MessageKind.DECLARED.get(message.kind)
-    if kind and timing.is_needless_reminder(context, kind, message):
-        return None
-    if kind is None or kind.before_send is None:
+    if kind is None:
         return message.body
-    check = kind.before_send
-    if is_email and kind.before_email:
-        check = kind.before_email
+    if timing.is_needless_reminder(context, kind, message):
+        return None
     try:
         with context.store.savepoint():
-            decision = check(context, message.person_id, Subject.from_key(message.key))
-            if isinstance(decision, Screen):
-                sender_id = RenderedScreen.from_json(message.body).sender_id
-                rendered = context.renderer.render_message(
-                    decision, Language(message.language), today=context.today, sender_id=sender_id
-                )
-                return rendered.to_json()
-    except Refusal:  # what the message is about has been deleted
+            if not message.is_for_group:
+                check_may_receive(context.as_person(message.person_id), kind, message.subject)
+            return _apply_before_send(context, kind, message, is_email=is_email)
+    except Refusal:  # the reader may not see what the message is about, or that was deleted
         return None
     except DatabaseUnavailableError:
         raise
     except BaseException as error:
         log.exception("before_send hook failed", kind=message.kind, exc_info=error)
         return message.body
-    return message.body if decision else None
+
+
+def _apply_before_send(
+    context: Context, kind: MessageKind, message: QueuedMessage, *, is_email: bool
+) -> str | None:
+    check = kind.before_send
+    if is_email and kind.before_email:
+        check = kind.before_email
+    if check is None:
+        return message.body
+    decision = check(context, message.person_id, Subject.from_key(message.key))
+    if not isinstance(decision, Screen):
+        return message.body if decision else None
+    sender_id = RenderedScreen.from_json(message.body).sender_id
+    rendered = context.renderer.render_message(
+        decision, Language(message.language), today=context.today, sender_id=sender_id
+    )
+    return rendered.to_json()

@@ -318,6 +318,7 @@ task-minutes-scan-button = Upload the scan
 task-minutes-call = The minutes are still unsigned
 task-minutes-signer = to be signed by { $signer }, { $phone }
 task-minutes-call-button = Get the signature
+task-minutes-no-signer = The signer can no longer sign the minutes: ask somebody else
 task-minutes-sign = You are asked to sign the minutes
 task-minutes-sign-button = Sign the minutes
 task-minutes-close = The vote decided nothing, and can be closed without minutes

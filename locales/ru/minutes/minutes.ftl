@@ -329,6 +329,7 @@ task-minutes-scan-button = Загрузить скан
 task-minutes-call = Протокол до сих пор не подписан
 task-minutes-signer = подписывает { $signer }, { $phone }
 task-minutes-call-button = Получить подпись
+task-minutes-no-signer = Выбранный человек больше не может подписать протокол: попросите другого
 task-minutes-sign = Вас просят подписать протокол
 task-minutes-sign-button = Подписать протокол
 task-minutes-close = Голосование ничего не решило, и его можно закрыть без протокола

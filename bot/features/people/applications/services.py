@@ -28,6 +28,7 @@ from bot.framework.forms.questions import list_organisation_names, pick
 from bot.framework.forms.subjects import unpack_ids
 from bot.framework.messages import MessageKind
 from bot.framework.parts import notice_parts
+from bot.framework.permissions import Permission
 from bot.framework.records.models import Subject
 from bot.framework.records.responses import list_organisation_tasks
 from bot.framework.request import Context, Request
@@ -83,8 +84,10 @@ def _current_welcome(context: Context, person_id: int, subject: Subject) -> Scre
     return _welcome(context, person_id, organisation_id)
 
 
-SENT = MessageKind("application sent", before_send=_current_card)
-DECIDED = MessageKind("application decided", before_send=_current_welcome)
+SENT = MessageKind("application sent", permission=Permission.MANAGE, before_send=_current_card)
+DECIDED = MessageKind(
+    "application decided", permission=Permission.PUBLIC, before_send=_current_welcome
+)
 COLLEAGUE_LISTED = MessageKind("applicant listed")
 
 

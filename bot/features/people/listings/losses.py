@@ -13,11 +13,12 @@ from bot.features.people.models import Listing, Person
 from bot.features.people.organisations.views import people_buttons
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
 from bot.framework.request import Context
 from bot.framework.screen import Block, Button, Heading, Marker, Screen, Text, screen
 from bot.lib.address import EMAIL, Address
 
-LISTING_ENDED = MessageKind("listing ended")
+LISTING_ENDED = MessageKind("listing ended", permission=Permission.PUBLIC)
 ERASURE_NOTICE_TTL = timedelta(days=2)
 """For how long the address of an erased person is kept while their last message cannot be sent."""
 

@@ -14,6 +14,7 @@ from bot.features.people.listings import losses, rules
 from bot.features.people.members import members_have_changed
 from bot.features.people.models import Act, Listing, ListingDetails, ListingRole, Person
 from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Heading, Marker, Screen, Text, screen
@@ -30,6 +31,8 @@ Everybody who is listed gets the cluster's emails, so this limits what strangers
 """
 
 ORGANISATION_CHANGED = MessageKind("organisation changed")
+STATUS_CHANGED = MessageKind("status changed", permission=Permission.PUBLIC)
+"""It also goes to an organisation that has just left."""
 
 
 def find_other_holder(context: Context, name: str | None, email: str | None) -> Person | None:
@@ -377,6 +380,7 @@ def tell_organisation(
     organisation_id: int,
     notice: Screen,
     *,
+    kind: MessageKind = ORGANISATION_CHANGED,
     mentions_id: int | None = None,
     told_ids: Collection[int] = (),
 ) -> None:
@@ -391,7 +395,7 @@ def tell_organisation(
     context.notify_all(
         [listing for listing in people if listing.person_id in contacted_ids],
         notice.marked(Marker.ORGANISATION),
-        kind=ORGANISATION_CHANGED,
+        kind=kind,
         key=context.app.new_ref(),
         about=Subject("organisation", organisation_id),
         mentions_id=mentions_id,

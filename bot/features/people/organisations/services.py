@@ -108,7 +108,7 @@ def set_status(
     if reason:
         blocks.append(Text.of("record-reason", reason=reason))
     notice = screen(*blocks).introduced_for_email(Text("email-status-changed"))
-    listings.tell_organisation(context, organisation.id, notice)
+    listings.tell_organisation(context, organisation.id, notice, kind=listings.STATUS_CHANGED)
 
 
 def list_with_duplicates(context: Context, organisation_id: int) -> list[int]:

@@ -8,18 +8,13 @@ from bot.features.home.views import menu_button, person_name
 from bot.features.people import activity
 from bot.features.people.models import Act, Person
 from bot.framework.messages import MessageKind
-from bot.framework.records.models import Subject
+from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Heading, Text, screen
 from bot.lib.address import Address
 
-
-def _is_organiser(context: Context, _recipient_id: int, person: Subject) -> bool:
-    return person.id in context.store.organisers.list_ids()
-
-
-APPOINTED = MessageKind("organiser added", before_send=_is_organiser)
-REMOVED = MessageKind("organiser removed")
+APPOINTED = MessageKind("organiser added", permission=Permission.MANAGE)
+REMOVED = MessageKind("organiser removed", permission=Permission.PUBLIC)
 
 
 def appoint(context: Context, person: Person, *, code: str | None = None) -> None:

@@ -56,6 +56,7 @@ _REASONS = {
         "power of attorney ends",
         "restore notice",
         "silent group news",
+        "staff roadmap news",
         "voting cancelled",
         "weekly note",
     ),
@@ -64,6 +65,7 @@ _REASONS = {
         "chat connected",
         "entry undone",
         "minutes signed",
+        "organisation changed",
         "organiser removed",
         "own response restored",
         "poll closed",
@@ -229,7 +231,7 @@ CASES = [
         ),
     ),
     (
-        "organisation changed",
+        "status changed",
         partial(
             submit,
             people.ChangeStatus(1),
