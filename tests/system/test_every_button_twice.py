@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import AsyncIterator, Iterator
+from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
@@ -43,6 +44,11 @@ def name(world: World, button: Button) -> str:
     return type(world.app.context.renderer.codec.find(button.data)).__name__
 
 
+def only_looks(world: World, button: Button) -> bool:
+    context = world.app.context
+    return not context.routes[type(context.renderer.codec.decode(button.data))].acts
+
+
 async def go_back(world: World, snapshot: Snapshot) -> None:
     """Restore the data, but number updates and messages on: the bot remembers those it has seen."""
     counters = world.telegram.data.counters
@@ -71,6 +77,7 @@ async def find_harm(world: World, person: int, limit: int) -> AsyncIterator[str]
         keyboard = read_keyboard(next(world._newest_first(person)))
         hit = list_under_finger(first.data, first.keyboard, keyboard)
         under_finger = [button for button in buttons if button.data in hit]
+        under_finger.sort(key=partial(only_looks, world))  # after such a tap, the next is a first
         for second in (first, *under_finger):  # before the redraw, and after it
             world.telegram.press(person, second.message_id, second.data, quick=True)
             await world.settle()
