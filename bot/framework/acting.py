@@ -8,11 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import TYPE_CHECKING, Annotated
 
 from bot.framework.callbacks import Callback
+from bot.framework.email_links import subject_of
 from bot.framework.policies import decode_and_authorise
-from bot.framework.request import Request
+from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Avatar,
     Block,
@@ -27,6 +29,7 @@ from bot.framework.screen import (
     TextInput,
     screen,
 )
+from bot.framework.stamps import describe_entry
 from bot.lib.parsing.text_folding import contains_words, pad_numbers
 from bot.lib.refusal import Refusal
 
@@ -39,6 +42,18 @@ WITHHELD = "withheld"
 """What a handler gets for one of `Acting.secret_fields` after the user had to be asked."""
 _MAX_ROWS_WITHOUT_SEARCH = 10
 _MAX_MATCHES_SHOWN = 5
+
+
+def list_response(request: Request, callback: Callback) -> list[object]:
+    """Return who gave the organisation's response to the callback's record, and when."""
+    subject = subject_of(callback)
+    organisation_id = getattr(callback, FIELD)
+    load = partial(request.store.responses.list_for, subject)
+    for response in request.load_once(("responses", subject), load):
+        if response.organisation_id == organisation_id and response.answered_at:
+            at = response.answered_at.timestamp()
+            return [describe_entry(request, organisation_id, response.answered_by, at)]
+    return []
 
 
 @dataclass(frozen=True)
@@ -55,6 +70,11 @@ class Acting:
     """The callback's fields to hide if the user must be asked, since that question is stored."""
     quote: Callable[..., Screen] | None = None
     """Returns what a chat must show with that question, whose answer does the action."""
+    rests_on: Callable[..., Sequence[object]] = list_response
+    """Returns the entry that a press by staff would replace or remove, for the button's stamp.
+
+    It is called for each button of a list, so it loads with `request.load_once`.
+    """
 
 
 @dataclass(frozen=True)
@@ -70,6 +90,15 @@ class ActingFor:
 class PickOrganisation(Callback, tag="for"):
     action: Annotated[str, 40]
     """The encoded callback that needs an organisation."""
+
+
+def is_entry(context: Context, acting: Acting, callback: Callback) -> bool:
+    """Return whether a button is an organiser's, and names an organisation that is not her own."""
+    organisation_id = getattr(callback, FIELD)
+    if not (organisation_id and isinstance(context, Request) and context.actor.is_organiser):
+        return False
+    own_ids = context.list_own_ids() if acting.by_contacts else context.list_acting_ids()
+    return organisation_id not in own_ids
 
 
 def list_candidates(

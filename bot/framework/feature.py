@@ -182,6 +182,8 @@ class Route:
     """Handles "Yes", given the digest of the confirmation that the user agreed to."""
     list_acting: Callable[[Request, Any], list[ActingFor]] | None = None
     """Returns the organisations for which the user may do this."""
+    list_entries: Callable[[Any, Any], Sequence[object]] | None = None
+    """Returns what `Acting.rests_on` does, or [] if the press gives the user's own answer."""
     quote_acting: Callable[[Request, Callback], Screen] | None = None
     """See `Acting.quote`."""
     functions: tuple[Callable[..., object], ...] = ()

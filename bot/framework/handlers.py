@@ -10,7 +10,7 @@ from bot.framework.confirmation import Confirm
 from bot.framework.email_preview import PreviewEmail, show_email
 from bot.framework.feature import Feature, FreeMessage, merge_features
 from bot.framework.forms import handlers as forms
-from bot.framework.forms.callbacks import ResumeForm, ShowAnswers, SubmitForm
+from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.permissions import Permission
 from bot.framework.policies import decode_and_authorise
 from bot.framework.records import handlers as records
@@ -30,12 +30,7 @@ routes = Routes(Permission.USE_OWN_DATA)
 def show_source(request: Request, callback: ShowPage | ShowMoreButtons) -> Screen:
     """Build a screen again, for the renderer to show another part of it."""
     source = decode_and_authorise(request, callback.source)
-    route = request.app.routes[type(source)]
-    if isinstance(source, ResumeForm | ShowAnswers):
-        return route.read_only_handler(request, source)
-    if not route.is_read_only:
-        raise Refusal("button-expired")
-    return route.handler(request, source)
+    return request.app.routes[type(source)].read_only_handler(request, source)
 
 
 def show_current_state(request: Request, callback: Confirm | PreviewEmail) -> Screen:

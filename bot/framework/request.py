@@ -152,8 +152,12 @@ class Context:
 
     @property
     def renderer(self) -> Renderer:
-        """The renderer whose buttons carry what they show; see `bot.framework.stamps`."""
-        return stamping_renderer(self)
+        """The renderer of queued messages, whose buttons are stamped (`bot.framework.stamps`)."""
+        return stamping_renderer(self, is_for_user=False)
+
+    def load_once(self, key: Hashable, load: Callable[[], T]) -> T:  # noqa: ARG002 - for Request
+        """Return the result of `load`. A `Request` keeps it until it writes or rolls back."""
+        return load()
 
     def find_record(self, record_type: RecordType[R], record_id: int) -> R | None:
         """Return a record, or None if there is none. Does not check permissions."""
@@ -349,7 +353,7 @@ class Request(Context):
     checked_acting: dict[Callback, ActingFor] = field(default_factory=dict, init=False)
     """For whom a pressed button acts, kept from the router's check until its handler is called."""
     _loaded: dict[tuple[Hashable, int], Any] = field(default_factory=dict, init=False)
-    """The results of `_load_once`, by key and the `Sql.revision` at which they were loaded."""
+    """The results of `load_once`, by key and the `Sql.revision` at which they were loaded."""
 
     @property
     def actor_ref(self) -> str:
@@ -391,13 +395,13 @@ class Request(Context):
         handler and several buttons of a card each ask for the same record.
         """
         key = (record_type.name, record_id)
-        return self._load_once(key, partial(record_type.load, self, record_id))
+        return self.load_once(key, partial(record_type.load, self, record_id))
 
     def keep_loaded(self, record: Record) -> None:
         """Spare `find_record` a query for a record that a list has just loaded in full."""
         self._loaded[(Subject.of(record).type, record.id), self.store.sql.revision] = record
 
-    def _load_once(self, key: Hashable, load: Callable[[], T]) -> T:
+    def load_once(self, key: Hashable, load: Callable[[], T]) -> T:
         """Return the result of `load`, which is kept until this request writes or rolls back."""
         current_key = (key, self.store.sql.revision)
         if current_key not in self._loaded:
@@ -428,12 +432,12 @@ class Request(Context):
     def list_own_listings(self) -> list[Listing]:
         """Return the user's present listings (places at an organisation), oldest first."""
         load = partial(self.store.listings.list_for_person, self.actor.id)
-        return list(self._load_once("own listings", load))
+        return list(self.load_once("own listings", load))
 
     def list_own_organisations(self) -> list[Organisation]:
         """Return the participants for which the user is listed, even if only as a contact."""
         load = partial(self.store.organisations.list_participants_for_person, self.actor.id)
-        return list(self._load_once("own organisations", load))
+        return list(self.load_once("own organisations", load))
 
     def list_own_ids(self) -> list[int]:
         """Return the ids of `list_own_organisations`."""
@@ -442,7 +446,7 @@ class Request(Context):
     def list_acting_ids(self) -> list[int]:
         """Return the ids of the participants for which the user may act."""
         load = partial(self.store.organisations.list_acting_ids, self.actor.id)
-        return list(self._load_once("acting ids", load))
+        return list(self.load_once("acting ids", load))
 
     def may_act_for(self, organisation_id: int | None) -> bool:
         """Return whether it is one of `list_acting_ids`. Being an organiser is not enough."""
@@ -471,7 +475,8 @@ class Request(Context):
         """Render a screen for the user's channel, without buttons for unconfigured channels."""
         if self.is_in_chat:
             return self.render_for_chat(screen, language, viewport)
-        return self.renderer.render_page(screen, language, viewport, self._is_available)
+        renderer = stamping_renderer(self, is_for_user=True)
+        return renderer.render_page(screen, language, viewport, self._is_available)
 
     def render_for_chat(
         self, screen: Screen, language: Language, viewport: Viewport = FIRST_PAGE
@@ -479,7 +484,8 @@ class Request(Context):
         """Translate a screen and lay it out as a chat message, whatever the user's channel."""
         if screen.source and not screen.marker:
             screen = screen.marked(self.app.routes[type(screen.source)].marker)
-        return self.renderer.render(screen, language, viewport, self._is_available, self.today)
+        renderer = stamping_renderer(self, is_for_user=True)
+        return renderer.render(screen, language, viewport, self._is_available, self.today)
 
     @property
     def is_in_chat(self) -> bool:

@@ -593,6 +593,11 @@ def _ask_for_whom(route: Route, acting: Acting | None) -> Route:
             concerned_ids = _call(acting.among, request, callback)
         return acting_module.list_candidates(request, acting, concerned_ids)
 
+    def list_entries(request: Request, callback: Callback) -> Sequence[object]:
+        if not acting_module.is_entry(request, acting, callback):
+            return []
+        return _call(acting.rests_on, request, callback)
+
     @wraps(route.handler)
     def handle(request: Request, callback: Callback) -> Screen:
         acting_for = _resolve_acting(request, callback)
@@ -605,11 +610,12 @@ def _ask_for_whom(route: Route, acting: Acting | None) -> Route:
         request.checked_acting[resolved] = acting_for
         return route.handler(request, resolved)
 
-    functions = _without_none(*route.functions, acting.among, acting.quote)
+    functions = _without_none(*route.functions, acting.among, acting.quote, acting.rests_on)
     return replace(
         route,
         handler=handle,
         list_acting=list_acting,
+        list_entries=list_entries,
         quote_acting=_bind_optional(acting.quote),
         functions=functions,
     )

@@ -70,9 +70,11 @@ def voter_card(
     back: Callback = callbacks.ShowBallot(ballot.id)
     if request.is_in_chat:
         steps = list_next_steps(request, meeting, ballot, box, voter)
-        card = replace(card, source=back).append_buttons(*steps)
+        source = Choose(ballot.id, voter.organisation_id, "")
+        card = replace(card, source=source).append_buttons(*steps)
         card = card.append(Group(*voting_section.explain_missing_vote(request, ballot, box)))
     if find_sole_voter(request, meeting, ballot, box):
+        card = replace(card, source=back)
         back = show_parent(request, meeting, ballot)
     return card.append_buttons(Button(Text("form-back"), back).as_back())
 

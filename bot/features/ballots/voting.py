@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from contextlib import nullcontext
+from contextlib import nullcontext, suppress
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
@@ -45,7 +45,7 @@ from bot.features.ballots.voters import (
     vote_digest,
 )
 from bot.features.people.listings.rules import find_listing
-from bot.framework.acting import FIELD, WITHHELD, Acting, ActingFor
+from bot.framework.acting import FIELD, WITHHELD, Acting, ActingFor, list_candidates, resolve
 from bot.framework.callbacks import Callback
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
@@ -65,7 +65,7 @@ from bot.framework.screen import (
     Text,
     screen,
 )
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, require_target
 
 VOTE_ENTERED = MessageKind("vote entered")
 VOTE_REPLACED = MessageKind("vote replaced")
@@ -98,7 +98,14 @@ def _list_offered_ids(request: Request, ballot: Ballot, callback: Callback) -> l
     return present_ids or _list_voter_ids(request, ballot)
 
 
-_VOTERS = Acting(among=_list_offered_ids, with_former=True)
+def _list_entered_vote(request: Request, ballot: Ballot, callback: Callback) -> list[object]:
+    """Return nothing for a button that only opens an organisation's choices."""
+    if isinstance(callback, Choose) and not callback.choice:
+        return []
+    return votes.list_entered_vote(request, ballot, getattr(callback, FIELD))
+
+
+_VOTERS = Acting(among=_list_offered_ids, with_former=True, rests_on=_list_entered_vote)
 """The organisations for which one can act in a ballot.
 
 Former participants are included: the roll is fixed, and what was entered for anybody on it must
@@ -106,8 +113,19 @@ remain correctable.
 """
 
 
-def redraw(request: Request, ballot: Ballot, choice: callbacks.Choice) -> Screen:
-    """Show the ballot as it stands, after a press that was refused or has been handled before."""
+def redraw(
+    request: Request, ballot: Ballot, choice: callbacks.Choice, callback: Callback
+) -> Screen:
+    """Show the ballot as it stands: after a refused or repeated press, or somebody's vote.
+
+    A chat keeps the choices of the button's organisation for as long as they can be used.
+    """
+    organisation_id = getattr(callback, FIELD)
+    if organisation_id and request.is_in_chat:
+        with suppress(Refusal):
+            candidates = list_candidates(request, _VOTERS, _list_voter_ids(request, ballot))
+            acting_for = require_target(resolve(candidates, organisation_id))
+            return _in_place(choose(request, ballot, acting_for, ""), ballot, choice)
     return _in_place(ballot_page.show_card(request, ballot), ballot, choice)
 
 
@@ -179,12 +197,13 @@ def _quote_question(request: Request, ballot: Ballot) -> Screen:
     is_answer=True,
 )
 def cast_vote(
-    request: Request, ballot: Ballot, acting_for: ActingFor, version: int, choice: callbacks.Choice
+    request: Request, ballot: Ballot, acting_for: ActingFor, callback: callbacks.CastVote
 ) -> Screen:
     """Save a vote, unless it would replace a colleague's: no card with this button showed one."""
     _check_is_not_over(ballot, acting_for)
-    if version != ballot.wording_version:
-        card = redraw(request, ballot, choice).prepend(Text("ballot-was-reworded"))
+    choice = callback.choice
+    if callback.version != ballot.wording_version:
+        card = redraw(request, ballot, choice, callback).prepend(Text("ballot-was-reworded"))
         return replace(card, is_refusal=True)
     if not choice:
         card = choose(request, ballot, acting_for, NO_MARKS)

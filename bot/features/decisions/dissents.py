@@ -15,13 +15,14 @@ from bot.features.assembly.operations.votes import find_source, is_staff_in, loa
 from bot.features.assembly.views import show_meeting
 from bot.features.decisions.callbacks import WithdrawDissent
 from bot.features.decisions.views import dissent_text, list_dissents, list_item_roll_ids
-from bot.framework.acting import Acting, ActingFor
+from bot.framework.acting import FIELD, Acting, ActingFor
 from bot.framework.callbacks import Callback
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import single_question_form
 from bot.framework.forms.reviews import Review
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
+from bot.framework.policies import object_ids
 from bot.framework.records import access
 from bot.framework.records.models import Audience, Subject
 from bot.framework.request import Context, Request
@@ -68,8 +69,15 @@ def _list_item_roll_ids(request: Request, agenda_item: AgendaItem) -> list[int]:
     return list_item_roll_ids(request, agenda_item)
 
 
-_ON_ROLL = Acting(among=_list_roll_ids)
-_ON_MEETING_ROLL = Acting(among=_list_item_roll_ids)
+def _list_dissent(request: Request, callback: Callback) -> list[object]:
+    [(record_type, record_id)] = object_ids(callback).items()
+    subject = access.load(request, Subject(record_type, record_id))
+    dissent = _find_dissent(request, subject, getattr(callback, FIELD))
+    return [dissent and dissent.text]
+
+
+_ON_ROLL = Acting(among=_list_roll_ids, rests_on=_list_dissent)
+_ON_MEETING_ROLL = Acting(among=_list_item_roll_ids, rests_on=_list_dissent)
 
 
 @routes.page(callbacks.ChooseDissent)

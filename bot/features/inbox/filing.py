@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Any, NamedTuple
 
+from bot.features.inbox.callbacks import ChoiceKey
 from bot.features.inbox.choices import FilingChoice
 from bot.features.inbox.models import InboxItem
 from bot.framework.records import access, editing, responses
@@ -36,6 +38,27 @@ def _read_answer(context: Context, record: Record, organisation_id: int) -> dict
         "by": response.answered_by,
         "is_entered": response.is_entered,
     }
+
+
+def list_replaced_answer(context: Context, choice: ChoiceKey) -> list[object]:
+    """Return the answer that filing as this choice would replace, for the button's stamp."""
+    found = re.fullmatch(r"(\w+):([0-9]{1,15}):([0-9]{1,15}):.+", choice)
+    if found is None:
+        return []
+    subject = Subject(found[1], int(found[2]))
+    organisation_id = int(found[3])
+
+    def load() -> list[object]:
+        record = _find(context, subject)
+        filing = record and type_of(context, subject).responding.filing
+        if not (record and filing):
+            return []
+        answer = _read_answer(
+            context, filing.find_request(context, record) or record, organisation_id
+        )
+        return [answer] if "at" in answer else []
+
+    return context.load_once(("filed answer", subject, organisation_id), load)
 
 
 class _Undo(NamedTuple):

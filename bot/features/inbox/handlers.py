@@ -184,7 +184,11 @@ def _show_changed(request: Request, item: InboxItem) -> Screen:
     return show_item(request, ITEM.get(request, item.id)).shown_as(ReplyKind.CARD)
 
 
-@routes.button(callbacks.SetItemClosed, refresh=show_item)
+def _list_filings(_request: Request, inbox_item: InboxItem) -> list[str]:
+    return sorted(inbox_item.filed_keys)
+
+
+@routes.button(callbacks.SetItemClosed, refresh=show_item, rests_on=_list_filings)
 def set_closed(request: Request, inbox_item: InboxItem, enabled: int) -> Screen:
     """Close an item if `enabled` is 1; otherwise reopen it and take back its filings.
 
@@ -197,7 +201,7 @@ def set_closed(request: Request, inbox_item: InboxItem, enabled: int) -> Screen:
     return _show_changed(request, inbox_item)
 
 
-@routes.button(callbacks.FileItem, refresh=show_item)
+@routes.button(callbacks.FileItem, refresh=show_item, rests_on=filing.list_replaced_answer)
 def file_item(request: Request, inbox_item: InboxItem, choice: callbacks.ChoiceKey) -> Screen:
     """File an item as its sender's answer, and close it. A second press changes nothing."""
     choices_by_key = {offered.key: offered for offered in list_choices(request, inbox_item)}

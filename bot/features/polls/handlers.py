@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from bot.features.assembly import callbacks
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.features.polls import cards, forms, rules, services, views
@@ -15,7 +17,7 @@ from bot.features.polls.callbacks import (
     ShowPollFor,
 )
 from bot.features.polls.models import Poll
-from bot.framework.acting import Acting, ActingFor
+from bot.framework.acting import Acting, ActingFor, list_response
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import until_time
 from bot.framework.email_preview import EmailPreview
@@ -41,6 +43,7 @@ from bot.framework.records.filing import Filing
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Heading, Icon, Marker, ReplyKind, Screen, Text
+from bot.framework.stamps import HarmlessEntry
 from bot.lib.refusal import Refusal, refuse_if_cancelled
 
 
@@ -176,10 +179,26 @@ def _list_asked_ids(request: Request, poll: Poll) -> list[int]:
     return asked_ids
 
 
+def _list_replaced_marks(request: Request, poll: Poll, callback: AnswerPoll) -> list[object]:
+    """Return who else has answered for the organisation, and the marks that a press would erase.
+
+    Where several options can be marked, the others stay, so quick marks do not outdate each other.
+    """
+    entries = list_response(request, callback)
+    load = partial(request.store.polls.load_answers_by_id, poll.id)
+    answer = request.load_once(("poll answers", poll.id), load).get(callback.acting_for)
+    marks = answer.keys if answer else frozenset()
+    erased = marks - rules.updated_marks(poll, marks, callback.option, is_ticked=True)
+    by_others = [entry for entry in entries if not isinstance(entry, HarmlessEntry)]
+    if by_others or rules.takes_several(poll):
+        return [*by_others, *sorted(erased)]
+    return entries
+
+
 @routes.button(
     AnswerPoll,
     refresh=show_poll,
-    acting=Acting(among=_list_asked_ids, by_contacts=True),
+    acting=Acting(among=_list_asked_ids, by_contacts=True, rests_on=_list_replaced_marks),
     is_answer=True,
     allows_email_link=True,
 )

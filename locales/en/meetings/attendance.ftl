@@ -43,11 +43,9 @@ rsvp-enter-note = It will be told what you have entered.
 rsvp-change = Change RSVP
 rsvp-entered = RSVP entered: { $name } — “{ $answer }”.
 rsvp-closed = The meeting has started, so RSVPs are closed.
-rsvp-own-answer-stands = { $name } has answered for itself. You can see its answer under “Who is coming”.
 rsvp-guest-is-coming = Will come
 rsvp-guest-is-online = Online
 rsvp-guest-is-not_coming = Cannot come
-rsvp-guest-answer-stands = { $name } has answered already. You can see the answer under “Who is coming”.
 rsvp-not-a-guest = This button is only for the meeting’s guests. An organisation answers on the meeting’s page.
 rsvp-from-calendar = Reply from a calendar: { $status ->
         [accepted] invitation accepted

@@ -49,11 +49,9 @@ rsvp-enter-note = Мы сообщим ей, какой ответ вы внес�
 rsvp-change = Изменить ответ
 rsvp-entered = Ответ внесён: { $name } — «{ $answer }».
 rsvp-closed = Собрание уже началось, ответы больше не принимаются.
-rsvp-own-answer-stands = { $name }: организация уже ответила сама. Посмотрите её ответ в списке «Кто придёт».
 rsvp-guest-is-coming = Придёт
 rsvp-guest-is-online = Онлайн
 rsvp-guest-is-not_coming = Не сможет
-rsvp-guest-answer-stands = { $name }: от гостя уже пришёл ответ. Посмотрите его в списке «Кто придёт».
 rsvp-not-a-guest = Эта кнопка — только для гостей собрания. За организацию можно ответить на странице собрания.
 rsvp-from-calendar = Ответ из календаря: { $status ->
         [accepted] приглашение принято

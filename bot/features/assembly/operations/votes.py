@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 
 from bot.features.assembly.counting import rules
 from bot.features.assembly.counting.choices import check_choice
@@ -24,6 +25,7 @@ from bot.features.assembly.operations.roll import list_seats
 from bot.features.people.listings.rules import filter_representatives
 from bot.features.people.models import Listing
 from bot.framework.request import Context, Request
+from bot.framework.stamps import describe_entry
 from bot.lib.refusal import Refusal
 
 MAX_NAMED_REPRESENTATIVES = 3
@@ -389,3 +391,17 @@ def _check_in_voter(
     ]
     if arrived:
         attendance.check_in(request, meeting, arrived)
+
+
+def list_entered_vote(context: Context, ballot: Ballot, organisation_id: int) -> list[object]:
+    """Return an organisation's vote as the grounds of a button with which staff would change it.
+
+    A pressed vote's choice is left out, since it could be worked out from the stamp.
+    """
+    box = context.load_once(("box", ballot.id), partial(context.store.votes.load_box, ballot))
+    vote = box.votes.get(organisation_id)
+    if vote is None:
+        return []
+    if vote.source.is_pressed:
+        return ["pressed"]
+    return [describe_entry(context, organisation_id, vote.person_id, vote.choice)]

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 
 from bot.features.assembly.models import Guest, Meeting, MeetingStage, Rsvp
 from bot.features.assembly.policies import runs_meeting
 from bot.features.meetings.attendance import rules
 from bot.features.meetings.attendance.callbacks import RecordGuestRsvp
 from bot.features.meetings.attendance.labels import GUEST_STATUS_LABELS, RSVP_LABELS, ask_for_rsvp
-from bot.features.meetings.attendance.seats import rsvp_version
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
@@ -48,24 +48,18 @@ def search_guests(guests: Sequence[Guest], words: str) -> list[Guest]:
     return [guest for guest in guests if contains_words(guest.name, words)]
 
 
-def save_rsvp(
-    request: Request, meeting: Meeting, guest: Guest, answer: Rsvp, seen_version: int
-) -> None:
+def save_rsvp(request: Request, meeting: Meeting, guest: Guest, answer: Rsvp) -> None:
     """Save a guest's own answer, or one that staff enter.
 
     Raises:
-        Refusal: If the meeting does not take this answer, or staff would replace an answer of the
-            guest's own which their screen did not show yet.
+        Refusal: If the meeting does not take this answer.
     """
     rules.check_rsvp(meeting, answer, request.now)
     if answer not in rules.list_guest_answers(meeting):
         raise Refusal("attendance-mode-impossible")
     is_entered = guest.person_id != request.actor.id
-    if is_entered and guest.rsvp:
-        if guest.rsvp is answer:
-            return
-        if not guest.is_rsvp_entered and seen_version != rsvp_version(guest):
-            raise Refusal("rsvp-guest-answer-stands", name=guest.name)
+    if is_entered and guest.rsvp is answer:
+        return
     request.store.attendance.save_guest_rsvp(
         meeting.id, guest.person_id, answer, request.now, is_entered=is_entered
     )
@@ -73,6 +67,15 @@ def save_rsvp(
     request.redraw_answers(meeting, ())
     if guest.rsvp is not answer:
         request.audit("guest rsvp saved", meeting=meeting.id, answer=answer)
+
+
+def list_entered_rsvp(context: Context, meeting_id: int, guest: int) -> list[object]:
+    """Return the answer that staff would replace; nothing for a guest's own button."""
+    if not guest:
+        return []
+    load = partial(context.store.meetings.list_guests, meeting_id)
+    invited = context.load_once(("guests", meeting_id), load)
+    return [str(each.rsvp) for each in invited if each.person_id == guest and each.rsvp]
 
 
 def guest_options(meeting: Meeting, chosen: Rsvp | None = None) -> Options:
@@ -106,7 +109,7 @@ def may_enter_rsvps(request: Request, meeting: Meeting) -> bool:
 def _entry_buttons(meeting: Meeting, guest: Guest) -> list[Button]:
     buttons = []
     for answer in rules.list_guest_answers(meeting):
-        record = RecordGuestRsvp(meeting.id, answer, guest.person_id, rsvp_version(guest))
+        record = RecordGuestRsvp(meeting.id, answer, guest.person_id)
         buttons.append(Button(GUEST_STATUS_LABELS[answer], record, is_chosen=answer is guest.rsvp))
     return buttons
 

@@ -41,6 +41,7 @@ from bot.features.meetings.attendance.labels import (
     RSVP_STATUS_LABELS,
 )
 from bot.features.meetings.attendance.seats import (
+    find_seat_once,
     get_seat,
     name_attendees,
     search_seats,
@@ -77,6 +78,7 @@ from bot.framework.screen import (
     Text,
     screen,
 )
+from bot.framework.stamps import HarmlessEntry, describe_entry
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
 
@@ -108,18 +110,23 @@ def show_attendance(request: Request, meeting: Meeting) -> Screen:
 # RSVPs
 
 
+def _list_rsvp(request: Request, meeting: Meeting, callback: RecordRsvp) -> list[object]:
+    seat = find_seat_once(request, meeting, callback.acting_for)
+    if seat is None or seat.rsvp is None:
+        return []
+    return [describe_entry(request, seat.organisation_id, seat.rsvp_by, str(seat.rsvp))]
+
+
 @routes.button(
     RecordRsvp,
     permission=Permission.READ,
     refresh=show_card,
-    acting=Acting(among=list_invited_ids, by_contacts=True),
+    acting=Acting(among=list_invited_ids, by_contacts=True, rests_on=_list_rsvp),
     is_answer=True,
     allows_email_link=True,
 )
-def record_rsvp(
-    request: Request, meeting: Meeting, answer: Rsvp, acting_for: ActingFor, version: int
-) -> Screen:
-    services.save_rsvp(request, meeting, acting_for, answer, version)
+def record_rsvp(request: Request, meeting: Meeting, answer: Rsvp, acting_for: ActingFor) -> Screen:
+    services.save_rsvp(request, meeting, acting_for, answer)
     if acting_for.is_entered:
         entered = Text.of("rsvp-entered", name=acting_for.name, answer=RSVP_STATUS_LABELS[answer])
         return responses.call_list_screen(request, meeting).prepend(entered)
@@ -156,16 +163,15 @@ def redraw_for_guest(request: Request, meeting: Meeting, guest: int) -> Screen:
     RecordGuestRsvp,
     permission=Permission.SEE_MEETINGS,
     refresh=redraw_for_guest,
+    rests_on=guests.list_entered_rsvp,
     allows_email_link=True,
 )
-def record_guest_rsvp(
-    request: Request, meeting: Meeting, answer: Rsvp, guest: int, version: int
-) -> Screen:
+def record_guest_rsvp(request: Request, meeting: Meeting, answer: Rsvp, guest: int) -> Screen:
     """Save the user's answer as a guest or, for staff, the answer of the guest with this id."""
     if guest and not request.actor.is_organiser:
         raise Refusal("button-expired")
     invited = guests.get_guest(request, meeting, guest or request.actor.id)
-    guests.save_rsvp(request, meeting, invited, answer, version)
+    guests.save_rsvp(request, meeting, invited, answer)
     if not guest:
         return redraw_for_guest(request, meeting, guest).with_toast(Text("rsvp-saved"))
     entered = Text.of("rsvp-entered", name=invited.name, answer=GUEST_STATUS_LABELS[answer])
@@ -245,13 +251,14 @@ def _show_after_check_in(request: Request, meeting: Meeting, seat: Seat) -> Scre
 # Who came?
 
 
-def _list_expected(request: Request, meeting: Meeting, who: Arrivals) -> list[int]:
-    """Return whom the button names. It makes no difference if one has checked in meanwhile."""
+def _list_expected(request: Request, meeting: Meeting, who: Arrivals) -> list[object]:
+    """Return whom the button names. A later check-in is harmless, unlike one that was removed."""
     rows: list[Seat | Guest] = [*list_seats(request, meeting)]
     if who is Arrivals.PROMISED:
         rows += request.store.meetings.list_guests(meeting.id)
         rows = rules.filter_promised(rows)
-    return sorted(map(invitee_key, rows))
+    arrivals = [HarmlessEntry() for _row in rules.filter_present(rows)]
+    return [sorted(map(invitee_key, rows)), *arrivals]
 
 
 @routes.button(CheckInAll, refresh=show_attendance, rests_on=_list_expected)
@@ -436,7 +443,17 @@ def add_to_counts(request: Request, meeting: Meeting, invitee: int) -> Screen:
     )
 
 
-@routes.button(SetPresence, refresh=show_attendance)
+def _list_presence(
+    request: Request, meeting: Meeting, invitee: int, presence: Presence
+) -> list[object]:
+    """Return the check-in that a press would change. "Present" leaves one in the hall as it is."""
+    seat = find_seat_once(request, meeting, invitee)
+    if seat is None or not seat.is_present or (presence is Presence.PRESENT and seat.is_in_hall):
+        return []
+    return [str(rules.presence_of(seat))]
+
+
+@routes.button(SetPresence, refresh=show_attendance, rests_on=_list_presence)
 def set_presence(request: Request, meeting: Meeting, invitee: int, presence: Presence) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seat = get_seat(request, meeting, invitee)

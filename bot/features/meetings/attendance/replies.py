@@ -14,7 +14,6 @@ from bot.features.meetings.attendance.labels import RSVP_LABELS
 from bot.features.meetings.attendance.seats import (
     get_seat,
     list_own_seats,
-    rsvp_version,
 )
 from bot.framework.acting import ActingFor
 from bot.framework.callbacks import Callback
@@ -83,7 +82,7 @@ def _file_rsvp(
     answer = _FILING_OPTIONS[option]
     if seat.rsvp is not answer:
         responses.make_way_for_reply(request, meeting, acting_for, reply.sent_at)
-        services.save_rsvp(request, meeting, acting_for, answer, rsvp_version(seat))
+        services.save_rsvp(request, meeting, acting_for, answer)
 
 
 def _list_chosen(context: Context, meeting: Meeting, organisation_id: int) -> list[int]:

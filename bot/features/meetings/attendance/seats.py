@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.features.assembly.counting.majorities import quorum_needed
-from bot.features.assembly.models import Guest, Meeting, MeetingStage, Rsvp, Seat
+from bot.features.assembly.models import Meeting, MeetingStage, Rsvp, Seat
 from bot.features.assembly.operations.roll import (
     get_meeting_terms,
     has_reached_end,
@@ -114,11 +114,13 @@ def search_seats(context: Context, meeting: Meeting, words: str) -> list[Seat]:
     return matches
 
 
-def rsvp_version(invitee: Seat | Guest) -> int:
-    """Return a number that changes with the answer; 0 if there is none."""
-    if invitee.rsvp is None:
-        return 0
-    return list(Rsvp).index(invitee.rsvp) + 1
+def find_seat_once(context: Context, meeting: Meeting, organisation_id: int) -> Seat | None:
+    """Return an organisation's seat. All the buttons of a list share one reading of the seats."""
+
+    def load() -> dict[int, Seat]:
+        return {seat.organisation_id: seat for seat in list_seats(context, meeting)}
+
+    return context.load_once(("seats", meeting.id), load).get(organisation_id)
 
 
 def list_own_seats(context: Context, meeting: Meeting, person_id: int) -> list[Seat]:

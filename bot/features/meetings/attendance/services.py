@@ -12,7 +12,7 @@ from bot.features.assembly.operations.hall_numbers import fix_numbers
 from bot.features.ballots.sending_to_phones import send_to_latecomers
 from bot.features.meetings.attendance import rules
 from bot.features.meetings.attendance.labels import RSVP_LABELS
-from bot.features.meetings.attendance.seats import get_seat, rsvp_version
+from bot.features.meetings.attendance.seats import get_seat
 from bot.features.people.listings.services import find_or_add_person
 from bot.features.people.models import Listing
 from bot.framework.acting import ActingFor
@@ -47,23 +47,17 @@ def add_present_guest(request: Request, meeting: Meeting, name: str) -> None:
     request.redraw_cards(meeting)
 
 
-def save_rsvp(
-    request: Request, meeting: Meeting, acting_for: ActingFor, answer: Rsvp, seen_version: int
-) -> None:
+def save_rsvp(request: Request, meeting: Meeting, acting_for: ActingFor, answer: Rsvp) -> None:
     """Save an RSVP. The organisation is told of one that staff enter.
 
     Raises:
-        Refusal: If the meeting does not take this answer, or staff would replace an answer of the
-            organisation's own which their screen did not show yet.
+        Refusal: If the meeting does not take this answer.
     """
     rules.check_rsvp(meeting, answer, request.now)
     seat = get_seat(request, meeting, acting_for.organisation_id)
     if acting_for.is_entered and seat.rsvp:
         if seat.rsvp is answer:
             return
-        is_own = seat.organisation_id not in responses.list_entered_ids(request, meeting)
-        if is_own and seen_version != rsvp_version(seat):
-            raise Refusal("rsvp-own-answer-stands", name=seat.name)
         request.store.responses.clear(Subject.of(meeting), [seat.organisation_id])
     answered = replace(seat, rsvp=answer, rsvp_by=request.actor.id)
     if answered != seat:

@@ -39,7 +39,6 @@ from bot.features.meetings.attendance.seats import (
     count_quorum,
     name_attendees,
     name_expected,
-    rsvp_version,
 )
 from bot.framework.records import responses
 from bot.framework.records.callbacks import GetGeneratedFile
@@ -158,9 +157,8 @@ def _entry_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Butto
     """Return the attendance or RSVPs that a user who `may_edit_rows` can enter now."""
     buttons = []
     if not rules.takes_attendance(meeting, request.now):
-        version = rsvp_version(seat)
         for answer in rules.list_answers(meeting):
-            record = RecordRsvp(meeting.id, answer, seat.organisation_id, version)
+            record = RecordRsvp(meeting.id, answer, seat.organisation_id)
             label = RSVP_STATUS_LABELS[answer]
             buttons.append(Button(label, record, is_chosen=answer is seat.rsvp))
         return buttons

@@ -28,13 +28,13 @@ from bot.features.ballots.hall_form import BALLOT_FORM
 from bot.features.ballots.new_body import add_new_body
 from bot.features.ballots.record import BALLOT
 from bot.features.ballots.review import review_for_item
-from bot.features.ballots.sending_to_phones import send_ballot, was_sent
+from bot.features.ballots.sending_to_phones import send_ballot
 from bot.features.decisions.typed import check_keeps_final, split_off_vote, take_out_resolution
 from bot.features.decisions.views import typed_resolution_rows
 from bot.features.meetings.agenda import cards, services
 from bot.features.meetings.agenda.handlers import show_item, take_note
 from bot.features.meetings.agenda.item_state import is_on_web
-from bot.features.meetings.hall import rules, secret_warning
+from bot.features.meetings.hall import grounds, rules, secret_warning
 from bot.features.meetings.hall.callbacks import (
     AskForHands,
     CloseInHall,
@@ -309,7 +309,7 @@ def open_for_totals(request: Request, ballot: Ballot) -> Ballot:
 # Hands. The first that is entered opens a prepared ballot, without sending it to anybody.
 
 
-@routes.button(EnterHand, refresh=ask_for_hands)
+@routes.button(EnterHand, refresh=ask_for_hands, rests_on=grounds.list_hand)
 @changes_ballot
 def enter_hand(
     request: Request, ballot: Ballot, voter: int, is_ticked: int, mark: HandMark
@@ -350,7 +350,7 @@ def _load_for_hands(request: Request, ballot: Ballot) -> Hall:
     return hall
 
 
-@routes.button(SelectVoter, refresh=show_voters)
+@routes.button(SelectVoter, refresh=show_voters, rests_on=grounds.list_hand)
 def select_voter(request: Request, ballot: Ballot, voter: int) -> Screen:
     hall = _load_for_hands(request, ballot)
     if hall.has_pressed(hall.box.get_voter(voter)):
@@ -358,7 +358,7 @@ def select_voter(request: Request, ballot: Ballot, voter: int) -> Screen:
     return _select(request, hall, hall.selected_ids ^ {voter})
 
 
-@routes.button(SelectUnmarked, refresh=show_voters)
+@routes.button(SelectUnmarked, refresh=show_voters, rests_on=grounds.list_unmarked)
 def select_unmarked(request: Request, ballot: Ballot) -> Screen:
     """Select those without a vote and, where it has several marks, those with some left."""
     hall = _load_for_hands(request, ballot)
@@ -369,7 +369,9 @@ def select_unmarked(request: Request, ballot: Ballot) -> Screen:
 
 
 def _select(request: Request, hall: Hall, selected_ids: frozenset[int]) -> Screen:
-    hall = replace(hall, selection=replace(hall.selection, selected=selected_ids))
+    seen = hall.selection.seen - hall.checksum_marks(hall.selected_ids - selected_ids)
+    seen |= hall.checksum_marks(selected_ids - hall.selected_ids)
+    hall = replace(hall, selection=replace(hall.selection, selected=selected_ids, seen=seen))
     save_selection(request, hall.ballot, hall.selection)
     request.redraw_answers(hall.ballot, ())
     toast = Text("hall-nobody-selected")
@@ -378,7 +380,9 @@ def _select(request: Request, hall: Hall, selected_ids: frozenset[int]) -> Scree
     return show_voters(request, hall.ballot).with_toast(toast)
 
 
-@routes.button(EnterSelectedHands, refresh=show_voters)
+@routes.button(
+    EnterSelectedHands, refresh=show_voters, rests_on=grounds.list_changed_since_selected
+)
 def enter_selected_hands(request: Request, ballot: Ballot, mark: HandMark) -> Screen:
     """Give a mark to the organisations that the user has selected, and clear the selection."""
     hall = _load_for_hands(request, ballot)
@@ -400,7 +404,8 @@ def enter_selected_hands(request: Request, ballot: Ballot, mark: HandMark) -> Sc
         silent_ids |= selected_ids
     selection = Selection(silent=silent_ids)
     if mark.startswith(rules.UNDO):  # the hand usually goes to another candidate next
-        selection = replace(selection, selected=selected_ids)
+        seen = _load(request, ballot).checksum_marks(selected_ids)
+        selection = replace(selection, selected=selected_ids, seen=seen)
     save_selection(request, ballot, selection)
     return show_voters(request, ballot).with_toast(describe_entry(request, hall, mark))
 
@@ -452,11 +457,7 @@ def show_hands_or_result(request: Request, ballot: Ballot) -> Screen:
     return show_hands(request, ballot)
 
 
-def _list_whether_sent(request: Request, ballot: Ballot) -> list[bool]:
-    return [was_sent(request, ballot)]
-
-
-@routes.button(EnterOtherHands, refresh=show_hands_or_result, rests_on=_list_whether_sent)
+@routes.button(EnterOtherHands, refresh=show_hands_or_result, rests_on=grounds.list_others)
 @changes_ballot
 def enter_other_hands(
     request: Request, ballot: Ballot, attendance_checksum: int, mark: HandMark

@@ -17,12 +17,14 @@ _DRAFT_NAME = "hands"
 
 @dataclass(frozen=True)
 class Selection:
-    """Ids of organisations."""
+    """Ids of organisations, and what their marks were."""
 
     selected: frozenset[int] = frozenset()
     """Those for which the next option will be entered."""
     silent: frozenset[int] = frozenset()
     """Those marked "Did not vote". The ballot box cannot tell them from the unmarked."""
+    seen: frozenset[int] = frozenset()
+    """The `Hall.checksum_marks` of the selected, each from the moment when it was selected."""
 
 
 def load_selection(request: Request, ballot: Ballot) -> Selection:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
+from zlib import crc32
 
 from bot.features.assembly.counting.majorities import apply_body_terms, quorum_needed
 from bot.features.assembly.models import (
@@ -112,6 +114,16 @@ class Hall:
     def is_silent(self, entry: RollEntry) -> bool:
         """Return whether the user has marked it "Did not vote", and it still has no vote."""
         return entry.organisation_id in self.selection.silent and self.get_choice(entry) is None
+
+    def checksum_marks(self, ids: Iterable[int]) -> frozenset[int]:
+        """Return a number for each of these organisations, which changes with its mark."""
+        present_ids = {entry.organisation_id for entry in self.present}
+        checksums = set()
+        for voter in ids:
+            vote = self.box.votes.get(voter)
+            mark = vote and (vote.source.is_pressed or vote.choice)
+            checksums.add(crc32(f"{voter} {voter in present_ids} {mark}".encode()))
+        return frozenset(checksums)
 
     def get_choice(self, entry: RollEntry) -> str | None:
         vote = self.box.votes.get(entry.organisation_id)

@@ -175,7 +175,7 @@ def submit_answer(
     draft = request.store.drafts.find(request.actor.id, answer_form.ANSWER_FORM.name, subject)
     initial = draft.initial_answers if draft else {}
     seen = answer_form.read_values(figure_request, organisation_id, initial)
-    services.check_not_overtaken(request, figure_request, acting_for, seen)
+    services.check_not_overtaken(request, acting_for, seen)
 
     given = answer_form.read_values(figure_request, organisation_id, answers)
     changes = {key: value for key, value in given.items() if value != seen[key]}

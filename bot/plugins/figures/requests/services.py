@@ -118,22 +118,21 @@ def _has_own_answer(context: Context, figure_request: FigureRequest, organisatio
 
 def check_not_overtaken(
     context: Context,
-    figure_request: FigureRequest,
     acting_for: ActingFor,
     seen: Mapping[CellKey, CellValue | None],
 ) -> None:
-    """Raise Refusal if staff would replace an organisation's own answer that they have not seen.
+    """Raise Refusal if staff would replace an answer that they have not seen.
 
     Args:
         seen: The values with which their form opened.
     """
     organisation_id = acting_for.organisation_id
-    if not (acting_for.is_entered and _has_own_answer(context, figure_request, organisation_id)):
+    if not acting_for.is_entered:
         return
     repository = context.store.use(RegisterColumnRepository)
     values = repository.load_values_of_organisations([organisation_id])
     if any(values.get(key) != value for key, value in seen.items()):
-        raise Refusal("figures-own-answer-stands")
+        raise Refusal("figures-answer-changed")
 
 
 def answer(

@@ -128,7 +128,7 @@ figures-correct-entry = Correct the answer
 figures-entry-saved = The answer has been entered: { $name }.
 figures-entry-empty = Enter at least one value: without it there is no answer.
 figures-entry-undone = The entered answer has been taken back: { $name }.
-figures-own-answer-stands = The organisation has answered itself meanwhile, so nothing was entered. To correct its answer, cancel this form and start it again.
+figures-answer-changed = This organisation’s answer has changed meanwhile, so nothing was entered. To correct it, cancel this form and start it again.
 
 ## Lists
 

@@ -222,7 +222,7 @@ async def test_staff_never_replace_an_answer_that_came_while_they_typed(cluster:
     await give_figures(cluster, FIRST, "5", "6")
 
     await cluster.presses(ORGANISER, ru("figures-enter"))
-    assert cluster.alert(ORGANISER) == ru("figures-own-answer-stands")
+    assert cluster.alert(ORGANISER) == ru("figures-answer-changed")
     assert await read_values(cluster) == {REVENUE: "5", EMPLOYEES: "6"}
 
 

@@ -155,7 +155,7 @@ async def test_entry_never_replaces_a_later_own_answer(world: World, meeting: Me
     await world.says(ORGANISER, "имплант")
     await world.presses(IMPLANT, ru("rsvp-coming"))
     await world.presses(ORGANISER, ru("rsvp-is-not_coming"))
-    assert "уже ответила сама" in world.alert(ORGANISER)
+    assert world.alert(ORGANISER) == ru("press-outdated")
     assert await list_answers(world, meeting) == [None, Rsvp.COMING, None]
 
     await open_list(world, meeting)
