@@ -6,7 +6,7 @@ import json
 from datetime import datetime
 from sqlite3 import Row
 
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.engine import Draft, ShownReview
 from storage.message_retention import UNCHANGED_DRAFT_TTL
 from storage.sql import Repository, from_row
 
@@ -56,6 +56,16 @@ class DraftRepository(Repository):
             initial_answers=json.dumps(dict(draft.initial_answers), ensure_ascii=False),
             changed_at=now,
         )
+
+    def find_review(self, person_id: int, version: int) -> ShownReview | None:
+        """Return the last review of the draft that now has this version; None if it had none."""
+        return self._sql.find(
+            "find_draft_review", ShownReview, person_id=person_id, version=version
+        )
+
+    def save_review(self, person_id: int, version: int, review: ShownReview) -> None:
+        params = {"person_id": person_id, "version": version}
+        self._sql.change("save_draft_review", **params, digest=review.digest, at=review.at)
 
     def close_open(self, person_id: int, *, unless: Draft | None = None) -> bool:
         """Close the open draft, keeping its answers; return whether there was one to close."""

@@ -262,8 +262,6 @@ class FormRoute:
     """Given the subject, returns the answers with which the form opens."""
     email_preview: EmailPreview | None = None
     """Set if staff may see the form's email first. The form then has a button for that."""
-    rests_on: Callable[[Request, int], Sequence[object]] = lambda _request, _subject: ()
-    """See `Routes.form`."""
 
     @property
     def needs_confirmation(self) -> bool:

@@ -327,7 +327,6 @@ class Routes:
         checks: Mapping[str, AnswerCheck] | None = None,
         acting: Acting | None = None,
         email_preview: EmailPreview | None = None,
-        rests_on: Callable[..., Sequence[object]] = lambda _request: (),
     ) -> Callable[[H], H]:
         """Declare the handler of a submitted form, and the button that opens the form.
 
@@ -344,13 +343,13 @@ class Routes:
             initial: Returns defaults that depend on the moment or the subject. It may raise
                 `Refusal` to keep the form from being opened.
             preview: Returns what submitting will do. With it, a page has a review too.
+                The review's button is refused once the review would read differently.
             is_reviewed_on_page: False if `preview` is only for the chat.
             submit_label: Returns the label of the review's button, if that depends on the answers.
             checks: Checks that need the database, by question key. Each runs on the answer and
                 again on submission, and returns None to accept it, or a screen to show instead.
             acting: As in `Routes.button`.
             email_preview: Lets staff see the email that submitting would send.
-            rests_on: As in `Routes.button`, for the button of its review.
         """
         permission = self._or_default(permission)
         opener_type = callback_type or Callback
@@ -391,7 +390,6 @@ class Routes:
                 submit_label=submit_label,
                 is_reviewed_on_page=is_reviewed_on_page,
                 marker=lambda _request: self._marker,
-                rests_on=_bind_to_subject(rests_on, opener_type),
                 email_preview=email_preview,
             )
             if acting:

@@ -201,3 +201,14 @@ SELECT
     EXISTS (SELECT 1 FROM applications a WHERE a.person_id = p.id AND a.status = 'pending') AS has_applied,
     EXISTS (SELECT 1 FROM meeting_guests g WHERE g.person_id = p.id) AS is_guest
 FROM people p;
+
+-- =============================================================================
+-- A review's button rests on the review
+-- =============================================================================
+
+-- The checksum of the draft's review as it was last shown, and the time for which it was drawn; NULL if there was none.
+ALTER TABLE drafts ADD COLUMN review_digest BIGINT;
+ALTER TABLE drafts ADD COLUMN reviewed_at BIGINT;
+
+-- What earlier reviews showed is not known. No review has this checksum, so their buttons show the present one first.
+UPDATE drafts SET review_digest = -1, reviewed_at = changed_at;

@@ -20,6 +20,16 @@ ON CONFLICT (person_id, form, subject) DO UPDATE
 SET step = excluded.step, answers = excluded.answers, version = excluded.version, initial_answers = excluded.initial_answers,
     is_open = CASE WHEN excluded.is_open = 1 THEN 1 ELSE drafts.is_open END, changed_at = excluded.changed_at;
 
+-- name: find_draft_review^
+-- Find what was last shown as the review of the draft with this version; no row if nothing was.
+SELECT review_digest AS digest, reviewed_at AS at FROM drafts
+WHERE person_id = :person_id AND version = :version AND review_digest IS NOT NULL;
+
+-- name: save_draft_review!
+-- Record what a draft's review shows, unless it reads as before. It outlasts later versions of the draft.
+UPDATE drafts SET review_digest = :digest, reviewed_at = :at
+WHERE person_id = :person_id AND version = :version AND (review_digest IS NULL OR review_digest != :digest);
+
 -- name: close_open_draft!
 -- Close the open draft, unless it is the given one.
 UPDATE drafts SET is_open = 0 WHERE person_id = :person_id AND is_open = 1 AND NOT (form = :form AND subject = :subject);

@@ -13,7 +13,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     show_question,
 )
-from bot.features.assembly.counting.majorities import fit_to_body
+from bot.features.assembly.counting.majorities import apply_body_terms, fit_to_body
 from bot.features.assembly.models import AbsenteeVote, Ballot, Body
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.policies import MEETING_POLICY
@@ -21,6 +21,7 @@ from bot.features.ballots import election_form, record
 from bot.features.ballots import forms as ballot_forms
 from bot.features.ballots.links import entry_button
 from bot.features.ballots.new_body import add_new_body
+from bot.features.ballots.review import list_voter_ids
 from bot.features.polls.callbacks import NewDatePoll, NewOpinionPoll
 from bot.features.polls.forms import POLL_FORM
 from bot.features.polls.forms import QUESTION as POLL_QUESTION
@@ -238,7 +239,16 @@ def submit_question(request: Request, absentee_vote: AbsenteeVote, answers: Answ
     return access.show_card(request, absentee_vote)
 
 
-@routes.button(SendNow, refresh=show_vote, email_preview=EmailPreview())
+def _list_what_opens(request: Request, absentee_vote: AbsenteeVote) -> list[object]:
+    """Return the vote's fields, and the rules and voters with which each question would open."""
+    grounds: list[object] = [ABSENTEE_VOTE.read_answers(request, absentee_vote)]
+    for ballot in absentee_vote.ballots:
+        terms = apply_body_terms(ballot, ballots.get_body_terms(request, ballot))
+        grounds += [terms, list_voter_ids(request, absentee_vote, ballot)]
+    return grounds
+
+
+@routes.button(SendNow, refresh=show_vote, email_preview=EmailPreview(), rests_on=_list_what_opens)
 def send_now(request: Request, absentee_vote: AbsenteeVote) -> Screen:
     vote = services.open_vote(request, absentee_vote)
     copies.send_notice(request, vote)

@@ -23,17 +23,19 @@ from bot.framework import dates
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import CommandPlace, Feature, MenuSection, Overview
-from bot.framework.forms.callbacks import StepCallback, SubmitForm
+from bot.framework.forms.callbacks import StepCallback
 from bot.framework.forms.engine import ADDED_KEY, HIDDEN_KEY, Answers, Draft, jump_to_question
-from bot.framework.forms.handlers import submit_form
+from bot.framework.forms.handlers import finish_form, list_review
 from bot.framework.forms.pickers import in_words
 from bot.framework.forms.questions import NOW, to_picked
 from bot.framework.forms.services import (
     get_resumable_draft,
     handle_answer,
+    is_as_reviewed,
     open_form_with_defaults,
     save_draft,
     show_open_form,
+    submit_draft,
 )
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
@@ -330,7 +332,12 @@ def announce_message(request: Request, inbox_item: InboxItem) -> Screen:
     return handle_answer(request, draft, inbox_item.html)
 
 
-@routes.button(callbacks.SendInTheMorning, permission=Permission.MANAGE, refresh=show_announcements)
+@routes.button(
+    callbacks.SendInTheMorning,
+    permission=Permission.MANAGE,
+    refresh=show_open_form,
+    rests_on=list_review,
+)
 def send_in_the_morning(request: Request, callback: callbacks.SendInTheMorning) -> Screen:
     """Answer the draft's "When?" and submit it. If that morning has passed, the form asks again."""
     draft = _get_draft(request, callback)
@@ -339,14 +346,23 @@ def send_in_the_morning(request: Request, callback: callbacks.SendInTheMorning) 
         morning = request.app.calendar.start_of_day(day).astimezone(UTC)
     except (ValueError, OverflowError):
         raise Refusal("button-expired") from None
+    if not is_as_reviewed(request, draft):
+        raise Refusal("press-outdated")
     save_draft(
         request, replace(draft, answers={**draft.answers, forms.SEND_AT: morning.isoformat()})
     )
-    return submit_form(request, SubmitForm(draft.version, draft.subject, draft.form))
+    return finish_form(request, callback, submit_draft)
+
+
+def _list_what_goes(request: Request, announcement: Announcement) -> list[object]:
+    return [ANNOUNCEMENT.read_answers(request, announcement), sorted(announcement.organisation_ids)]
 
 
 @routes.button(
-    callbacks.SendAnnouncementNow, permission=Permission.MANAGE, refresh=show_announcement
+    callbacks.SendAnnouncementNow,
+    permission=Permission.MANAGE,
+    refresh=show_announcement,
+    rests_on=_list_what_goes,
 )
 def send_now(request: Request, announcement: Announcement) -> Screen:
     """Send a scheduled announcement. Once it is sent, its time cannot be edited any more."""

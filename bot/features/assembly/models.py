@@ -537,7 +537,7 @@ class Ballot:
     """The action item that its decision completes."""
     opened_at: datetime | None = None
     wording_version: int = 0
-    """How many times its words have changed since it opened."""
+    """How many times its words or `is_procedural` have changed since it opened."""
     is_pressed: bool = False
     """Whether a representative has ever pressed a vote in it."""
     paper_count: PaperCount | None = None

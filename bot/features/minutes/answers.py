@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from zlib import crc32
 
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import times
@@ -14,12 +13,12 @@ from bot.features.minutes.models import Content
 from bot.features.minutes.state import MinutesState, load_state
 from bot.framework.email_preview import rolled_back
 from bot.framework.forms import engine
-from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, Draft, Form
+from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft, Form
 from bot.framework.forms.questions import yes_or_no
 from bot.framework.forms.services import save_and_show_step
 from bot.framework.request import Request
 from bot.framework.screen import NotInChat, Screen, Text
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, require_target
 
 
 def apply_to_meeting(request: Request, meeting: Meeting, answers: Answers) -> Meeting:
@@ -42,14 +41,6 @@ def collect_as_answered(request: Request, state: MinutesState, answers: Answers)
     )
 
 
-def describe_state(state: MinutesState) -> str:
-    """Return what changes with each edition, result and officer, to notice a change meanwhile."""
-    edition_number = state.edition.edition if state.edition else 0
-    results = [(result.ballot.file_sha256, result.ballot.is_procedural) for result in state.results]
-    officer_ids = f"{state.meeting.chair_id} {state.meeting.secretary_id}"
-    return f"{edition_number} {crc32(repr(results).encode())} {officer_ids}"
-
-
 # Issuing
 
 
@@ -66,7 +57,6 @@ def open_issue(request: Request, minutes: Meeting) -> Answers:
         forms.COUNTERS: content.counters or "",
         forms.HELD_AT: minutes.held_at.isoformat(),
         forms.SIGNER_FITS_CHAIR: "",
-        PRESET_KEY: describe_state(state),
     }
     was_answered = state.edition and state.edition.issued_by
     if was_answered or not chairs.list_candidates(request, minutes, content):
@@ -109,10 +99,19 @@ def _propose_signer(request: Request, state: MinutesState, content: Content) -> 
     return None if signer_id is None else str(signer_id)
 
 
+def _with_hidden_answers(request: Request, draft: Draft) -> Draft:
+    """Return the stored draft in place of one that is being submitted, which lacks `IS_NEWS`.
+
+    What follows from the answers is worked out again then: somebody may have signed meanwhile.
+    """
+    if forms.IS_NEWS in draft.answers:
+        return draft
+    return require_target(request.store.drafts.find(request.actor.id, draft.form, draft.subject))
+
+
 def follow_officer(request: Request, draft: Draft, _answer: str) -> Screen | None:
     """Go on from a choice of the chair, the signer or the secretary."""
-    if forms.IS_NEWS not in draft.answers:  # it is being submitted
-        return None
+    draft = _with_hidden_answers(request, draft)
     state = load_state(request, request.store.meetings.get(draft.subject))
     answers = _follow_officers(request, state, draft.answers)
     return _continue_with(request, forms.ISSUE_FORM, draft, answers)
@@ -149,11 +148,12 @@ def open_typo(request: Request, minutes: Meeting) -> Answers:
     if state.edition is None:
         raise Refusal("minutes-line-not-issued")
     services.check_may_issue(request, state)
-    return {forms.IS_NEWS: "", PRESET_KEY: describe_state(state)}
+    return {forms.IS_NEWS: ""}
 
 
 def check_typo(request: Request, draft: Draft, _answer: str) -> Screen | None:
     """Ask again for words that the minutes lack; else find who must sign, and who be told."""
+    draft = _with_hidden_answers(request, draft)
     meeting = request.store.meetings.get(draft.subject)
     wrong = draft.answers.get(forms.WRONG)
     if wrong and not typos.list_matches(request, meeting, wrong):
@@ -163,7 +163,7 @@ def check_typo(request: Request, draft: Draft, _answer: str) -> Screen | None:
         return save_and_show_step(request, draft, refusal=refusal)
 
     right = draft.answers.get(forms.RIGHT)
-    if not (wrong and right and forms.IS_NEWS in draft.answers):
+    if not (wrong and right):
         return None
     state = load_state(request, meeting)
     with rolled_back(request):

@@ -32,7 +32,6 @@ from bot.features.minutes.answers import (
     check_times,
     check_typo,
     collect_as_answered,
-    describe_state,
     follow_officer,
     open_issue,
     open_typo,
@@ -57,7 +56,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.dates import short_day
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
-from bot.framework.forms.engine import PRESET_KEY, Answers
+from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import SCAN_EXTENSIONS, YES
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.subjects import pack_callback
@@ -170,25 +169,6 @@ def get_scan(request: Request, minutes: Meeting, number: int) -> Screen:
 # Issuing
 
 
-def _show_if_changed(request: Request, meeting: Meeting, answers: Answers) -> Screen | None:
-    """Show the minutes again if a result or the edition has changed since the form was opened.
-
-    The issuer vouches for the results, so nothing may be issued that they have not seen.
-    """
-    if answers[PRESET_KEY] == describe_state(load_state(request, meeting)):
-        return None
-    return show_minutes(request, meeting).prepend(Text("minutes-changed-meanwhile"))
-
-
-def _list_issued_facts(request: Request, minutes: Meeting) -> list[object]:
-    """Return nothing once the form itself is outdated: `_show_if_changed` then starts it over."""
-    answers = forms.find_issue_answers(request, minutes.id)
-    if not answers or answers[PRESET_KEY] != describe_state(load_state(request, minutes)):
-        return []
-    content = collect(request, minutes)
-    return [content.attendance, content.guests, content.sections, content.dissents]
-
-
 def _issue(
     request: Request, meeting: Meeting, answers: Answers, *, counters: str | None, typo: str | None
 ) -> Screen:
@@ -211,7 +191,6 @@ def _issue(
     refresh=show_minutes,
     initial=open_issue,
     preview=reviews.review_issue,
-    rests_on=_list_issued_facts,
     email_preview=EmailPreview(),
     checks={
         forms.BEGAN: check_times,
@@ -222,8 +201,6 @@ def _issue(
     },
 )
 def submit_issue(request: Request, minutes: Meeting, answers: Answers) -> Screen:
-    if changed := _show_if_changed(request, minutes, answers):
-        return changed
     content = collect_as_answered(request, load_state(request, minutes), answers)
     officers.save_names(request, content, answers)
     meeting = apply_to_meeting(request, minutes, answers)
@@ -251,8 +228,6 @@ def offer_corrections(request: Request, minutes: Meeting) -> Screen:
     checks={forms.WRONG: check_typo, forms.RIGHT: check_typo},
 )
 def submit_typo(request: Request, minutes: Meeting, answers: Answers) -> Screen:
-    if changed := _show_if_changed(request, minutes, answers):
-        return changed
     wrong = answers[forms.WRONG]
     right = answers[forms.RIGHT]
     counters = request.store.minutes.load_content(_get_edition(request, minutes.id)).counters

@@ -88,6 +88,7 @@ def _review_edition(
         question,
         summary=lines(sentences(signature, *facts), sentences(audience, permanence)),
         cards=partial(_choose_card, signer_id),
+        paper=content,
         warnings=warnings,
     )
 

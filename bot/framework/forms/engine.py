@@ -411,6 +411,16 @@ class Draft:
         return self.answers != self.initial_answers
 
 
+@dataclass(frozen=True)
+class ShownReview:
+    """What the user was last shown as the review of a draft."""
+
+    digest: int
+    """The CRC-32 of its words."""
+    at: datetime
+    """The time for which it was drawn."""
+
+
 def new_draft(
     form: Form,
     *,

@@ -12,11 +12,10 @@ from bot.framework.forms import callbacks, engine, pickers, previews, reviews, s
 from bot.framework.forms.engine import Draft, Question, Widget
 from bot.framework.forms.questions import NO, YES
 from bot.framework.permissions import Permission
-from bot.framework.policies import authorise_form, form_object_ids
+from bot.framework.policies import authorise_form
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Screen, Text
-from bot.framework.stamps import list_wordings
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.USE_OWN_DATA)
@@ -154,35 +153,29 @@ def show_draft_or_subject(
     return services.show_step(request, services.fit_to_form(request, draft))
 
 
-def _list_review_grounds(request: Request, callback: callbacks.SubmitForm) -> list[object]:
-    """Return nothing for an edit, which asks again for each field that has changed meanwhile."""
-    subject = callback.form_subject
-    route = authorise_form(request, callback.form_name, subject)
-    if route.form.is_edit:
-        return []
-    return [
-        *list_wordings(request, form_object_ids(route, subject)),
-        *route.rests_on(request, subject),
-    ]
+def list_review(request: Request, version: int) -> list[int]:
+    """Tie a button to the review last shown, which its handler then compares with the present."""
+    shown = request.store.drafts.find_review(request.actor.id, version)
+    return [shown.digest] if shown else []
 
 
-@routes.button(callbacks.SubmitForm, refresh=show_draft_or_subject, rests_on=_list_review_grounds)
+@routes.button(callbacks.SubmitForm, refresh=show_draft_or_subject, rests_on=list_review)
 def submit_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
     """Submit a form from its review screen, or from the preview of its email."""
-    return _finish_form(request, callback, services.submit_draft)
+    return finish_form(request, callback, services.submit_reviewed)
 
 
-@routes.button(callbacks.SubmitSilently, refresh=show_draft_or_subject)
+@routes.button(callbacks.SubmitSilently, refresh=show_draft_or_subject, rests_on=list_review)
 def submit_silently(request: Request, callback: callbacks.SubmitSilently) -> Screen:
-    return _finish_form(request, callback, partial(services.submit_draft, is_silent=True))
+    return finish_form(request, callback, partial(services.submit_reviewed, is_silent=True))
 
 
 def preview_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
     """Show the email that this button would send."""
-    return _finish_form(request, callback, previews.preview_draft)
+    return finish_form(request, callback, previews.preview_draft)
 
 
-def _finish_form(
+def finish_form(
     request: Request,
     callback: callbacks.StepCallback,
     finish: Callable[[Request, FormRoute, Draft], Screen],

@@ -83,6 +83,8 @@ class Review:
     """Returns a button that is as likely as "Send". It stands above that, and neither is blue."""
     refused_key: str = ""
     """A question whose answer would be refused, as a warning says. Its button replaces "Send"."""
+    paper: object = None
+    """What is issued, if the cards only sum it up. The press rests on its `repr` too."""
 
 
 def review_screen(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
+from zlib import crc32
 
 from bot.framework import email_preview
 from bot.framework.confirmation import UnconfirmedError, asking_first
@@ -18,6 +19,7 @@ from bot.framework.policies import authorise_form, form_object_ids
 from bot.framework.request import Request
 from bot.framework.screen import Button, Closing, ReplyKind, Screen, Text
 from bot.lib.parsing.datetimes import HourNeededError
+from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal, is_refused
 
 _TRANSITIONS = {
@@ -97,6 +99,7 @@ def prepare_draft(request: Request, form_name: str, subject: int, answers: engin
     draft = engine.new_draft(route.form, subject_id=subject, answers=answers, initial=initial)
     draft = replace(draft, version=_initial_version(request))
     request.store.drafts.save(request.actor.id, draft, request.now, is_open=False)
+    show_confirmation(request, draft)  # that screen's buttons rest on the usual review
     return draft
 
 
@@ -231,20 +234,14 @@ def show_step(
     refusal: Refusal | None = None,
     only_ids: Sequence[int] = (),
 ) -> Screen:
-    """Return the screen of the draft's current question or review, without saving anything.
+    """Return the screen of the draft's current question or review, without saving the draft.
 
     `only_ids` narrows the options of a picker.
     """
     route = load_route(request, draft)
     form = route.form
     question = engine.current_question(form, draft)
-    has_review = route.warning is not None and draft.has_changes
-    if question is None and form.is_edit and not has_review:
-        step = reviews.answers_screen(request, form, draft)
-        step = step.append_buttons(
-            *_submit_buttons(request, draft), views.leave_button(form, draft)
-        )
-    elif question is None:
+    if question is None:
         step = show_confirmation(request, draft)
     elif question.is_picker:
         step = pickers.picker_screen(request, form, draft, question, only_ids)
@@ -270,19 +267,59 @@ def show_step(
 
 
 def show_confirmation(request: Request, draft: Draft) -> Screen:
-    """Return the answers of a complete draft in words, with the button that submits them."""
+    """Return the review of a complete draft, and record what it shows for `is_as_reviewed`.
+
+    A request that may only read cannot rehearse, so its button stands for the earlier review.
+    """
+    review, digest = _draw_review(request, draft)
+    if not request.store.sql.read_only:
+        shown = engine.ShownReview(digest, request.now)
+        request.store.drafts.save_review(request.actor.id, draft.version, shown)
+    return review
+
+
+def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
+    """Return the answers in words with the button that submits them, and a checksum of all that."""
     route = load_route(request, draft)
+    form = route.form
     preview: reviews.Review | Text | Screen = reviews.Review(Text("form-review"))
-    if route.warning:
+    if form.is_edit and not (route.warning and draft.has_changes):
+        preview = reviews.answers_screen(request, form, draft)
+        preview = preview.append_buttons(
+            *_submit_buttons(request, draft), views.leave_button(form, draft)
+        )
+    elif route.warning:
         preview = route.warning(request, draft)
     if isinstance(preview, Screen):
-        return preview
-    in_words = pickers.answers_in_words(request, route.form, draft.answers, draft.subject)
+        return preview, _digest(request, preview)
+    in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
     buttons = _submit_buttons(request, draft)
     outgoing = Outgoing()
+    paper = None
     if isinstance(preview, reviews.Review) and preview.cards:
         outgoing = rehearse(request, route, draft, preview.cards)
-    return reviews.review_screen(route.form, draft, in_words, preview, buttons, outgoing)
+        paper = preview.paper
+    review = reviews.review_screen(form, draft, in_words, preview, buttons, outgoing)
+    return review, _digest(request, review, paper)
+
+
+def _digest(request: Request, review: Screen, paper: object = None) -> int:
+    """Leave out the addresses of links, which may hold an id that only the rehearsal allocated."""
+    page = request.app.renderer.render_page(review, request.language)
+    labels = [button.label for button in page.actions]
+    return crc32(repr((strip_html(page.html), labels, paper)).encode())
+
+
+def is_as_reviewed(request: Request, draft: Draft) -> bool:
+    """Return whether the draft's review would still read as it was last shown, if it was shown.
+
+    It is drawn again for the time at which it was shown, so that the clock makes no difference.
+    """
+    shown = request.store.drafts.find_review(request.actor.id, draft.version)
+    if shown is None:
+        return True
+    _review, digest = _draw_review(replace(request, now=shown.at), draft)
+    return digest == shown.digest
 
 
 def _submit_buttons(request: Request, draft: Draft) -> list[Button]:
@@ -469,6 +506,24 @@ def continue_form(request: Request, draft: Draft) -> Screen:
     if draft.step == engine.REVIEW_STEP and not needs_review:
         return _submit_without_review(request, route, draft)
     return save_and_show_step(request, draft)
+
+
+def submit_reviewed(
+    request: Request, route: FormRoute, draft: Draft, *, is_silent: bool = False
+) -> Screen:
+    """Submit a draft if its review is still true (product rule 10).
+
+    Otherwise a question that must be asked again, or the handler's own refusal, says more.
+
+    Raises:
+        Refusal: If the review is outdated. The caller must roll back.
+    """
+    if is_as_reviewed(request, draft):
+        return submit_draft(request, route, draft, is_silent=is_silent)
+    if obstacle := check_complete_draft(request, route, draft):
+        return replace(obstacle, alert=Text("press-outdated"), is_refusal=True)
+    submit_draft(request, route, draft, is_silent=is_silent)
+    raise Refusal("press-outdated")
 
 
 def submit_draft(

@@ -69,7 +69,12 @@ class ReadersAnswers:
         self._screens: dict[tuple[int, int, bool], Screen] = {}
 
     def show(self, person_id: int, message: Screen) -> Screen:
-        """Return the message for one reader. Equal answers share a screen, to be rendered once."""
+        """Return the message for one reader. Equal answers share a screen, to be rendered once.
+
+        A review quotes it without anybody's answer, so that a new answer does not outdate it.
+        """
+        if self._context.rehearsed is not None:
+            return message
         message = self._with_own_answer(person_id, message)
         if person_id in self._dropped:
             return message.append(Closing(*self._dropped[person_id]))

@@ -230,7 +230,7 @@ class _Submission:
         try:
             with request.savepoint():
                 if self.post.previews_email:
-                    services.save_draft(request, draft)
+                    services.save_and_show_step(request, draft)  # for the preview's button
                     return previews.preview_draft(request, route, draft)
                 return services.submit_draft(request, route, draft)
         except Refusal as refusal:

@@ -210,7 +210,6 @@ minutes-skipped = ⚠️ { $count ->
     }
 minutes-issued = The minutes are issued.
 minutes-nothing-decided = nothing was decided, and no minutes are needed
-minutes-changed-meanwhile = While the form was open, the minutes were issued or a result changed. Check them again.
 minutes-will-resolve = ⚠️ <b>Clause { $clause } will be recorded as adopted without a vote.</b>
 minutes-will-omit-motion = ⚠️ <b>{ $considered ->
         [0] Item { $number } will be recorded as not considered. No votes

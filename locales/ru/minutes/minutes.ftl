@@ -219,7 +219,6 @@ minutes-skipped = ⚠️ { $count ->
     }
 minutes-issued = Протокол оформлен.
 minutes-nothing-decided = решение не состоялось, протокол не оформляется
-minutes-changed-meanwhile = Тем временем протокол уже оформили или изменились итоги голосований. Проверьте его ещё раз.
 minutes-will-resolve = ⚠️ <b>Пункт { $clause } будет записан как принятый без голосования.</b>
 minutes-will-omit-motion = ⚠️ <b>{ $considered ->
         [0] Вопрос { $number } будет записан как нерассмотренный. Голоса

@@ -413,13 +413,13 @@ def save_wording(context: Context, edited: Ballot) -> Ballot:
     if new == old:
         return old
     check_is_unfinished(old)
-    if (new.question, new.options, new.resolution) != (old.question, old.options, old.resolution):
-        if not may_take_wording(old, new):
-            raise Refusal("ballot-words-are-fixed")
-        new = replace(new, wording_version=old.wording_version + 1)
+    is_reworded = replace(new, is_procedural=old.is_procedural) != old
+    if is_reworded and not may_take_wording(old, new):
+        raise Refusal("ballot-words-are-fixed")
     if new.is_procedural != old.is_procedural and not may_change_procedural(old):
         raise Refusal("ballot-words-are-fixed")
     check_is_intact(context, old)
+    new = replace(new, wording_version=old.wording_version + 1)
     context.store.ballots.update(new)
     integrity.commit(context, "ballot reworded", new, "definition")
     return recount(context, new)

@@ -1,4 +1,4 @@
-"""The hands on which each of the hall's buttons rests; see `bot.framework.stamps`."""
+"""The rules and hands on which each of the hall's buttons rests; see `bot.framework.stamps`."""
 
 from __future__ import annotations
 
@@ -19,23 +19,29 @@ def _load_once(request: Request, ballot: Ballot) -> Hall:
     return request.load_once(("hall", ballot.id), load)
 
 
+def list_rules(request: Request, ballot: Ballot) -> list[object]:
+    """Return how the ballot is counted. Its opening, as by the first hand, does not change that."""
+    return [_load_once(request, ballot).terms, ballot.is_procedural, ballot.left_out_ids]
+
+
 def list_hand(request: Request, ballot: Ballot, voter: int) -> list[object]:
-    return list_entered_vote(request, ballot, voter)
+    return [*list_rules(request, ballot), *list_entered_vote(request, ballot, voter)]
 
 
-def list_changed_since_selected(request: Request, ballot: Ballot) -> list[int]:
+def list_changed_since_selected(request: Request, ballot: Ballot) -> list[object]:
     """Return the marks that have changed since the user selected their organisations.
 
     The selection itself is left out: an option may be pressed before the selection is redrawn.
     """
     hall = _load_once(request, ballot)
-    return sorted(hall.checksum_marks(hall.selection.selected) - hall.selection.seen)
+    changed = hall.checksum_marks(hall.selection.selected) - hall.selection.seen
+    return [*list_rules(request, ballot), *sorted(changed)]
 
 
 def _list_with_room(request: Request, ballot: Ballot, mark: HandMark) -> list[object]:
     """Return who would get this mark, were it not for the hands that the user has entered."""
     hall = _load_once(request, ballot)
-    others = []
+    others: list[tuple[int, str | None]] = []
     own_votes = []
     for entry in hall.present:
         vote = hall.box.votes.get(entry.organisation_id)
@@ -48,7 +54,7 @@ def _list_with_room(request: Request, ballot: Ballot, mark: HandMark) -> list[ob
             others.append((entry.organisation_id, hall.get_choice(entry)))
     own_votes.sort(key=lambda vote: vote.at)
     own_entries = [HarmlessEntry(vote.organisation_id) for vote in own_votes]
-    return [others, *own_entries]
+    return [*list_rules(request, ballot), others, *own_entries]
 
 
 def list_others(request: Request, ballot: Ballot, mark: HandMark) -> list[object]:

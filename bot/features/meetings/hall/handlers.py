@@ -259,7 +259,7 @@ def submit_amendment(request: Request, ballot: Ballot, answers: Answers) -> Scre
     return _show_new(request, request.store.ballots.add(amendment))
 
 
-@routes.button(PutToVote, refresh=show_hands)
+@routes.button(PutToVote, refresh=show_hands, rests_on=grounds.list_rules)
 def put_to_vote(request: Request, ballot: Ballot) -> Screen:
     hall = _load(request, ballot)
     unable = secret_warning.list_unable(request, hall)
@@ -268,7 +268,7 @@ def put_to_vote(request: Request, ballot: Ballot) -> Screen:
     return open_and_send(request, ballot)
 
 
-@routes.button(VoteOnPaper, refresh=show_hands)
+@routes.button(VoteOnPaper, refresh=show_hands, rests_on=grounds.list_rules)
 def vote_on_paper(request: Request, ballot: Ballot) -> Screen:
     if not ballot.is_prepared:
         raise Refusal("ballot-is-opened")
@@ -276,7 +276,7 @@ def vote_on_paper(request: Request, ballot: Ballot) -> Screen:
     return open_and_send(request, request.store.ballots.get(ballot.id))
 
 
-@routes.button(SendAnyway, refresh=show_hands)
+@routes.button(SendAnyway, refresh=show_hands, rests_on=grounds.list_rules)
 @changes_ballot
 def open_and_send(request: Request, ballot: Ballot) -> Screen:
     hall = _open(request, _load(request, ballot))

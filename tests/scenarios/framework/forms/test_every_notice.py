@@ -9,13 +9,14 @@ from pathlib import Path
 import pytest
 
 from bot.features.assembly import callbacks as assembly
-from bot.features.assembly.models import Meeting
+from bot.features.assembly.models import Meeting, Rsvp
+from bot.features.meetings.attendance.callbacks import RecordRsvp
 from bot.features.meetings.hall.callbacks import PutToVote
 from bot.features.minutes.callbacks import AddMinutesScan
 from bot.features.people import callbacks as people
 from bot.features.roadmap.callbacks import MarkReached
 from bot.framework.callbacks import Callback
-from bot.framework.forms.callbacks import ResumeForm, SubmitForm
+from bot.framework.forms.callbacks import ResumeForm, SubmitForm, SubmitSilently
 from bot.framework.records.callbacks import CancelRecord
 from tests.support.email_samples import PRODUCT_KINDS
 from tests.support.labels import ru
@@ -34,6 +35,7 @@ from tests.support.samples.minutes import (
 from tests.support.snapshots import cached_step
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.accounts import open_world_with_mail
+from tests.support.steps.callbacks import press_old
 from tests.support.steps.groups import TITLE, connect_group
 from tests.support.steps.minutes import issue_minutes, person_id, review_minutes
 from tests.support.steps.people import list_by_email, submit_applications
@@ -146,6 +148,10 @@ async def reach_milestones(author: Reviewing, count: int = 1) -> None:
         )
 
 
+async def reach_two_milestones(author: Reviewing) -> None:
+    await reach_milestones(author, count=2)
+
+
 async def hold(world: World) -> Meeting:
     meeting = await hold_meeting(world, "О плане работы")
     await vote_by_hands(world, meeting, "Утвердить план", "+++++++")
@@ -209,7 +215,7 @@ CASES = [
     ("roadmap news", partial(move_milestone, tell=False)),
     ("roadmap news", reach_milestones),
     ("group card", reach_milestones),
-    ("group news", partial(reach_milestones, count=2)),
+    ("group news", reach_two_milestones),
     ("action item withdrawn", reassign),
     ("body changed", partial(create, "body", body_members=1)),
     ("hall ballot", put_to_vote),
@@ -284,6 +290,31 @@ async def test_message_stood_in_its_review(world: World, channel, kind: str, sen
     assert sent
     for body, group in sent:
         author.assert_reviewed(body, group)
+
+
+class SlowReader(InChat):
+    """Sends each form after midnight, when a member has answered whatever was open."""
+
+    async def send(self, callback: Callback) -> str:
+        if type(callback) not in {SubmitForm, SubmitSilently}:
+            return await super().send(callback)
+        await press_old(self.world, CHAIR, RecordRsvp(1, Rsvp.COMING))
+        await wait(self.world, hours=16, minutes=1)
+        shown = await super().send(callback)
+        assert ru("press-outdated") not in shown
+        return shown
+
+
+_CHANGED_BY_WAITING = {put_to_vote, reach_two_milestones}
+"""The meeting ends; the first milestone's news goes, so that the second gets another message."""
+_SLOW_CASES = [send for _kind, send in CASES if send not in _CHANGED_BY_WAITING]
+_SLOW_CASES += [partial(create, name) for name in ("absentee_vote", "announcement", "meeting")]
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("send", list(dict.fromkeys(_SLOW_CASES)))
+async def test_time_and_a_members_answer_outdate_no_review(world: World, send) -> None:
+    await send(await SlowReader.connect(world, ORGANISER))
 
 
 @pytest.mark.parametrize("channel", [InChat, OnPage])
