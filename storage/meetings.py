@@ -42,6 +42,10 @@ class MeetingRepository(Repository):
         """Save `began_at`, `ended_at` and `last_business_at`, which `update` leaves alone."""
         self._sql.change("update_meeting_real_times", **asdict(meeting))
 
+    def save_roll_state(self, meeting: Meeting) -> None:
+        """Save `quorum` and `roll_version`, which `update` leaves alone."""
+        self._sql.change("update_meeting_roll_state", **asdict(meeting))
+
     def delete(self, meeting_id: int) -> None:
         """Delete a meeting with its agenda, seats and guests. Delete its ballots first."""
         self._sql.change("delete_agenda", meeting_id=meeting_id)
@@ -150,7 +154,7 @@ class SeatRepository(Repository):
     """Seats: each holds one organisation's RSVP and attendance at one meeting."""
 
     def list_for(self, meeting_id: int, only_ids: Collection[int] | None = None) -> list[Seat]:
-        """Return the stored seats. Until a meeting is closed, those who did nothing have none."""
+        """Return the stored seats. Until its roll is fixed, those who did nothing have none."""
         if only_ids is None:
             return self._sql.list_by_name("list_seats", Seat, meeting_id=meeting_id)
         ids = json.dumps(list(only_ids))

@@ -212,3 +212,21 @@ ALTER TABLE drafts ADD COLUMN reviewed_at BIGINT;
 
 -- What earlier reviews showed is not known. No review has this checksum, so their buttons show the present one first.
 UPDATE drafts SET review_digest = -1, reviewed_at = changed_at;
+
+-- =============================================================================
+-- A meeting's roll is fixed when its business begins
+-- =============================================================================
+
+-- See bot/features/assembly/operations/roll.py.
+--   meetings.roll_version: 0 once the roll is stored in seats, and one more whenever newcomers are added.
+--   seats.roll_version: the first version that counts the organisation.
+--   agenda_items.roll_versions: the version on which each typed resolution rests, separated by spaces; '' if all are 0.
+ALTER TABLE meetings ADD COLUMN roll_version BIGINT;
+ALTER TABLE seats ADD COLUMN roll_version BIGINT NOT NULL DEFAULT 0;
+ALTER TABLE agenda_items ADD COLUMN roll_versions TEXT NOT NULL DEFAULT '';
+
+-- 1.3.0 stored the quorum rule of a running meeting only when its body's rule changed. The roll of such a meeting is
+-- worked out from the activity log until its next business stores it.
+UPDATE meetings SET quorum = (SELECT b.quorum FROM bodies b WHERE b.id = meetings.body_id)
+WHERE quorum IS NULL AND is_remote = 0 AND closed_at IS NULL
+    AND (began_at IS NOT NULL OR id IN (SELECT meeting_id FROM agenda_items WHERE is_reached = 1));

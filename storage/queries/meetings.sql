@@ -4,16 +4,20 @@ INSERT INTO meetings (ref, body_id, is_remote, title, starts_at, ends_at, files)
 VALUES (:ref, :body_id, :is_remote, :title, :starts_at, :ends_at, '') RETURNING id;
 
 -- name: update_meeting!
--- Overwrite every column of a meeting that can change, apart from its real times.
+-- Overwrite every column of a meeting that can change, apart from its real times and the state of its roll.
 UPDATE meetings SET body_id = :body_id, title = :title, starts_at = :starts_at, ends_at = :ends_at, format = :format,
     place = :place, link = :link, files = :files, chair_id = :chair_id, secretary_id = :secretary_id,
     current_item_id = :current_item_id, covering_text = :covering_text, called_at = :called_at, closed_at = :closed_at,
-    quorum = :quorum, cancel_reason = :cancel_reason
+    cancel_reason = :cancel_reason
 WHERE id = :id;
 
 -- name: update_meeting_real_times!
 -- Save when a meeting really began and ended. update_meeting leaves these columns alone.
 UPDATE meetings SET began_at = :began_at, ended_at = :ended_at, last_business_at = :last_business_at WHERE id = :id;
+
+-- name: update_meeting_roll_state!
+-- Save a meeting's quorum rule and the version of its roll. update_meeting leaves these columns alone.
+UPDATE meetings SET quorum = :quorum, roll_version = :roll_version WHERE id = :id;
 
 -- name: delete_meeting!
 -- Delete a meeting. Its agenda, seats and guests must be deleted first.
@@ -48,7 +52,8 @@ RETURNING id;
 -- name: update_agenda_item!
 -- Overwrite every column of an agenda item that can change.
 UPDATE agenda_items SET number = :number, title = :title, speaker = :speaker, duration_minutes = :duration_minutes,
-    files = :files, is_late = :is_late, is_reached = :is_reached, heard = :heard, spoke = :spoke, decided = :decided
+    files = :files, is_late = :is_late, is_reached = :is_reached, heard = :heard, spoke = :spoke, decided = :decided,
+    roll_versions = :roll_versions
 WHERE id = :id;
 
 -- name: delete_agenda_item!
@@ -102,17 +107,19 @@ END;
 -- Insert or overwrite seats of a meeting. :rows is a JSON array of objects with every column.
 INSERT INTO seats (
     meeting_id, organisation_id, name, votes, rsvp, rsvp_by, is_present, is_online, has_left, is_entered,
-    attendee_id, attendee_name, attendee_position
+    attendee_id, attendee_name, attendee_position, roll_version
 )
 SELECT :meeting_id, CAST(value ->> 'organisation_id' AS BIGINT), value ->> 'name', CAST(value ->> 'votes' AS BIGINT),
     value ->> 'rsvp', CAST(value ->> 'rsvp_by' AS BIGINT), CAST(value ->> 'is_present' AS BIGINT),
     CAST(value ->> 'is_online' AS BIGINT), CAST(value ->> 'has_left' AS BIGINT), CAST(value ->> 'is_entered' AS BIGINT),
-    CAST(value ->> 'attendee_id' AS BIGINT), value ->> 'attendee_name', value ->> 'attendee_position'
+    CAST(value ->> 'attendee_id' AS BIGINT), value ->> 'attendee_name', value ->> 'attendee_position',
+    CAST(value ->> 'roll_version' AS BIGINT)
 FROM json_each(:rows) WHERE TRUE
 ON CONFLICT (meeting_id, organisation_id) DO UPDATE SET name = excluded.name, votes = excluded.votes,
     rsvp = excluded.rsvp, rsvp_by = excluded.rsvp_by, is_present = excluded.is_present, is_online = excluded.is_online,
     has_left = excluded.has_left, is_entered = excluded.is_entered, attendee_id = excluded.attendee_id,
-    attendee_name = excluded.attendee_name, attendee_position = excluded.attendee_position;
+    attendee_name = excluded.attendee_name, attendee_position = excluded.attendee_position,
+    roll_version = excluded.roll_version;
 
 -- name: delete_seats!
 -- Delete all seats of a meeting.

@@ -75,13 +75,14 @@ WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status <
 
 -- name: find_running_title$
 -- Return the title of something that an organisation is in the middle of: a meeting or absentee vote with an open
--- ballot, a meeting that it attends, or a meeting of its body that has begun.
+-- ballot, a meeting that it attends or that has it on its fixed roll, or a meeting of its body that has begun.
 -- Full scan: the subquery's few rows, one for each body of the organisation.
 SELECT m.title FROM ballot_rolls r JOIN ballots b ON b.id = r.ballot_id JOIN meetings m ON m.id = b.meeting_id
 WHERE r.organisation_id = :id AND b.closed_at IS NULL AND b.cancel_reason IS NULL
 UNION ALL
 SELECT m.title FROM seats s JOIN meetings m ON m.id = s.meeting_id
-WHERE s.organisation_id = :id AND s.is_present = 1 AND m.closed_at IS NULL AND m.cancel_reason IS NULL
+WHERE s.organisation_id = :id AND (s.is_present = 1 OR m.roll_version IS NOT NULL)
+    AND m.closed_at IS NULL AND m.cancel_reason IS NULL
 UNION ALL
 SELECT m.title FROM meetings m
 WHERE m.is_remote = 0 AND m.starts_at <= :now AND m.closed_at IS NULL AND m.cancel_reason IS NULL

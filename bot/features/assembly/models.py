@@ -20,6 +20,8 @@ MEETING_PLACE_KEY = "meeting_place"
 """The same for its place."""
 OVERRUN = timedelta(hours=6)
 """How long after its announced end a meeting that nobody has finished counts as running."""
+MAX_PAUSE = timedelta(hours=1)
+"""After the announced end, a longer pause means that people have gone and she is writing up."""
 CLOSING_GRACE = timedelta(seconds=1)
 """Votes cast during the second that a deadline names still count."""
 
@@ -199,6 +201,8 @@ class Meeting:
     """When it last took a note, went on to an item, or opened or counted a ballot."""
     quorum: QuorumRule | None = None
     """The body's rule when its business began, or it was closed; None while the body's applies."""
+    roll_version: int | None = None
+    """0 once its roll is fixed, and one more whenever newcomers are added; None before that."""
     cancel_reason: str | None = None
 
     @property
@@ -221,6 +225,13 @@ class Meeting:
         if self.began_at:
             return self.began_at
         return min(self.starts_at, self.closed_at or self.starts_at)
+
+    @property
+    def session_ends_at(self) -> datetime:
+        """Until when people are taken to be in the hall, unless somebody finishes the meeting."""
+        if self.last_business_at is None:
+            return self.ends_at
+        return max(self.ends_at, self.last_business_at) + MAX_PAUSE
 
     @property
     def is_finished(self) -> bool:
@@ -316,6 +327,8 @@ class AgendaItem:
     spoke: str = ""
     decided: str = ""
     """The resolutions that were typed without a ballot, as a rule one on each line."""
+    roll_versions: str = ""
+    """`Meeting.roll_version` when each of them was typed, separated by spaces; "" if all are 0."""
 
     @property
     def has_notes(self) -> bool:
@@ -397,6 +410,8 @@ class Seat:
     """The name of an attendee who is not a known person."""
     attendee_position: str | None = None
     """The job title of an attendee who is not a known person."""
+    roll_version: int = 0
+    """The first version of the meeting's roll that counts it. Only a newcomer's is above 0."""
 
     @property
     def is_in_hall(self) -> bool:

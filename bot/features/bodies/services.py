@@ -7,7 +7,6 @@ from dataclasses import replace
 
 from bot.features.assembly.ballot_words import in_both_languages
 from bot.features.assembly.models import Body
-from bot.features.assembly.operations.meetings import keep_quorum_of_begun_meetings
 from bot.features.bodies.callbacks import ShowBody
 from bot.features.people import activity
 from bot.features.people.members import members_have_changed
@@ -67,8 +66,6 @@ def add(context: Context, body: Body) -> int:
 
 def save(context: Context, old: Body, new: Body) -> None:
     """Store an edit. Elected members who stay on the list still count as elected."""
-    if new.terms.quorum != old.terms.quorum:
-        keep_quorum_of_begun_meetings(context, old)
     if new.name != old.name:
         check_name_is_free(context, new)
         _log(context, Act.BODY_RENAMED, new)

@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from itertools import chain
+from itertools import chain, repeat
 from zlib import crc32
 
 from bot.features.assembly.models import AgendaItem
+from bot.features.assembly.operations.roll import fix_roll
 from bot.features.decisions.wording import capitalise, starts_with_verb
 from bot.framework.request import Context
 from bot.lib.parsing.edited_lines import match_lines
@@ -134,7 +135,36 @@ def match_resolutions(earlier: Mapping[str, str], texts: Sequence[str]) -> dict[
     return {index: clauses[old_index] for index, old_index in matches.items()}
 
 
-def check_keeps_final(context: Context, item: AgendaItem) -> None:
+def list_typed(item: AgendaItem) -> list[tuple[str, int]]:
+    """Return an item's typed resolutions, each with the version of the roll on which it rests."""
+    versions = chain(map(int, item.roll_versions.split()), repeat(0))
+    return list(zip(split_resolutions(item), versions, strict=False))
+
+
+def save_item(context: Context, item: AgendaItem) -> None:
+    """Save an item whose notes may have changed.
+
+    A new resolution rests on the meeting's roll as it is now. One that is reworded or moved keeps
+    the roll on which it was first typed.
+
+    Raises:
+        Refusal: If a typed resolution that is final would be gone.
+    """
+    before = list_typed(context.store.agenda.get(item.id))
+    texts = split_resolutions(item)
+    old_places = match_lines([text for text, _version in before], texts)
+    versions = []
+    for index in range(len(texts)):
+        if index in old_places:
+            versions.append(before[old_places[index]][1])
+        else:
+            versions.append(fix_roll(context, item.meeting_id))
+    item = replace(item, roll_versions=" ".join(map(str, versions)) if any(versions) else "")
+    _check_keeps_final(context, item)
+    context.store.agenda.update(item)
+
+
+def _check_keeps_final(context: Context, item: AgendaItem) -> None:
     """Raise Refusal if an edited item's notes have lost a typed resolution that is final.
 
     Its words may be mended, and the next edition then prints the correction beside them.
@@ -144,13 +174,14 @@ def check_keeps_final(context: Context, item: AgendaItem) -> None:
     if edition is None:
         return
     issued: dict[str, str] = {}
-    for section in store.minutes.load_content(edition).sections:
+    content = store.minutes.load_content(edition)
+    for section in content.sections:
         if section.item.id == item.id:
             issued = section.typed_texts
     final_clauses = {decision.clause for decision in store.decisions.list_typed(item.meeting_id)}
 
-    before = split_resolutions(store.agenda.get(item.id))
-    after = split_resolutions(item)
+    before = content.filter_quorate(list_typed(store.agenda.get(item.id)))
+    after = content.filter_quorate(list_typed(item))
     new_places = {old: new for new, old in match_lines(before, after).items()}
     clause_places = {clause: index for index, clause in match_resolutions(issued, after).items()}
     for index, clause in match_resolutions(issued, before).items():

@@ -20,7 +20,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import meetings
 from bot.features.assembly.operations.hall_numbers import fix_numbers
-from bot.features.assembly.operations.roll import list_invited_ids, list_seats
+from bot.features.assembly.operations.roll import fix_roll, list_invited_ids, list_seats
 from bot.features.assembly.operations.times import follow_edit
 from bot.features.assembly.policies import may_see
 from bot.features.meetings import forms, rules, views
@@ -194,7 +194,8 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
         meetings.check_may_be_dated(request, old, meeting.starts_at)
     is_postponed = meeting.starts_at != old.starts_at and meeting.ends_at > request.now
     if not has_begun and (is_postponed or meeting.body_id != old.body_id):
-        meeting = replace(meeting, closed_at=None, quorum=None)
+        meeting = replace(meeting, closed_at=None, quorum=None, roll_version=None)
+        request.store.meetings.save_roll_state(meeting)
     follow_moved_meeting(request, old, meeting)
     _save(request, meeting, answers, old=old)
     if not editing.has_readers(request, old):  # so no correction will follow
@@ -465,6 +466,9 @@ def update_invitations(job: JobContext) -> None:
     _ask_for_rsvps(job, meeting)
     if job.now >= meeting.starts_at:  # its invitations take no more answers
         job.redraw_cards(meeting)
+        has_drafts = any(item.decided for item in job.store.agenda.list_for(meeting.id))
+        if has_drafts and meeting.roll_version is None:  # drafted resolutions are its business
+            fix_roll(job, meeting.id)
     if not _takes_invitations(job, meeting):
         return
     _tell_former_participants(job, meeting)

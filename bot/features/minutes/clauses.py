@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from bot.features.decisions.typed import match_resolutions, split_resolutions
+from bot.features.decisions.typed import list_typed, match_resolutions
 from bot.features.minutes.models import FORMAT, Content, MinutedItem, Resolution
 from bot.features.minutes.wording import is_resolution
 
@@ -15,7 +15,7 @@ def add_resolutions(
 ) -> Content:
     """Return the content with the numbered resolutions of each section.
 
-    What was typed under "Decided" gives resolutions only at a meeting with a quorum.
+    What was typed under "Decided" gives resolutions only if the roll of that moment had a quorum.
 
     Args:
         previous: The last edition.
@@ -28,12 +28,18 @@ def add_resolutions(
     sections = []
     for section in content.sections:
         earlier = earlier_sections.get(section.item.id, MinutedItem(section.item))
-        typed_texts = []
-        if content.has_quorum and not content.is_remote:
-            typed_texts = split_resolutions(section.item)
-        resolutions = _add_voted(section, earlier, _list_typed(typed_texts, earlier, final_texts))
+        typed = _list_typed(content.filter_quorate(list_typed(section.item)), earlier, final_texts)
+        resolutions = _add_voted(content, section, earlier, typed)
         sections.append(_number_new(section, resolutions, earlier))
     return replace(content, sections=tuple(sections))
+
+
+def get_inquorate_notes(content: Content, section: MinutedItem) -> str:
+    """Return the lines under an item's "Decided" that are no decisions, for lack of a quorum."""
+    if not section.typed_texts:
+        return section.item.decided.strip()
+    typed = list_typed(section.item)
+    return "\n".join(text for text, version in typed if not content.as_of(version).has_quorum)
 
 
 def list_resolutions(content: Content) -> list[tuple[MinutedItem, Resolution]]:
@@ -62,7 +68,7 @@ def _list_unnumbered(section: MinutedItem) -> list[Resolution]:
 
 
 def _add_voted(
-    section: MinutedItem, earlier: MinutedItem, typed: list[Resolution]
+    content: Content, section: MinutedItem, earlier: MinutedItem, typed: list[Resolution]
 ) -> list[Resolution]:
     """Put what each ballot adopted after what was typed before it. A new one has no number yet."""
     clauses = {resolution.ballot_id: resolution.clause for resolution in earlier.resolutions}
@@ -72,7 +78,8 @@ def _add_voted(
     for result in section.results:
         ballot = result.ballot
         at_opening = replace(section.item, decided="\n".join(lines[: ballot.decided_line_count]))
-        for resolution in typed[placed_count : len(split_resolutions(at_opening))]:
+        typed_count = len(content.filter_quorate(list_typed(at_opening)))
+        for resolution in typed[placed_count:typed_count]:
             resolutions.append(replace(resolution, next_ballot_id=ballot.id))
             placed_count += 1
         if is_resolution(result):

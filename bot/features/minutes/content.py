@@ -26,7 +26,7 @@ from bot.features.assembly.operations.ballots import (
     get_summary,
     list_earlier_rounds,
 )
-from bot.features.assembly.operations.roll import get_meeting_terms, list_seats
+from bot.features.assembly.operations.roll import get_meeting_terms, list_roll
 from bot.features.minutes.clauses import add_resolutions
 from bot.features.minutes.models import (
     FORMAT,
@@ -59,7 +59,7 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
     """
     counted = _load_counted(context, meeting)
     results = [_with_voters(_to_result(context, ballot), box) for ballot, box in counted]
-    seats = list_seats(context, meeting)
+    seats = list_roll(context, meeting)
     if meeting.is_remote:
         seats = _mark_voters(seats, [box for ballot, box in counted if not ballot.cancel_reason])
     content = compose(context, meeting, previous, results=results, seats=seats)
@@ -101,7 +101,11 @@ def compose(
         place_notified_at = previous.place_notified_at
         country = previous.country
         legal_force = previous.legal_force
-    voter_count = sum(seat.votes for seat in seats)
+    rule = get_meeting_terms(context, meeting).quorum
+    quorums = []
+    for version in range(max((seat.roll_version for seat in seats), default=0) + 1):
+        voter_count = sum(seat.votes and seat.roll_version <= version for seat in seats)
+        quorums.append(quorum_needed(rule, voter_count))
 
     content = Content(
         format=FORMAT,
@@ -125,7 +129,8 @@ def compose(
         secretary=secretary,
         signer_name=signer_name,
         counters=counters,
-        quorum=quorum_needed(get_meeting_terms(context, meeting).quorum, voter_count),
+        quorum=quorums[-1],
+        earlier_quorums=tuple(quorums[:-1]),
         attendance=tuple(_to_attendance(seat, people) for seat in seats),
         guests=people.list_guests(guest_ids),
         sections=_list_sections(context, meeting, results, previous),
@@ -363,6 +368,7 @@ def _to_attendance(seat: Seat, people: _People) -> Attendance:
         is_online=seat.is_present and seat.is_online,
         has_left=seat.has_left,
         is_entered=seat.is_entered,
+        roll_version=seat.roll_version,
     )
 
 

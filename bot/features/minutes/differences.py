@@ -90,8 +90,10 @@ def _list_facts(content: Content, identities: _Identities) -> dict[Topic, object
         Topic.CHAIR: identities.of_person(content.chair),
         Topic.SECRETARY: identities.of_person(content.secretary),
         Topic.ATTENDANCE: _describe_attendance(content, identities),
-        Topic.AGENDA: [replace(item, decided="") for item in items],
-        Topic.RESOLUTIONS: {item.id: item.decided for item in items if item.decided},
+        Topic.AGENDA: [replace(item, decided="", roll_versions="") for item in items],
+        Topic.RESOLUTIONS: {
+            item.id: (item.decided, item.roll_versions) for item in items if item.decided
+        },
         Topic.RESULTS: {result.ballot.id: result for result in content.results},
         Topic.ACTION_ITEMS: set(assignments),
     }

@@ -23,6 +23,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.minutes import wording
 from bot.features.minutes.appendices import Appendices
+from bot.features.minutes.clauses import get_inquorate_notes
 from bot.features.minutes.differences import name_topics
 from bot.features.minutes.models import (
     Assignment,
@@ -280,6 +281,15 @@ class MinutesDocument:
             sentences.append(self._translate("minutes-doc-quorum-needed", count=content.quorum))
         sentences.append(self._quorum())
         paragraphs = [gap, paragraph(" ".join(sentences))]
+        for earlier, newcomers in content.list_earlier_rolls():
+            joined = self._translate(
+                "minutes-doc-newcomers",
+                names="; ".join(newcomer.name for newcomer in newcomers),
+                count=earlier.voter_count,
+                of=len(earlier.voters),
+                quorate=int(earlier.has_quorum),
+            )
+            paragraphs.append(paragraph(joined))
 
         without_vote = [attendance.name for attendance in came if not attendance.votes]
         without_vote += [self.phrases.describe(guest) for guest in content.guests]
@@ -389,13 +399,11 @@ class MinutesDocument:
 
     def _typed_resolutions(self, section: MinutedItem) -> list[Paragraph]:
         """Return what was typed under "Decided". Without a quorum it is no decision."""
-        decided = section.item.decided
-        if section.typed_texts:
-            return self._typed_clauses(section, next_ballot_id=None)
-        if not decided.strip():
-            return []
-        note = paragraph(self._translate("minutes-doc-understanding-note"))
-        return [*self._labelled("minutes-doc-understanding", decided), note]
+        paragraphs = self._typed_clauses(section, next_ballot_id=None)
+        if notes := get_inquorate_notes(self.content, section):
+            paragraphs += self._labelled("minutes-doc-understanding", notes)
+            paragraphs.append(paragraph(self._translate("minutes-doc-understanding-note")))
+        return paragraphs
 
     def _typed_clauses(self, section: MinutedItem, next_ballot_id: int | None) -> list[Paragraph]:
         """Return the resolutions that were typed just before a ballot or, for None, after all."""

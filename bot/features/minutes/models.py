@@ -7,6 +7,7 @@ see docs/contributing/released-data.md.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
@@ -75,6 +76,8 @@ class Attendance:
     has_left: bool = False
     is_entered: bool = False
     """Whether somebody else checked it in."""
+    roll_version: int = 0
+    """As `Seat.roll_version`: above 0 if it joined during the meeting."""
 
 
 @dataclass(frozen=True)
@@ -237,6 +240,8 @@ class Content:
     """Who counted the votes, as typed; None for the secretary."""
     quorum: int
     """How many of the voters had to take part."""
+    earlier_quorums: tuple[int, ...] = ()
+    """The same for each earlier version of the roll, if somebody joined during the meeting."""
     attendance: tuple[Attendance, ...] = ()
     guests: tuple[Participant, ...] = ()
     """Those who came."""
@@ -315,6 +320,25 @@ class Content:
         if not self.is_remote or not self.results:
             return False
         return all(result.outcome.is_withheld for result in self.results)
+
+    def as_of(self, roll_version: int) -> Content:
+        """Return the content with the attendance and the quorum of that version of the roll."""
+        if roll_version >= len(self.earlier_quorums):
+            return self
+        attendance = tuple(each for each in self.attendance if each.roll_version <= roll_version)
+        return replace(self, attendance=attendance, quorum=self.earlier_quorums[roll_version])
+
+    def list_earlier_rolls(self) -> list[tuple[Content, list[Attendance]]]:
+        """Return the content before each time that voters joined, with all the voters it lacks."""
+        rolls = []
+        for version in sorted({voter.roll_version for voter in self.voters} - {0}):
+            newcomers = [voter for voter in self.voters if voter.roll_version >= version]
+            rolls.append((self.as_of(version - 1), newcomers))
+        return rolls
+
+    def filter_quorate(self, typed: Sequence[tuple[str, int]]) -> list[str]:
+        """Return the words of those of `list_typed` whose own roll had a quorum."""
+        return [text for text, version in typed if self.as_of(version).has_quorum]
 
     def was_away(self, attendance: Attendance, result: Result) -> bool:
         """Return whether it is a voter that came to the meeting and missed this vote."""

@@ -10,11 +10,13 @@ from zoneinfo import ZoneInfo
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import Ballot, Meeting
+from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.views import describe_unnamed, sentences
 from bot.features.decisions.typed import has_stray_resolution
 from bot.features.decisions.views import record_vote_button
 from bot.features.minutes import forms, messages, notices, officers, signers, signing, typos, views
 from bot.features.minutes.answers import collect_as_answered
+from bot.features.minutes.clauses import get_inquorate_notes
 from bot.features.minutes.content import name_person
 from bot.features.minutes.models import Content
 from bot.features.minutes.state import MinutesState, load_state, needs_signature
@@ -180,7 +182,11 @@ def _list_hall_gaps(content: Content, answers: Answers) -> list[Text]:
 def _list_gaps(content: Content) -> list[Text]:
     """Warn of what the issuer may still want to mend."""
     warnings = []
-    if not (content.has_quorum or content.is_remote):
+    if content.has_quorum or content.is_remote or content.typed_texts:
+        for section in content.sections:
+            if words := get_inquorate_notes(content, section):
+                warnings.append(Text.of("minutes-will-not-resolve-some", words=shorten(words)))
+    else:
         warnings.append(Text("minutes-will-not-resolve"))
     if content.chair is None:
         warnings.append(Text("minutes-no-chair"))

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from bot.features.assembly.models import Ballot, Meeting, MeetingStage, Verdict
-from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.operations.roll import list_roll
 from bot.features.minutes.content import compose, list_results
 from bot.features.minutes.differences import list_differences
 from bot.features.minutes.models import AwaitedScan, Content, Edition, Result, Topic
@@ -143,7 +143,7 @@ def find_differences(context: Context, meeting: Meeting) -> tuple[Topic, ...]:
 def _compare(
     context: Context, meeting: Meeting, issued: Content, results: list[Result]
 ) -> tuple[Topic, ...]:
-    current = compose(context, meeting, issued, results=results, seats=list_seats(context, meeting))
+    current = compose(context, meeting, issued, results=results, seats=list_roll(context, meeting))
     topics = list_differences(context, issued, current)
     ballots = context.store.ballots.list_for_meeting(meeting.id)
     if any(ballot.is_open for ballot in ballots) and Topic.RESULTS not in topics:

@@ -18,7 +18,7 @@ from bot.features.assembly.models import Dissent
 from bot.features.ballots.status_and_terms import mark_if_procedural
 from bot.features.decisions.wording import typed_resolution
 from bot.features.minutes import wording
-from bot.features.minutes.clauses import list_resolutions
+from bot.features.minutes.clauses import get_inquorate_notes, list_resolutions
 from bot.features.minutes.models import FORMAT, Content, MinutedItem, Resolution, Result
 from bot.framework.screen import (
     Block,
@@ -161,13 +161,13 @@ def _with_numbers(title: Value, result: Result, results: Sequence[Result]) -> Ro
 
 
 def _list_inquorate_notes(content: Content) -> list[Row]:
-    """Return what was typed as decided at a meeting without a quorum. The file prints it too."""
+    """Return what was typed as decided without a quorum. The file prints it too."""
     if content.format < FORMAT:
         return []
     notes = []
     for section in content.sections:
-        if section.item.decided and not section.typed_texts:
-            notes.append(Row(section.item.decided))
+        if words := get_inquorate_notes(content, section):
+            notes.append(Row(words))
     return notes
 
 

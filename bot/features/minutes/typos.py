@@ -12,7 +12,7 @@ from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.models import AgendaItem, Ballot, Bilingual, Meeting, Option, Seat
 from bot.features.assembly.operations import absentee, ballots
 from bot.features.ballots.resolutions import is_same_title
-from bot.features.decisions.typed import check_keeps_final
+from bot.features.decisions.typed import save_item
 from bot.framework.request import Context
 
 T = TypeVar("T", Meeting, AgendaItem, Seat)
@@ -155,8 +155,7 @@ def mend(context: Context, meeting: Meeting, wrong: str, right: str) -> Meeting:
     store.meetings.update(meeting)
     for item in store.agenda.list_for(meeting.id):
         mended = _mend_record(item, wrong, right)
-        check_keeps_final(context, mended)
-        store.agenda.update(mended)
+        save_item(context, mended)
     seats = [_mend_record(seat, wrong, right) for seat in store.seats.list_for(meeting.id)]
     store.seats.save(meeting.id, seats)
     for ballot in list_mended_ballots(context, meeting, wrong, right):

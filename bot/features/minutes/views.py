@@ -80,6 +80,14 @@ def chat_heading(edition: Edition, content: Content, *, is_asked: bool = False) 
             quorum=max(content.quorum, 1),
         )
         meta.append(Meta(Icon.PEOPLE, turnout))
+    for earlier, _newcomers in content.list_earlier_rolls():
+        turnout = Text.of(
+            "minutes-turnout-before-newcomers",
+            count=earlier.voter_count,
+            of=len(earlier.voters),
+            quorum=max(earlier.quorum, 1),
+        )
+        meta.append(Meta(Icon.PEOPLE, turnout))
     return Heading(news, meta=meta)
 
 

@@ -217,6 +217,7 @@ minutes-will-omit-motion = ⚠️ <b>{ $considered ->
     } were entered, so this will not be a decision:</b> { $question }
 minutes-open-item = Open item { $number }
 minutes-stray-resolution = ⚠️ The notes of item { $number } say that something was decided, but it will not be a decision. To make it one, open the item, press “Edit” and move those words to “Resolved”.
+minutes-will-not-resolve-some = ⚠️ Typed without a quorum, so it will not be a decision: “{ $words }”
 minutes-will-not-resolve = ⚠️ There is no quorum, so nothing typed under “Resolved” will be a decision. If more came, first press “Who has come?”.
 
 form-name-minutes_typo = replacing words in the minutes
@@ -268,6 +269,7 @@ minutes-turnout-and-quorum = { $count } of { $of } { $remote ->
         [1] took part
        *[0] were present
     }; the quorum is { $quorum }.
+minutes-turnout-before-newcomers = Before new members joined: { $count } of { $of }; the quorum was { $quorum }.
 minutes-please-sign = Please sign minutes No. { $number }
 minutes-is-all-correct = <b>Are minutes No. { $number } correct?</b> { $count ->
         [0] Sign to confirm it.

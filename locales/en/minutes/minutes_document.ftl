@@ -73,6 +73,10 @@ minutes-doc-quorum = { $count ->
        *[other] There was a quorum, except on questions { $numbers }.
     }
 minutes-doc-no-quorum = There was no quorum.
+minutes-doc-newcomers = Received the vote during the meeting, and counted only for later decisions: { $names }. Before that, { $count } of { $of } were represented, and there was { $quorate ->
+        [1] a quorum
+       *[0] no quorum
+    }.
 minutes-doc-without-vote = In attendance without a vote: { $names }.
 minutes-doc-agenda = AGENDA
 minutes-doc-question = Question { $number }

@@ -226,6 +226,7 @@ minutes-will-omit-motion = ⚠️ <b>{ $considered ->
     } не внесены, поэтому решением не станет:</b> { $question }
 minutes-open-item = Открыть вопрос { $number }
 minutes-stray-resolution = ⚠️ В записях к вопросу { $number } сказано, что что-то решили, но решением это не станет. Чтобы стало, откройте вопрос, нажмите «Изменить» и перенесите эти слова в «Решили».
+minutes-will-not-resolve-some = ⚠️ Записано без кворума и не станет решением: «{ $words }»
 minutes-will-not-resolve = ⚠️ Кворума нет, поэтому записанное в «Решили» не станет решением. Если отмечены не все, сначала нажмите «Кто пришёл?».
 
 form-name-minutes_typo = замена слов в протоколе
@@ -278,6 +279,7 @@ minutes-turnout-and-quorum = { $remote ->
         [1] Участвовали
        *[0] Присутствовали
     } { $count } из { $of }, кворум — { $quorum }.
+minutes-turnout-before-newcomers = До приёма новых участников: { $count } из { $of }, кворум — { $quorum }.
 minutes-please-sign = Просим подписать протокол № { $number }
 minutes-is-all-correct = <b>В протоколе № { $number } всё верно?</b> { $count ->
         [0] Подтвердите это подписью.

@@ -73,6 +73,10 @@ minutes-doc-quorum = { $count ->
        *[other] Кворум имеется по всем вопросам, кроме вопросов № { $numbers }.
     }
 minutes-doc-no-quorum = Кворум отсутствует.
+minutes-doc-newcomers = Получили право голоса в ходе собрания и учтены только в последующих решениях: { $names }. До этого были представлены { $count } из { $of }, кворум { $quorate ->
+        [1] имелся
+       *[0] отсутствовал
+    }.
 minutes-doc-without-vote = Без права голоса присутствовали: { $names }.
 minutes-doc-agenda = ПОВЕСТКА ДНЯ
 minutes-doc-question = По вопросу { $number }

@@ -100,11 +100,13 @@ def remove_attendance(context: Context, meeting: Meeting, seats: Sequence[Seat])
         store.votes.set_presence(ballot.id, ids, is_present=False)
         integrity.commit_votes(context, ballot, (), ids & box.votes.keys())
         ballots.recount(context, ballot)
-    absent_seats = (
-        Seat(seat.organisation_id, seat.name, seat.votes, seat.rsvp, seat.rsvp_by) for seat in seats
-    )
-    store.seats.save(meeting.id, absent_seats)
+    store.seats.save(meeting.id, map(_as_absent, seats))
     _audit(context, "check-in removed", meeting, ids)
+
+
+def _as_absent(seat: Seat) -> Seat:
+    absent = Seat(seat.organisation_id, seat.name, seat.votes, seat.rsvp, seat.rsvp_by)
+    return replace(absent, roll_version=seat.roll_version)
 
 
 def _audit(context: Context, action: str, meeting: Meeting, ids: Collection[int]) -> None:

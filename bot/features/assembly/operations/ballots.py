@@ -26,7 +26,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import integrity, times
 from bot.features.assembly.operations.cards import redraw_business
-from bot.features.assembly.operations.roll import build_roll, get_meeting_terms
+from bot.features.assembly.operations.roll import build_roll, fix_roll, get_meeting_terms
 from bot.features.roadmap.lifecycle import close as close_milestone
 from bot.framework.feature import BallotSubject
 from bot.framework.records import copies
@@ -161,6 +161,7 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
     store.votes.add_roll(ballot.id, roll)
     context.app.cache.clear()  # a preview may have opened it with another roll, and rolled back
     store.agenda.update(replace(item, is_reached=True))
+    fix_roll(context, meeting.id)
     times.record_business(context, meeting.id)
     integrity.commit(context, "ballot opened", ballot, "definition")
     redraw_business(context, meeting.id)

@@ -66,8 +66,8 @@ class _Count:
 class _Facts:
     counts: Mapping[int, _Count]
     """The opened ballots that are not final, by id."""
-    has_quorum: bool | None
-    """None unless the meeting has resolutions without a vote, which rest on it."""
+    has_quorum: Mapping[int, bool]
+    """For each version of the roll on which a resolution without a vote rests."""
 
 
 @contextmanager
@@ -96,7 +96,7 @@ def changing_facts(
     consequences = _describe_ballots(
         request, [pair for pair in pairs if pair[0].ballot.id != own_id]
     )
-    if before.has_quorum and after.has_quorum is False:
+    if any(before.has_quorum.get(key) and not has for key, has in after.has_quorum.items()):
         consequences.append(Text("correction-loses-quorum"))
     own = _describe_ballots(request, [pair for pair in pairs if pair[0].ballot.id == own_id])
     # A ballot's own new verdict is what she meant, and is asked about only once it is minuted.
@@ -131,7 +131,7 @@ def _read_facts(request: Request, meeting_id: int) -> _Facts:
     for ballot in request.store.ballots.list_for_meeting(meeting_id):
         if ballot.opened_at and not ballot.is_final_or_cancelled:
             counts[ballot.id] = _load_count(request, ballot)
-    return _Facts(counts, _has_quorum(request, meeting))
+    return _Facts(counts, _check_quorums(request, meeting))
 
 
 def _load_count(request: Request, ballot: Ballot) -> _Count:
@@ -144,12 +144,18 @@ def _count(request: Request, ballot_id: int, facts: _Facts) -> _Count:
     return facts.counts.get(ballot_id) or _load_count(request, request.store.ballots.get(ballot_id))
 
 
-def _has_quorum(request: Request, meeting: Meeting) -> bool | None:
-    if not any(item.decided for item in request.store.agenda.list_for(meeting.id)):
-        return None
-    voters = [seat.is_present for seat in list_voting_seats(request, meeting)]
-    rule = get_meeting_terms(request, meeting).quorum
-    return sum(voters) >= max(quorum_needed(rule, len(voters)), 1)
+def _check_quorums(request: Request, meeting: Meeting) -> dict[int, bool]:
+    versions: set[int] = set()
+    for item in request.store.agenda.list_for(meeting.id):
+        if item.decided:
+            versions.update(map(int, item.roll_versions.split() or ["0"]))
+    has_quorum = {}
+    for version in versions:
+        seats = list_voting_seats(request, meeting)
+        voters = [seat.is_present for seat in seats if seat.roll_version <= version]
+        rule = get_meeting_terms(request, meeting).quorum
+        has_quorum[version] = sum(voters) >= max(quorum_needed(rule, len(voters)), 1)
+    return has_quorum
 
 
 def _check_is_possible(request: Request, old: _Count, new: _Count, question: Question) -> None:

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import datetime
-from typing import TypeVar
 from zoneinfo import ZoneInfo
 
-from bot.features.assembly.models import Body, Meeting, MeetingStage, Member, Seat, filter_standing
+from bot.features.assembly.models import Meeting, Member, Seat, filter_standing
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.past_members import list_members_at
 from bot.features.assembly.operations.roll import (
-    get_meeting_terms,
+    MeetingT,
     list_invited_ids,
-    list_seats,
+    list_roll,
+    save_roll,
     to_seats,
 )
 from bot.features.roadmap.template import allow_time_to_sign, follow_held_meeting
@@ -23,18 +23,14 @@ from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 
-MeetingT = TypeVar("MeetingT", bound=Meeting)
-
 
 def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     """Fix the roll and count the open ballots, except paper ones. It is safe to repeat."""
     if meeting.is_finished:
         return meeting
     store = context.store
-    seats = _list_final_seats(context, meeting)
-    store.seats.replace_all(meeting.id, seats)
-    quorum = get_meeting_terms(context, meeting).quorum
-    meeting = replace(meeting, closed_at=context.now, quorum=quorum)
+    seats = list_roll(context, meeting)
+    meeting = replace(save_roll(context, meeting, seats), closed_at=context.now)
     store.meetings.update(meeting)
     context.audit("meeting closed", meeting=meeting.id)
     context.redraw_cards(meeting)
@@ -47,32 +43,6 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     if context.actor_id or meeting.began_at or any(seat.is_present for seat in seats):
         follow_held_meeting(context, meeting)
     return meeting
-
-
-def keep_quorum_of_begun_meetings(context: Context, body: Body) -> None:
-    """Fix a body's quorum rule, before it changes, for its meetings whose business has begun."""
-    store = context.store
-    for meeting in store.meetings.list_unclosed():
-        if meeting.body_id != body.id or meeting.stage(context.now) is MeetingStage.BEFORE:
-            continue
-        items = store.agenda.list_for(meeting.id)
-        if meeting.began_at or any(item.is_reached or item.decided for item in items):
-            store.meetings.update(replace(meeting, quorum=meeting.quorum or body.terms.quorum))
-
-
-def _list_final_seats(context: Context, meeting: Meeting) -> list[Seat]:
-    """Return the seats to fix. Whoever joined after the start is not minuted as absent.
-
-    They stay on the roll only if they came, or if a ballot has counted them among its voters.
-    """
-    seats = list_seats(context, meeting)
-    if meeting.is_remote:
-        return seats
-    members = list_members_at(context, meeting.body_id, meeting.starts_at)
-    kept_ids = {member.organisation_id for member in members}
-    for ballot in context.store.ballots.list_for_meeting(meeting.id):
-        kept_ids.update(entry.organisation_id for entry in context.store.votes.list_roll(ballot.id))
-    return [seat for seat in seats if seat.is_present or seat.organisation_id in kept_ids]
 
 
 def is_on_record(context: Context, meeting: Meeting) -> bool:

@@ -4,12 +4,23 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from typing import TypeVar
 
-from bot.features.assembly.models import Ballot, Meeting, Member, RollEntry, Seat, VotingTerms
+from bot.features.assembly.models import (
+    Ballot,
+    Meeting,
+    MeetingStage,
+    Member,
+    RollEntry,
+    Seat,
+    VotingTerms,
+)
 from bot.features.assembly.operations.past_members import list_members_at
 from bot.features.people.listings.rules import filter_representatives
 from bot.framework.request import Context
 from bot.lib.parsing.text_folding import pad_numbers
+
+MeetingT = TypeVar("MeetingT", bound=Meeting)
 
 
 def list_seats(
@@ -17,21 +28,103 @@ def list_seats(
 ) -> list[Seat]:
     """Return the invited organisations by name, with their RSVPs and attendance.
 
-    Until the meeting is closed they are the body's members, and whoever has come.
+    Screens, ballots, minutes and the register all take their roll from here (product rule 2):
+
+    * Until business begins, the roll is the body's members, and whoever has come.
+    * From then on nobody drops off it or loses the vote, whatever happens in the register.
+    * Whoever joins or gets the vote later is a newcomer. It can check in at once, and has the next
+      `roll_version`. So it counts for the ballots that open, and the resolutions that are typed,
+      after that.
+    * A closed meeting has the seats that `list_roll` gave when it was closed.
     """
     stored_seats = context.store.seats.list_for(meeting.id, only_ids)
     if meeting.closed_at:
         return stored_seats
-    if has_reached_end(context, meeting):
-        members = list_members_at(context, meeting.body_id, meeting.ends_at, only_ids)
+    if _is_session_over(context, meeting):
+        members = list_members_at(context, meeting.body_id, meeting.session_ends_at, only_ids)
     else:
         members = context.store.bodies.list_members(meeting.body_id, only_ids)
-    return to_seats(members, stored_seats)
+    member_seats = to_seats(members, stored_seats)
+    if not has_fixed_roll(context, meeting):
+        return member_seats
+
+    if meeting.roll_version is None:  # it is written up afterwards, or began in release 1.3.0
+        first_members = list_members_at(context, meeting.body_id, meeting.held_at, only_ids)
+        fixed_seats = to_seats(first_members, stored_seats)
+    else:
+        fixed_seats = [seat for seat in stored_seats if seat.roll_version <= meeting.roll_version]
+    return _add_newcomers(fixed_seats, member_seats, (meeting.roll_version or 0) + 1)
+
+
+def _add_newcomers(fixed: Sequence[Seat], present: Sequence[Seat], version: int) -> list[Seat]:
+    """Add the seats of the present members to a fixed roll, which takes their present names."""
+    seats = {seat.organisation_id: seat for seat in fixed}
+    for seat in present:
+        kept = seats.get(seat.organisation_id)
+        if kept is None or (seat.votes and not kept.votes):
+            seats[seat.organisation_id] = replace(seat, roll_version=version)
+        else:
+            seats[seat.organisation_id] = replace(kept, name=seat.name)
+    return sorted(seats.values(), key=lambda seat: pad_numbers(seat.name))
+
+
+def has_fixed_roll(context: Context, meeting: Meeting) -> bool:
+    """Return whether business has begun or, if none was recorded, the meeting's time is over."""
+    has_begun = meeting.roll_version is not None or meeting.began_at is not None
+    return has_begun or _is_session_over(context, meeting)
+
+
+def _is_session_over(context: Context, meeting: Meeting) -> bool:
+    return not meeting.is_remote and meeting.session_ends_at < context.now
+
+
+def list_roll(context: Context, meeting: Meeting) -> list[Seat]:
+    """Return the seats that minutes state and closing stores.
+
+    A newcomer that has not come is not minuted as absent, unless it was counted for a decision.
+    """
+    version = meeting.roll_version or 0
+    seats = list_seats(context, meeting)
+    return [seat for seat in seats if seat.is_present or seat.roll_version <= version]
+
+
+def _list_counted_seats(context: Context, meeting: Meeting) -> list[Seat]:
+    """Return the roll for a decision that is recorded now.
+
+    One that is written up afterwards may have been taken before an absent newcomer joined.
+    """
+    if _is_session_over(context, meeting):
+        return list_roll(context, meeting)
+    return list_seats(context, meeting)
 
 
 def list_voting_seats(context: Context, meeting: Meeting) -> list[Seat]:
-    """Return the seats that count towards the quorum."""
-    return [seat for seat in list_seats(context, meeting) if seat.votes]
+    """Return the seats that count towards the quorum of the next decision."""
+    return [seat for seat in _list_counted_seats(context, meeting) if seat.votes]
+
+
+def fix_roll(context: Context, meeting_id: int) -> int:
+    """Store a running meeting's roll with its newcomers, and return the roll's version.
+
+    It is called at the first business, and for each ballot and typed resolution.
+    """
+    meeting = context.store.meetings.get(meeting_id)
+    is_early = meeting.stage(context.now) is MeetingStage.BEFORE
+    if not (meeting.is_remote or meeting.closed_at or is_early):
+        meeting = save_roll(context, meeting, _list_counted_seats(context, meeting))
+    return meeting.roll_version or 0
+
+
+def save_roll(context: Context, meeting: MeetingT, seats: Sequence[Seat]) -> MeetingT:
+    """Make these seats the meeting's roll, fix its quorum rule, and return it as saved."""
+    meeting = replace(
+        meeting,
+        quorum=get_meeting_terms(context, meeting).quorum,
+        roll_version=max((seat.roll_version for seat in seats), default=0),
+    )
+    context.store.seats.replace_all(meeting.id, seats)
+    context.store.meetings.save_roll_state(meeting)
+    return meeting
 
 
 def list_invited_ids(context: Context, meeting: Meeting) -> list[int]:
@@ -52,11 +145,6 @@ def get_meeting_terms(context: Context, meeting: Meeting) -> VotingTerms:
     return replace(terms, quorum=meeting.quorum or terms.quorum)
 
 
-def has_reached_end(context: Context, meeting: Meeting) -> bool:
-    """Return whether a meeting's time is over, so that a change of members no longer reaches it."""
-    return not meeting.is_remote and meeting.ends_at < context.now
-
-
 def to_seats(members: Sequence[Member], stored_seats: Sequence[Seat]) -> list[Seat]:
     """Return a seat for each member, and one without a vote for anybody else who has come."""
     unmatched = {seat.organisation_id: seat for seat in stored_seats}
@@ -66,10 +154,10 @@ def to_seats(members: Sequence[Member], stored_seats: Sequence[Seat]) -> list[Se
         if seat is None:
             seats.append(Seat(member.organisation_id, member.name, votes=member.votes))
         else:
-            seats.append(replace(seat, name=member.name, votes=member.votes))
+            seats.append(replace(seat, name=member.name, votes=member.votes, roll_version=0))
     for seat in unmatched.values():  # these are no longer members
         if seat.is_present:
-            seats.append(replace(seat, votes=False))
+            seats.append(replace(seat, votes=False, roll_version=0))
     return sorted(seats, key=lambda seat: pad_numbers(seat.name))
 
 

@@ -12,10 +12,9 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from bot.features.assembly.models import Meeting, MeetingStage
+from bot.features.assembly.operations.roll import fix_roll
 from bot.framework.request import Context
 
-MAX_PAUSE = timedelta(hours=1)
-"""After the announced end, a longer pause means that people have gone and she is writing up."""
 MAX_DELAY_OF_ISSUE = timedelta(minutes=30)
 """Minutes that are issued this soon after the last business are issued in the hall."""
 
@@ -23,14 +22,14 @@ MAX_DELAY_OF_ISSUE = timedelta(minutes=30)
 def _is_in_session(meeting: Meeting, now: datetime) -> bool:
     if meeting.is_remote or meeting.stage(now) is not MeetingStage.RUNNING:
         return False
-    if meeting.last_business_at is None:
-        return now <= meeting.ends_at
-    return now <= max(meeting.ends_at, meeting.last_business_at) + MAX_PAUSE
+    return now <= meeting.session_ends_at
 
 
 def record_business(context: Context, meeting_id: int) -> None:
     """Note that a meeting is at work now. The first such moment is its beginning."""
     meeting = context.store.meetings.get(meeting_id)
+    if meeting.roll_version is None:
+        fix_roll(context, meeting_id)
     if _is_in_session(meeting, context.now):
         began_at = meeting.began_at or context.now
         meeting = replace(meeting, began_at=began_at, last_business_at=context.now)

@@ -11,6 +11,7 @@ from bot.features.assembly.operations.cards import redraw_minutes
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.assembly.operations.times import record_business, record_finish
 from bot.features.assembly.policies import PART_POLICY, runs_meeting
+from bot.features.decisions.typed import save_item
 from bot.features.meetings.agenda import cards, forms, rules, services
 from bot.features.meetings.agenda.callbacks import (
     FinishMeeting,
@@ -235,7 +236,7 @@ def _remark_receipt(item: AgendaItem, lengths: NoteLengths, quote: str | None = 
 
 
 def _save_notes(request: Request, item: AgendaItem) -> None:
-    request.store.agenda.update(item)
+    save_item(request, item)
     request.redraw_cards(item)
     redraw_minutes(request, item.meeting_id)
 

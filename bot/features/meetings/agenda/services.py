@@ -10,7 +10,7 @@ from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingSta
 from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.assembly.operations.times import record_business
-from bot.features.decisions.typed import check_keeps_final
+from bot.features.decisions.typed import save_item
 from bot.features.meetings.agenda import forms
 from bot.framework.forms.engine import Answers
 from bot.framework.records import copies
@@ -80,7 +80,8 @@ def add_item(request: Request, meeting: Meeting, answers: Answers) -> AgendaItem
     is_late = has_notice_arrived(request, meeting)
     item = replace(forms.apply_answers(empty, answers), is_late=is_late)
     with changing_facts(request, meeting):
-        item = request.store.agenda.add(item)
+        item = replace(item, id=request.store.agenda.add(empty).id)
+        save_item(request, item)
     copies.update_copies(request, meeting)
     return item
 
@@ -114,9 +115,8 @@ def save_edit(request: Request, item: AgendaItem, answers: Answers) -> None:
     was_voted_on = any(ballot.opened_at and not ballot.cancel_reason for ballot in ballots)
     if was_voted_on and not edited.is_reached:
         raise Refusal("item-was-voted-on")
-    check_keeps_final(request, edited)
     with changing_facts(request, meeting):
-        request.store.agenda.update(edited)
+        save_item(request, edited)
     redraw_business(request, meeting.id)
     for decision in request.store.decisions.list_typed(meeting.id):
         request.redraw_cards(decision)

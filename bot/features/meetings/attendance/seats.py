@@ -9,7 +9,7 @@ from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Meeting, MeetingStage, Rsvp, Seat
 from bot.features.assembly.operations.roll import (
     get_meeting_terms,
-    has_reached_end,
+    has_fixed_roll,
     list_seats,
     list_voting_seats,
 )
@@ -42,11 +42,12 @@ class Quorum:
 
 def count_quorum(context: Context, meeting: Meeting) -> Quorum:
     promised_online = 0
-    if has_reached_end(context, meeting) and not meeting.closed_at:
+    if has_fixed_roll(context, meeting) and not meeting.closed_at:
         # The query counts the present members, who may no longer be the meeting's.
         seats = list_voting_seats(context, meeting)
         eligible = len(seats)
         counts = {
+            MeetingStage.BEFORE: sum(seat.rsvp in rules.PROMISES for seat in seats),
             MeetingStage.RUNNING: sum(seat.is_in_hall for seat in seats),
             MeetingStage.AFTER: sum(seat.is_present for seat in seats),
         }

@@ -29,7 +29,7 @@ from bot.features.ballots.new_body import add_new_body
 from bot.features.ballots.record import BALLOT
 from bot.features.ballots.review import review_for_item
 from bot.features.ballots.sending_to_phones import send_ballot
-from bot.features.decisions.typed import check_keeps_final, split_off_vote, take_out_resolution
+from bot.features.decisions.typed import save_item, split_off_vote, take_out_resolution
 from bot.features.decisions.views import typed_resolution_rows
 from bot.features.meetings.agenda import cards, services
 from bot.features.meetings.agenda.handlers import show_item, take_note
@@ -171,8 +171,7 @@ def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Scr
     """Move a typed resolution from the notes into a motion, and ask how people voted."""
     store = request.store
     item, text = take_out_resolution(agenda_item, digest)
-    check_keeps_final(request, item)
-    store.agenda.update(item)
+    save_item(request, item)
     redraw_business(request, item.meeting_id)
     # A form of minutes that was begun before this vote would be refused at its last press.
     if draft := store.drafts.find(request.actor.id, ISSUE_FORM.name, item.meeting_id):
