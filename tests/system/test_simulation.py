@@ -24,7 +24,7 @@ ACTIONS = (
     *("check_in", "check_in_everybody", "set_presence", "prepare_ballot", "put_to_vote"),
     *("vote", "take_back", "enter_hand", "enter_other_hands", "enter_papers", "close_ballot"),
     *("add_next_round", "reword", "cancel_ballot", "issue", "sign", "upload_scan"),
-    *("edit_listing", "appoint", "dismiss"),
+    *("edit_listing", "appoint", "dismiss", "edit_meeting", "postpone"),
     *("type_resolution", "reword_resolution", "remove_resolution"),
 )
 MUST_BE_REACHED = (
@@ -35,9 +35,12 @@ MUST_BE_REACHED = (
     *(f"final: {kind}, open, by a scan" for kind in ("remote", "hall")),
     *(f"verdict: {verdict}" for verdict in ("adopted", "not_adopted", "no_quorum")),
     *("restarts", "extended votes", "signed reissues", "finishing steps", "reminders: 2"),
-    *("swapped names", "minuted corrections"),
+    *("swapped names", "minuted corrections", "struck off during a meeting"),
     *("final elections", "final by-elections", "elections signed out of order"),
-    *(f"typed: {state}" for state in ("final", "corrected", "without a quorum")),
+    *(
+        f"typed: {state}"
+        for state in ("final", "corrected", "without a quorum", "after a newcomer")
+    ),
     *(f"typed: {change}" for change in ("outdated", "reissued", "dropped")),
 )
 

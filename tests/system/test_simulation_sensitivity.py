@@ -10,11 +10,12 @@ import pytest
 
 from bot.features.assembly.counting import rules
 from bot.features.assembly.models import AbsenteeVote, BallotSubjectKind
-from bot.features.assembly.operations import ballots, votes
+from bot.features.assembly.operations import ballots, roll, votes
 from bot.features.ballots import election_form
 from bot.features.ballots.links import card_button
 from bot.features.meetings.hall import views as hall_views
 from bot.features.minutes import summary
+from bot.features.minutes.models import Content
 from bot.features.people.listings import losses
 from bot.framework.records import responses
 from bot.framework.request import Notification
@@ -173,7 +174,17 @@ def redraw_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(CardRepository, "list_to_draw", lambda *_arguments, **_options: [])
 
 
+def let_the_roll_follow_the_register(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(roll, "has_fixed_roll", lambda *_arguments: False)
+
+
+def count_newcomers_for_earlier_resolutions(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(Content, "as_of", lambda content, _version: content)
+
+
 FAULTS = {
+    let_the_roll_follow_the_register: Invariant.ROLL,
+    count_newcomers_for_earlier_resolutions: Invariant.CLAUSES,
     redraw_nothing: Invariant.CARDS,
     copy_new_names_to_the_roll: Invariant.MINUTES,
     let_staff_take_back_a_vote_that_is_not_own: Invariant.PRESSED_VOTES,

@@ -269,6 +269,12 @@ class Actions:
         reply = self.cluster.press(user, people.SetStatus(organisation, status))
         self._agree(reply, self.model.set_has_vote(user, organisation, has_vote=has_vote))
 
+    def strike_off(self, user: int, organisation: int) -> None:
+        """`set_has_vote` takes it back."""
+        leave = people.SetStatus(organisation, people.OrganisationStatus.FORMER)
+        self._agree(self.cluster.fill_in(user, leave, _REASON), must_accept=True)
+        self.model.organisations[organisation].is_struck_off = True
+
     def save_body(self, user: int, body: int | None, rules: Rules, members: set[int]) -> None:
         """Create a body if `body` is None. Members that have been merged stay out."""
         members = members.intersection(self.model.list_participants())
@@ -310,6 +316,34 @@ class Actions:
         if self._agree(reply, user in self.model.staff):
             meeting_id = self.cluster.last_id("meetings")
             self.model.add_meeting(Meeting(meeting_id, body, starts_at, ends_at, secretary, chair))
+
+    def edit_meeting(self, user: int, meeting: Meeting, chair: int | None) -> None:
+        """Name another chair or, without one who can be chosen, another place."""
+        place = meeting.place
+        if chair != meeting.chair and self.model.list_places(chair):
+            answers = {"meeting_chair": str(self.person_id(chair))}
+        else:
+            place = self._make_text("Зал")
+            chair = meeting.chair
+            answers = {"meeting_place": place}
+        reply = self.cluster.fill_in(user, EditRecord(meeting.id, "meeting"), answers)
+        self._agree(reply, self.model.edit_meeting(user, meeting, place, chair))
+
+    def postpone(self, user: int, meeting: Meeting, minutes: int) -> None:
+        """Only a meeting that is not over is moved, and only to a time that is still to come.
+
+        One with a cancelled ballot stays, since the model does not know if that was deleted.
+        """
+        delay = timedelta(minutes=minutes)
+        is_past = meeting.starts_at + delay <= self.model.now
+        if meeting.is_over or is_past or meeting.list_ballots("cancelled"):
+            return
+        answers = {
+            "meeting_start": f"{(meeting.starts_at + delay).astimezone(ZONE):%Y-%m-%dT%H:%M}",
+            "meeting_until": f"{(meeting.ends_at + delay).astimezone(ZONE):%Y-%m-%dT%H:%M}",
+        }
+        reply = self.cluster.fill_in(user, EditRecord(meeting.id, "meeting"), answers)
+        self._agree(reply, self.model.postpone(user, meeting, delay))
 
     def send_absentee_vote(self, user: int, body: int, proposal: Proposal, motions: int) -> None:
         """Send one question, or several motions on the same terms.

@@ -25,6 +25,7 @@ from tests.support.simulation.counting import split_marks
 from tests.support.simulation.model import ASSEMBLY, Ballot, Meeting, Papers
 from tests.support.simulation.promises import Promises
 from tests.support.simulation.resolutions import Resolutions
+from tests.support.simulation.rolls import Rolls
 from tests.support.steps.voting import TRACKING_CODE
 
 _LABELS = {
@@ -55,6 +56,7 @@ WHERE kind = 'reminder' AND message_id IS NOT NULL GROUP BY 1, 2, 3
 class Invariant(StrEnum):
     """In the order of checking: a breach of one often breaks those after it too."""
 
+    ROLL = "a meeting has one roll, off which nobody drops once its business has begun"
     RIGHTS = "no member changes an absentee vote, whoever sent it"
     PERMANENCE = "nothing final changes"
     PRESSED_VOTES = "no organiser changes a vote that somebody else pressed"
@@ -126,12 +128,14 @@ class Checker:
         self._found_codes: set[str] = set()
         self._promises = Promises(actions)
         self._resolutions = Resolutions(actions)
+        self._rolls = Rolls(actions)
 
     def check(self) -> None:
         """Raise InvariantError for the first invariant that does not hold."""
         self._stored = _read_ballots(self._cluster)
         shown = list(self._cluster.chats.shown)
         checks = {
+            Invariant.ROLL: self._rolls.find_wrong_rolls,
             Invariant.PERMANENCE: self._find_changes_of_final,
             Invariant.PRESSED_VOTES: self._promises.find_changed_votes,
             Invariant.RIGHTS: self._promises.find_changes_by_members,
@@ -153,6 +157,11 @@ class Checker:
             if details := next(checks[invariant](), None):
                 raise InvariantError(invariant, details)
         self._promises.remember()
+
+    def check_rolls(self) -> None:
+        """Check only `Invariant.ROLL`, as the others know of nobody who is struck off."""
+        if details := next(self._rolls.find_wrong_rolls(), None):
+            raise InvariantError(Invariant.ROLL, details)
 
     def forget_screens(self) -> None:
         """Look for the finishing buttons again, as after a change of people or a restart."""

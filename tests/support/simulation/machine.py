@@ -187,6 +187,8 @@ class Simulation(RuleBasedStateMachine):
     def _count_typed(self, meeting: Meeting) -> None:
         for resolution in meeting.resolutions:
             self.counters["typed: final"] += bool(resolution.final_words)
+            is_later = resolution.voters not in (None, meeting.first_voters)
+            self.counters["typed: after a newcomer"] += is_later
             self.counters["typed: corrected"] += bool(resolution.correction)
         for edition in meeting.editions:
             self.counters["minuted corrections"] += any(edition.corrections.values())
@@ -280,7 +282,7 @@ class Simulation(RuleBasedStateMachine):
         idle = [id_ for id_ in model.list_participants() if not model.is_busy(id_)]
         may_merge = model.meetings and len(idle) > 1 and len(model.list_participants()) > 3
         return {
-            partial(self.work_on, unfinished): 64 if unfinished else 0,
+            partial(self.work_on, unfinished): 61 if unfinished else 0,
             self.send_absentee_vote: 6 if has_room else 0,
             self.call_meeting: 4 if has_room else 0,
             partial(self.tamper_with, model.meetings): 8 if model.meetings else 0,
@@ -292,6 +294,7 @@ class Simulation(RuleBasedStateMachine):
             self.change_body: 2,
             self.hold_elections: 1,
             self.revise_minutes: 1,
+            self.change_roll_during_meeting: 2,
             self.type_text: 1,
             self.let_time_pass: 2,
         }
@@ -563,6 +566,47 @@ class Simulation(RuleBasedStateMachine):
             self.pick([self.edit_notes, self.edit_notes, self.change_attendance])(meeting)
             self.checker.check()
 
+    def change_roll_during_meeting(self) -> None:
+        """About half come and type a resolution. Then members leave or join, or rules change."""
+        actions, model = self.actions, self.model
+        self.do(actions.call_meeting, ORGANISER, self.pick_body(), 0, None, None)
+        meeting = model.meetings[-1]
+        invited = list(model.list_invited(meeting))
+        for organisation in invited[: len(invited) // 2 + self.pick([0, 1])]:
+            self.do(actions.set_presence, ORGANISER, meeting, organisation, "in_person")
+        self.do(actions.type_resolution, ORGANISER, meeting, False)
+        self.pick([self.admit_newcomers, self.strike_off_the_absent])(meeting)
+        self.do(actions.issue, ORGANISER, meeting)
+
+    def admit_newcomers(self, meeting: Meeting) -> None:
+        actions, model = self.actions, self.model
+        invited = model.list_invited(meeting)
+        if meeting.body != ASSEMBLY:
+            rules = Rules(self.pick(QUORUMS))
+            self.do(actions.save_body, ORGANISER, meeting.body, rules, set(model.organisations))
+        elif len(model.list_participants()) < MAX_ORGANISATIONS + 2:
+            self.do(actions.add_organisation, ORGANISER)
+        self.checker.check()
+        if self.one_in(2):
+            for newcomer in sorted(model.list_invited(meeting).keys() - invited.keys()):
+                self.do(actions.set_presence, ORGANISER, meeting, newcomer, "in_person")
+        if not self.one_in(3):
+            self.do(actions.type_resolution, ORGANISER, meeting, False)
+
+    def strike_off_the_absent(self, meeting: Meeting) -> None:
+        """They return once the meeting is finished."""
+        absent = sorted(self.model.list_invited(meeting).keys() - meeting.came)[:2]
+        note(f"organisations {absent} are struck off until meeting {meeting.id} is finished")
+        for organisation in absent:
+            self.actions.strike_off(ORGANISER, organisation)
+        self.checker.check_rolls()
+        self.do(self.actions.finish_meeting, ORGANISER, meeting)
+        self.checker.check_rolls()
+        for organisation in absent:
+            has_vote = self.model.organisations[organisation].has_vote
+            self.do(self.actions.set_has_vote, ORGANISER, organisation, has_vote)
+        self.counters["struck off during a meeting"] += len(absent)
+
     def work_on(self, meetings: list[Meeting]) -> None:
         """Do something that is likely at a meeting's stage."""
         meeting = self.pick(meetings)
@@ -581,6 +625,7 @@ class Simulation(RuleBasedStateMachine):
             partial(self.prepare_ballot, meeting): (1 if prepared + open_ else 4 if counted else 16)
             * is_hall,
             partial(self.edit_notes, meeting): (6 if is_signable else 3) * is_hall,
+            partial(self.edit_meeting, meeting): 2 * is_hall,
             partial(self.end, meeting): 0 if meeting.is_over else 1 if is_hall and is_begun else 6,
             partial(self.issue, meeting): 0 if not is_due else 1 if is_signable else 8,
             partial(self.sign, meeting): 8 if is_signable else 0,
@@ -598,6 +643,7 @@ class Simulation(RuleBasedStateMachine):
         if not meeting.is_remote:
             on_ballots += [self.hold]
             on_meeting += [self.change_attendance, self.prepare_ballot, self.edit_notes]
+            on_meeting += [self.edit_meeting]
         moves = [partial(move, meeting.ballots) for move in on_ballots if meeting.ballots]
         self.pick([*moves, *(partial(move, meeting) for move in on_meeting)])()
 
@@ -685,6 +731,13 @@ class Simulation(RuleBasedStateMachine):
             self.do(action, user, meeting, self.pick(meeting.resolutions))
         else:
             self.do(actions.type_resolution, user, meeting, self.one_in(2))
+
+    def edit_meeting(self, meeting: Meeting) -> None:
+        user = self.pick_user()
+        if not meeting.is_over and self.one_in(2):
+            self.do(self.actions.postpone, user, meeting, self.pick([30, 180, 24 * 60]))
+        else:
+            self.do(self.actions.edit_meeting, user, meeting, self.pick([None, *MEMBERS[:3]]))
 
     def end(self, meeting: Meeting) -> None:
         """Finish it, or let its time come, perhaps while the bot is off."""

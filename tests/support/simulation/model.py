@@ -21,6 +21,7 @@ ROLES = ("main", "representative", "contact")
 """From the highest to the lowest."""
 CHECK_IN_LEAD = timedelta(hours=1)
 OVERRUN = timedelta(hours=6)
+MAX_PAUSE = timedelta(hours=1)
 
 
 @dataclass
@@ -38,6 +39,8 @@ class Organisation:
     people: dict[int, Listing] = field(default_factory=dict)
     has_vote: bool = True
     merged_into: int | None = None
+    is_struck_off: bool = False
+    """Only the lists of members follow it, so it is taken back within the same step."""
 
 
 @dataclass
@@ -89,6 +92,8 @@ class Resolution:
     final_words: str | None = None
     correction: str | None = None
     """Other words than the final ones, once they have been signed too."""
+    voters: set[int] | None = None
+    """Those who had a vote when it was typed; None for those of the meeting's first roll."""
 
 
 @dataclass(eq=False)
@@ -121,6 +126,7 @@ class Edition:
     """Those who could sign at the issue."""
     attendance: tuple[set[int], ...] = ()
     """Who had come and who had left, at the issue."""
+    place: str = ""
     needs_signature: bool = True
     is_signed: bool = False
     has_scan: bool = False
@@ -134,6 +140,7 @@ class Meeting:
     ends_at: datetime
     secretary: int | None
     chair: int | None = None
+    place: str = "Технопарк"
     is_remote: bool = False
     is_called: bool = True
     """False if it was recorded after the event."""
@@ -142,6 +149,10 @@ class Meeting:
     """Those that its notes have under "Decided"."""
     began_at: datetime | None = None
     """When its first business was done, if that was within its time."""
+    last_business_at: datetime | None = None
+    roll: dict[int, bool] | None = None
+    """{organisation: whether it votes} from its first business on. It only grows."""
+    first_voters: set[int] = field(default_factory=set)
     came: set[int] = field(default_factory=set)
     left: set[int] = field(default_factory=set)
     closed_roll: dict[int, bool] | None = None
@@ -169,9 +180,11 @@ class Meeting:
             return False
         edition = self.editions[-1]
         has_other_words = (
-            edition.typed != self.list_typed() or edition.corrections != self.list_corrections()
+            edition.notes != self.notes or edition.corrections != self.list_corrections()
         )
+        has_other_words |= edition.typed != self.list_typed()
         has_other_words |= edition.attendance != (self.came, self.left)
+        has_other_words |= (edition.place, edition.chair) != (self.place, self.chair)
         if has_other_words and edition.needs_signature and not edition.is_signed:
             return True
         return edition.results != self.list_results()
@@ -189,17 +202,20 @@ class Meeting:
         return "\n".join(resolution.words for resolution in self.resolutions)
 
     @property
-    def has_quorum(self) -> bool:
-        """Of a closed meeting in a hall. An empty one has none, whatever the rule."""
-        voters = {id_ for id_, has_vote in self.closed_roll.items() if has_vote}
+    def session_ends_at(self) -> datetime:
+        if self.last_business_at is None:
+            return self.ends_at
+        return max(self.ends_at, self.last_business_at) + MAX_PAUSE
+
+    def has_quorum(self, resolution: Resolution) -> bool:
+        """At a closed meeting in a hall. An empty one has none, whatever the rule."""
+        voters = self.first_voters if resolution.voters is None else resolution.voters
         came = voters & self.came
         return bool(came) and QUORUMS[self.quorum](len(came), len(voters))
 
     def list_typed(self) -> dict[Resolution, str]:
         """Return the typed resolutions that minutes would have now, with their words."""
-        if not (self.resolutions and self.has_quorum):
-            return {}
-        return {resolution: resolution.words for resolution in self.resolutions}
+        return {each: each.words for each in self.resolutions if self.has_quorum(each)}
 
     def list_corrections(self) -> dict[int, str | None]:
         return {ballot.id: ballot.correction for ballot in self.ballots if ballot.is_counted}
@@ -445,6 +461,7 @@ class Model:
         ) or any(
             organisation in m.came
             or (m.starts_at <= self.now and organisation in self.list_members(m.body))
+            or organisation in (m.roll or ())
             for m in self.meetings
             if not (m.is_remote or m.is_over)
         )
@@ -468,10 +485,6 @@ class Model:
 
     def save_body(self, body_id: int, rules: Rules, members: set[int]) -> None:
         body = self.bodies.setdefault(body_id, Body())
-        for meeting in self.meetings:  # resolutions may have been drafted before its time came
-            is_at_work = meeting.resolutions and self.is_running(meeting)
-            if is_at_work and meeting.body == body_id and rules.quorum != body.rules.quorum:
-                meeting.quorum = self.quorum_of(meeting)
         body.rules = rules
         body.keep_only(members)
         body.members |= members
@@ -488,15 +501,21 @@ class Model:
         if user not in self.staff or organisation not in self.list_participants():
             return False
         self.organisations[organisation].has_vote = has_vote
+        self.organisations[organisation].is_struck_off = False
         return True
 
     # Meetings
 
     def list_members(self, body: int) -> dict[int, bool]:
         """Return {organisation: whether it votes}."""
-        if body != ASSEMBLY:
-            return dict.fromkeys(sorted(self.bodies[body].members), True)
-        return {id_: self.organisations[id_].has_vote for id_ in self.list_participants()}
+        if body == ASSEMBLY:
+            members = {id_: self.organisations[id_].has_vote for id_ in self.list_participants()}
+        else:
+            members = dict.fromkeys(sorted(self.bodies[body].members), True)
+        return {id_: each for id_, each in members.items() if not self.is_struck_off(id_)}
+
+    def is_struck_off(self, organisation: int) -> bool:
+        return self.organisations[organisation].is_struck_off
 
     def move_clock(self, now: datetime) -> None:
         self.past_members[self.now] = self._list_all_members()
@@ -522,24 +541,50 @@ class Model:
         return first_list
 
     def list_invited(self, meeting: Meeting) -> dict[int, bool]:
-        """As `list_members`, with those who came before they left the body."""
+        """Return the roll with its newcomers, and those who came before they left the body."""
         if meeting.closed_roll is not None:
             return meeting.closed_roll
         members = self.list_members(meeting.body)
-        if not meeting.is_remote and meeting.ends_at < self.now:
-            members = self.list_members_at(meeting.body, meeting.ends_at)
+        if self._is_written_up(meeting):
+            members = self.list_members_at(meeting.body, meeting.session_ends_at)
+        invited = dict.fromkeys(sorted(meeting.came), False) | members
+        for id_, has_vote in self._find_fixed_roll(meeting).items():
+            invited[id_] = has_vote or invited.get(id_, False)
+        return invited
+
+    def _is_written_up(self, meeting: Meeting) -> bool:
+        return not meeting.is_remote and meeting.session_ends_at < self.now
+
+    def _find_fixed_roll(self, meeting: Meeting) -> dict[int, bool]:
+        """Return those who count for everything from now on, whether or not they come."""
+        if meeting.roll is not None:
+            return meeting.roll
+        members = self.list_members(meeting.body)
+        if meeting.began_at or self._is_written_up(meeting):
+            members = self.list_members_at(meeting.body, meeting.began_at or meeting.starts_at)
         return dict.fromkeys(sorted(meeting.came), False) | members
 
-    def _list_final_roll(self, meeting: Meeting) -> dict[int, bool]:
-        """Whoever joined after the start stays only if they came, or are on a ballot's roll."""
-        invited = self.list_invited(meeting)
-        if meeting.is_remote:
-            return invited
-        kept = meeting.came | self.list_members_at(meeting.body, meeting.starts_at).keys()
-        for ballot in meeting.ballots:
-            if ballot.roll:
-                kept |= ballot.roll.keys() | ballot.left_out
-        return {id_: has_vote for id_, has_vote in invited.items() if id_ in kept}
+    def _list_minuted(self, meeting: Meeting) -> dict[int, bool]:
+        """A newcomer that has neither come nor been counted for a decision is left out."""
+        kept = self._find_fixed_roll(meeting).items()
+        invited = self.list_invited(meeting).items()
+        return {id_: votes for id_, votes in invited if id_ in meeting.came or (id_, votes) in kept}
+
+    def list_counted(self, meeting: Meeting) -> dict[int, bool]:
+        """Return the roll for a decision that is recorded now."""
+        if meeting.closed_roll is None and self._is_written_up(meeting):
+            return self._list_minuted(meeting)
+        return self.list_invited(meeting)
+
+    def _fix_roll(self, meeting: Meeting) -> None:
+        if self.is_running(meeting) and not meeting.is_remote:
+            self._save_roll(meeting, self.list_counted(meeting))
+
+    def _save_roll(self, meeting: Meeting, roll: dict[int, bool]) -> None:
+        if meeting.roll is None:
+            meeting.first_voters = set(self.list_voters(self._find_fixed_roll(meeting), ()))
+        meeting.roll = roll
+        meeting.quorum = self.quorum_of(meeting)
 
     def has_begun(self, meeting: Meeting) -> bool:
         is_due = meeting.is_over or self.now >= meeting.starts_at - CHECK_IN_LEAD
@@ -569,10 +614,10 @@ class Model:
     def _close(self, meeting: Meeting) -> None:
         if meeting.is_over:
             return
-        meeting.closed_roll = self._list_final_roll(meeting)
+        self._save_roll(meeting, self._list_minuted(meeting))
+        meeting.closed_roll = meeting.roll
         meeting.closed_at = self.now
         meeting.closed_names = self.list_names()
-        meeting.quorum = self.quorum_of(meeting)
         for ballot in meeting.list_ballots("open"):
             if ballot.procedure != "paper":
                 self._count(ballot)
@@ -580,10 +625,42 @@ class Model:
     def quorum_of(self, meeting: Meeting) -> str:
         return meeting.quorum or self.bodies[meeting.body].rules.quorum
 
-    def _begin(self, meeting: Meeting) -> None:
-        meeting.quorum = self.quorum_of(meeting)
-        if self.is_running(meeting) and self.now <= meeting.ends_at:
+    def _record_business(self, meeting: Meeting) -> None:
+        if meeting.roll is None:
+            self._fix_roll(meeting)
+        if self.is_running(meeting) and not (meeting.is_remote or self._is_written_up(meeting)):
             meeting.began_at = meeting.began_at or self.now
+            meeting.last_business_at = self.now
+
+    def edit_meeting(self, user: int, meeting: Meeting, place: str, chair: int | None) -> bool:
+        if user not in self.staff or meeting.is_cancelled:
+            return False
+        meeting.place = place
+        meeting.chair = chair
+        return True
+
+    def postpone(self, user: int, meeting: Meeting, delay: timedelta) -> bool:
+        """Move a meeting that is not over. One that nobody has come to begins afresh."""
+        starts_at = meeting.starts_at + delay
+        day = starts_at.astimezone(ZONE).date()
+        is_new_day = day != meeting.starts_at.astimezone(ZONE).date()
+        is_on_record = any(ballot.roll for ballot in meeting.ballots)
+        closes_check_in = self.now < starts_at - CHECK_IN_LEAD
+        clears_check_ins = closes_check_in and not (meeting.began_at or is_on_record)
+        is_held = is_on_record or (meeting.came and not clears_check_ins)
+        is_future_day = is_new_day and day > self.now.astimezone(ZONE).date()
+        if user not in self.staff or (is_held and is_future_day):
+            return False
+        meeting.starts_at = starts_at
+        meeting.ends_at += delay
+        if is_new_day or closes_check_in:
+            meeting.began_at = None
+        if not is_held:
+            meeting.came, meeting.left = set(), set()
+            meeting.roll = meeting.quorum = None
+            for resolution in meeting.resolutions:
+                resolution.voters = None
+        return True
 
     def finish_meeting(self, user: int, meeting: Meeting) -> bool:
         if meeting.is_remote:
@@ -616,6 +693,8 @@ class Model:
             if self.now > meeting.ends_at + (timedelta() if meeting.is_remote else OVERRUN):
                 self._close(meeting)
             if not meeting.is_remote:
+                if meeting.resolutions and meeting.roll is None and self.now >= meeting.starts_at:
+                    self._fix_roll(meeting)
                 continue
             for ballot in meeting.list_ballots("counted"):
                 if ballot.is_decided_by_own_votes():
@@ -627,6 +706,8 @@ class Model:
     # What a count and a final result do outside their ballot
 
     def _count(self, ballot: Ballot) -> None:
+        if ballot.state == "open":
+            self._record_business(ballot.meeting)
         ballot.state = "counted"
         ballot.is_counted = True
         if ballot.election and not ballot.election.order:
@@ -752,7 +833,7 @@ class Model:
 
     def open_ballot(self, ballot: Ballot) -> bool:
         meeting = ballot.meeting
-        invited = self.list_invited(meeting)
+        invited = self.list_counted(meeting)
         voters = self.list_voters(invited, ballot.left_out)
         if not voters:
             return False
@@ -762,13 +843,14 @@ class Model:
                 and self._find_next_question(earlier) != ballot.question
             ):
                 return False
-        self._begin(meeting)
+        self._fix_roll(meeting)
+        self._record_business(meeting)
         ballot.state = "open"
         ballot.roll = {id_: self.list_representatives(id_) for id_ in voters}
         ballot.left_out = {id_ for id_, votes in invited.items() if votes and id_ not in voters}
         ballot.present = ballot.roll.keys() & meeting.came - meeting.left
         ballot.rules = self.bodies[meeting.body].rules.tightened_by(ballot.rules)
-        ballot.rules = replace(ballot.rules, quorum=meeting.quorum)
+        ballot.rules = replace(ballot.rules, quorum=self.quorum_of(meeting))
         ballot.names = meeting.closed_names or self.list_names()
         ballot.staff = set(self.staff)
         for earlier in self.opened:
@@ -859,7 +941,7 @@ class Model:
         """Tick or untick a mark, or "absent". The first hand opens a prepared ballot."""
         meeting, is_prepared = ballot.meeting, ballot.state == "prepared"
         if is_prepared:
-            voters = self.list_voters(self.list_invited(meeting), ballot.left_out)
+            voters = self.list_voters(self.list_counted(meeting), ballot.left_out)
             is_possible = ballot.procedure == "open" and organisation in voters
         else:
             is_possible = ballot.takes_entries and organisation in ballot.roll
@@ -883,7 +965,7 @@ class Model:
         meeting = ballot.meeting
         if ballot.roll:
             return set(ballot.present)
-        voters = self.list_voters(self.list_invited(meeting), ballot.left_out)
+        voters = self.list_voters(self.list_counted(meeting), ballot.left_out)
         return (meeting.came - meeting.left).intersection(voters)
 
     @_if_possible
@@ -897,7 +979,7 @@ class Model:
             return False
         may_open = mark in ballot.question.marks if ballot.question.options else mark == "for"
         if ballot.state == "prepared" and ballot.procedure == "open" and may_open:
-            roll = len(self.list_voters(self.list_invited(meeting), ballot.left_out))
+            roll = len(self.list_voters(self.list_counted(meeting), ballot.left_out))
             if seen and QUORUMS[self.quorum_of(meeting)](len(seen), roll):
                 self.put_to_vote(user, ballot)
         question, choices = ballot.question, dict.fromkeys(seen - ballot.votes.keys(), mark)
@@ -997,10 +1079,11 @@ class Model:
     def type_resolution(self, user: int, meeting: Meeting, resolution: Resolution) -> bool:
         if not self.runs(user, meeting):
             return False
+        self._fix_roll(meeting)
+        if meeting.roll is not None:
+            resolution.voters = set(self.list_voters(meeting.roll, ()))
         if not meeting.resolutions and self.now >= meeting.starts_at:
-            self._begin(meeting)
-        if not meeting.resolutions and self.has_begun(meeting):
-            meeting.quorum = self.quorum_of(meeting)
+            self._record_business(meeting)
         meeting.resolutions.append(resolution)
         return True
 
@@ -1048,6 +1131,7 @@ class Model:
                 edition.voted[ballot.id] = (ballot.words, ballot.list_named_votes())
         edition.signers = self._list_witnesses(edition) - {issuer}
         edition.attendance = (set(meeting.came), set(meeting.left))
+        edition.place = meeting.place
         edition.corrections = meeting.list_corrections()
         edition.needs_signature = meeting.needs_signature
         meeting.editions.append(edition)
