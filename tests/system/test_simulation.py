@@ -24,7 +24,7 @@ ACTIONS = (
     *("check_in", "check_in_everybody", "set_presence", "prepare_ballot", "put_to_vote"),
     *("vote", "take_back", "enter_hand", "enter_other_hands", "enter_papers", "close_ballot"),
     *("add_next_round", "reword", "cancel_ballot", "issue", "sign", "upload_scan"),
-    *("edit_listing", "appoint", "dismiss", "edit_meeting", "postpone"),
+    *("edit_listing", "appoint", "dismiss", "edit_meeting"),
     *("type_resolution", "reword_resolution", "remove_resolution"),
 )
 MUST_BE_REACHED = (
@@ -34,8 +34,10 @@ MUST_BE_REACHED = (
     *(f"final: hall, {procedure}, by a signature" for procedure in ("open", "secret", "paper")),
     *(f"final: {kind}, open, by a scan" for kind in ("remote", "hall")),
     *(f"verdict: {verdict}" for verdict in ("adopted", "not_adopted", "no_quorum")),
+    "postpone accepted",
     *("restarts", "extended votes", "signed reissues", "finishing steps", "reminders: 2"),
     *("swapped names", "minuted corrections", "struck off during a meeting"),
+    *(f"old screen: {kind}" for kind in ("the other hands", "a phoned vote", "an RSVP")),
     *("final elections", "final by-elections", "elections signed out of order"),
     *(
         f"typed: {state}"

@@ -17,6 +17,8 @@ from bot.features.meetings.hall import views as hall_views
 from bot.features.minutes import summary
 from bot.features.minutes.models import Content
 from bot.features.people.listings import losses
+from bot.framework import stamps
+from bot.framework.policies import object_ids
 from bot.framework.records import responses
 from bot.framework.request import Notification
 from bot.runtime.delivery import timing
@@ -182,7 +184,17 @@ def count_newcomers_for_earlier_resolutions(monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setattr(Content, "as_of", lambda content, _version: content)
 
 
+def let_buttons_rest_on_no_entries(monkeypatch: pytest.MonkeyPatch) -> None:
+    def list_only_wordings(context, callback, **_options: object):
+        if not context.app.routes[type(callback)].acts:
+            return []
+        return stamps.list_wordings(context, object_ids(callback))
+
+    monkeypatch.setattr(stamps, "list_grounds", list_only_wordings)
+
+
 FAULTS = {
+    let_buttons_rest_on_no_entries: Invariant.OLD_SCREENS,
     let_the_roll_follow_the_register: Invariant.ROLL,
     count_newcomers_for_earlier_resolutions: Invariant.CLAUSES,
     redraw_nothing: Invariant.CARDS,

@@ -17,7 +17,7 @@ from zlib import crc32
 
 from bot.features.absentee.callbacks import CloseEarly
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Presence
+from bot.features.assembly.models import Presence, Rsvp
 from bot.features.ballots.callbacks import Choose, ReplaceVote, TakeBackVote
 from bot.features.bodies.callbacks import NewBody
 from bot.features.meetings.agenda.callbacks import FinishMeeting
@@ -26,6 +26,7 @@ from bot.features.meetings.attendance.callbacks import (
     Arrivals,
     CheckIn,
     CheckInAll,
+    RecordRsvp,
     SetPresence,
 )
 from bot.features.meetings.hall.callbacks import (
@@ -55,6 +56,7 @@ from tests.support.simulation.model import (
     Papers,
     Resolution,
 )
+from tests.support.simulation.old_screens import OldScreens
 from tests.support.steps.voting import TRACKING_CODE
 
 _EXPIRED_POWER = {
@@ -139,6 +141,7 @@ class Actions:
     def __init__(self, cluster: Cluster, model: Model) -> None:
         self.cluster, self.model = cluster, model
         self.secret_votes: list[SecretVote] = []
+        self.old_screens = OldScreens(cluster)
         self.was_accepted = True
         """Of the last action."""
         self._serial = 100
@@ -389,6 +392,11 @@ class Actions:
         remove = RemoveRecord(meeting.id, "absentee_vote" if meeting.is_remote else "meeting")
         reply = self.cluster.fill_in(user, remove, _REASON)
         self._agree(reply, self.model.cancel_meeting(user, meeting))
+
+    def enter_rsvp(self, user: int, meeting: Meeting, organisation: int) -> None:
+        """Enter that it is coming. The model keeps no RSVPs, so call it only where it must work."""
+        reply = self.cluster.press(user, RecordRsvp(meeting.id, Rsvp.COMING, organisation))
+        self._agree(reply, must_accept=True)
 
     def check_in(self, user: int, meeting: Meeting, organisation: int) -> None:
         check_in = CheckIn(meeting.id, Presence("in_person"), organisation)

@@ -56,6 +56,7 @@ WHERE kind = 'reminder' AND message_id IS NOT NULL GROUP BY 1, 2, 3
 class Invariant(StrEnum):
     """In the order of checking: a breach of one often breaks those after it too."""
 
+    OLD_SCREENS = "a button changes nothing once a colleague has changed the entries it affects"
     ROLL = "a meeting has one roll, off which nobody drops once its business has begun"
     RIGHTS = "no member changes an absentee vote, whoever sent it"
     PERMANENCE = "nothing final changes"
@@ -135,6 +136,7 @@ class Checker:
         self._stored = _read_ballots(self._cluster)
         shown = list(self._cluster.chats.shown)
         checks = {
+            Invariant.OLD_SCREENS: self._actions.old_screens.find_changes,
             Invariant.ROLL: self._rolls.find_wrong_rolls,
             Invariant.PERMANENCE: self._find_changes_of_final,
             Invariant.PRESSED_VOTES: self._promises.find_changed_votes,

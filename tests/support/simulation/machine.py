@@ -28,6 +28,10 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
+from bot.features.assembly.callbacks import CastVote, ShowHands
+from bot.features.ballots.callbacks import EnterVote, TakeBackVote
+from bot.features.meetings.attendance.callbacks import RecordRsvp, ShowSeat
+from bot.features.meetings.hall.callbacks import EnterOtherHands
 from tests.support.simulation.actions import Actions, DisagreementError, Proposal
 from tests.support.simulation.cluster import Cluster
 from tests.support.simulation.counting import MAJORITIES, QUORUMS, Question, Rules
@@ -41,6 +45,7 @@ from tests.support.simulation.model import (
     Papers,
     Resolution,
 )
+from tests.support.simulation.old_screens import OldButton
 from tests.support.users import ORGANISER, SECOND_ORGANISER, STRANGER
 from tests.support.world import START_TIME
 
@@ -282,7 +287,7 @@ class Simulation(RuleBasedStateMachine):
         idle = [id_ for id_ in model.list_participants() if not model.is_busy(id_)]
         may_merge = model.meetings and len(idle) > 1 and len(model.list_participants()) > 3
         return {
-            partial(self.work_on, unfinished): 61 if unfinished else 0,
+            partial(self.work_on, unfinished): 59 if unfinished else 0,
             self.send_absentee_vote: 6 if has_room else 0,
             self.call_meeting: 4 if has_room else 0,
             partial(self.tamper_with, model.meetings): 8 if model.meetings else 0,
@@ -295,6 +300,7 @@ class Simulation(RuleBasedStateMachine):
             self.hold_elections: 1,
             self.revise_minutes: 1,
             self.change_roll_during_meeting: 2,
+            self.work_side_by_side: 3 if CHEAT in model.staff else 0,
             self.type_text: 1,
             self.let_time_pass: 2,
         }
@@ -452,6 +458,64 @@ class Simulation(RuleBasedStateMachine):
             self.checker.check()
         action = self.pick([self.actions.reword, self.actions.cancel_ballot])
         self.do(action, CHEAT, self.pick(ballots))
+
+    # Two organisers, the first of whom has an old screen
+
+    def work_side_by_side(self) -> None:
+        """Both enter something for an organisation that neither of them represents."""
+        theirs = {id_ for user in STAFF for id_ in self.model.list_places(user)}
+        voters = self.model.list_voters(self.model.list_members(ASSEMBLY), theirs)
+        if voters:
+            self.pick([self.clear_hand, self.change_phoned_vote, self.enter_rsvp])(
+                self.pick(voters)
+            )
+
+    def clear_hand(self, organisation: int) -> None:
+        """Her "The other 2: for" would then enter three votes."""
+        actions = self.actions
+        self.do(actions.call_meeting, ORGANISER, ASSEMBLY, 0, None, None)
+        meeting = self.model.meetings[-1]
+        self.do(actions.check_in_everybody, ORGANISER, meeting)
+        self.do(actions.prepare_ballot, ORGANISER, meeting, Proposal())
+        [ballot] = meeting.ballots
+        self.do(actions.enter_hand, self.pick(STAFF), ballot, organisation, "against", True)
+        buttons = actions.old_screens.keep_buttons(
+            ORGANISER, ShowHands(ballot.id), lambda each: isinstance(each, EnterOtherHands)
+        )
+        self.do(actions.enter_hand, SECOND_ORGANISER, ballot, organisation, "against", False)
+        self.press_old_button("the other hands", buttons)
+
+    def change_phoned_vote(self, organisation: int) -> None:
+        """She would replace or take back an entry that she has not seen."""
+        actions = self.actions
+        self.do(actions.send_absentee_vote, ORGANISER, ASSEMBLY, Proposal(), 1)
+        self.checker.check()
+        [ballot] = self.model.meetings[-1].ballots
+        if self.one_in(2):
+            self.do(actions.vote, self.pick(STAFF), ballot, organisation, "abstain", 0)
+        buttons = actions.old_screens.keep_buttons(
+            ORGANISER,
+            EnterVote(ballot.id, organisation),
+            lambda each: isinstance(each, CastVote | TakeBackVote),
+        )
+        self.do(actions.vote, SECOND_ORGANISER, ballot, organisation, "for", 0)
+        self.press_old_button("a phoned vote", buttons)
+
+    def enter_rsvp(self, organisation: int) -> None:
+        actions = self.actions
+        self.do(actions.call_meeting, ORGANISER, ASSEMBLY, 3, None, None)
+        meeting = self.model.meetings[-1]
+        buttons = actions.old_screens.keep_buttons(
+            ORGANISER, ShowSeat(meeting.id, organisation), lambda each: isinstance(each, RecordRsvp)
+        )
+        actions.enter_rsvp(SECOND_ORGANISER, meeting, organisation)
+        self.press_old_button("an RSVP", buttons)
+
+    def press_old_button(self, kind: str, buttons: list[OldButton]) -> None:
+        for button in buttons:
+            note(f"{button.user} presses {button.label!r} on an old screen")
+            self.actions.old_screens.press(button)
+            self.counters[f"old screen: {kind}"] += 1
 
     # The other moves
 
