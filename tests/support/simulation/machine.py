@@ -648,8 +648,9 @@ class Simulation(RuleBasedStateMachine):
         if meeting.body != ASSEMBLY:
             rules = Rules(self.pick(QUORUMS))
             self.do(actions.save_body, ORGANISER, meeting.body, rules, set(model.organisations))
-        elif len(model.list_participants()) < MAX_ORGANISATIONS + 2:
-            self.do(actions.add_organisation, ORGANISER)
+        elif len(model.list_participants()) <= MAX_ORGANISATIONS:
+            for _ in range(2):
+                self.do(actions.add_organisation, ORGANISER)
         self.checker.check()
         if self.one_in(2):
             for newcomer in sorted(model.list_invited(meeting).keys() - invited.keys()):

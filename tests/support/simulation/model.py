@@ -183,6 +183,7 @@ class Meeting:
             edition.notes != self.notes or edition.corrections != self.list_corrections()
         )
         has_other_words |= edition.typed != self.list_typed()
+        has_other_words |= bool(self.list_ballots("open"))
         has_other_words |= edition.attendance != (self.came, self.left)
         has_other_words |= (edition.place, edition.chair) != (self.place, self.chair)
         if has_other_words and edition.needs_signature and not edition.is_signed:
