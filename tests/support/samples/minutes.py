@@ -9,8 +9,7 @@ from bot.features.assembly.models import Ballot, BallotKind, Meeting, Procedure
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.ballots import cancel_ballot
 from bot.features.assembly.operations.meetings import close_meeting
-from bot.features.assembly.operations.roll import list_seats
-from bot.features.decisions.typed import save_item
+from bot.features.assembly.operations.roll import fix_roll, list_seats
 from bot.features.minutes import files
 from bot.features.minutes.services import issue_automatically
 from bot.features.roadmap.models import ActionItem
@@ -74,7 +73,8 @@ async def hold_meeting(world: World, *titles: str, present: int = 7, **fields: o
 async def take_notes(world: World, meeting: Meeting, number: int, **fields: object) -> None:
     def save(request: Request) -> None:
         item = request.store.agenda.list_for(meeting.id)[number - 1]
-        save_item(request, replace(item, **fields))
+        request.store.agenda.update(replace(item, **fields))
+        fix_roll(request, meeting.id)
 
     await as_organiser(world, save)
 
