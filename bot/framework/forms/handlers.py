@@ -12,10 +12,11 @@ from bot.framework.forms import callbacks, engine, pickers, previews, reviews, s
 from bot.framework.forms.engine import Draft, Question, Widget
 from bot.framework.forms.questions import NO, YES
 from bot.framework.permissions import Permission
-from bot.framework.policies import authorise_form
+from bot.framework.policies import authorise_form, form_object_ids
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Screen, Text
+from bot.framework.stamps import list_wordings
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.USE_OWN_DATA)
@@ -159,7 +160,21 @@ def list_review(request: Request, version: int) -> list[int]:
     return [shown.digest] if shown else []
 
 
-@routes.button(callbacks.SubmitForm, refresh=show_draft_or_subject, rests_on=list_review)
+def _list_review_and_subject(request: Request, callback: callbacks.SubmitForm) -> list[object]:
+    """Add the words of the form's subject, which a short review does not repeat.
+
+    An edit needs none: it asks again for each field that has changed meanwhile.
+    """
+    route = authorise_form(request, callback.form_name, callback.form_subject)
+    grounds: list[object] = [*list_review(request, callback.version)]
+    if not route.form.is_edit:
+        grounds += list_wordings(request, form_object_ids(route, callback.form_subject))
+    return grounds
+
+
+@routes.button(
+    callbacks.SubmitForm, refresh=show_draft_or_subject, rests_on=_list_review_and_subject
+)
 def submit_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
     """Submit a form from its review screen, or from the preview of its email."""
     return finish_form(request, callback, services.submit_reviewed)

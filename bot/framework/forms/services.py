@@ -313,13 +313,17 @@ def _digest(request: Request, review: Screen, paper: object = None) -> int:
 def is_as_reviewed(request: Request, draft: Draft) -> bool:
     """Return whether the draft's review would still read as it was last shown, if it was shown.
 
-    It is drawn again for the time at which it was shown, so that the clock makes no difference.
+    If it reads differently now, it is drawn again for the time at which it was shown, so that the
+    clock makes no difference.
     """
     shown = request.store.drafts.find_review(request.actor.id, draft.version)
     if shown is None:
         return True
-    _review, digest = _draw_review(replace(request, now=shown.at), draft)
-    return digest == shown.digest
+    for at in (request.now, shown.at):
+        _review, digest = _draw_review(replace(request, now=at), draft)
+        if digest == shown.digest:
+            return True
+    return False
 
 
 def _submit_buttons(request: Request, draft: Draft) -> list[Button]:
@@ -518,12 +522,21 @@ def submit_reviewed(
     Raises:
         Refusal: If the review is outdated. The caller must roll back.
     """
-    if is_as_reviewed(request, draft):
+    if is_as_reviewed(request, draft) or _is_saved_already(request, route, draft):
         return submit_draft(request, route, draft, is_silent=is_silent)
     if obstacle := check_complete_draft(request, route, draft):
         return replace(obstacle, alert=Text("press-outdated"), is_refusal=True)
     submit_draft(request, route, draft, is_silent=is_silent)
     raise Refusal("press-outdated")
+
+
+def _is_saved_already(request: Request, route: FormRoute, draft: Draft) -> bool:
+    """Return whether a colleague has made the same edit, so that submitting changes nothing."""
+    if not (route.form.is_edit and route.initial):
+        return False
+    answers = engine.answers_to_submit(route.form, draft.answers)
+    changes = answers.items() - draft.initial_answers.items()
+    return changes <= route.initial(request, draft.subject).items()
 
 
 def submit_draft(

@@ -6,6 +6,7 @@ import pytest
 
 from bot.framework.forms.engine import Question
 from bot.framework.records.declaration import RecordType
+from tests.support.labels import ru
 from tests.support.records.every_type import (
     REPLACING_FIELDS,
     Connect,
@@ -42,7 +43,8 @@ async def test_edits_of_different_fields_both_survive(
     await second.start_editing(record_type, record_id)
     await second.fill(plans[1])
     await first.edit(record_type, record_id, plans[0])
-    await second.submit()
+    if ru("press-outdated") in await second.submit():  # its review had the old title or notice
+        await second.submit()
 
     expected = {key: sample.value for plan in plans for key, sample in plan.items()}
     after = await first.read_answers(record_type, record_id)
