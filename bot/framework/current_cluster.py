@@ -7,19 +7,32 @@ commit.
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
 from contextvars import ContextVar
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from bot.features.home.models import ClusterSettings
     from storage.store import Store
 
-_uncommitted: ContextVar[ClusterSettings] = ContextVar("uncommitted cluster settings")
-"""The description that the current transaction has saved but not yet committed.
+_commit_callbacks: ContextVar[Sequence[Callable[[], None]]] = ContextVar("commit callbacks")
+"""What the current transaction will do at its commit, once it has saved a description.
 
+A savepoint that is rolled back takes its callbacks out of that list, and so its description too.
 No other transaction sees it, because `Database` runs each in a context of its own.
 """
+
+
+@dataclass(frozen=True)
+class _Publication:
+    """The callback that makes a saved description everybody's."""
+
+    cluster: CurrentCluster
+    settings: ClusterSettings
+
+    def __call__(self) -> None:
+        self.cluster.committed = self.settings
 
 
 class CurrentCluster:
@@ -27,10 +40,13 @@ class CurrentCluster:
 
     def __init__(self, initial: ClusterSettings) -> None:
         self._initial = initial
-        self._committed = initial
+        self.committed = initial
 
     def get(self) -> ClusterSettings:
-        return _uncommitted.get(self._committed)
+        for callback in reversed(_commit_callbacks.get(())):
+            if isinstance(callback, _Publication):
+                return callback.settings
+        return self.committed
 
     def load(self, store: Store) -> None:
         """Read the stored description; the initial one serves until an organiser has signed in."""
@@ -38,7 +54,7 @@ class CurrentCluster:
         stored = store.cluster_settings.get()
         if not stored.has_had_organiser:
             stored = initial
-        self._committed = replace(
+        self.committed = replace(
             stored,
             operator_name=stored.operator_name or initial.operator_name,
             operator_address=stored.operator_address or initial.operator_address,
@@ -46,10 +62,6 @@ class CurrentCluster:
 
     def save(self, store: Store, settings: ClusterSettings) -> None:
         """Store a description. This transaction reads it at once, and others after the commit."""
-
-        def publish() -> None:
-            self._committed = settings
-
         store.cluster_settings.save(settings)
-        store.on_commit(publish)
-        _uncommitted.set(settings)
+        store.on_commit(_Publication(self, settings))
+        _commit_callbacks.set(store.sql.commit_callbacks)
