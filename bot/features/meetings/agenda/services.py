@@ -80,7 +80,7 @@ def add_item(request: Request, meeting: Meeting, answers: Answers) -> AgendaItem
     is_late = has_notice_arrived(request, meeting)
     item = replace(forms.apply_answers(empty, answers), is_late=is_late)
     with changing_facts(request, meeting):
-        item = replace(item, id=request.store.agenda.add(empty).id)
+        item = replace(item, id=request.store.agenda.add(replace(item, decided="")).id)
         save_item(request, item)
     copies.update_copies(request, meeting)
     return item
