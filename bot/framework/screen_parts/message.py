@@ -263,18 +263,19 @@ class Screen:
 
         Those of options and callouts come first, then `buttons`, then links, sections and filters.
         To move a block's button in the chat, repeat it in `buttons`; a page still shows it once.
-        An option never moves: "Abstain" stays, though "Confirm" would then cast the same vote.
+        An option stays beside another label: "Abstain" does, though "Confirm" casts the same vote.
         """
         first: list[Button] = []
         last: list[Button] = []
         own_targets = []
+        own_labels = [button.label for button in self.buttons]
         for button in self.buttons:
             if button.kind is not ButtonKind.TAB:  # the filter "All" leads where its tab does
                 own_targets.append((button.callback, button.url))
         for block in self.flat_blocks:
             for button in list_block_buttons(block):
                 is_repeated = (button.callback, button.url) in own_targets
-                if is_repeated and not isinstance(block, Options):
+                if is_repeated and (button.label in own_labels or not isinstance(block, Options)):
                     continue
                 if isinstance(block, Options | Callout):
                     first.append(button)
