@@ -69,7 +69,7 @@ from bot.lib.refusal import Refusal, require_target
 
 VOTE_ENTERED = MessageKind("vote entered")
 VOTE_REPLACED = MessageKind("vote replaced")
-VOTING_CANCELLED = MessageKind("voting cancelled")
+VOTING_CANCELLED = MessageKind("voting cancelled", permission=Permission.PUBLIC)
 TELL_ENTRIES_JOB = "notify of entered votes"
 
 routes = Routes(Permission.VOTE, section=callbacks.ShowBallots, marker=Marker.BALLOT)

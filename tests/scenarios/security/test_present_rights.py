@@ -36,6 +36,7 @@ FOR_THOSE_WHO_LEFT = {
     "organiser removed",
     "status changed",
     "text removal",
+    "voting cancelled",
 }
 """They tell of a lost right, take something back, or answer what the person has sent."""
 FOR_STAFF = {
