@@ -526,7 +526,9 @@ def submit_reviewed(
         return submit_draft(request, route, draft, is_silent=is_silent)
     if obstacle := check_complete_draft(request, route, draft):
         return replace(obstacle, alert=Text("press-outdated"), is_refusal=True)
-    submit_draft(request, route, draft, is_silent=is_silent)
+    reply = submit_draft(request, route, draft, is_silent=is_silent)
+    if reply.is_refusal:
+        return reply
     raise Refusal("press-outdated")
 
 

@@ -254,7 +254,8 @@ def _show_if_outdated(request: Request, application: Application, version: int) 
     try:
         services.check_pending(application, version)
     except Refusal as refusal:
-        return show_application(request, application).prepend(refusal_text(refusal))
+        card = show_application(request, application).prepend(refusal_text(refusal))
+        return replace(card, is_refusal=True)
     return None
 
 
