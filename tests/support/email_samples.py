@@ -18,6 +18,7 @@ from bot.channels.email.links import message_subject
 from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.features.absentee import services as absentee
 from bot.features.absentee import views as absentee_views
+from bot.features.assembly.callbacks import CastVote
 from bot.features.assembly.models import AbsenteeVote, Meeting
 from bot.features.ballots import restore, voting, withdrawal
 from bot.features.bodies import services as bodies
@@ -245,7 +246,8 @@ def _enter_vote(request: Request) -> None:
     vote = _open_vote(request)
     [ballot] = vote.ballots
     acting_for = _entered_for(request, vote)
-    voting.cast_vote(request, ballot, acting_for, ballot.wording_version, "abstain")
+    press = CastVote(ballot.id, acting_for.organisation_id, ballot.wording_version, "abstain")
+    voting.cast_vote(request, ballot, acting_for, press)
     voting.tell_entries(_job(request, f"{vote.id}:{acting_for.organisation_id}"))
 
 

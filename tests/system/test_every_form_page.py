@@ -11,9 +11,11 @@ from unittest.mock import patch
 import pytest
 
 from bot.features.assembly.models import FOR
+from bot.features.people.callbacks import AcceptAsListed
 from bot.framework.forms.callbacks import ChooseAnswer, ResumeForm, SubmitForm
 from bot.framework.forms.engine import Draft, new_draft
 from bot.framework.forms.fields import is_asked_apart, page_questions
+from bot.framework.forms.subjects import pack_callback
 from tests.support import users
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
@@ -24,7 +26,12 @@ from tests.support.plugins import collect, collect_entries, collect_items
 from tests.support.records.samples import DISTINCT_PICKERS
 from tests.support.steps import assembly
 from tests.support.steps.accounts import open_world_with_mail
-from tests.support.steps.people import admit_organisation, list_by_email, register_organisers
+from tests.support.steps.people import (
+    admit_organisation,
+    list_by_email,
+    register_organisers,
+    submit_application,
+)
 from tests.support.web_client import WebClient, telegram_user_browser
 from tests.support.world import World
 
@@ -158,6 +165,9 @@ async def test_every_form_has_labelled_inputs_and_a_submit_button(world: World) 
     page = await telegram_user_browser(world, users.ORGANISER)
     for add_options in collect("samples", "add_options"):
         await add_options(world)
+    await submit_application(world, users.participant(2))
+    [(application_id,)] = await world.rows("SELECT max(id) FROM applications")
+    packed_subjects = {"application_listed": pack_callback(AcceptAsListed(application_id, 0))}
     subjects = {}
     for name, add_subject in collect_entries("samples", "FORM_SUBJECTS").items():
         subjects[name] = await add_subject(world)
@@ -167,7 +177,7 @@ async def test_every_form_has_labelled_inputs_and_a_submit_button(world: World) 
         if name in subjects or route.form.build_for:
             draft = Draft(name, subjects.get(name, 0))
         else:
-            draft = new_draft(route.form, subject_id=int(needs_subject))
+            draft = new_draft(route.form, subject_id=packed_subjects.get(name, int(needs_subject)))
         if route.form.questions and is_asked_apart(route.form, route.form.questions[0]):
             draft = replace(draft, step=page_questions(route.form, {})[0].key)
         with patch("bot.channels.web.actions.get_resumable_draft", return_value=draft):

@@ -136,11 +136,15 @@ async def test_changed_section_returns_to_its_page_and_keeps_the_query(world: Wo
     world.clock.tick(days=14)
     olga = await telegram_user_browser(world, users.ORGANISER)
     await olga.opens("/meetings/1")
-    await post(olga, SetPresence(1, 2, Presence.IN_PERSON))
+    await olga.posts(
+        data=await world.button_data(users.ORGANISER, SetPresence(1, 2, Presence.IN_PERSON))
+    )
     url = "/meetings/1?in=attendance&page=1"
     await olga.opens(url)
     assert olga.text.count("Нет ответа") == 2
-    await post(olga, SetPresence(1, 1, Presence.ONLINE))
+    await olga.posts(
+        data=await world.button_data(users.ORGANISER, SetPresence(1, 1, Presence.ONLINE))
+    )
     assert olga.text.count("Нет ответа") == 1
     assert olga.url == f"{url}#attendance"
     assert '<span class="badge good">Онлайн' in olga.html

@@ -13,6 +13,7 @@ from bot.features.people import callbacks as people
 from bot.features.polls.callbacks import ClosePoll
 from bot.features.roadmap import forms as action_item
 from bot.framework.email_preview import PreviewEmail
+from bot.framework.i18n import restore_links
 from bot.framework.records.callbacks import RemindByHand, ShowCallList
 from tests.support.labels import ru
 from tests.support.plugins import ALL_FEATURES, collect_entries
@@ -107,7 +108,7 @@ async def test_back_leads_to_the_form_with_its_text_and_files(cluster):
 
     await page.presses(ru("email-preview-button"))
     frame = await page.client.get(find_frame(page.html))
-    assert "Смета.pdf" in frame.text
+    assert "Смета.pdf" in restore_links(frame.text)
     assert "sandbox" in frame.headers["content-security-policy"]
     assert "script" not in frame.headers["content-security-policy"]
     colleague = await OnPage.connect(cluster, ORGANISER)

@@ -20,7 +20,12 @@ FIRST_MOMENT = datetime(2026, 3, 2, 17, tzinfo=ZoneInfo("Asia/Novosibirsk"))
 MOMENTS = [FIRST_MOMENT + timedelta(days=53 * step) for step in range(7)]
 """Every weekday and every season: "Friday" and "11 July" are not understood on all of them."""
 MISTAKES = ("?", "abc", "12ab345", "123-45-67", "+7 383", "a@b", "5.13", "Monday", "03/04")
-ASKING_FOR_MORE = {"staff-needs-name-and-email", "meeting-guest-needs-name", "poll-needs-options"}
+ASKING_FOR_MORE = {
+    "application-name-first",
+    "staff-needs-name-and-email",
+    "meeting-guest-needs-name",
+    "poll-needs-options",
+}
 """The example of an address or a date was understood, but is only a part of the answer."""
 
 EXAMPLE = re.compile(

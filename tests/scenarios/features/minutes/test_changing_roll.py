@@ -22,7 +22,7 @@ from tests.support.samples.minutes import CHAIR, name_of
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
 from tests.support.steps.agenda import adopt_unanimously, list_items, open_item
-from tests.support.steps.callbacks import press
+from tests.support.steps.callbacks import press, press_forged
 from tests.support.steps.minutes import (
     issue_minutes,
     person_id,
@@ -130,7 +130,7 @@ async def test_absent_newcomers_take_no_quorum_away(cluster: World, is_finished:
     meeting = await begin(cluster, 1, 2, 3)
     await add_voters(cluster, 6, 7)
     if is_finished:
-        await press(cluster, ORGANISER, FinishMeeting(meeting.id))
+        await press_forged(cluster, ORGANISER, FinishMeeting(meeting.id))
         await cluster.presses_keys(ORGANISER, "item-finish-yes")
         assert "3 из 5" in await read_card(cluster, meeting)
     assert "ворума н" not in await read_review(cluster, meeting)

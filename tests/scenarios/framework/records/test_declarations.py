@@ -36,8 +36,9 @@ from bot.framework.records.declaration import (
     Removal,
 )
 from bot.framework.records.editing import created
+from bot.framework.records.models import Action, Subject
 from bot.framework.rendering import Renderer
-from bot.framework.request import Request
+from bot.framework.request import Context, Request
 from bot.framework.routing import Routes, check_parameters
 from bot.framework.screen import Button, Screen, Text, screen
 from bot.sandbox.demo.cluster import start_and_consent
@@ -108,6 +109,14 @@ class Decline(Callback, tag="test-decline"):
 VISITS: dict[int, Visit] = {}
 
 
+def load_visit(context: Context, visit_id: int) -> Visit | None:
+    """Read a deletion from the history, which is rolled back while the user has yet to agree."""
+    changes = context.store.changes.list_for(Subject("visit", visit_id))
+    if any(change.action is Action.DELETED for change in changes):
+        return None
+    return VISITS.get(visit_id)
+
+
 def words(text: str) -> Text:
     return Text.of("as-is", text=text)
 
@@ -130,7 +139,7 @@ def buttons(visit: Visit) -> list[Button]:
 
 VISIT = RecordType[Visit](
     model=Visit,
-    load=lambda _context, visit_id: VISITS.get(visit_id),
+    load=load_visit,
     policy=Policy(any_object={Permission.MANAGE, Permission.READ}),
     title=lambda visit: visit.title,
     show=ShowVisit,
@@ -148,7 +157,7 @@ VISIT = RecordType[Visit](
         to_answers=lambda visit: visit.answers,
         save=save,
     ),
-    removal=Removal(delete=lambda _request, visit: VISITS.pop(visit.id)),
+    removal=Removal(delete=lambda _request, _visit: None),
     messages=Messages(
         audience=copies.all_participants,
         notice=lambda _context, visit: screen(

@@ -146,6 +146,8 @@ async def test_an_open_form_does_not_undo_what_a_colleague_has_answered(cluster:
     await cluster.says(COLLEAGUE, "-", "66")
     await give_figures(cluster, FIRST, "5", "6")
     await cluster.presses(COLLEAGUE, SEND)
+    assert cluster.alert(COLLEAGUE) == ru("press-outdated")  # her review lacked that answer
+    await cluster.presses(COLLEAGUE, SEND)
     assert await read_values(cluster) == {REVENUE: "5", EMPLOYEES: "66"}
 
 

@@ -156,7 +156,9 @@ async def test_items_added_after_the_minutes_are_told_at_once_in_one_message(
     review = await paste(cluster, LINES)
     assert "Вам даны поручения" in review
     assert len(cluster.messages(HEAD)) == before
-    assert "получат сообщения" in await cluster.presses(ORGANISER, ru("form-send-action_items"))
+    question = await cluster.presses(ORGANISER, ru("form-send-action_items"))
+    assert ru("minutes-topic-action-items") in question
+    assert "получат сообщения" in await cluster.presses(ORGANISER, ru("correction-yes"))
     assert len(cluster.messages(HEAD)) == before + 1
     assert "Вам даны поручения" in cluster.screen(HEAD)
     await cluster.presses(
