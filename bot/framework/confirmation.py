@@ -103,24 +103,35 @@ def require_agreement(request: Request, confirmation: Confirmation) -> None:
     request.confirmations.append(confirmation)
 
 
+def start_watches(request: Request, objects: ObjectIds) -> list[Callable[[], Sequence[Text]]]:
+    """Call `Feature.watches` before an action, and keep those that have something to watch."""
+    return list(filter(None, (watch(request, objects) for watch in request.app.features.watches)))
+
+
 @contextmanager
 def asking_first(
-    request: Request, objects: ObjectIds, agreed_digest: int | None = None
+    request: Request,
+    objects: ObjectIds,
+    agreed_digest: int | None = None,
+    *,
+    is_reviewed: bool = False,
 ) -> Iterator[None]:
     """Run an action in a savepoint, and keep it only if the user has agreed to its warnings.
 
     Args:
         objects: What the action names.
         agreed_digest: That of the question to which the user has just said yes.
+        is_reviewed: Whether the user has read the watches' warnings on a form's review.
 
     Raises:
         UnconfirmedError: If there is a question, and it is not that one.
     """
-    watches = [watch(request, objects) for watch in request.app.features.watches]
+    watches = start_watches(request, objects)
     with request.savepoint():
         yield
         consequences = [text for list_consequences in watches for text in list_consequences()]
-        if not (request.confirmations or consequences):
+        is_unwarned = bool(consequences) and not is_reviewed
+        if not (request.confirmations or is_unwarned):
             return
         confirmation = next(iter(request.confirmations), _USUAL_QUESTION)
         request.confirmations.clear()

@@ -151,6 +151,10 @@ class QueryBox:
     help_topic: Row
 
 
+Watch = Callable[["Request", Mapping[str, int]], Callable[[], Sequence[Text]] | None]
+"""See `Feature.watches`."""
+
+
 @dataclass(frozen=True)
 class Route:
     """Binds a command or a button type to its handler and the required permission.
@@ -547,12 +551,12 @@ class Feature:
     register_columns: tuple[RegisterColumns, ...] = ()
     """Further columns of the register's table and of the export of participants."""
 
-    watches: tuple[Callable[[Request, Mapping[str, int]], Callable[[], Sequence[Text]]], ...] = ()
+    watches: tuple[Watch, ...] = ()
     """Warn of what any button or form does to a feature's records, such as issued minutes.
 
     Each is called before the action, with the ids of the objects that it names, by type. It returns
-    a function that is called after the action, and lists its consequences. If there are any, the
-    action is undone until the user has agreed to them.
+    None if it has nothing to watch, or a function that lists the consequences after the action.
+    A form's review shows them. Any other action is undone until the user has agreed to them.
     """
 
     ballot_subjects: Mapping[str, BallotSubject] = field(default_factory=dict)

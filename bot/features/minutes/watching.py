@@ -16,7 +16,7 @@ from bot.framework.request import Request
 from bot.framework.screen import Text
 
 
-def watch_minutes(request: Request, objects: ObjectIds) -> Callable[[], list[Text]]:
+def watch_minutes(request: Request, objects: ObjectIds) -> Callable[[], list[Text]] | None:
     """Note how the minutes that an action may reach stand; see `Feature.watches`.
 
     Those are all unsigned minutes of meetings that the user runs, and those of the meeting that the
@@ -24,7 +24,7 @@ def watch_minutes(request: Request, objects: ObjectIds) -> Callable[[], list[Tex
     """
     person_id = request.actor.person_id
     if person_id is None:
-        return list
+        return None
     is_organiser = request.actor.is_organiser
     meetings = request.store.minutes.list_meetings_to_watch(
         officer_id=person_id,
@@ -33,6 +33,8 @@ def watch_minutes(request: Request, objects: ObjectIds) -> Callable[[], list[Tex
         agenda_item_id=objects.get("agenda_item", 0),
         ballot_id=objects.get("ballot", 0),
     )
+    if not meetings:
+        return None
     before = {meeting.id: find_differences(request, meeting) for meeting in meetings}
     return partial(_list_consequences, request, before)
 

@@ -9,14 +9,17 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from itertools import chain
 
+from bot.framework.confirmation import start_watches
 from bot.framework.email_preview import EmailPreview, rolled_back, run_with_jobs
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine
 from bot.framework.forms.engine import Draft
+from bot.framework.policies import form_object_ids
 from bot.framework.records.copies import UPDATE_POSTS_JOB
 from bot.framework.rendering import Viewport
 from bot.framework.request import Notification, Request
@@ -109,6 +112,21 @@ def rehearse(
     posted_ids = sorted(told_ids & groups.keys())
     posts = [Text.of("review-group-post", name=groups[chat_id]) for chat_id in posted_ids]
     return Outgoing(cards, posts)
+
+
+def rehearse_consequences(request: Request, route: FormRoute, draft: Draft) -> list[Text]:
+    """Return the warnings of `Feature.watches` for a complete draft, and change nothing."""
+    if request.store.sql.read_only:
+        return []
+    collecting = replace(request, rehearsed=[], receipt_ids=[])
+    watches = start_watches(collecting, form_object_ids(route, draft.subject))
+    consequences: list[Text] = []
+    if watches:
+        with suppress(Refusal, engine.QuestionNeededError), rolled_back(collecting):
+            route.submit(collecting, engine.to_submission(route.form, draft))
+            for list_consequences in watches:
+                consequences += list_consequences()
+    return consequences
 
 
 def render_card(request: Request, screen: Screen) -> QuotedCard:

@@ -13,7 +13,7 @@ from bot.framework.feature import FormRoute
 from bot.framework.forms import engine, hour_step, pickers, reviews, text_keys, views
 from bot.framework.forms.callbacks import ResumeForm, SubmitForm, SubmitSilently
 from bot.framework.forms.engine import Draft, Form, Question, Widget
-from bot.framework.forms.rehearsal import Outgoing, rehearse
+from bot.framework.forms.rehearsal import Outgoing, rehearse, rehearse_consequences
 from bot.framework.i18n import match_label, refusal_text
 from bot.framework.policies import authorise_form, form_object_ids
 from bot.framework.request import Request
@@ -290,7 +290,9 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
         )
     elif route.warning:
         preview = route.warning(request, draft)
+    consequences = rehearse_consequences(request, route, draft)
     if isinstance(preview, Screen):
+        preview = _with_consequences(preview, consequences)
         return preview, _digest(request, preview)
     in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
     buttons = _submit_buttons(request, draft)
@@ -300,7 +302,14 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
         outgoing = rehearse(request, route, draft, preview.cards)
         paper = preview.paper
     review = reviews.review_screen(form, draft, in_words, preview, buttons, outgoing)
+    review = _with_consequences(review, consequences)
     return review, _digest(request, review, paper)
+
+
+def _with_consequences(review: Screen, consequences: Sequence[Text]) -> Screen:
+    if not consequences:
+        return review
+    return review.append(Closing(*consequences))
 
 
 def _digest(request: Request, review: Screen, paper: object = None) -> int:
@@ -523,7 +532,8 @@ def submit_reviewed(
         Refusal: If the review is outdated. The caller must roll back.
     """
     if is_as_reviewed(request, draft) or _is_saved_already(request, route, draft):
-        return submit_draft(request, route, draft, is_silent=is_silent)
+        is_reviewed = request.store.drafts.find_review(request.actor.id, draft.version) is not None
+        return submit_draft(request, route, draft, is_silent=is_silent, is_reviewed=is_reviewed)
     if obstacle := check_complete_draft(request, route, draft):
         return replace(obstacle, alert=Text("press-outdated"), is_refusal=True)
     reply = submit_draft(request, route, draft, is_silent=is_silent)
@@ -542,18 +552,25 @@ def _is_saved_already(request: Request, route: FormRoute, draft: Draft) -> bool:
 
 
 def submit_draft(
-    request: Request, route: FormRoute, draft: Draft, *, is_silent: bool = False
+    request: Request,
+    route: FormRoute,
+    draft: Draft,
+    *,
+    is_silent: bool = False,
+    is_reviewed: bool = False,
 ) -> Screen:
     """Run the form's submit handler, delete the draft and return the handler's screen.
 
-    Nothing is submitted if a check returns a screen, which is shown instead.
+    Nothing is submitted if a check returns a screen, which is shown instead. For `is_reviewed`, see
+    `asking_first`.
     """
     if obstacle := check_complete_draft(request, route, draft):
         return obstacle
     submission = engine.to_submission(route.form, draft, is_silent=is_silent)
     agreed_digest = int(draft.answers.get(engine.WARNED_KEY, 0))
     try:
-        with asking_first(request, form_object_ids(route, draft.subject), agreed_digest):
+        objects = form_object_ids(route, draft.subject)
+        with asking_first(request, objects, agreed_digest, is_reviewed=is_reviewed):
             result = route.submit(request, submission)
     except UnconfirmedError as error:
         warned = replace(draft, answers={**draft.answers, engine.WARNED_KEY: str(error.digest)})

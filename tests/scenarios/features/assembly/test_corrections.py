@@ -280,10 +280,9 @@ async def test_edited_notes_say_what_becomes_of_the_minutes(world, meeting, fiel
     await minutes.issue_minutes(world, meeting)
     await press(world, ORGANISER, EditRecord(ballot.agenda_item_id, "agenda_item"))
     await world.presses_keys(ORGANISER, field)
-    await world.says(ORGANISER, "Собраться в марте")
+    review = await world.says(ORGANISER, "Собраться в марте")
 
-    question = await world.presses_keys(ORGANISER, "record-save")
-    assert has_text(question, "minutes-will-be-outdated", minutes=..., topics=ru(topic))
-    assert "Собраться в марте" in await world.presses_keys(ORGANISER, "correction-yes")
+    assert has_text(review, "minutes-will-be-outdated", minutes=..., topics=ru(topic))
+    assert "Собраться в марте" in await world.presses_keys(ORGANISER, "record-save")
     await minutes.open_minutes(world, meeting, CHAIR)
     assert ru("minutes-sign") not in world.labels(CHAIR)

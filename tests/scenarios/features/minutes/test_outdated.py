@@ -52,10 +52,10 @@ async def meeting(world: World) -> Meeting:
 
 
 async def edit(world: World, meeting: Meeting, label_key: str, answer: str) -> str:
+    """Change a field of the meeting, and return the review."""
     await press(world, ORGANISER, EditRecord.of(meeting))
     await world.presses_keys(ORGANISER, label_key)
-    await world.says(ORGANISER, answer)
-    return await world.presses_keys(ORGANISER, "record-save")
+    return await world.says(ORGANISER, answer)
 
 
 async def count_decisions(world: World) -> int:
@@ -75,9 +75,9 @@ async def test_an_edit_warns_stops_the_signature_and_is_named_by_the_new_edition
     world, meeting, label_key, answer, topic_key
 ):
     topics = ru(topic_key)
-    question = await edit(world, meeting, label_key, answer)
-    assert has_text(question, "minutes-will-be-outdated", minutes=MINUTES, topics=topics)
-    await world.presses_keys(ORGANISER, "correction-yes")
+    review = await edit(world, meeting, label_key, answer)
+    assert has_text(review, "minutes-will-be-outdated", minutes=MINUTES, topics=topics)
+    await world.presses_keys(ORGANISER, "record-save")
     await wait(world, seconds=10)
 
     assert world.find_messages(CHAIR, "minutes-are-outdated", topics=topics)
@@ -89,7 +89,7 @@ async def test_an_edit_warns_stops_the_signature_and_is_named_by_the_new_edition
     assert ru("minutes-edition-changes", topics=topics) in await read_minutes(world, meeting)
 
 
-async def test_the_edition_can_be_signed_until_she_says_yes(world, meeting):
+async def test_the_edition_can_be_signed_until_she_saves(world, meeting):
     await edit(world, meeting, "label-meeting_place", "Большой зал")
     await sign_minutes(world, meeting, CHAIR)
     assert await count_decisions(world) == 1
@@ -98,9 +98,10 @@ async def test_the_edition_can_be_signed_until_she_says_yes(world, meeting):
 
 async def test_undoing_the_edit_gives_the_signer_her_button_back(world, meeting):
     await edit(world, meeting, "label-meeting_place", "Большой зал")
-    await world.presses_keys(ORGANISER, "correction-yes")
+    await world.presses_keys(ORGANISER, "record-save")
     await wait(world, seconds=10)
     await edit(world, meeting, "label-meeting_place", "Малый зал")
+    await world.presses_keys(ORGANISER, "record-save")
     await wait(world, seconds=10)
 
     await world.presses_keys(CHAIR, "minutes-sign")
@@ -129,9 +130,7 @@ async def test_signed_minutes_stay_in_force_and_she_is_told_that_they_keep_their
 ):
     await sign_minutes(world, meeting, CHAIR)
 
-    question = await edit(world, meeting, "label-meeting_place", "Большой зал")
-    assert has_text(
-        question, "minutes-will-keep", minutes=MINUTES, topics=ru("minutes-topic-place")
-    )
-    await world.presses_keys(ORGANISER, "correction-yes")
+    review = await edit(world, meeting, "label-meeting_place", "Большой зал")
+    assert has_text(review, "minutes-will-keep", minutes=MINUTES, topics=ru("minutes-topic-place"))
+    await world.presses_keys(ORGANISER, "record-save")
     assert ru("minutes-state-outdated") not in await open_minutes(world, meeting, MEMBER)

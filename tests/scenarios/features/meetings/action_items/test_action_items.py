@@ -12,7 +12,7 @@ from bot.features.roadmap.models import ActionItemStage
 from bot.features.roadmap.views import status
 from bot.framework.i18n import Language
 from bot.framework.request import Request
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.steps.assembly import add_body, add_meeting
 from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import issue_minutes
@@ -156,9 +156,8 @@ async def test_items_added_after_the_minutes_are_told_at_once_in_one_message(
     review = await paste(cluster, LINES)
     assert "Вам даны поручения" in review
     assert len(cluster.messages(HEAD)) == before
-    question = await cluster.presses(ORGANISER, ru("form-send-action_items"))
-    assert ru("minutes-topic-action-items") in question
-    assert "получат сообщения" in await cluster.presses(ORGANISER, ru("correction-yes"))
+    assert has_text(review, "minutes-will-be-outdated", minutes=..., topics=...)
+    assert "получат сообщения" in await cluster.presses(ORGANISER, ru("form-send-action_items"))
     assert len(cluster.messages(HEAD)) == before + 1
     assert "Вам даны поручения" in cluster.screen(HEAD)
     await cluster.presses(
