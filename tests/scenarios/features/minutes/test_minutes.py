@@ -202,9 +202,7 @@ async def test_outdated_request_and_reminder_say_so(world: World, meeting: Meeti
     await vote_by_hands(world, meeting, "Утвердить смету", "+++++++")
     await wait(world, seconds=10)
     assert len(world.find_messages(CHAIR, "minutes-are-outdated", topics=...)) == 2
-    assert ru("minutes-sign") not in str(
-        [each.get("reply_markup") for each in world.messages(CHAIR)]
-    )
+    assert ru("minutes-sign") not in str([each["buttons"] for each in world.messages(CHAIR)])
 
 
 async def test_signer_sees_a_dissent_that_came_after_the_message(world: World, meeting: Meeting):

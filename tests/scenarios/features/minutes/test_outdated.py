@@ -81,7 +81,7 @@ async def test_an_edit_warns_stops_the_signature_and_is_named_by_the_new_edition
     await wait(world, seconds=10)
 
     assert world.find_messages(CHAIR, "minutes-are-outdated", topics=topics)
-    keyboards = [each.get("reply_markup") for each in world.messages(CHAIR)]
+    keyboards = [each["buttons"] for each in world.messages(CHAIR)]
     assert ru("minutes-sign") not in str(keyboards)
 
     page = await issue_minutes(world, meeting)
