@@ -270,9 +270,13 @@ def show_confirmation(request: Request, draft: Draft) -> Screen:
     """Return the review of a complete draft, and record what it shows for `is_as_reviewed`.
 
     A request that may only read cannot rehearse, so its button stands for the earlier review.
+    The earlier record also stays if only the clock has moved, so that its buttons still work.
     """
     review, digest = _draw_review(request, draft)
-    if not request.store.sql.read_only:
+    if request.store.sql.read_only:
+        return review
+    shown = request.store.drafts.find_review(request.actor.id, draft.version)
+    if shown is None or not _reads_the_same(request, draft, shown, digest):
         shown = engine.ShownReview(digest, request.now)
         request.store.drafts.save_review(request.actor.id, draft.version, shown)
     return review
@@ -320,19 +324,25 @@ def _digest(request: Request, review: Screen, paper: object = None) -> int:
 
 
 def is_as_reviewed(request: Request, draft: Draft) -> bool:
-    """Return whether the draft's review would still read as it was last shown, if it was shown.
-
-    If it reads differently now, it is drawn again for the time at which it was shown, so that the
-    clock makes no difference.
-    """
+    """Return whether the draft's review would still read as it was last shown, if it was shown."""
     shown = request.store.drafts.find_review(request.actor.id, draft.version)
     if shown is None:
         return True
-    for at in (request.now, shown.at):
-        _review, digest = _draw_review(replace(request, now=at), draft)
-        if digest == shown.digest:
-            return True
-    return False
+    _review, digest = _draw_review(request, draft)
+    return _reads_the_same(request, draft, shown, digest)
+
+
+def _reads_the_same(request: Request, draft: Draft, shown: engine.ShownReview, digest: int) -> bool:
+    """Compare a review that was shown with the present one, which has this digest.
+
+    If they differ, it is drawn again for the time at which it was shown, so that the clock makes no
+    difference.
+    """
+    if digest == shown.digest:
+        return True
+    then = shown.at.astimezone(request.now.tzinfo)  # the digest has the `repr` of times
+    _review, digest_then = _draw_review(replace(request, now=then), draft)
+    return digest_then == shown.digest
 
 
 def _submit_buttons(request: Request, draft: Draft) -> list[Button]:

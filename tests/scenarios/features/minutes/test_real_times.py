@@ -17,6 +17,8 @@ from bot.features.meetings import services as meeting_services
 from bot.features.meetings.agenda.callbacks import FinishMeeting
 from bot.features.meetings.agenda_question import AGENDA
 from bot.features.minutes.content import collect
+from bot.features.minutes.forms import ISSUE_FORM
+from bot.framework.forms.callbacks import ResumeForm
 from bot.framework.request import Request
 from storage.sql import to_micros
 from tests.support.labels import ru
@@ -271,3 +273,19 @@ async def test_early_beginning_is_asked_and_warned_of_until_it_is_typed(world: W
     assert "⚠️ Время окончания неизвестно" in review
 
     assert "раньше объявленного" not in await correct(world, "minutes-edit-times", "10:25–11:40")
+
+
+async def test_a_review_that_is_drawn_again_later_leaves_its_first_button_working(world: World):
+    """The meeting's end on the review follows the clock, which must outdate nothing."""
+    meeting = await plan(world, at(3, "10:00"))
+    await vote_by_hands(world, meeting, "Утвердить план", "+++++++")
+    await review_minutes(world, meeting)
+    review = world.messages(ORGANISER)[-1]
+    [issue, *_] = review["buttons"][0]
+    world.clock.tick(minutes=2)
+    await press(world, ORGANISER, ResumeForm(meeting.id, ISSUE_FORM.name))
+
+    world.telegram.press(ORGANISER, review["message_id"], issue["data"])
+    await world.settle()
+
+    assert await world.rows("SELECT edition FROM minutes") == [(1,)]
