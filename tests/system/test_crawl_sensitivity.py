@@ -12,6 +12,7 @@ from bot.features.ballots.callbacks import Choose
 from bot.features.people.callbacks import InviteEverybody
 from bot.features.polls.callbacks import AnswerPoll
 from bot.framework import stamps
+from bot.framework.callbacks import read_stamp
 from bot.framework.feature import Route
 from bot.framework.policies import Policy
 from bot.runtime.inbound import quick_presses
@@ -91,10 +92,15 @@ async def test_the_crawl_fails_if_options_that_have_moved_count_as_quick_marks(
 ) -> None:
     """A phoned "For" adds the row "Take back", which lifts "Abstain" under the finger."""
 
+    def unstamp(data: str) -> str:
+        return data.removesuffix(read_stamp(data))
+
     def list_except_options(pressed: str, before: Keyboard, after: Keyboard) -> list[str]:
         tag = pressed.partition(":")[0]
-        options = {data for row in before for data in row if data.startswith(f"{tag}:")} - {pressed}
-        return [data for data in list_in_place(pressed, before, after) if data not in options]
+        options = {unstamp(data) for row in before for data in row if data.startswith(f"{tag}:")}
+        options.discard(unstamp(pressed))
+        in_place = list_in_place(pressed, before, after)
+        return [data for data in in_place if unstamp(data) not in options]
 
     monkeypatch.setattr(quick_presses, "list_in_place", list_except_options)
     routes = [route for route in ALL_FEATURES.routes if route.trigger is Choose]
