@@ -38,10 +38,10 @@ def test_a_project_at_its_limits_passes(tmp_path):
 @pytest.mark.parametrize(
     ("name", "text", "figure"),
     [
-        ("bot/plugins/notes/views.py", "if a:\n    pass\n", "2 branches"),
+        ("bot/plugins/sample/views.py", "if a:\n    pass\n", "2 branches"),
         ("bot/features/callbacks.py", "class New(Callback, tag='new'): ...\n", "2 button types"),
         ("bot/framework/forms/engine.py", "class Form:\n    name: str\n", "2 framework fields"),
-        ("bot/plugins/notes/locales/en/notes.ftl", "note = Note\n", "2 texts"),
+        ("bot/plugins/sample/locales/en/notes.ftl", "note = Note\n", "2 texts"),
     ],
 )
 def test_one_more_fails_and_is_named(tmp_path, capsys, name, text, figure):
