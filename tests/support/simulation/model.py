@@ -127,6 +127,7 @@ class Edition:
     attendance: tuple[set[int], ...] = ()
     """Who had come and who had left, at the issue."""
     place: str = ""
+    was_considered: bool = False
     needs_signature: bool = True
     is_signed: bool = False
     has_scan: bool = False
@@ -147,6 +148,8 @@ class Meeting:
     ballots: list[Ballot] = field(default_factory=list, repr=False)
     resolutions: list[Resolution] = field(default_factory=list, repr=False)
     """Those that its notes have under "Decided"."""
+    was_considered: bool = False
+    """Whether its item has had a note or an opened ballot, even one that is gone since."""
     began_at: datetime | None = None
     """When its first business was done, if that was within its time."""
     last_business_at: datetime | None = None
@@ -182,6 +185,7 @@ class Meeting:
         has_other_words = (
             edition.notes != self.notes or edition.corrections != self.list_corrections()
         )
+        has_other_words |= edition.was_considered != self.was_considered
         has_other_words |= edition.typed != self.list_typed()
         has_other_words |= bool(self.list_ballots("open"))
         has_other_words |= edition.attendance != (self.came, self.left)
@@ -847,6 +851,7 @@ class Model:
         self._fix_roll(meeting)
         self._record_business(meeting)
         ballot.state = "open"
+        ballot.meeting.was_considered = True
         ballot.roll = {id_: self.list_representatives(id_) for id_ in voters}
         ballot.left_out = {id_ for id_, votes in invited.items() if votes and id_ not in voters}
         ballot.present = ballot.roll.keys() & meeting.came - meeting.left
@@ -1086,6 +1091,7 @@ class Model:
         if not meeting.resolutions and self.now >= meeting.starts_at:
             self._record_business(meeting)
         meeting.resolutions.append(resolution)
+        meeting.was_considered = True
         return True
 
     def reword_resolution(
@@ -1133,6 +1139,7 @@ class Model:
         edition.signers = self._list_witnesses(edition) - {issuer}
         edition.attendance = (set(meeting.came), set(meeting.left))
         edition.place = meeting.place
+        edition.was_considered = meeting.was_considered
         edition.corrections = meeting.list_corrections()
         edition.needs_signature = meeting.needs_signature
         meeting.editions.append(edition)
