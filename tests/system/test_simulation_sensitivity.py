@@ -26,8 +26,9 @@ from storage.cards import CardRepository
 from storage.minutes import MinutesRepository
 from storage.outbox import OutboxRepository
 from tests.support import button_checks
+from tests.support.simulation.actions import Proposal
 from tests.support.simulation.invariants import Invariant, InvariantError
-from tests.support.simulation.machine import simulate
+from tests.support.simulation.machine import CHEAT, STEPS_PER_RUN, Simulation, simulate
 from tests.support.simulation.timing import simulate_timing
 
 pytestmark = pytest.mark.nightly
@@ -201,7 +202,6 @@ FAULTS = {
     copy_new_names_to_the_roll: Invariant.MINUTES,
     let_staff_take_back_a_vote_that_is_not_own: Invariant.PRESSED_VOTES,
     let_an_organiser_vote_over_her_colleague: Invariant.PRESSED_VOTES,
-    let_the_sender_run_an_absentee_vote: Invariant.RIGHTS,
     keep_a_demotion_quiet: Invariant.OPENNESS,
     forget_who_voted_in_secret: Invariant.ONE_VOTE,
     leave_out_those_present_who_did_not_vote: Invariant.COUNT,
@@ -224,6 +224,26 @@ def test_planted_fault_breaks_its_invariant(
         simulate(MAX_STEPS, shrinks=False, follows_cards=plant is redraw_nothing)
     assert failure.value.invariant is FAULTS[plant]
     button_checks.problems.clear()  # a text may name the button that the fault has hidden
+
+
+class SenderStepsDown(Simulation):
+    """Often makes three moves in a row that seldom meet by chance."""
+
+    def send_absentee_vote(self) -> None:
+        self.do(self.actions.send_absentee_vote, CHEAT, self.pick_body(), Proposal(), 1)
+        self.checker.check()
+        self.step_down_or_return()
+        self.checker.check()
+        if self.model.meetings:
+            self.do(self.actions.cancel_meeting, CHEAT, self.model.meetings[-1])
+
+
+def test_a_former_organiser_who_runs_her_vote_is_noticed(monkeypatch: pytest.MonkeyPatch):
+    simulate(STEPS_PER_RUN, shrinks=False, machine=SenderStepsDown)
+    let_the_sender_run_an_absentee_vote(monkeypatch)
+    with pytest.raises(InvariantError) as failure:
+        simulate(MAX_STEPS, shrinks=False, machine=SenderStepsDown)
+    assert failure.value.invariant is Invariant.RIGHTS
 
 
 def hold_every_message(monkeypatch: pytest.MonkeyPatch) -> None:
