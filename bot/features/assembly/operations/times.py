@@ -72,7 +72,7 @@ def follow_edit(context: Context, meeting: Meeting, old: Meeting | None, *, has_
     """Keep the real times in step with the times that staff have typed into the meeting's form.
 
     What is typed about a meeting that is over is what happened. Before that it is a plan, and a
-    move to another day only makes the recorded times void.
+    move only makes the recorded times void. A corrected day keeps the hour of the end.
 
     Args:
         old: The meeting before the edit; None if it is new.
@@ -85,10 +85,13 @@ def follow_edit(context: Context, meeting: Meeting, old: Meeting | None, *, has_
     began_at = meeting.began_at
     ended_at = meeting.ended_at
     zone = context.app.zone
-    is_new_day = old and old.starts_at.astimezone(zone).date() != (
-        meeting.starts_at.astimezone(zone).date()
-    )
-    if is_new_day or meeting.stage(context.now) is MeetingStage.BEFORE:
+    old_day = (old or meeting).starts_at.astimezone(zone).date()
+    moved_by = meeting.starts_at.astimezone(zone).date() - old_day
+    if ended_at:
+        ended_at = ended_at.astimezone(zone) + moved_by
+    if moved_by:
+        began_at = None
+    if meeting.stage(context.now) is MeetingStage.BEFORE:
         began_at = None
         ended_at = None
 
@@ -100,7 +103,7 @@ def follow_edit(context: Context, meeting: Meeting, old: Meeting | None, *, has_
             began_at = meeting.starts_at
         if has_end and meeting.ends_at <= context.now and (is_recorded or not has_moved_along):
             ended_at = meeting.ends_at
-    if began_at and ended_at and ended_at < began_at:
+    if began_at and ended_at and not began_at <= ended_at <= context.now:
         ended_at = None
     context.store.meetings.save_real_times(replace(meeting, began_at=began_at, ended_at=ended_at))
 

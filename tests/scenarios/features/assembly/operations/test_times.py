@@ -134,9 +134,9 @@ async def test_an_end_that_was_worked_out_from_the_agenda_is_not_real(world: Wor
     assert await edit_times(world, span("10:00-12:30"), has_end=False) == span("10:10-11:40")
 
 
-async def test_a_move_to_another_day_voids_the_recorded_times(world: World):
+async def test_a_corrected_day_keeps_the_hour_of_the_end(world: World):
     world.clock.current_time = at("20:00")
-    assert await edit_times(world, span("10:00-12:00", day=2)) == span("10:00-?", day=2)
+    assert await edit_times(world, span("10:00-12:00", day=2)) == span("10:00-11:40", day=2)
 
 
 async def test_a_meeting_entered_afterwards_takes_both_typed_times_at_once(world: World):
