@@ -112,6 +112,7 @@ poll-prompt-sentence = { $prompt }.
 poll-seen-by-name = Participants see the answers by name.
 poll-suits-you = Suits you: { $dates }
 poll-your-answer = Your answer: { $answer }
+poll-your-answer-for = Your answer for { $name }: { $answer }
 poll-answer-named = { $name }: { $answer }
 poll-option-numbers = { $count ->
         [1] option

@@ -112,6 +112,7 @@ poll-prompt-sentence = { $prompt }.
 poll-seen-by-name = Ответы видны участникам поимённо.
 poll-suits-you = Вам удобно: { $dates }
 poll-your-answer = Ваш ответ: { $answer }
+poll-your-answer-for = Ваш ответ за { $name }: { $answer }
 poll-answer-named = { $name }: { $answer }
 poll-option-numbers = { $count ->
         [1] вариант

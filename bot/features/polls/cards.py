@@ -135,7 +135,7 @@ def _anonymous_blocks(request: Request, poll: Poll, answers: Sequence[PollAnswer
 
 def _repeat_answers(poll: Poll, own_answers: Sequence[PollAnswer]) -> list[Text]:
     return [
-        Text.of("poll-answer-named", name=answer.name, answer=answer_text(poll, answer))
+        Text.of("poll-your-answer-for", name=answer.name, answer=answer_text(poll, answer))
         for answer in own_answers
     ]
 
