@@ -20,6 +20,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import meetings
 from bot.features.assembly.operations.hall_numbers import fix_numbers
+from bot.features.assembly.operations.past_members import list_members_at
 from bot.features.assembly.operations.roll import fix_roll, list_invited_ids, list_seats
 from bot.features.assembly.operations.times import follow_edit
 from bot.features.assembly.policies import may_see
@@ -87,10 +88,13 @@ def audience(context: Context, meeting: Meeting) -> Audience:
     """Return the body's members, the guests and the officers; nobody if it was never called."""
     if meeting.called_at is None:
         return Audience()
-    organisation_ids = list_invited_ids(context, meeting)
+    organisation_ids = set(list_invited_ids(context, meeting))
+    if meeting.closed_at:  # a newcomer that did not come has no seat, but keeps its invitation
+        members = list_members_at(context, meeting.body_id, meeting.closed_at)
+        organisation_ids |= {member.organisation_id for member in members}
     person_ids = context.store.meetings.list_invited_person_ids(meeting)
     guest_ids = [guest.person_id for guest in context.store.meetings.list_guests(meeting.id)]
-    return Audience(organisation_ids, person_ids, invited_ids=guest_ids)
+    return Audience(sorted(organisation_ids), person_ids, invited_ids=guest_ids)
 
 
 def list_upcoming(request: Request) -> list[Meeting]:

@@ -163,7 +163,7 @@ class Messages(Generic[R]):
     is_stated_in_full: bool = False
     """Whether its notice says all that its page does, so that an email needs no "Open" button."""
     useful_until: Callable[[R], datetime | None] = lambda _record: None
-    """Returns when it is over, so that a correction which failed to go is no longer sent."""
+    """Returns when it is over, after which nobody is told of a correction."""
     correction_news: Callable[[Context, R, Sequence[Change]], Text | None] = (
         lambda _context, _record, _changes: None
     )

@@ -191,6 +191,23 @@ def has_readers(context: Context, record: Record) -> bool:
     return bool(copies.list_addressees(context, record).keys() - {context.actor_id})
 
 
+def _list_news_keys(request: Request, draft: Draft, old: Record, saved: Record) -> set[str]:
+    """Return the questions whose change readers are told of. Once it is over, only added files."""
+    record_type = type_of(request, saved)
+    keys = set()
+    if not (is_over(request, old) and is_over(request, saved)):
+        keys = list_keys_to_tell(record_type, draft)
+    if set(record_type.files(old)) < set(record_type.files(saved)):
+        keys |= list_file_keys(record_type)
+    return keys
+
+
+def is_over(context: Context, record: Record) -> bool:
+    """Return whether a record's `Messages.useful_until` has come."""
+    useful_until = type_of(context, record).messages.useful_until(record)
+    return useful_until is not None and useful_until <= context.now
+
+
 def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:
     """Save the answers that the user changed, record them, and correct the copies that were sent.
 
@@ -216,10 +233,7 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     saved = record_type.get(request, record.id)
     keys_to_tell: set[str] = set()
     if was_read:
-        keys_to_tell = list_keys_to_tell(record_type, draft)
-        if set(record_type.files(record)) < set(record_type.files(saved)):
-            keys_to_tell |= list_file_keys(record_type)
-        keys_to_tell &= changed.keys()
+        keys_to_tell = _list_news_keys(request, draft, record, saved) & changed.keys()
     if SILENT_KEY not in draft.answers:
         record_type.messages.tell_more(request, record, changed)
     _add_to_history(request, subject, old=current, changed=changed, keys_to_tell=keys_to_tell)
@@ -369,8 +383,7 @@ def tell_changes(job: JobContext) -> None:
         return
     if record is None or not changes:
         return
-    useful_until = record_type.messages.useful_until(record)
-    if job.has_failed and useful_until and useful_until < job.now:
+    if job.has_failed and is_over(job, record):
         return
     file_keys = list_file_keys(record_type)
     besides_files = [change for change in changes if change.field not in file_keys]

@@ -100,7 +100,8 @@ def _ask_whether_to_tell(
     if offer := messages.offer_to_tell_more(request, record, changed):
         return ask(offer)
     told = [question for question in questions if question.tell is not Tell.NEVER]
-    if not told or not editing.has_readers(request, record):
+    stays_over = editing.is_over(request, record) and not has_messages
+    if not told or stays_over or not editing.has_readers(request, record):
         label = Text("record-save-and-tell") if has_messages else Text("record-save")
         return None, [Button(label, submit).as_primary().in_row(1)]
     file_keys = editing.list_file_keys(record_type)

@@ -4,10 +4,16 @@ from __future__ import annotations
 
 import pytest
 
+from bot.features.assembly.operations import meetings
+from bot.framework.records import copies
+from bot.framework.records.callbacks import EditRecord
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
+from tests.support.steps.agenda import open_item
+from tests.support.steps.callbacks import press
 from tests.support.steps.meetings import PLACE, TITLE, call_meeting, edit_meeting, open_meeting
+from tests.support.steps.people import as_organiser
 from tests.support.steps.records import attach, file_names, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
@@ -150,3 +156,25 @@ async def test_card_does_not_call_a_waiting_correction_delivered(cluster: World)
 
     await wait(cluster, minutes=11)
     assert ru("record-delivered-to-all") in await open_meeting(cluster, ORGANISER)
+
+
+async def test_correcting_a_finished_meeting_tells_and_recalls_nothing(cluster: World) -> None:
+    await wait(cluster, hours=334, minutes=5)
+    meeting = await as_organiser(cluster, lambda request: request.store.meetings.get(1))
+    await assembly.check_in(cluster, meeting)
+    await open_item(cluster, meeting)
+    await cluster.says(ORGANISER, "Решили: Утвердить план")
+    await add_voters(cluster, 5)
+    await as_organiser(cluster, lambda request: copies.send_notice_to_newcomers(request, meeting))
+    await as_organiser(cluster, lambda request: meetings.close_meeting(request, meeting))
+    await wait(cluster, minutes=1)
+    newcomer = VOTER_BASE + 5
+    counts = [len(texts(cluster, person)) for person in (FIRST, newcomer)]
+    assert any(TITLE in text for text in texts(cluster, newcomer))
+
+    await press(cluster, ORGANISER, EditRecord.at(meeting, "meeting_place"))
+    await cluster.says(ORGANISER, "Зал 2")
+    assert "Зал 2" in await cluster.presses(ORGANISER, ru("record-save"))
+    await wait(cluster, minutes=15)
+    assert [len(texts(cluster, person)) for person in (FIRST, newcomer)] == counts
+    assert any(TITLE in text for text in texts(cluster, newcomer))
