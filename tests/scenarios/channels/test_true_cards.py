@@ -10,8 +10,10 @@ import pytest
 
 from bot.channels.telegram.sender import TelegramSender
 from bot.features.announcements.callbacks import ShowAnnouncement
-from bot.features.assembly.callbacks import ShowAgendaItem
+from bot.features.assembly.callbacks import ShowAgendaItem, ShowBallot
+from bot.features.assembly.models import Threshold, VotingTerms
 from bot.features.assembly.operations import ballots, meetings
+from bot.features.bodies import services as bodies
 from bot.features.people.callbacks import ShowOrganisation
 from bot.features.people.listings.forms import PHONE
 from bot.features.polls import services as polls
@@ -410,3 +412,19 @@ async def test_an_organisations_card_follows_a_new_telephone(cluster):
     )
     await advance_time(cluster, seconds=5)
     assert "7788" in str(cluster.messages(BEN)).replace("-", "")
+
+
+async def test_a_prepared_ballot_follows_new_rules_of_its_body(cluster):
+    def demand_unanimity(request):
+        old = request.store.bodies.get(meeting.body_id)
+        bodies.save(request, old, replace(old, terms=VotingTerms(threshold=Threshold.UNANIMOUS)))
+
+    meeting = await assembly.add_meeting(cluster)
+    await assembly.check_in(cluster, meeting)
+    ballot = await assembly.add_ballot(cluster, meeting, is_open=False)
+    await press(cluster, ORGANISER, ShowBallot(ballot.id))
+    await cluster.presses(ORGANISER, "Вести голосование")
+    await as_organiser(cluster, demand_unanimity)
+    await advance_time(cluster, seconds=5)
+    await cluster.presses(ORGANISER, ru("hall-vote"))
+    assert (await assembly.load_ballot(cluster, ballot.id)).opened_at
