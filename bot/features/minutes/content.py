@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 from zlib import crc32
@@ -74,11 +74,16 @@ def compose(
     results: Sequence[Result],
     seats: Sequence[Seat],
 ) -> Content:
-    """Return the content with these results and seats, and without dissents. No vote is read."""
+    """Return the content with these results and seats, and without dissents. No vote is read.
+
+    Beside a person or an action item, an organisation has the name of its seat, even if it has been
+    renamed since.
+    """
     body = context.store.bodies.get(meeting.body_id)
     guests = context.store.meetings.list_guests(meeting.id)
     guest_ids = [guest.person_id for guest in guests if guest.is_present]
-    people = _People(context, meeting, seats, guest_ids, previous)
+    roll_names: dict[int | None, str] = {seat.organisation_id: seat.name for seat in seats}
+    people = _People(context, meeting, seats, roll_names, guest_ids, previous)
 
     secretary = people.find_officer(meeting.secretary_id)
     signer_name = None
@@ -133,7 +138,7 @@ def compose(
         earlier_quorums=tuple(quorums[:-1]),
         attendance=tuple(_to_attendance(seat, people) for seat in seats),
         guests=people.list_guests(guest_ids),
-        sections=_list_sections(context, meeting, results, previous),
+        sections=_list_sections(context, meeting, results, roll_names, previous),
     )
     return add_resolutions(content, previous, list_final_texts(context, meeting.id))
 
@@ -145,10 +150,14 @@ def list_final_texts(context: Context, meeting_id: int) -> dict[str, str]:
 
 
 def _list_sections(
-    context: Context, meeting: Meeting, results: Sequence[Result], previous: Content | None
+    context: Context,
+    meeting: Meeting,
+    results: Sequence[Result],
+    roll_names: Mapping[int | None, str],
+    previous: Content | None,
 ) -> tuple[MinutedItem, ...]:
     """Return a section for each agenda item; in an absentee vote, only for those with a result."""
-    assignments = _list_assignments(context, meeting, previous)
+    assignments = _list_assignments(context, meeting, roll_names, previous)
     sections = []
     for item in context.store.agenda.list_for(meeting.id):
         item_results = [result for result in results if result.ballot.agenda_item_id == item.id]
@@ -373,7 +382,10 @@ def _to_attendance(seat: Seat, people: _People) -> Attendance:
 
 
 def _list_assignments(
-    context: Context, meeting: Meeting, previous: Content | None
+    context: Context,
+    meeting: Meeting,
+    roll_names: Mapping[int | None, str],
+    previous: Content | None,
 ) -> dict[int, list[Assignment]]:
     """Return the action items by agenda item id."""
     printed: dict[int | None, Assignment] = {}
@@ -384,7 +396,7 @@ def _list_assignments(
     for action_item in context.store.action_items.list_for_meeting(meeting.id):
         assignment = Assignment(
             action_item.text,
-            _name_assignee(action_item),
+            _name_assignee(action_item, roll_names),
             action_item.due,
             action_item.id,
             action_item.organisation_id,
@@ -410,11 +422,12 @@ def _has_passed_to_successor(context: Context, earlier: Assignment, later: Assig
     return all(listing.organisation_id != later.organisation_id for listing in listings)
 
 
-def _name_assignee(action_item: ActionItem) -> str | None:
+def _name_assignee(action_item: ActionItem, roll_names: Mapping[int | None, str]) -> str | None:
     """Return "person, organisation", or a dash if it has neither; None if it is for everybody."""
     if action_item.is_for_everybody:
         return None
-    return join_filled(", ", (action_item.person, action_item.organisation)) or "—"
+    organisation = roll_names.get(action_item.organisation_id, action_item.organisation)
+    return join_filled(", ", (action_item.person, organisation)) or "—"
 
 
 class _People:
@@ -425,9 +438,11 @@ class _People:
         context: Context,
         meeting: Meeting,
         seats: Sequence[Seat],
+        roll_names: Mapping[int | None, str],
         guest_ids: Sequence[int],
         previous: Content | None,
     ) -> None:
+        self._roll_names = roll_names
         self._printed = previous.people if previous else {}
         self._printed_guests = previous.guests if previous else ()
         attendee_ids = [seat.attendee_id for seat in seats]
@@ -440,9 +455,11 @@ class _People:
     def find_attendee(self, person_id: int, organisation_id: int | None) -> Participant | None:
         roles = self._roles[person_id]
         person = roles.get(organisation_id, roles[None])
-        if person.name:
-            return person
-        return self._printed.get(person_id)
+        if not person.name:
+            return self._printed.get(person_id)
+        if person.organisation and organisation_id in self._roll_names:
+            return replace(person, organisation=self._roll_names[organisation_id])
+        return person
 
     def find_officer(self, person_id: int | None) -> Participant | None:
         """Name a person with the organisation for which they came, or else with their first one."""

@@ -125,6 +125,22 @@ async def test_new_names_leavers_and_a_later_dissent_outdate_nothing(world, meet
     assert await count_decisions(world) == 1
 
 
+async def test_a_new_edition_calls_a_renamed_organisation_by_its_name_on_the_roll(world, meeting):
+    await press(world, MEMBER, AddDissent(1, 2))
+    await world.says(MEMBER, "Срок нереален")
+    await world.presses_keys(MEMBER, "form-send-dissent")
+    await world.execute("UPDATE organisations SET short_name = 'Новое имя ' || id")
+    await edit(world, meeting, "label-meeting_place", "Большой зал")
+    await world.presses_keys(ORGANISER, "record-save")
+
+    await issue_minutes(world, meeting)
+
+    paper = "\n".join(await read_minutes(world, meeting))
+    assert "Большой зал" in paper
+    assert "Подготовить справку" in paper
+    assert "Новое имя" not in paper
+
+
 async def test_signed_minutes_stay_in_force_and_she_is_told_that_they_keep_their_words(
     world, meeting
 ):
