@@ -51,7 +51,7 @@ def decision_screen(request: Request, decision: Decision, repeal_button: Button 
     blocks: list[Block] = [ChatOnly(lines(heading.eyebrow)), heading]
     if decision.repealed_by_id is not None:
         blocks.append(_repeal_callout(request, store.decisions.get(decision.repealed_by_id)))
-    blocks.append(_adoption_callout(decision))
+    blocks.append(_adoption_callout(request, decision))
 
     subject: Ballot | AgendaItem
     if ballot := decision.ballot:
@@ -97,7 +97,7 @@ def _repeal_callout(request: Request, repealing: Decision) -> Callout:
     )
 
 
-def _adoption_callout(decision: Decision) -> Callout:
+def _adoption_callout(request: Request, decision: Decision) -> Callout:
     """Say how the decision was taken, with the way to its papers."""
     buttons = []
     if decision.clause:
@@ -105,12 +105,15 @@ def _adoption_callout(decision: Decision) -> Callout:
         buttons.append(extract.as_primary())
     buttons.append(Button(Text("decision-minutes"), callbacks.ShowMinutes(decision.meeting_id)))
 
+    text: Text | None
     if ballot := decision.ballot:
         title = Text("decision-adopted")
         text = _LEGAL_FORCE_SENTENCES[ballot.terms.legal_force]
     else:
         title = Text("decision-adopted-without-vote")
-        text = Text("decision-typed-is-signed")
+        minutes = request.store.minutes
+        content = minutes.load_content(minutes.get_latest(decision.meeting_id))
+        text = lines(_LEGAL_FORCE_SENTENCES[content.legal_force], Text("decision-typed-is-signed"))
     if decision.repealed_by_id:
         return Callout("neutral", title, text=text, buttons=buttons)
     return Callout("good", title, text=text, buttons=buttons)

@@ -342,6 +342,16 @@ async def test_items_of_issued_minutes_keep_their_order(world: World, meeting: M
     assert [item.title for item in await list_items(world, meeting)][1] == "О взносах"
 
 
+async def test_decisions_state_the_force_with_which_they_were_taken(world: World, meeting: Meeting):
+    await issue_and_sign(world, meeting)
+    await world.execute("UPDATE bodies SET legal_force = 'statutory'")
+    voted_id, typed_id = 1, 2
+
+    for decision_id in (voted_id, typed_id):
+        page = await press(world, MEMBER, callbacks.ShowDecision(decision_id))
+        assert ru("decision-force-advisory") in page
+
+
 async def test_typed_decision_repeals_only_a_typed_one(world: World, meeting: Meeting):
     await issue_and_sign(world, meeting)
     later = await hold_meeting(world)
