@@ -143,7 +143,7 @@ def _heading(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox)
     if ballot.cancel_reason:
         heading = replace(heading, meta=[])
     elif ballot.closed_at:
-        day = dates.local_day(request, ballot.closed_at)
+        day = ballots.decision_date(request, ballot)
         status = _closed_status(request, ballot, day)
         in_chat = joined(
             Text.of("ballot-closed-on", day=day), request.store.bodies.get(meeting.body_id).name

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from bot.features.assembly.models import Ballot, RollEntry
+from bot.features.assembly.operations.ballots import decision_date
 from bot.features.assembly.views import join_texts
 from bot.features.ballots.models import RollListing
 from bot.features.home.views import person_name
@@ -57,8 +58,8 @@ def roll_change_line(context: Context, ballot: Ballot) -> Text | None:
     return Text.of("roll-changed", changes=_join(parts))
 
 
-def _closing_day(context: Context, ballot: Ballot) -> ShortDate:
-    return dates.short_day(context, dates.local_day(context, ballot.closed_at or context.now))
+def _voting_day(context: Context, ballot: Ballot) -> ShortDate:
+    return dates.short_day(context, decision_date(context, ballot))
 
 
 def _first_roll_line(context: Context, ballot: Ballot) -> Text:
@@ -86,7 +87,7 @@ def roll_changes_table(context: Context, ballot: Ballot, last: Ballot) -> Table[
         lines.append(Text.of("roll-change-listed", organisation=entry.name, name=name))
     for entry in changes.removed:
         lines.append(Text.of("roll-change-removed", organisation=entry.name))
-    return Table(lines, Row, caption=Text.of("roll-changes", day=_closing_day(context, last)))
+    return Table(lines, Row, caption=Text.of("roll-changes", day=_voting_day(context, last)))
 
 
 def representative_rows(context: Context, voters: Sequence[RollEntry]) -> list[Row]:

@@ -289,3 +289,13 @@ async def test_a_review_that_is_drawn_again_later_leaves_its_first_button_workin
     await world.settle()
 
     assert await world.rows("SELECT edition FROM minutes") == [(1,)]
+
+
+async def test_hall_vote_that_is_entered_later_has_the_day_of_its_meeting(world: World) -> None:
+    meeting = await hold_meeting(world)
+    world.clock.tick(days=3)
+    ballot = await vote_by_hands(world, meeting, "Утвердить план", "+++++++")
+
+    card = await press(world, CHAIR, callbacks.ShowBallot(ballot.id))
+
+    assert "Голосование завершено 2 марта" in card
