@@ -33,7 +33,7 @@ _FIELDS_WITHOUT_POLICY = frozenset(
         # Positions and values.
         *("page", "first_item", "count", "index", "option", "enabled", "is_ticked", "year"),
         # Only compared with the current state, to detect an outdated screen.
-        *("version", "number", "fingerprint", "attendance_checksum", "restore_timestamp"),
+        *("version", "number", "fingerprint", "restore_timestamp"),
         *("digest", "match_id"),
         # Authorised by its handler, since its type varies.
         "topic_number",

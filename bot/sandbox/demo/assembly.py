@@ -20,7 +20,6 @@ from bot.features.assembly.models import ABSTAIN, AGAINST, ASSEMBLY_ID, FOR, Age
 from bot.features.bodies.callbacks import NewBody
 from bot.features.meetings.attendance.callbacks import TickAttendance
 from bot.features.meetings.hall.callbacks import CloseInHall, EnterHand, EnterOtherHands
-from bot.features.meetings.hall.rules import attendance_checksum
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import EditRecord
 from bot.lib.reports.spreadsheet_writer import Table, render_xlsx
@@ -273,8 +272,7 @@ class AssemblyScript:
         for mark, ids in ((AGAINST, script.against), (ABSTAIN, script.abstaining)):
             for voter in await self._find_organisation_ids(ids):
                 await self._open(EnterHand(ballot.id, voter, is_ticked=1, mark=mark))
-        box = await self.driver.app.database.read(lambda store: store.votes.load_box(ballot))
-        await self._open(EnterOtherHands(ballot.id, attendance_checksum(box.voters), FOR))
+        await self._open(EnterOtherHands(ballot.id, FOR))
         if script.dissent:
             user_id = self._user_ids(script.against)[0]
             await self.driver.says(user_id, "/menu")

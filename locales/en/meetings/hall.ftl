@@ -144,7 +144,6 @@ hall-next-round = Next round
 hall-to-item = To the item
 hall-to-ballot = See the result
 hall-has-pressed = This organisation has voted itself, and its vote stands.
-hall-attendance-changed = The attendance has changed, so no votes were entered. Check the list and press again.
 
 paper-enter = Enter the count
 paper-correct = Correct the count

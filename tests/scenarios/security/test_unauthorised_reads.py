@@ -131,7 +131,7 @@ async def test_values_that_no_button_offers_are_refused(world: World) -> None:
     await add_voters(world, 2, 3)
     await send_vote(world)
     forged = ["cv:1:1:0:hand", "cv:1:1:0:A", "cv:1:1:0:secret", "cv:1:1:0:", "cv:1:9:0:for"]
-    forged += ["choose:1:1:hand", "hand:1:1:1:hand", "handrest:1:0:hand", "setst:1:none"]
+    forged += ["choose:1:1:hand", "hand:1:1:1:hand", "handothers:1:hand", "setst:1:none"]
     assert all(alert for alert, _ in await dispatch_callbacks(world, ORGANISER, forged))
     assert await world.rows("SELECT error_code FROM handled_updates WHERE error_code <> ''") == []
     assert await world.rows("SELECT * FROM votes") == []

@@ -481,11 +481,9 @@ class Actions:
         must_accept = self.model.enter_hand(user, ballot, organisation, mark, is_ticked=is_ticked)
         self._agree(self.cluster.press(user, hand), must_accept)
 
-    def enter_other_hands(self, user: int, ballot: Ballot, mark: str, seen: set[int]) -> None:
-        """`seen` are those who were present when the button was shown."""
-        others = EnterOtherHands(ballot.id, crc32(str(sorted(seen)).encode()), mark)
-        reply = self.cluster.press(user, others)
-        self._agree(reply, self.model.enter_other_hands(user, ballot, mark, seen))
+    def enter_other_hands(self, user: int, ballot: Ballot, mark: str) -> None:
+        reply = self.cluster.press(user, EnterOtherHands(ballot.id, mark))
+        self._agree(reply, self.model.enter_other_hands(user, ballot, mark))
 
     def close_ballot(self, user: int, ballot: Ballot) -> None:
         reply = self.cluster.press(user, CloseInHall(ballot.id))

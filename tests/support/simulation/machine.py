@@ -595,7 +595,7 @@ class Simulation(RuleBasedStateMachine):
         for ballot in meeting.ballots:
             self.do(actions.put_to_vote, ORGANISER, ballot)
             mark = self.pick(ballot.question.letters)
-            self.do(actions.enter_other_hands, ORGANISER, ballot, mark, set(ballot.present))
+            self.do(actions.enter_other_hands, ORGANISER, ballot, mark)
         if self.one_in(2):
             self.hold_secret_ballot(meeting)
         return meeting
@@ -754,7 +754,7 @@ class Simulation(RuleBasedStateMachine):
         user, is_prepared = self.pick_officer(ballot.meeting), ballot.state == "prepared"
         if self.one_in(2 if ballot.procedure == "open" else 12):
             mark = self.pick([*ballot.question.marks[:1] * 4, *ballot.question.marks])
-            self.do(actions.enter_other_hands, user, ballot, mark, self.model.list_present(ballot))
+            self.do(actions.enter_other_hands, user, ballot, mark)
         elif is_prepared != self.one_in(12):
             self.do(actions.put_to_vote, user, ballot)
         elif ballot.procedure == "paper" and not self.one_in(8):

@@ -975,20 +975,21 @@ class Model:
         return (meeting.came - meeting.left).intersection(voters)
 
     @_if_possible
-    def enter_other_hands(self, user: int, ballot: Ballot, mark: str, seen: set[int]) -> bool:
-        """Enter a mark for all present who can still give it, if they are those `seen`, and count.
+    def enter_other_hands(self, user: int, ballot: Ballot, mark: str) -> bool:
+        """Enter a mark for all present who can still give it, and count.
 
         Hands for several seats are asked option by option, so that is not counted yet.
         """
         meeting = ballot.meeting
-        if not self.runs(user, meeting) or seen != self.list_present(ballot):
+        if not self.runs(user, meeting):
             return False
+        present = self.list_present(ballot)
         may_open = mark in ballot.question.marks if ballot.question.options else mark == "for"
         if ballot.state == "prepared" and ballot.procedure == "open" and may_open:
             roll = len(self.list_voters(self.list_counted(meeting), ballot.left_out))
-            if seen and QUORUMS[self.quorum_of(meeting)](len(seen), roll):
+            if present and QUORUMS[self.quorum_of(meeting)](len(present), roll):
                 self.put_to_vote(user, ballot)
-        question, choices = ballot.question, dict.fromkeys(seen - ballot.votes.keys(), mark)
+        question, choices = ballot.question, dict.fromkeys(present - ballot.votes.keys(), mark)
         adds_up = question.seats > 1 and mark.isupper()
         for organisation, vote in ballot.votes.items():
             has_room = adds_up and vote.choice.isupper() and len(vote.choice) < question.seats

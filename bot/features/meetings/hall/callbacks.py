@@ -47,14 +47,13 @@ class EnterSelectedHands(Callback, tag="handput"):
     mark: HandMark
 
 
-class EnterOtherHands(Callback, tag="handrest"):
+class EnterOtherHands(Callback, tag="handothers"):
     """Give the mark to all the others who are present, and count the ballot.
 
     On a ballot that is only prepared, this is the button "Unanimously".
     """
 
     ballot_id: int
-    attendance_checksum: int
     mark: HandMark
 
 

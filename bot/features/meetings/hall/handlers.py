@@ -458,13 +458,11 @@ def show_hands_or_result(request: Request, ballot: Ballot) -> Screen:
 
 @routes.button(EnterOtherHands, refresh=show_hands_or_result, rests_on=grounds.list_others)
 @changes_ballot
-def enter_other_hands(
-    request: Request, ballot: Ballot, attendance_checksum: int, mark: HandMark
-) -> Screen:
+def enter_other_hands(request: Request, ballot: Ballot, mark: HandMark) -> Screen:
     """Give a mark to all who are present and have room for it, and count the ballot.
 
     Raises:
-        Refusal: If somebody has come or gone since the button was shown, or the mark is impossible.
+        Refusal: If the mark is impossible.
     """
     hall = _load(request, ballot)
     if reminder := _ask_for_selected_first(request, hall):
@@ -473,8 +471,6 @@ def enter_other_hands(
     if has_exceptions:
         mark = FOR
     _check_mark(ballot, mark)
-    if attendance_checksum != rules.attendance_checksum(hall.box.voters):
-        raise Refusal("hall-attendance-changed")
     if mark == rules.ABSENT:
         raise Refusal("ballot-no-such-choice")
     if not ballot.opened_at:

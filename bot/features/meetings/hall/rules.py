@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from math import ceil
-from zlib import crc32
 
 from bot.features.assembly.counting.choices import choice_from_keys, join_marks, split_marks
 from bot.features.assembly.counting.worded_totals import read_worded_totals
@@ -17,7 +16,6 @@ from bot.features.assembly.models import (
     FOR,
     Ballot,
     PaperCount,
-    RollEntry,
 )
 from bot.lib.parsing.text import filled_lines
 from bot.lib.refusal import Refusal
@@ -102,12 +100,6 @@ def apply_mark(ballot: Ballot, choice: str | None, mark: str, *, is_ticked: bool
     else:
         letters = letters.replace(mark, "")
     return join_marks(ballot, letters) or None
-
-
-def attendance_checksum(voters: Iterable[RollEntry]) -> int:
-    """Return a number that changes when somebody comes or goes."""
-    present_ids = sorted(voter.organisation_id for voter in voters if voter.is_present)
-    return crc32(str(present_ids).encode())
 
 
 def parse_number(text: str) -> int:

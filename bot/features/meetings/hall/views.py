@@ -230,8 +230,7 @@ def list_others_for_buttons(hall: Hall) -> list[Button]:
 
 
 def _others_button(hall: Hall, label: Text, mark: str) -> Button:
-    checksum = rules.attendance_checksum(hall.box.voters)
-    return Button(label, EnterOtherHands(hall.ballot.id, checksum, mark))
+    return Button(label, EnterOtherHands(hall.ballot.id, mark))
 
 
 def with_primary_first(hall: Hall, buttons: Sequence[Button]) -> list[Button]:

@@ -160,7 +160,7 @@ async def test_the_others_are_not_entered_if_somebody_came_meanwhile(world, meet
     await move(world, "Ввести взносы")
     await assembly.check_in(world, meeting, [7])
     await world.presses(ORGANISER, ru("hall-unanimously"))
-    assert "Список присутствующих изменился" in world.alert(ORGANISER)
+    assert ru("press-outdated") in world.alert(ORGANISER)
     assert await read_votes(world) == {}
     await world.presses(ORGANISER, ru("hall-unanimously"))
     assert len(await read_votes(world)) == 7

@@ -12,12 +12,10 @@ from bot.features.assembly.models import (
     BallotKind,
     Option,
     PaperCount,
-    RollEntry,
 )
 from bot.features.meetings.agenda import rules
 from bot.features.meetings.hall.rules import (
     apply_mark,
-    attendance_checksum,
     check_totals,
     format_totals,
     has_room,
@@ -127,13 +125,6 @@ def test_only_an_unfilled_selection_has_room_for_another_option() -> None:
     choices = [None, "A", "B", "AC", "abstain"]
     assert [c for c in choices if has_room(ELECTION, c, "B")] == [None, "A"]
     assert [c for c in choices if has_room(ELECTION, c, "abstain")] == [None]
-
-
-def test_the_attendance_checksum_ignores_the_order_and_the_absent() -> None:
-    first, second, absent = (RollEntry(id_, "", False, id_ < 3, ()) for id_ in (1, 2, 3))
-    checksum = attendance_checksum([first, second])
-    assert checksum == attendance_checksum([absent, second, first])
-    assert checksum != attendance_checksum([first])
 
 
 def test_marks_are_read_per_option() -> None:
