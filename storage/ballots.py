@@ -131,6 +131,10 @@ class BallotRepository(Repository):
         """Return the ballots that are open or await a signature, oldest first."""
         return self._sql.list_of("list_unfinished_ballots", ballot_from_row)
 
+    def list_prepared(self) -> list[Ballot]:
+        """Return the ballots that are neither opened nor cancelled, oldest first."""
+        return self._sql.list_of("list_prepared_ballots", ballot_from_row)
+
     def list_opened_ids(self) -> list[int]:
         return [row[0] for row in self._sql.all("list_opened_ballot_ids")]
 

@@ -93,6 +93,11 @@ SELECT * FROM ballots WHERE subject_kind = :kind AND subject_id = :id ORDER BY i
 -- List the ballots that are open or await a signature, oldest first.
 SELECT * FROM ballots WHERE opened_at IS NOT NULL AND final_at IS NULL AND cancel_reason IS NULL ORDER BY opened_at, id;
 
+-- name: list_prepared_ballots
+-- List the ballots that are neither opened nor cancelled, oldest first.
+-- Full scan: it is asked only when a body's rules change.
+SELECT * FROM ballots WHERE opened_at IS NULL AND cancel_reason IS NULL ORDER BY id;
+
 -- name: list_opened_ballot_ids
 -- List the ids of all ballots that have ever been opened.
 -- Full scan: the integrity check reads every ballot.

@@ -72,9 +72,8 @@ def save(context: Context, old: Body, new: Body) -> None:
     if replace(new, name=old.name, member_ids=old.member_ids) != old:
         act = Act.RULES_CHANGED if new.is_assembly else Act.BODY_RULES_CHANGED
         _log(context, act, new)
-        for meeting in context.store.meetings.list_unclosed():  # prepared ballots follow the rules
-            for ballot in context.store.ballots.list_for_meeting(meeting.id):
-                context.redraw_cards(ballot, only_pages=True, keeps_marks=True)
+        for ballot in context.store.ballots.list_prepared():  # they follow the rules
+            context.redraw_cards(ballot, only_pages=True, keeps_marks=True)
     if set(new.member_ids) != set(old.member_ids):
         change_members(context, replace(old, name=new.name), new.member_ids, Act.BODY_JOINED)
     context.store.bodies.update(new)
