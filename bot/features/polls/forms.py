@@ -166,7 +166,7 @@ def _parse_dates(text: str, context: ParseContext) -> str:
     titles = []
     for line in _split_titles(DATES, text, context):
         titles += [line] if line in current else _parse_line_of_dates(line, context.now)
-    return _join_titles(titles)
+    return _join_titles(rules.sort_dates(titles))
 
 
 def _parse_question(text: str, _context: ParseContext) -> str:

@@ -66,6 +66,12 @@ def read_dates(titles: Sequence[str]) -> list[date]:
     return dates
 
 
+def sort_dates(titles: Sequence[str]) -> list[str]:
+    """Return the titles of dates, the earliest first. A whole day comes before its hours."""
+    # A date and a datetime cannot be compared, but their ISO texts can.
+    return sorted(titles, key=lambda title: str(read_date_title(title)))
+
+
 def option_dates(poll: Poll) -> dict[int, date]:
     """Return the dates by key; {} unless it is a poll on dates."""
     if not poll.is_on_dates:
@@ -98,16 +104,23 @@ def to_instant(day: date, default: time, zone: tzinfo | None) -> datetime:
     return datetime.combine(day, time_of_day, zone)
 
 
+def _last_moment_to_choose(day: date, local_now: datetime) -> datetime:
+    """Return when a meeting on this date would start. Today, without a time, lasts till evening."""
+    if day == local_now.date():
+        return to_instant(day, END_OF_DAY, local_now.tzinfo)
+    return to_instant(day, DEFAULT_MEETING_TIME, local_now.tzinfo)
+
+
 def default_deadline(
     date_titles: Sequence[str], local_now: datetime, calendar: WorkCalendar
 ) -> datetime:
     """Return when a poll sent now closes: in five working days, or on the eve of its first date.
 
-    If that eve is today or has passed, people have until the date itself.
+    If that eve is today or has passed, people have until a meeting on that date would start.
     """
     last_day = calendar.add_working_days(local_now.date(), USUAL_WORKING_DAYS)
     usual = to_instant(last_day, END_OF_DAY, local_now.tzinfo)
-    ends = [to_instant(day, END_OF_DAY, local_now.tzinfo) for day in read_dates(date_titles)]
+    ends = [_last_moment_to_choose(day, local_now) for day in read_dates(date_titles)]
     first = min((end for end in ends if end > local_now), default=None)
     if first is None:
         return usual

@@ -180,7 +180,7 @@ async def test_a_refused_list_is_sent_again_without_its_question(cluster: World)
     await write_poll(cluster, "Когда сессия?\n10 марта\nпотом", "poll-kind-date")
     review = await cluster.says(ORGANISER, "10 марта\nчетверг 15:00")
     assert "Когда сессия?" in review
-    assert "Вт, 10 марта · Чт, 5 марта, 15:00 · Ни одна не подходит" in review
+    assert "Чт, 5 марта, 15:00 · Вт, 10 марта · Ни одна не подходит" in review
 
 
 async def test_weekdays_with_commas_are_the_coming_ones(cluster: World):
@@ -570,3 +570,10 @@ async def test_review_asks_about_the_deadline_that_nobody_chose(cluster: World) 
     await write_poll(cluster, PLACES, "poll-kind-opinion")
     review = await cluster.presses(ORGANISER, ru("poll-anonymity-named"))
     assert review.splitlines()[0].endswith("10 марта, 18:00?")
+
+
+async def test_an_added_date_takes_its_place_in_order(cluster: World) -> None:
+    await send_date_poll(cluster, "Когда?\n2 апреля\n20 марта\n18 марта 15:00")
+    await edit_poll(cluster, ru("label-poll_dates"), "18 марта 11:00")
+    await press(cluster, FIRST, ShowPoll(1))
+    assert re.search("11:00.*15:00.*20 марта.*2 апреля", " ".join(cluster.labels(FIRST)))
