@@ -67,6 +67,7 @@ record-changed = Changed: { $title }
 record-changed-kind = { $field ->
         [meeting_start] New time
         [meeting_until] New end time
+        [meeting_reply_by] New reply date
         [meeting_place] New place
         [meeting_link] New link
         [absentee_open_until] New deadline

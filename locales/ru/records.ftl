@@ -69,6 +69,7 @@ record-changed = Исправлено: { $title }
 record-changed-kind = { $field ->
         [meeting_start] Новое время
         [meeting_until] Новое время окончания
+        [meeting_reply_by] Новый срок ответа
         [meeting_place] Новое место
         [meeting_link] Новая ссылка
         [absentee_open_until] Новый срок

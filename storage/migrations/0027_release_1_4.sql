@@ -230,3 +230,10 @@ ALTER TABLE agenda_items ADD COLUMN roll_versions TEXT NOT NULL DEFAULT '';
 UPDATE meetings SET quorum = (SELECT b.quorum FROM bodies b WHERE b.id = meetings.body_id)
 WHERE quorum IS NULL AND is_remote = 0 AND closed_at IS NULL
     AND (began_at IS NOT NULL OR id IN (SELECT meeting_id FROM agenda_items WHERE is_reached = 1));
+
+-- =============================================================================
+-- A meeting can have its own reply date
+-- =============================================================================
+
+-- reply_by: when RSVPs are due; NULL for the usual deadline, and for an absentee vote.
+ALTER TABLE meetings ADD COLUMN reply_by BIGINT CHECK (reply_by <= starts_at);

@@ -8,7 +8,7 @@ VALUES (:ref, :body_id, :is_remote, :title, :starts_at, :ends_at, '') RETURNING 
 UPDATE meetings SET body_id = :body_id, title = :title, starts_at = :starts_at, ends_at = :ends_at, format = :format,
     place = :place, link = :link, files = :files, chair_id = :chair_id, secretary_id = :secretary_id,
     current_item_id = :current_item_id, covering_text = :covering_text, called_at = :called_at, closed_at = :closed_at,
-    cancel_reason = :cancel_reason
+    reply_by = :reply_by, cancel_reason = :cancel_reason
 WHERE id = :id;
 
 -- name: update_meeting_real_times!

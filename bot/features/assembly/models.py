@@ -185,6 +185,8 @@ class Meeting:
     """The references of its files, separated by spaces."""
     covering_text: str = ""
     """The words with which its notice opens; "" for the usual ones. Nobody votes on them."""
+    reply_by: datetime | None = None
+    """When RSVPs are due, at the start or before it; None for the usual deadline."""
     chair_id: int | None = None
     secretary_id: int | None = None
     current_item_id: int | None = None

@@ -112,9 +112,7 @@ def _list_moves(request: Request, zone: ZoneInfo) -> list[_Move]:
         for record_id in record_type.rescheduling.list_scheduled_ids(request):
             record = record_type.get(request, record_id)
             old_times = _read_future_times(request, record_type, record)
-            new_times = {
-                key: _keep_clock_time(at, request.app.zone, zone) for key, at in old_times.items()
-            }
+            new_times = _shift_times(request, record_type, old_times, zone)
             if new_times == old_times:
                 continue
             moves_earlier = any(new_times[key] < old_times[key] for key in old_times)
@@ -124,6 +122,22 @@ def _list_moves(request: Request, zone: ZoneInfo) -> list[_Move]:
                 new_times = old_times
             moves.append(_Move(record, old_times, new_times))
     return sorted(moves, key=lambda move: move.old_times[move.first_key])
+
+
+def _shift_times(
+    request: Request, record_type: RecordType[Any], times: Mapping[str, datetime], zone: ZoneInfo
+) -> dict[str, datetime]:
+    """Return the times in the new zone. An optional one stays if it would move into the past.
+
+    A reply date that is an hour away thus does not keep next week's meeting from moving.
+    """
+    questions = record_type.editing.form.questions_by_key
+    new_times = {}
+    for key, at in times.items():
+        new_times[key] = _keep_clock_time(at, request.app.zone, zone)
+        if questions[key].optional and new_times[key] <= request.now:
+            new_times[key] = at
+    return new_times
 
 
 def _keep_clock_time(at: datetime, old_zone: ZoneInfo, new_zone: ZoneInfo) -> datetime:

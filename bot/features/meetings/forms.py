@@ -69,6 +69,7 @@ CHAIR = "meeting_chair"
 SECRETARY = "meeting_secretary"
 GUESTS = "meeting_guests"
 COVERING_TEXT = "meeting_covering_text"
+REPLY_BY = "meeting_reply_by"
 TYPED_MESSAGE = "typed_message"
 """The entry of a draft with the message that led to it. It is only quoted, and never submitted."""
 
@@ -148,6 +149,14 @@ def _parse_end(text: str, context: ParseContext) -> str:
     if start and end <= start:
         raise Refusal("date-end-early")
     return _to_stored(end)
+
+
+def _parse_reply_by(text: str, context: ParseContext) -> str:
+    reply_by = questions.parse_deadline(REPLY_BY, text, context)
+    start = datetime.fromisoformat(context.answers.get(START, reply_by))  # a page may lack it
+    if datetime.fromisoformat(reply_by) > start:
+        raise Refusal("meeting-reply-after-start", start=start)
+    return reply_by
 
 
 def _parse_link(text: str) -> str:
@@ -340,6 +349,17 @@ MEETING_FORM = Form(
             tell=Tell.NEVER,
         ),
         questions.covering_text(COVERING_TEXT),
+        Question(
+            REPLY_BY,
+            _parse_reply_by,
+            widget=Widget.DATETIME,
+            display=datetime.fromisoformat,
+            optional=True,
+            skip_key="meeting-reply-as-usual",
+            empty_text_key="meeting-default-reply-by",
+            default="",
+            tell=Tell.ALWAYS,
+        ),
     ),
     echo=_echo,
 )
@@ -364,6 +384,7 @@ def to_answers(meeting: Meeting) -> Answers:
         CHAIR: to_picked_id(meeting.chair_id),
         SECRETARY: to_picked_id(meeting.secretary_id),
         COVERING_TEXT: meeting.covering_text,
+        REPLY_BY: _to_stored(meeting.reply_by) if meeting.reply_by else "",
     }
 
 
@@ -386,7 +407,7 @@ def related_answers(context: Context, meeting: Meeting) -> Answers:
 def copy_answers(context: Context, meeting: Meeting) -> Mapping[str, str]:
     """Return what the next such meeting shares with this one: all but its times and files."""
     answers = {**to_answers(meeting), **related_answers(context, meeting)}
-    for key in (START, END, FILES):
+    for key in (START, END, REPLY_BY, FILES):
         del answers[key]
     possible_officers = {str(person_id) for person_id in _list_people(context)}
     for key in (CHAIR, SECRETARY):
@@ -401,6 +422,7 @@ def from_answers(answers: Answers, base: Meeting | None = None) -> Meeting:
     ends_at = _read_end(answers)
     place = answers[PLACE] if _has_hall(answers) else ""
     link = answers[LINK] if _is_online(answers) else ""
+    reply_by = answers.get(REPLY_BY)
     return replace(
         base or Meeting(ref="", title="", starts_at=starts_at, ends_at=ends_at),
         title=answers[TITLE],
@@ -412,6 +434,7 @@ def from_answers(answers: Answers, base: Meeting | None = None) -> Meeting:
         link=link or None,
         files=answers[FILES],
         covering_text=answers.get(COVERING_TEXT, ""),
+        reply_by=datetime.fromisoformat(reply_by) if reply_by else None,
         chair_id=questions.picked_id(answers.get(CHAIR)),
         secretary_id=questions.picked_id(answers.get(SECRETARY)),
     )

@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from bot.features.assembly.models import AgendaItem, AgendaLine
+from bot.features.assembly.models import AgendaItem, AgendaLine, Meeting
 from bot.lib.parsing.edited_lines import match_lines
 from bot.lib.parsing.text_folding import fold_spelling
 
@@ -48,6 +48,15 @@ def move_end(old_start: datetime, old_end: datetime, new_start: datetime) -> dat
     if end <= new_start:
         return new_start + (old_end - old_start)
     return end
+
+
+def is_reply_date_outdated(old: Meeting, edited: Meeting, now: datetime) -> bool:
+    """Return whether an edit of the times leaves a reply date in the past or after the start."""
+    if edited.reply_by is None:
+        return False
+    if (edited.starts_at, edited.reply_by) == (old.starts_at, old.reply_by):
+        return False
+    return not now < edited.reply_by <= edited.starts_at
 
 
 def to_lines(items: Iterable[AgendaItem]) -> list[AgendaLine]:

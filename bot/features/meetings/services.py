@@ -56,7 +56,7 @@ CLOSE_JOB = "close meeting"
 INVITE_JOB = "invite to meeting"
 """The job that follows a change of members, and at the start stops awaiting RSVPs."""
 RSVP_DEADLINE_TIME = time(12)
-"""When RSVPs are due on the last working day before, which leaves time to telephone."""
+"""When RSVPs are usually due on the last working day before, which leaves time to telephone."""
 REMINDER_TIME = time(15)
 """When those who are coming are reminded, on the same day."""
 
@@ -144,6 +144,8 @@ def list_editable_keys(request: Request, meeting: Meeting) -> Collection[str]:
     keys = {question.key for question in forms.MEETING_FORM.questions}
     if _has_begun(request, meeting):
         keys.remove(forms.BODY)
+    if not takes_rsvps(meeting, request.now):
+        keys.remove(forms.REPLY_BY)
     return keys
 
 
@@ -154,7 +156,7 @@ def _has_begun(context: Context, meeting: Meeting) -> bool:
 
 
 def warn_of_edit(request: Request, old: Meeting, answers: Answers) -> list[Text]:
-    """Say whose answers and check-ins an edit erases."""
+    """Say whose answers and check-ins an edit erases, and whether it drops the reply date."""
     meeting = forms.from_answers(answers, old)
     told_start, moved_at = _read_move(
         request, old, request.store.changes.list_to_tell(Subject.of(old))
@@ -173,6 +175,8 @@ def warn_of_edit(request: Request, old: Meeting, answers: Answers) -> list[Text]
         if names := [seat.name for seat in seats] + [guest.name for guest in guests]:
             listed = shorten(", ".join(names), MAX_WARNED_NAMES_CHARS, placeholder="…")
             warnings.append(Text.of(key, count=len(names), names=listed))
+    if rules.is_reply_date_outdated(old, meeting, request.now):
+        warnings.append(Text("meeting-edit-drops-reply-by"))
     return warnings
 
 
@@ -188,6 +192,8 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
     meeting = forms.from_answers(answers, old)
     if meeting.ends_at <= meeting.starts_at:  # two editors have changed one of them each
         raise Refusal("date-end-early")
+    if rules.is_reply_date_outdated(old, meeting, request.now):
+        meeting = replace(meeting, reply_by=None)
     moves.clear_outdated_check_ins(request, old, meeting)
     has_begun = _has_begun(request, old)
     day = _local_day(request, meeting)
@@ -432,16 +438,24 @@ def _reminder_time(context: Context, meeting: Meeting) -> datetime:
     return datetime.combine(eve, REMINDER_TIME, context.app.zone)
 
 
+def _usual_rsvp_deadline(
+    context: Context, meeting: Meeting, old_deadlines: Collection[datetime]
+) -> datetime:
+    """Return noon of the last working day before or, at short notice, the start."""
+    due_at = _on_day_before(context, meeting, RSVP_DEADLINE_TIME)
+    if due_at.date() <= context.today and due_at not in old_deadlines:
+        return meeting.starts_at
+    return due_at
+
+
 def _ask_for_rsvps(context: Context, meeting: Meeting) -> None:
     """Await the present members' RSVPs until the start."""
     if not takes_rsvps(meeting, context.now):
         responses.stop_asking(context, meeting)
         return
-    due_at = _on_day_before(context, meeting, RSVP_DEADLINE_TIME)
     asked = responses.list_for(context, meeting)
     old_deadlines = {response.organisation_id: response.due_at for response in asked}
-    if due_at.date() <= context.today and due_at not in old_deadlines.values():  # at short notice
-        due_at = meeting.starts_at
+    due_at = meeting.reply_by or _usual_rsvp_deadline(context, meeting, old_deadlines.values())
     invited_ids = list_invited_ids(context, meeting)
     known_deadlines = {old_deadlines[id_] for id_ in invited_ids if id_ in old_deadlines}
     if known_deadlines == {due_at}:

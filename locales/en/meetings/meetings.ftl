@@ -123,6 +123,15 @@ question-meeting_covering_text = <b>Covering text</b>
 
     The invitation opens with it; an email gets its greeting and signature automatically. Without one it says “We invite you to take part”.
 meeting-covering-text = We invite you to take part.
+label-meeting_reply_by = Reply date
+question-meeting_reply_by = <b>By when should people reply?</b>
+
+    Type a day, or a day and a time. A day alone means 18:00. Usually replies are due at 12:00 on the last working day before the meeting.
+field-meeting_reply_by = <b>Reply date</b> If empty, replies are due at 12:00 on the last working day before the meeting.
+meeting-reply-as-usual = As usual
+meeting-default-reply-by = as usual
+meeting-reply-after-start = The reply date cannot be after the meeting’s start: { $start }. Give an earlier time, or leave the usual date.
+meeting-edit-drops-reply-by = The reply date has passed or is after the new start, so the usual one will apply.
 
 meeting-review-body = { $body }:
 meeting-review-audience = { $audience }{ $quorum ->

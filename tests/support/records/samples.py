@@ -9,6 +9,7 @@ from datetime import timedelta
 
 from bot.features.ballots import election_form
 from bot.features.ballots import forms as ballot_forms
+from bot.features.meetings.forms import REPLY_BY
 from bot.framework.feature import Route
 from bot.framework.forms.engine import Answers, Form, InputKind, ParseContext, Question, Widget
 from bot.framework.forms.fields import as_typed, find_condition
@@ -148,6 +149,8 @@ def _list_words(question: Question) -> list[str]:
 
 
 def _list_texts(request: Request, question: Question) -> list[str]:
+    if question.key == REPLY_BY:  # before any sample of the meeting's start
+        return [f"{request.today + timedelta(days=2)}T{hour}:00" for hour in ("09", "10", "11")]
     if question.widget in {Widget.DATE, Widget.DATETIME}:
         time = "T12:00" if question.widget is Widget.DATETIME else ""
         offsets = (2, 3, 4, -2, -3, -4)  # some questions ask for the past

@@ -45,6 +45,7 @@ async def fill_meeting_form(
     agenda: str = AGENDA,
     body: str = "",
     guests: str = "",
+    reply_by: str = "",
 ) -> str:
     """Fill in the form as the organiser and return the review. `body` is a name.
 
@@ -59,6 +60,9 @@ async def fill_meeting_form(
     if guests:
         await world.presses(ORGANISER, ru("label-meeting_guests"))
         await world.says(ORGANISER, guests)
+    if reply_by:
+        await world.presses(ORGANISER, ru("label-meeting_reply_by"))
+        await world.says(ORGANISER, reply_by)
     return world.screen(ORGANISER)
 
 

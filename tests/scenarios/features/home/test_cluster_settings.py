@@ -269,6 +269,23 @@ async def test_a_new_zone_keeps_the_rsvps_for_an_evening_meeting(world: World) -
     assert await world.rows("SELECT count(rsvp) FROM seats") == [(1,)]
 
 
+@pytest.mark.parametrize(
+    ("typed", "shown"), [("10 марта 15:00", "10 марта, 15:00"), ("сегодня 13:00", "16:00")]
+)
+async def test_a_reply_date_keeps_its_hour_in_a_new_zone_unless_that_has_passed(
+    world: World, typed: str, shown: str
+) -> None:
+    await set_up_members(world)
+    await call_meeting(world, reply_by=typed)
+
+    await edit(world, ru("label-cluster_zone"), "Владивосток")
+    await world.presses(ORGANISER, ru("record-save"), ru("cluster-zone-yes"))
+
+    card = await open_meeting(world, APPLICANT)
+    assert "16 марта, 10:00" in card
+    assert shown in card
+
+
 async def test_a_new_zone_does_not_shorten_an_open_vote(world: World) -> None:
     await set_up_members(world)
     await absentee.send_vote(world)
