@@ -19,8 +19,10 @@ from bot.lib.vocabulary.dates import (
     DURATION_UNITS,
     EVERY_OTHER_DAY,
     MONTHS,
+    MONTHS_IN_ANY_CASE,
     NUMBER_WORDS,
     ONE_O_CLOCK,
+    ORDINAL_STEMS,
     PARTS_OF_DAY,
     WEEK_QUALIFIERS,
     WEEKDAYS,
@@ -41,6 +43,7 @@ _MONTHS_IN_YEAR = 12
 _NOON_HOUR = 12
 _MIDNIGHT_HOUR = 24
 _LAST_AMBIGUOUS_HOUR = 7  # "at 3" or "at 7" may mean p.m.; "at 8" is taken as a.m.
+_EARLIEST_PLAUSIBLE_HOUR = 7  # "7:30" is taken as a.m., and "6:30" is asked about
 
 
 class HourNeededError(Refusal):
@@ -113,7 +116,7 @@ def parse_future_datetime(
     if _is_minutes_from_now(tokens):
         return _resolve_minutes_from_now(phrase, cleaned=cleaned)
     day, at = _resolve_day_and_time(phrase, cleaned=cleaned, default_day=default_day)
-    if "end" in tokens and not is_start:
+    if tokens.keys() & {"end", "length"} and not is_start:
         refusal = refusal_with_suggestion("date-range", format_suggestion(phrase, day))
         raise HourNeededError(day, refusal)
     return _require_future(phrase, day, resolve_datetime(phrase, day, at))
@@ -174,6 +177,8 @@ def _resolve_day_and_time(
 
 def _parse_end_time(tokens: Mapping[str, str], day: date, start: time) -> time | None:
     """Return the end of a range, or None if there is none. "From 10 to 4" ends at 16:00."""
+    if "length" in tokens:
+        return _add_length(tokens, day, start)
     if "end" not in tokens:
         return None
     hour = _to_24_hour(int(tokens["end"]), tokens.get("end_part", ""))
@@ -188,8 +193,19 @@ def _parse_end_time(tokens: Mapping[str, str], day: date, start: time) -> time |
     return end
 
 
+def _add_length(tokens: Mapping[str, str], day: date, start: time) -> time:
+    """Return the end of "10 am for two hours"; raise Refusal unless it is on the same day."""
+    unit, minutes = parse_duration(tokens, prefix="length_")
+    end = datetime.combine(day, start) + timedelta(minutes=minutes)
+    if unit is not DurationUnit.MINUTE or end.date() != day:
+        raise HourNeededError(day, Refusal("date-end-early"))
+    return end.time()
+
+
 def parse_future_date(text: str, now: datetime, zone: ZoneInfo) -> date:
     """Parse «5 июля» or "in two weeks" to a date that is today or later in `zone`.
+
+    A month or a quarter gives its last day.
 
     Raises:
         Refusal: If the text is unrecognised, ambiguous, in the past or includes a time. Any
@@ -197,12 +213,30 @@ def parse_future_date(text: str, now: datetime, zone: ZoneInfo) -> date:
     """
     cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
     phrase = DatePhrase(tokenise(cleaned), now.astimezone(zone), zone, date_only=True)
-    day = _resolve_day_alone(phrase, if_unread=Refusal("date-day-shape", typed=cleaned))
+    if "period" in phrase.tokens:
+        day = _resolve_end_of_period(phrase)
+    else:
+        day = _resolve_day_alone(phrase, if_unread=Refusal("date-day-shape", typed=cleaned))
     if day < phrase.today:
         raise refusal_with_suggestion(
             "date-day-passed", format_suggestion(phrase, next_occurrence(phrase, day)), date=day
         )
     return day
+
+
+def _resolve_end_of_period(phrase: DatePhrase) -> date:
+    """Return the last day of a month, quarter, half or year; without a year, of the next such."""
+    tokens = phrase.tokens
+    number = ORDINAL_STEMS.get(tokens.get("stem", "")) or tokens.get("nth", tokens.get("quarter"))
+    if number:
+        month = int(number) * (6 if "half" in tokens else 3)
+    elif "this_month" in tokens:
+        month = phrase.today.month
+    else:
+        month = MONTHS_IN_ANY_CASE.get(tokens.get("period_month", ""), _MONTHS_IN_YEAR)
+    year = int(tokens.get("year", phrase.today.year + (month < phrase.today.month)))
+    first_day = build_date(_validate_year(phrase, year), month, 1)
+    return _months_after(first_day, 1, day=1) - _ONE_DAY
 
 
 def parse_past_date(text: str, now: datetime, zone: ZoneInfo) -> date:
@@ -224,7 +258,7 @@ def _resolve_day_alone(phrase: DatePhrase, *, if_unread: Refusal) -> date:
     day = None if _is_minutes_from_now(phrase.tokens) else resolve_date(phrase)
     if day is None:
         raise if_unread
-    if {"time", "part", "zone"} & phrase.tokens.keys():
+    if {"time", "part", "zone", "length"} & phrase.tokens.keys():
         raise refusal_with_suggestion(
             "date-time-unneeded", format_suggestion(phrase, day), date=day
         )
@@ -265,8 +299,8 @@ def _ambiguous_time_refusal(phrase: DatePhrase, day: date, time_of_day: TimeOfDa
         time_of_day.ambiguity_key,
         suggestion,
         typed=phrase.tokens["time"],
-        early=f"{hour:02}:00",
-        late=f"{hour + 12}:00",
+        early=f"{hour:02}:{time_of_day.at:%M}",
+        late=f"{hour + 12}:{time_of_day.at:%M}",
     )
 
 
@@ -413,22 +447,30 @@ def _resolve_duration(phrase: DatePhrase) -> date:
     today = phrase.today
     if phrase.tokens["date"] == EVERY_OTHER_DAY:
         raise _ambiguous_date_refusal(phrase, today + 2 * _ONE_DAY, today + _ONE_DAY)
-    unit, number = parse_duration(phrase.tokens)
-    if unit is DurationUnit.DAY:
-        resolved = today + number * _ONE_DAY
-    else:  # A shorter month ends the period on its last day: Civil Code, art. 192(3).
-        last_day = _months_after(today, number + 1, day=1) - _ONE_DAY
-        resolved = last_day.replace(day=min(today.day, last_day.day))
+    resolved = add_duration(phrase.local_now, *parse_duration(phrase.tokens)).date()
     _validate_year(phrase, resolved.year)
     return resolved
 
 
-def parse_duration(tokens: Mapping[str, str]) -> tuple[DurationUnit | None, int]:
+def add_duration(start: datetime, unit: DurationUnit | None, amount: int) -> datetime:
+    """Return the wall time that many units later, or earlier if `amount` is negative.
+
+    A shorter month ends the period on its last day (Civil Code, art. 192(3)).
+    """
+    if unit is DurationUnit.MINUTE:
+        return start + timedelta(minutes=amount)
+    if unit is DurationUnit.DAY:
+        return start + amount * _ONE_DAY
+    last_day = _months_after(start.date(), amount + 1, day=1) - _ONE_DAY
+    return datetime.combine(last_day.replace(day=min(start.day, last_day.day)), start.timetz())
+
+
+def parse_duration(tokens: Mapping[str, str], prefix: str = "") -> tuple[DurationUnit | None, int]:
     """Return (unit, amount) of a phrase: (DAY, 14) for "in 2 weeks", (None, 0) without one."""
-    if "unit" not in tokens:
+    if f"{prefix}unit" not in tokens:
         return None, 0
-    unit, size = DURATION_UNITS[tokens["unit"]]
-    typed_count = tokens.get("count", "1")
+    unit, size = DURATION_UNITS[tokens[f"{prefix}unit"]]
+    typed_count = tokens.get(f"{prefix}count") or "1"
     count = NUMBER_WORDS.get(typed_count) or int(typed_count)
     return unit, size * count
 
@@ -529,6 +571,9 @@ def _build_time_of_day(tokens: Mapping[str, str], *, hour: int, minute: int) -> 
     if (hour, minute) == (_MIDNIGHT_HOUR, 0):
         return TimeOfDay(time(), "date-midnight")
     hour_24 = _to_24_hour(hour, tokens.get("part", ""))
+    if "end_part" in tokens and "part" not in tokens:  # "3 to 5 pm", but also "11 to 1 pm"
+        is_afternoon = hour + _NOON_HOUR <= _to_24_hour(int(tokens["end"]), tokens["end_part"])
+        hour_24 += _NOON_HOUR * is_afternoon
     if hour == _NOON_HOUR and hour_24 == 0 and minute == 0:  # "12 at night"
         return TimeOfDay(time(), "date-midnight")
     try:
@@ -559,8 +604,9 @@ def hours_in_part_of_day(part: str) -> frozenset[int] | None:
 
 
 def _flag_ambiguous_hour(tokens: Mapping[str, str], at: time) -> TimeOfDay:
-    """Flag a lone hour: in "5 July 16" it may be a year, and "at 3" may be 15:00."""
-    if "part" in tokens or "minute" in tokens:
+    """Flag a doubtful hour: the 16 of "5 July 16" may be a year, and "at 3:30" may be 15:30."""
+    is_plausible = "minute" in tokens and at.hour >= _EARLIEST_PLAUSIBLE_HOUR
+    if tokens.keys() & {"part", "end_part"} or is_plausible:
         return TimeOfDay(at)
     typed_hour = tokens.get("bare", tokens.get("hour", ""))
     may_be_pm = 1 <= at.hour <= _LAST_AMBIGUOUS_HOUR and not typed_hour.startswith("0")

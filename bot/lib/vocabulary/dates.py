@@ -58,6 +58,24 @@ MONTHS = _expand_synonyms(
 )
 """The number of each month, by its name or abbreviation."""
 
+MONTHS_IN_ANY_CASE = MONTHS | _expand_synonyms(
+    {
+        "январе|январю": 1,
+        "феврале|февралю": 2,
+        "марте|марту": 3,
+        "апреле|апрелю": 4,
+        "мае|маю": 5,
+        "июне|июню": 6,
+        "июле|июлю": 7,
+        "августе|августу": 8,
+        "сентябре|сентябрю": 9,
+        "октябре|октябрю": 10,
+        "ноябре|ноябрю": 11,
+        "декабре|декабрю": 12,
+    }
+)
+"""The same with the cases that a month has without a day: «в мае» (in May), «к маю» (by May)."""
+
 WEEKDAYS = _expand_synonyms(
     {
         "понедельник|понедельника|понедельнику|пн|monday|mon": 0,
@@ -98,6 +116,9 @@ DURATION_UNITS = _expand_synonyms(
         "минуту|минуты|минут|мин|minute|minutes|min": (DurationUnit.MINUTE, 1),
         "полчаса|half an hour": (DurationUnit.MINUTE, 30),
         "час|часа|часов|hour|hours": (DurationUnit.MINUTE, 60),
+        "полтора часа|1.5 часа|hour and a half|1.5 hours": (DurationUnit.MINUTE, 90),
+        "сутки|суток": (DurationUnit.DAY, 1),
+        "fortnight": (DurationUnit.DAY, 14),
         "день|дня|дней|day|days": (DurationUnit.DAY, 1),
         "неделю|недели|недель|week|weeks": (DurationUnit.DAY, 7),
         "месяц|месяца|месяцев|month|months": (DurationUnit.MONTH, 1),
@@ -119,9 +140,29 @@ NUMBER_WORDS = _expand_synonyms(
         "восемь|eight": 8,
         "девять|nine": 9,
         "десять|ten": 10,
+        "одиннадцать|eleven": 11,
+        "двенадцать|twelve": 12,
     }
 )
 """The numbers that people spell out, as in "in two weeks"."""
+
+ORDINAL_STEMS = _expand_synonyms(
+    {
+        "перв|first|i": 1,
+        "втор|second|ii": 2,
+        "трет|third|iii": 3,
+        "четверт|fourth|iv": 4,
+        "пят": 5,
+        "шест": 6,
+        "седьм": 7,
+        "восьм": 8,
+        "девят": 9,
+        "десят": 10,
+        "одиннадцат": 11,
+        "двенадцат": 12,
+    }
+)
+"""The ordinals of quarters, and of hours in «половина второго», which is half past one."""
 
 PARTS_OF_DAY = _expand_synonyms(
     {
@@ -136,8 +177,17 @@ PARTS_OF_DAY = _expand_synonyms(
 )
 """The hours (0 to 23) that each word can refer to. «Утра» and «утром» mean "in the morning"."""
 
-ZONES = _expand_synonyms({"нск|nsk": "Asia/Novosibirsk", "мск|msk": "Europe/Moscow"})
-"""The time zones that people name: Novosibirsk time and Moscow time."""
+ZONES = _expand_synonyms(
+    {
+        "нск|nsk|новосибирск|новосибирску|новосибирскому|novosibirsk": "Asia/Novosibirsk",
+        "мск|msk|москва|москве|московское|московскому|moscow": "Europe/Moscow",
+        "екб|екатеринбург|екатеринбургу|екатеринбургскому|yekaterinburg": "Asia/Yekaterinburg",
+        "лондон|лондону|лондонскому|london|uk|bst": "Europe/London",
+        "берлин|берлину|берлинскому|berlin|paris|brussels|cet|cest": "Europe/Berlin",
+        "new york|eastern|et|est|edt": "America/New_York",
+    }
+)
+"""The time zones that people name, by a city, its adjective or an abbreviation."""
 
 ONE_O_CLOCK = "час"
 """The word "hour". Without a number, «в час» means "at one o'clock"."""
@@ -166,10 +216,34 @@ BEFORE_ZONE = "по"
 AT_AFTER_YEAR = "в"
 """The "at" that is often typed without a space before it: «5 июля 2016г.в 10:00»."""
 
-THIS_OR_NEXT = "этой|следующей|будущей|this|next"
+THIS_OR_NEXT = "этой|следующей|след|будущей|this|next"
 """The entries of WEEK_QUALIFIERS that can stand before WEEK."""
 WEEK = "неделе|week"
-STARTING = "начало|starting"
+PADDING = (
+    r"начало|starting|(?:дата|время|когда|date|time|when) ?(?=:)|давай(?:те)?|let'?s say|how about"
+    r"|ровно|sharp|примерно|ориентировочно|включительно|each"
+    r"|время местное|по местному(?: времени)?|местного времени|local time"
+)
+"""Labels and words that change no date: "start", "let us", "sharp", "inclusive", "local time"."""
+ZONE_TIME = "время|времени|time"
+"""The word "time" beside the name of a zone."""
+HALF_TO_HOUR = "половин[аеуы] |пол[ -]?"
+"""The start of «в половине второго» and «полвторого», literally "half of the second"."""
+ORDINAL_ENDING = "ь?(?:ого|его|ому|ему|ый|ой|ий|ом|ем|ое|е)"
+"""What follows one of the Russian ORDINAL_STEMS."""
+FOR_DURATION = "на|for"
+"""The preposition of "for two hours"."""
+BEFORE_PERIOD = "во?|ко?|до|на|in|by|for|during"
+"""The prepositions before a month or a quarter."""
+END_OF = "кон(?:ец|ца|цу|це)|(?:the )?end(?: of)?(?: the)?"
+"""The words "the end of"."""
+QUARTER = "кв(?:артал[аеу]?)?|quarter"
+HALF_YEAR = "полугоди[еияю]|half"
+THIS_MONTH = "месяца|month"
+"""What follows END_OF in "by the end of the month"."""
+THIS_YEAR = "года|year"
+LATER = "по[зж]же|позднее|попозже|вперед|later"
+EARLIER = "раньше|пораньше|earlier|sooner"
 NOON = "полдень|noon|midday"
 MIDNIGHT = "полночь|midnight"
 AM_OR_PM = r"[ap]\.?m|утра|дня|вечера"

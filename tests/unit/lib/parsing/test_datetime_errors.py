@@ -165,7 +165,7 @@ def test_weekday_that_contradicts_the_date_is_refused(text, fragment, suggestion
     assert actual_suggestion == suggestion
 
 
-@pytest.mark.parametrize("text", ["24.07.2016 02:30", "24 июля 2:30", "24.07 в 2.30"])
+@pytest.mark.parametrize("text", ["24.07.2016 02:30", "24 июля 2:30 ночи", "24.07 в 02.30"])
 def test_time_skipped_by_a_clock_change_is_refused(text):
     message, actual_suggestion = message_and_suggestion(to_datetime, text)
     assert message.startswith(
@@ -193,8 +193,9 @@ def test_repeated_hour_is_refused_and_suggested_with_an_offset():
     [
         "скоро",
         "завтра <b>в</b> 10",
-        "завтра в 10-12",
-        "tomorrow 11:00-1:00 pm",
+        "завтра в 10-15",
+        "с 10 до 12 августа",
+        "в сентябре в 10",
         "завтра послезавтра в 10",
         "5 июля 16 10:00",
         "на следующей неделе в 10",
