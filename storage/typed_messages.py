@@ -44,6 +44,16 @@ class TypedMessageRepository(Repository):
         params = {"form": draft.form, "subject": draft.subject, **_record_params(record)}
         self._sql.change("move_typed_messages_to_draft", person_id=person_id, step=step, **params)
 
+    def move_between_drafts(self, person_id: int, old: Draft, new: Draft) -> None:
+        """Note that another form has taken over the texts of a draft."""
+        params = {
+            "old_form": old.form,
+            "old_subject": old.subject,
+            "form": new.form,
+            "subject": new.subject,
+        }
+        self._sql.change("move_typed_messages_between_drafts", person_id=person_id, **params)
+
     def delete_expired(self, now: datetime) -> None:
         self._sql.change("delete_expired_typed_messages", before=now - TYPED_MESSAGE_TTL)
 

@@ -46,8 +46,8 @@ announcement-added-text = <b>Added at the end:</b>
     <blockquote>{ $text }</blockquote>
 announcement-keep-new-text = Keep only the new text
 announcement-send-together = Send them together
-announcement-offer = <b>Announce this to the participants?</b>
-    So far nobody has received it. You will check it before it goes.
+announcement-offer = <b>What shall we do with this?</b>
+    Nobody has got it yet.
 announcement-to-everybody = To all participants:
 announcement-to-chosen = To the chosen:
 announcement-to-body = { $name }:

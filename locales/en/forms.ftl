@@ -52,6 +52,16 @@ form-may-attach = You can still send files here.
 form-original = Original text
 form-left-out = <b>Left out:</b>
     { $lines }
+record-move = Move
+form-use-new-text = Replace with the new message
+form-offer-number = Option { $number }
+form-offer-numbered = <b>Option { $number }:</b> { $offer }
+form-offer-yes = Yes
+form-offer = <b>Like this?</b>
+    { $offer }
+form-files-left-out = <b>The files are left out:</b> none can be attached here.
+form-add-unused = Add these words
+form-left-out-date = <b>{ $text }</b>
 form-line = <b>{ $label }:</b> { $value }
 form-listed-answer = { $label }: { $value }
 form-line-empty = <b>{ $label }:</b> not provided

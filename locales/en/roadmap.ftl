@@ -132,6 +132,21 @@ action-tell-owner = Tell only its owner
 action-tell-of-result = <b>Send the participants the news again?</b> Otherwise their chats and emails keep the old text.
 label-action_text = What to do
 question-action_text = <b>What is to be done?</b>
+question-action_rows = <b>What is to be done?</b>
+    You can paste a list or a table with dates.
+roadmap-rows-without-dates = These lines have no dates. Add one to each, as in “Trade fair — 15 May”, and send the list again.
+roadmap-rows-review = Add { $count } { $count ->
+        [one] milestone
+       *[other] milestones
+    }?
+roadmap-rows-added = Milestones added: { $count }.
+roadmap-rows-hint = Their phase is “{ phase-development }”. Each owner gets one message.
+roadmap-rows-left-out = <b>Left out, with no clear date:</b>
+    { $lines }
+roadmap-row = { $number }. { $row }
+roadmap-row-period = { $due } (“{ $words }”)
+roadmap-row-unused = <i>left out: { $words }</i>
+roadmap-row-no-owner = <i>no owner (“{ $words }”)</i>
 label-action_for = Assigned to
 question-action_for = <b>Who is responsible?</b>
 action-for-organisation = An organisation

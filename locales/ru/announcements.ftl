@@ -46,8 +46,8 @@ announcement-added-text = <b>Добавлено в конец:</b>
     <blockquote>{ $text }</blockquote>
 announcement-keep-new-text = Оставить только новый текст
 announcement-send-together = Отправить всё вместе
-announcement-offer = <b>Объявить это участникам?</b>
-    Пока сообщение никому не ушло. Перед отправкой вы его проверите.
+announcement-offer = <b>Что с этим сделать?</b>
+    Пока сообщение никому не ушло.
 announcement-to-everybody = Всем участникам:
 announcement-to-chosen = Выбранным:
 announcement-to-body = { $name }:

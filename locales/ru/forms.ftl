@@ -53,6 +53,16 @@ form-may-attach = Файлы можно прислать сюда.
 form-original = Исходный текст
 form-left-out = <b>Не вошло:</b>
     { $lines }
+record-move = Перенести
+form-use-new-text = Заменить новым сообщением
+form-offer-number = Вариант { $number }
+form-offer-numbered = <b>Вариант { $number }:</b> { $offer }
+form-offer-yes = Да
+form-offer = <b>Так?</b>
+    { $offer }
+form-files-left-out = <b>Файлы не войдут:</b> сюда их приложить нельзя.
+form-add-unused = Добавить это в текст
+form-left-out-date = <b>{ $text }</b>
 form-line = <b>{ $label }:</b> { $value }
 form-listed-answer = { $label }: { $value }
 form-line-empty = <b>{ $label }:</b> нет

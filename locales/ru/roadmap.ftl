@@ -133,6 +133,22 @@ action-tell-owner = Сообщить только исполнителю
 action-tell-of-result = <b>Сообщить участникам о выполнении заново?</b> Иначе в их чатах и письмах останется прежний текст.
 label-action_text = Что сделать
 question-action_text = <b>Что нужно сделать?</b>
+question-action_rows = <b>Что нужно сделать?</b>
+    Можно вставить список или таблицу со сроками.
+roadmap-rows-without-dates = В этих строках нет сроков. Допишите срок к каждой, например «Выставка — 15 мая», и отправьте список ещё раз.
+roadmap-rows-review = Добавить { $count } { $count ->
+        [one] пункт
+        [few] пункта
+       *[many] пунктов
+    }?
+roadmap-rows-added = Добавлено пунктов: { $count }.
+roadmap-rows-hint = Этап — «{ phase-development }». Ответственные получат по одному сообщению.
+roadmap-rows-left-out = <b>Не вошло, не понят срок:</b>
+    { $lines }
+roadmap-row = { $number }. { $row }
+roadmap-row-period = { $due } («{ $words }»)
+roadmap-row-unused = <i>не вошло: { $words }</i>
+roadmap-row-no-owner = <i>без ответственного («{ $words }»)</i>
 label-action_for = Кто отвечает
 question-action_for = <b>Кто отвечает?</b>
 action-for-organisation = Организация

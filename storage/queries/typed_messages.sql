@@ -27,6 +27,11 @@ WHERE person_id = :person_id AND form = :form AND subject = :subject;
 UPDATE typed_messages SET form = :form, subject = :subject, step = :step, record_type = '', record_id = 0
 WHERE person_id = :person_id AND record_type = :record_type AND record_id = :record_id;
 
+-- name: move_typed_messages_between_drafts!
+-- Attach a draft's messages to the draft that has taken over its texts.
+UPDATE typed_messages SET form = :form, subject = :subject
+WHERE person_id = :person_id AND form = :old_form AND subject = :old_subject;
+
 -- name: delete_expired_typed_messages!
 -- Forget the messages that can no longer be edited.
 -- Full scan: hourly; the messages of a few days.

@@ -16,7 +16,7 @@ from bot.features.assembly.models import (
     Option,
 )
 from bot.features.ballots import forms as ballot_forms
-from bot.features.ballots import review
+from bot.features.ballots import reading, review
 from bot.features.bodies.forms import ask_body, list_body_names
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
@@ -41,12 +41,16 @@ MAX_QUESTIONS = 20
 MAX_TEXT_CHARS = 3500
 """The limit for all questions together. It leaves room for the other lines of a chat message."""
 
-DEADLINE = "absentee_open_until"
+DEADLINE = reading.DEADLINE
+SPLIT = "absentee_split"
 BODY = "absentee_body"
 OPENS_AT = "absentee_opens_at"
 FILES = "absentee_files"
 ITEM = "absentee_item"
 COVERING_TEXT = "absentee_covering_text"
+SEPARATE = "separate"
+WHOLE = "whole"
+"""The answers to SPLIT."""
 USUAL = "usual"
 """The deadline that follows from the opening and the body."""
 DATE_POLL = "date_poll"
@@ -56,12 +60,33 @@ OPINION_POLL = "opinion_poll"
 
 def parse_text(text: str) -> str:
     text = paragraph_parser(MAX_TEXT_CHARS)(text)
-    motions = rules.split_questions(text)
+    motions, _other_lines = rules.split_questions(text)
     if len(motions) > MAX_QUESTIONS:
         raise Refusal("absentee-too-many-questions", most=MAX_QUESTIONS)
     for motion in motions:
         ballot_forms.parse_question(motion)
     return text
+
+
+def _list_lines_around(answers: Answers) -> list[str]:
+    """Return the lines before and after a numbered list of motions, which may be one motion."""
+    if answers.get(ballot_forms.KIND) != BallotKind.MOTION:
+        return []
+    return rules.split_questions(answers.get(ballot_forms.QUESTION, ""))[1]
+
+
+def _parse_split(answer: str, context: ParseContext) -> str:
+    if answer not in {SEPARATE, WHOLE}:
+        raise Refusal("form-choose-button")
+    if answer == WHOLE:
+        ballot_forms.parse_question(context.answers[ballot_forms.QUESTION])
+    return answer
+
+
+def _note_lines_around(answers: Answers) -> list[Text]:
+    if answers.get(SPLIT) != SEPARATE:
+        return []
+    return questions.left_out_text(_list_lines_around(answers))
 
 
 def _parse_deadline(text: str, context: ParseContext) -> str:
@@ -162,6 +187,13 @@ _VOTE_QUESTIONS = (
     questions.files(FILES),
 )
 _TEXT_QUESTION = ballot_forms.build_text_question(parse_text, "absentee_text")
+_SPLIT_QUESTION = replace(
+    questions.choice_question(
+        SPLIT, (SEPARATE, WHOLE), when=lambda answers: bool(_list_lines_around(answers))
+    ),
+    parse=_parse_split,
+    notes=_note_lines_around,
+)
 
 ABSENTEE_FORM = Form(
     "absentee_vote",
@@ -170,6 +202,7 @@ ABSENTEE_FORM = Form(
         *ballot_forms.ELECTION_QUESTIONS,
         _BODY_QUESTION,
         _TEXT_QUESTION,
+        _SPLIT_QUESTION,
         ballot_forms.CORRECTION_QUESTION,
         *_BALLOT_QUESTIONS,
         *_VOTE_QUESTIONS,
@@ -178,6 +211,7 @@ ABSENTEE_FORM = Form(
     ),
     echo=_echo,
     find_unusable_choices=_find_unusable_choices,
+    read=reading.read_ballot,
 )
 PROPOSAL_FORM = Form(
     "proposal",
@@ -187,6 +221,7 @@ PROPOSAL_FORM = Form(
         questions.pick(ITEM, options=_list_coming_items, optional=True),
         _unless_at_meeting(_BODY_QUESTION),
         _TEXT_QUESTION,
+        _SPLIT_QUESTION,
         *_BALLOT_QUESTIONS,
         *map(_unless_at_meeting, _VOTE_QUESTIONS),
         *ballot_forms.RULE_QUESTIONS,
@@ -194,6 +229,7 @@ PROPOSAL_FORM = Form(
     ),
     echo=_echo,
     find_unusable_choices=_find_unusable_choices,
+    read=reading.read_ballot,
 )
 """The form of a prefilled ballot, which may also go to an item of a coming meeting."""
 QUESTION_FORM = Form(
@@ -202,11 +238,13 @@ QUESTION_FORM = Form(
         ballot_forms.build_kind_question(),
         *ballot_forms.ELECTION_QUESTIONS,
         ballot_forms.build_text_question(),
+        _SPLIT_QUESTION,
         *_BALLOT_QUESTIONS,
         *ballot_forms.RULE_QUESTIONS,
     ),
     echo=_echo,
     find_unusable_choices=_find_unusable_choices,
+    read=reading.read_ballot,
 )
 
 
@@ -270,9 +308,9 @@ def read_body_id(answers: Answers, default: int) -> int:
 def read_ballots(context: Context, answers: Answers) -> list[Ballot]:
     """Return the unsaved ballots of a submitted form: several, for a numbered list of motions."""
     ballot = ballot_forms.from_answers(context, answers, _read_base(answers))
-    if not is_plain_motion(ballot):
+    if not is_plain_motion(ballot) or answers.get(SPLIT) == WHOLE:
         return [ballot]
-    first, *others = rules.split_questions(ballot.question)
+    first, *others = rules.split_questions(ballot.question)[0]
     motions = [replace(ballot, question=first)]
     for question in others:  # only the first one closes the milestone
         motions.append(replace(ballot, question=question, milestone_id=None))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
-from functools import partial
+from html import escape
 
 from bot.features.absentee import cards, forms, guide, overview, review, services, views
 from bot.features.absentee.callbacks import AddQuestion, CloseEarly, SendNow
@@ -22,14 +22,19 @@ from bot.features.ballots import forms as ballot_forms
 from bot.features.ballots.links import entry_button
 from bot.features.ballots.new_body import add_new_body
 from bot.features.ballots.review import list_voter_ids
+from bot.features.inbox.callbacks import SendToOrganisers
+from bot.features.inbox.views import job_button
 from bot.features.polls.callbacks import NewDatePoll, NewOpinionPoll
+from bot.features.polls.forms import KIND as POLL_KIND
 from bot.features.polls.forms import POLL_FORM
-from bot.features.polls.forms import QUESTION as POLL_QUESTION
 from bot.framework.confirmation import Confirmation
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import CommandPlace, Feature, merge_features
-from bot.framework.forms.engine import Answers, Draft, jump_to_question
-from bot.framework.forms.services import get_resumable_draft, handle_answer, open_form_with_defaults
+from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.reading import list_texts
+from bot.framework.forms.services import (
+    open_form_to_read,
+)
 from bot.framework.parts import notice_parts
 from bot.framework.permissions import Permission
 from bot.framework.records import access, copies
@@ -48,10 +53,12 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
     Marker,
+    ReplyKind,
     Screen,
     Text,
     screen,
 )
+from bot.lib.parsing.rich_text import RichText
 from bot.lib.refusal import Refusal
 
 
@@ -149,32 +156,32 @@ _POLL_BUTTONS = {forms.DATE_POLL: NewDatePoll(), forms.OPINION_POLL: NewOpinionP
 
 
 def _hand_over_to_poll(request: Request, draft: Draft, kind: str) -> Screen | None:
-    """Open the form of a poll in place of this one, if that is the kind.
-
-    A question and options that have been typed already go along.
-    """
+    """Open the form of a poll in place of this one, if that is the kind. Her words go along."""
     button = _POLL_BUTTONS.get(kind)
     if button is None:
         return None
-    request.store.drafts.delete(request.actor.id, draft)
-    open_poll_form = partial(request.app.routes[type(button)].handler, request, button)
     typed = [draft.answers.get(key, "") for key in (ballot_forms.QUESTION, ballot_forms.OPTIONS)]
-    if not any(typed):
-        return open_poll_form()
-    request.store.drafts.delete(request.actor.id, Draft(POLL_FORM.name))  # an earlier one
-    open_poll_form()
-    poll_draft = get_resumable_draft(request, POLL_FORM.name, 0)
-    poll_draft = jump_to_question(POLL_FORM, poll_draft, POLL_QUESTION)
-    return handle_answer(request, poll_draft, "\n".join(typed).strip())
+    texts = [html for html, _written_at in list_texts(draft.answers)]
+    html = "\n\n".join(texts) or escape("\n".join(typed).strip(), quote=False)
+    if html:
+        poll = Draft(POLL_FORM.name, answers={POLL_KIND: kind.removesuffix("_poll")})
+        step = open_form_to_read(
+            request, poll, RichText(html, draft.answers[forms.FILES]), request.now
+        )
+        request.store.typed_messages.move_between_drafts(request.actor.id, draft, poll)
+    else:
+        step = request.app.routes[type(button)].handler(request, button)
+    request.store.drafts.delete(request.actor.id, draft)
+    return step.shown_as(ReplyKind.STEP)
 
 
-@routes.command("ballot", place=CommandPlace(61), refresh=overview.show_ballots)
-def start_from_command(request: Request, payload: str) -> Screen:
-    """Ask for the kind. A text after the command is kept, and is read as that kind needs."""
-    answers = {}
-    if payload:
-        answers[ballot_forms.QUESTION] = forms.parse_text(payload)
-    return open_form_with_defaults(request, forms.ABSENTEE_FORM, answers=answers)
+@routes.part(SendToOrganisers)
+def offer_to_ask(request: Request, inbox_item_id: int) -> Screen:
+    if not request.actor.is_organiser:
+        return screen()
+    return screen(
+        buttons=[job_button(Text("typed-to-vote"), inbox_item_id, forms.ABSENTEE_FORM, row=2)]
+    )
 
 
 @routes.form(
@@ -184,6 +191,8 @@ def start_from_command(request: Request, payload: str) -> Screen:
     initial=ballot_forms.initial_answers,
     preview=review.review_vote,
     submit_label=review.label_submit_button,
+    command="ballot",
+    command_place=CommandPlace(61),
     checks={ballot_forms.KIND: _hand_over_to_poll},
     email_preview=EmailPreview(job=services.OPEN_JOB),
 )

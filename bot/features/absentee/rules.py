@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import re
 from datetime import UTC, datetime, time, timedelta
+from itertools import takewhile
 
-from bot.lib.vocabulary.ballots import QUESTION_LABEL_PATTERN, QUESTIONS_HEADING_PATTERN
+from bot.lib.parsing.text import has_list_marker
+from bot.lib.vocabulary.ballots import QUESTION_LABEL_PATTERN
 from bot.lib.work_calendar import WorkCalendar
 
 USUAL_WORKING_DAYS = 5
@@ -20,34 +22,38 @@ ADVICE_LIFETIME = timedelta(hours=1)
 _MINUTE = timedelta(minutes=1)
 _NUMBER = re.compile(rf"(?i:{QUESTION_LABEL_PATTERN})?([0-9]{{1,2}})([.):])(?![0-9]) ?")
 """Matches "1. ", "2)" or "Question 3: ". The groups are the number and the mark after it."""
-_HEADING = re.compile(rf"(?i){QUESTIONS_HEADING_PATTERN}\b.{{0,50}}")
 
 
-def split_questions(text: str) -> list[str]:
-    """Return the items of a list that is numbered from 1, or else the whole text as one question.
+def split_questions(text: str) -> tuple[list[str], list[str]]:
+    """Return the items of a list that is numbered from 1, and the lines before and after it.
 
-    A heading such as "Questions:" is dropped. After any other words, such as "Approve the budget:",
-    the list is part of one question. Unnumbered lines stay with the item above, and so do
-    sub-items, which have another mark: "2)" in a list that began with "1.".
+    Without such a list, the whole text is the only item. Unnumbered lines stay with the item above,
+    and so do sub-items, which have another mark: "2)" in a list that began with "1.". After the
+    last item, that holds only for a line that has a marker or goes on in lower case.
     """
-    lines = text.splitlines()
-    if lines and _HEADING.fullmatch(lines[0]):
-        lines = lines[1:]
-    items: list[str] = []
+    before = []
+    items: list[list[str]] = []
     list_mark = None
-    for line in lines:
+    for line in text.splitlines():
         match = _NUMBER.match(line)
         if match and int(match[1]) == len(items) + 1 and list_mark in {None, match[2]}:
-            items.append(line[match.end() :])
+            items.append([line[match.end() :]])
             list_mark = match[2]
         elif items:
-            items[-1] += f"\n{line}"
+            items[-1].append(line)
         else:
-            return [text]
-    items = [item.strip().rstrip(";") for item in items]
-    if len(items) > 1 and all(items):
-        return items
-    return [text]
+            before.append(line)
+    if len(items) <= 1:
+        return [text], []
+    first, *rest = items[-1]
+    continuation = list(
+        takewhile(lambda line: has_list_marker(line) or not line[:1].isupper(), rest)
+    )
+    items[-1] = [first, *continuation]
+    motions = ["\n".join(lines).strip().rstrip(";") for lines in items]
+    if not all(motions):
+        return [text], []
+    return motions, before + rest[len(continuation) :]
 
 
 def earliest_deadline(calendar: WorkCalendar, sent_at: datetime, working_days: int) -> datetime:

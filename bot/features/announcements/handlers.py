@@ -306,7 +306,7 @@ def offer_to_announce(request: Request, inbox_item_id: int) -> Screen:
     if not request.actor.is_organiser or request.has_masked_code:
         return screen()
     announce = Button(Text("shortcut-announce"), callbacks.AnnounceMessage(inbox_item_id))
-    return screen(Text("announcement-offer"), buttons=[announce.as_primary()])
+    return screen(Text("announcement-offer"), buttons=[announce.as_primary().in_row(1)])
 
 
 @routes.button(

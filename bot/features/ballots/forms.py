@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import replace
 from itertools import count
 
@@ -57,7 +56,6 @@ from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.parsing.text import (
     filled_lines,
-    has_list_marker,
     normalise_filled,
     paragraph_parser,
     reason_parser,
@@ -102,8 +100,6 @@ NO_SEATS = "order"
 
 _REPLACED_KEY = "ballot_replaced_options"
 """The entry of a draft that keeps typed look-alikes of built-in choices. It is not submitted."""
-_TYPED_KEY = "ballot_typed_text"
-"""The entry that keeps a text from which a question and its options were read. Nor is this."""
 _CONTENT_KEYS = (KIND, OPTIONS, SEATS, *election_form.KEYS, ELECTED_SEATS)
 _STRICTER_THRESHOLDS = {
     "two_thirds": Threshold.TWO_THIRDS,
@@ -183,7 +179,7 @@ def _split_options(text: str, answers: Answers) -> list[str]:
     review shows what was understood (product rule 9).
     """
     lines = filled_lines(text)
-    if len(lines) != 1 or not _has_options(answers):
+    if len(lines) != 1 or not has_options(answers):
         return lines
     if _is_choice(answers):
         return split_list(text)
@@ -210,7 +206,7 @@ def _take_options(text: str, context: ParseContext) -> dict[str, str | None]:
     if not options_text.strip():
         options_text = text
     options = parse_options(options_text, context)
-    answers = {OPTIONS: options, _REPLACED_KEY: "\n".join(replaced_lines) or None, _TYPED_KEY: None}
+    answers = {OPTIONS: options, _REPLACED_KEY: "\n".join(replaced_lines) or None}
     resolution = context.answers.get(RESOLUTION)
     old_titles = context.answers.get(OPTIONS, "").splitlines()
     if resolution and old_titles:
@@ -287,7 +283,7 @@ def _takes_options(answers: Answers) -> bool:
 
     It also does when the kind is hidden, as in an opened ballot, whose options can be retitled.
     """
-    return _has_options(answers) or not _is_shown(KIND)(answers)
+    return has_options(answers) or not _is_shown(KIND)(answers)
 
 
 def _takes_resolution(answers: Answers) -> bool:
@@ -303,7 +299,7 @@ def elects_organisations(answers: Answers) -> bool:
     return answers.get(KIND) == ELECTION and not _elects_people(answers)
 
 
-def _has_options(answers: Answers) -> bool:
+def has_options(answers: Answers) -> bool:
     return _is_choice(answers) or _elects_people(answers)
 
 
@@ -321,29 +317,13 @@ def _takes_text(answers: Answers) -> bool:
 
 def _splits_text(answers: Answers) -> bool:
     """Return whether a chat takes the question and its options in one message."""
-    return is_new(answers) and _is_shown(OPTIONS)(answers) and _has_options(answers)
+    return is_new(answers) and _is_shown(OPTIONS)(answers) and has_options(answers)
 
 
 _is_choice = _is_kind(BallotKind.CHOICE, BallotKind.RANKING)
 _is_legal_form = _is_kind(LEGAL_FORM)
 is_new = _is_shown(OFFERED)
 """Whether the answers are those of a new ballot. An edit hides the legal forms on offer."""
-
-
-def _split_text(text: str, context: ParseContext) -> dict[str, str | None]:
-    """Read a question, and its options from the lines below it.
-
-    They begin at the first line with a number or a bullet, or else at the second line.
-    """
-    lines = normalise_filled(text.splitlines())
-    if len(lines) <= 1:
-        return {QUESTION: parse_question(text), _TYPED_KEY: None}
-    start = next((index for index, line in enumerate(lines) if has_list_marker(line)), 1)
-    question = None
-    if start:
-        question = parse_question("\n".join(lines[:start]))
-    options = _take_options("\n".join(lines[start:]), context)
-    return {QUESTION: question, **options, _TYPED_KEY: text}
 
 
 def _choose_text_prompt(answers: Answers, of_motion: str) -> str:
@@ -366,15 +346,8 @@ def build_text_question(
     parse: Callable[[str], str] = parse_question, motion_prompt: str = "ballot_motion"
 ) -> Question:
     """Build the question for a ballot's words, which is worded and read according to its kind."""
-
-    def take_text(text: str, context: ParseContext) -> Mapping[str, str | None]:
-        if _splits_text(context.answers) and not context.is_whole_answer:
-            return _split_text(text, context)
-        return {QUESTION: parse(text), _TYPED_KEY: None}
-
     return replace(
         questions.text_question(QUESTION, parse, Widget.TEXTAREA, when=_takes_text),
-        parse_many=take_text,
         prompt_key=lambda answers: _choose_text_prompt(answers, motion_prompt),
         chat_prompt=_ask_with_options,
     )
@@ -390,7 +363,7 @@ def _list_kind_defaults(kind: str | None, answers: Answers) -> dict[str, str]:
 
 
 def _change_kind(kind: str, context: ParseContext) -> dict[str, str | None]:
-    """Return what follows from choosing another kind. What was typed is read again for it."""
+    """Return what follows from choosing another kind."""
     answers = context.answers
     old_kind = answers.get(KIND)
     updates: dict[str, str | None] = {KIND: kind, PROCEDURE: answers.get(PROCEDURE, Procedure.OPEN)}
@@ -402,15 +375,6 @@ def _change_kind(kind: str, context: ParseContext) -> dict[str, str | None]:
     updates |= _list_kind_defaults(kind, answers)
     if kind == ELECTION:  # its secrecy is a deciding question
         updates |= {ELECTS: None, PROCEDURE: None}
-
-    if kind == BallotKind.MOTION:
-        if _TYPED_KEY in answers:
-            updates |= {QUESTION: answers[_TYPED_KEY], OPTIONS: None, _REPLACED_KEY: None}
-    elif QUESTION in answers and (old_kind == BallotKind.MOTION or OPTIONS not in answers):
-        with suppress(Refusal):  # then the options are asked for
-            updates |= _split_text(
-                answers[QUESTION], replace(context, answers={**answers, KIND: kind})
-            )
     return updates
 
 
@@ -437,9 +401,6 @@ def build_kind_question(polls: tuple[str, ...] = (), prompt: str = KIND) -> Ques
 
     def take_kind(text: str, context: ParseContext) -> Mapping[str, str | None]:
         answers = context.answers
-        is_blank = not ({KIND, QUESTION} & answers.keys() or context.is_whole_answer)
-        if is_blank and text not in question.choices:  # she has begun with her words
-            return {QUESTION: paragraph_parser(MAX_QUESTION_CHARS)(text)}
         kind = question.parse(text, context)
         if not offers(kind, answers):
             raise Refusal(_IMPOSSIBLE_CHOICE_TEXT_KEYS.get(kind, "form-choose-button"))

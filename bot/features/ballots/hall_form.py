@@ -7,6 +7,7 @@ from datetime import date
 
 from bot.features.assembly.models import AgendaItem, BallotKind, Meeting
 from bot.features.ballots import forms, review
+from bot.features.ballots.reading import read_ballot
 from bot.features.decisions.wording import starts_with_verb
 from bot.framework import dates
 from bot.framework.forms import questions
@@ -69,4 +70,5 @@ BALLOT_FORM = Form(
     ),
     echo=_echo,
     find_unusable_choices=forms.find_unusable_choices,
+    read=read_ballot,
 )

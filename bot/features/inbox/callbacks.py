@@ -39,6 +39,14 @@ class SendToOrganisers(Callback, tag="qp"):
     inbox_item_id: int
 
 
+class FillForm(Callback, tag="qj"):
+    """Start an organiser's job from her own held message."""
+
+    inbox_item_id: int
+    form_subject: int
+    form_name: Annotated[str, 28]
+
+
 class AnswerItem(Callback, tag="qr"):
     inbox_item_id: int
 

@@ -13,9 +13,10 @@ from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.features.inbox.policies import ANSWER_POLICY, ITEM_POLICY
 from bot.framework import dates
 from bot.framework.feature import Feature, FreeMessage, MenuSection, Task
-from bot.framework.forms.engine import HIDDEN_KEY, Answers
+from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft
+from bot.framework.forms.reading import step_of
 from bot.framework.forms.reviews import Review
-from bot.framework.forms.services import fit_to_form, show_step
+from bot.framework.forms.services import fit_to_form, open_form_to_read, show_open_form, show_step
 from bot.framework.invitation_links import mask_invitations
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
@@ -49,6 +50,7 @@ from bot.framework.screen import (
     lines,
     screen,
 )
+from bot.lib.parsing.rich_text import RichText
 from bot.lib.refusal import Refusal
 
 _ANYBODY = Permission.USE_OWN_DATA
@@ -342,6 +344,19 @@ def send_held(request: Request, inbox_item: InboxItem) -> Screen:
         shown = _above_open_form(request, receipt) or redrawn
         return shown.with_toast(Text("inbox-sent-toast"))
     return show_offer(request, inbox_item)
+
+
+@routes.button(
+    callbacks.FillForm, only_opens=True, refresh=show_open_form, authorise=check_own_message
+)
+def fill_form(request: Request, inbox_item: InboxItem, callback: callbacks.FillForm) -> Screen:
+    """Open a form with what a message says, and let an edit of it reach the draft."""
+    draft = Draft(callback.form_name, callback.form_subject)
+    message = RichText(inbox_item.html, inbox_item.files)
+    step = open_form_to_read(request, draft, message, inbox_item.written_at)
+    typed_messages = request.store.typed_messages
+    typed_messages.move_to_draft(request.actor.id, Subject.of(inbox_item), draft, step_of(0))
+    return step
 
 
 def _above_open_form(request: Request, receipt: Screen) -> Screen | None:

@@ -20,6 +20,7 @@ from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout.keyboard import fill_rows
 from bot.framework.dates import local_day
+from bot.framework.forms.engine import Form
 from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
 from bot.framework.records import access, copies
@@ -324,6 +325,16 @@ def send_button(held: InboxItem) -> Button:
     return Button(Text("inbox-send"), callbacks.SendToOrganisers(held.id))
 
 
+def job_button(label: Text, inbox_item_id: int, form: Form, row: int) -> Button:
+    """Return the button under an organiser's message that fills a form from it (product rule 6)."""
+    return Button(label, callbacks.FillForm(inbox_item_id, 0, form.name), row=row)
+
+
+def _place_of_job(button: Button) -> tuple[bool, str]:
+    """Put "Announce" first, and keep the order of the other jobs the same in every language."""
+    return button.kind is not ButtonKind.PRIMARY, getattr(button.callback, "form_name", "~")
+
+
 def offer(request: Request, held: InboxItem) -> Screen:
     """Ask whether to send a held item. What its words mean makes no difference.
 
@@ -335,7 +346,7 @@ def offer(request: Request, held: InboxItem) -> Screen:
     parts = page_parts(request, callbacks.SendToOrganisers(held.id))
     if parts.primary_button:
         blocks = list(parts.blocks)
-        buttons = list(parts.buttons)
+        buttons = sorted(parts.buttons, key=_place_of_job)
         marker = Marker.ANNOUNCEMENT
     else:
         blocks = [Text("inbox-offer"), *parts.blocks]

@@ -52,6 +52,8 @@ def _apply_text(text: str, context: ParseContext) -> dict[str, str]:
     if old_lines and correction:
         return {AGENDA: _format_within_limits(_apply_correction(old_lines, text, correction))}
 
+    if not re.search(r"[\n:]|^\d", text):  # "first; second; third"
+        text = "\n".join(text.split("; "))
     agenda = parse_agenda(text).items
     if len(old_lines) > 1 and len(agenda) == 1 and "\n" not in text:
         # One line is more likely a correction without its number than a whole new agenda.

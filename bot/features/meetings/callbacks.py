@@ -13,17 +13,13 @@ class ShowNextMeeting(Callback, tag="mtgnext"):
     pass
 
 
-class CallAfterMessage(Callback, tag="mtgtypednew"):
-    inbox_item_id: int
-
-
 class NoteMessage(Callback, tag="mtgtypednote"):
     agenda_item_id: int
     inbox_item_id: int
 
 
-class ChangeAfterMessage(Callback, tag="mtgtypededit"):
-    pass
+class ChangeAfterMessage(Callback, tag="mtgtypedmove"):
+    inbox_item_id: int
 
 
 class AskWhereToVote(Callback, tag="votewhere"):

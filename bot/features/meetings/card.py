@@ -16,9 +16,12 @@ from bot.features.meetings.agenda.cards import current_item_part
 from bot.features.meetings.agenda.item_buttons import finish_button
 from bot.features.meetings.agenda.overview import agenda_section
 from bot.features.meetings.attendance import cards as attendance
+from bot.features.meetings.attendance.rules import takes_rsvps
 from bot.features.meetings.callbacks import ShowNextMeeting
+from bot.features.meetings.keys import START
 from bot.features.minutes import views as minutes
 from bot.framework.permissions import Permission
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.cards import card
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -109,6 +112,10 @@ def _list_other_buttons(request: Request, meeting: Meeting) -> list[Button | Non
         calendar = replace(views.calendar_button(meeting), is_in_chat=request.actor.is_organiser)
         projector = attendance.projector_button(request, meeting)
         buttons += [calendar, _copy_button(request, meeting), projector]
+    if request.actor.is_organiser and takes_rsvps(meeting, request.now):
+        buttons.append(
+            Button(Text("record-move"), EditRecord.at(meeting, START), row=2).chat_only()
+        )
     if not request.actor.is_organiser:
         write = write_button(Topic.MEETING, meeting.id)
         buttons.append(write.as_fallback().not_in_chat())

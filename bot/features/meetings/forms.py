@@ -11,8 +11,6 @@ from typing import cast
 from zoneinfo import ZoneInfo
 
 from bot.features.assembly.models import (
-    MEETING_PLACE_KEY,
-    MEETING_START_KEY,
     Meeting,
     MeetingFormat,
 )
@@ -21,6 +19,8 @@ from bot.features.meetings import rules
 from bot.features.meetings.agenda.parser import decode_agenda, format_agenda
 from bot.features.meetings.agenda_question import AGENDA, AGENDA_QUESTION
 from bot.features.meetings.attendance.forms import MAX_GUEST_CHARS
+from bot.features.meetings.keys import END, FORMAT, LINK, PLACE, REPLY_BY, START, TITLE
+from bot.features.meetings.reading import read_invitation, read_move
 from bot.features.meetings.rules import GuestLine
 from bot.framework.dates import clock_time, local_day, weekday_and_time
 from bot.framework.forms import questions
@@ -35,6 +35,7 @@ from bot.framework.forms.engine import (
     Widget,
 )
 from bot.framework.forms.questions import Condition, to_picked_id
+from bot.framework.forms.reading import list_offers
 from bot.framework.request import Context, Request
 from bot.framework.screen import Capitalised, Linkified, ShortDate, Text, Value, lines
 from bot.lib.parsing.datetimes import parse_period
@@ -57,24 +58,14 @@ MAX_LINK_CHARS = 1000
 """Enough for an invitation that is pasted from a video service."""
 MAX_GUEST_LIST_CHARS = 1500
 
-TITLE = "meeting_title"
 BODY = "meeting_body"
-START = MEETING_START_KEY
-END = "meeting_until"
-FORMAT = "meeting_format"
-PLACE = MEETING_PLACE_KEY
-LINK = "meeting_link"
 FILES = "meeting_files"
 CHAIR = "meeting_chair"
 SECRETARY = "meeting_secretary"
 GUESTS = "meeting_guests"
 COVERING_TEXT = "meeting_covering_text"
-REPLY_BY = "meeting_reply_by"
-TYPED_MESSAGE = "typed_message"
-"""The entry of a draft with the message that led to it. It is only quoted, and never submitted."""
 
 _URL_WITHOUT_SCHEME = re.compile(r"(?<!\S)(?:[\w-]+\.)+[^\W\d_]{2,}(?=[/?:]\S|/?$)")
-_SAME_TIME = re.compile(rf",? (?:{SAME_TIME})", re.IGNORECASE)
 _ADDRESS = re.compile(r"[^\s,;<>()]*@[^\s,;<>()]*")
 
 
@@ -115,7 +106,8 @@ def _read_period(key: str, text: str, context: ParseContext) -> tuple[datetime, 
     if stored := _read_stored(text, context):
         return stored, None
     zone = cast("ZoneInfo", context.now.tzinfo)
-    text = _SAME_TIME.sub("", text)  # the hour is then asked, and the old one is offered
+    if old := _read_stored(context.answers.get(key, ""), context):
+        text = re.sub(f"(?i){SAME_TIME}", f"{old:%H:%M}", text)
     return parse_period(text, context.now, zone, default_day=context.day_of(key))
 
 
@@ -186,6 +178,18 @@ def _apply_format(text: str, context: ParseContext) -> dict[str, str | None]:
     return answers
 
 
+def _offers_hall(answers: Answers) -> bool:
+    offers = list_offers(answers, FORMAT).values()
+    return any(offer[FORMAT] == MeetingFormat.HALL for offer in offers)
+
+
+def _suggest_other_hall(answers: Answers) -> Suggestions:
+    """Beside a hall that was read from her message, call the plain choice "Another place"."""
+    if not _offers_hall(answers):
+        return Suggestions()
+    return Suggestions(((Text("meeting-other-place"), str(MeetingFormat.HALL)),))
+
+
 def _has_hall(answers: Answers) -> bool:
     return answers.get(FORMAT) in {MeetingFormat.HALL, MeetingFormat.BOTH}
 
@@ -211,6 +215,10 @@ def _where_question(key: str, parse: Callable[[str], str], when: Condition) -> Q
         suggest=suggest_former,
         tell=Tell.ALWAYS,
     )
+
+
+def _ask_where_to_move(answers: Answers) -> Text | None:
+    return Text("meeting-ask-move") if START in answers else None
 
 
 def _ask_for_hall(answers: Answers) -> Text:
@@ -269,12 +277,10 @@ def _echo(request: Request, draft: Draft) -> Value:
     earlier_keys = keys[: keys.index(draft.step)]
     answers = {key: draft.answers[key] for key in earlier_keys if key in draft.answers}
     echoed: list[Value] = []
-    if message := draft.answers.get(TYPED_MESSAGE):
-        echoed.append(Text.of("typed-to-copy", text=Linkified(message)))
     if not earlier_keys:
-        return lines(*echoed, Text("record-name-meeting"))
+        return Text("record-name-meeting")
     echoed.append(list_body_names(request)[picked_body_id(answers, BODY)])
-    if START in answers:
+    if START in draft.answers and draft.step != START:
         echoed.append(_echo_start(request, draft.answers))
     if FORMAT in answers:
         echoed.append(Text.of("meeting-echo", answer=_FORMAT_ECHOES[answers[FORMAT]]))
@@ -321,6 +327,7 @@ MEETING_FORM = Form(
             display=datetime.fromisoformat,
             parse_many=apply_start,
             hour_hint_key="meeting-hour-hint",
+            chat_prompt=_ask_where_to_move,
             tell=Tell.ALWAYS,
         ),
         Question(
@@ -333,7 +340,14 @@ MEETING_FORM = Form(
             default="",
             tell=Tell.ALWAYS,
         ),
-        replace(_FORMAT_QUESTION, parse_many=_apply_format),
+        replace(
+            _FORMAT_QUESTION,
+            parse_many=_apply_format,
+            offers=lambda choice, answers: (
+                choice != MeetingFormat.HALL or not _offers_hall(answers)
+            ),
+            suggest=_suggest_other_hall,
+        ),
         replace(
             _where_question(PLACE, line_parser(MAX_PLACE_CHARS), _has_hall),
             chat_prompt=_ask_for_hall,
@@ -362,7 +376,9 @@ MEETING_FORM = Form(
         ),
     ),
     echo=_echo,
+    read=read_invitation,
 )
+EDITED_FORM = replace(MEETING_FORM, read=read_move)
 
 
 def default_secretary(request: Request) -> Answers:

@@ -12,7 +12,7 @@ from bot.features.assembly.operations.meetings import has_final_result
 from bot.features.assembly.policies import MEETING_POLICY, limiting_guest_id
 from bot.features.assembly.views import body_name
 from bot.features.home.views import menu_button
-from bot.features.meetings import forms, lists, menu_part, papers, services, typed_text, views
+from bot.features.meetings import forms, keys, lists, menu_part, papers, services, typed_text, views
 from bot.features.meetings.action_items import handlers as action_item_handlers
 from bot.features.meetings.agenda import handlers as agenda_handlers
 from bot.features.meetings.agenda.overview import agenda_screen
@@ -95,7 +95,7 @@ MEETING = RecordType[Meeting](
     show_parent=lists.show_tab_of,
     editing=Editing(
         permission=Permission.MANAGE,
-        form=forms.MEETING_FORM,
+        form=forms.EDITED_FORM,
         to_answers=forms.to_answers,
         related_answers=forms.related_answers,
         editable=services.list_editable_keys,
@@ -201,12 +201,12 @@ def show_next_meeting(request: Request) -> Screen:
 
 _EDITS = (
     {
-        forms.START: Text("meeting-edit-when"),
-        forms.FORMAT: Text("meeting-edit-where"),
+        keys.START: Text("meeting-edit-when"),
+        keys.FORMAT: Text("meeting-edit-where"),
         AGENDA: Text("label-meeting_agenda"),
     },
     {
-        forms.TITLE: Text("label-meeting_title"),
+        keys.TITLE: Text("label-meeting_title"),
         forms.GUESTS: Text("label-meeting_guests"),
         forms.FILES: Text("label-meeting_files"),
     },
@@ -323,9 +323,9 @@ def _list_tasks(request: Request) -> list[Task]:
     tasks = []
     for meeting in services.list_upcoming(request):
         if meeting.lacks_place:
-            tasks.append(_to_task(meeting, forms.PLACE, Text("task-meeting-place")))
+            tasks.append(_to_task(meeting, keys.PLACE, Text("task-meeting-place")))
         if meeting.lacks_link:
-            tasks.append(_to_task(meeting, forms.LINK, Text("task-meeting-link")))
+            tasks.append(_to_task(meeting, keys.LINK, Text("task-meeting-link")))
     return tasks
 
 

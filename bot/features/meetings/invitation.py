@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from bot.features.assembly.models import AgendaItem, Meeting
-from bot.features.meetings import forms, views
+from bot.features.meetings import keys, views
 from bot.features.meetings.agenda.overview import plan_times
 from bot.features.meetings.attendance.rules import takes_rsvps
 from bot.features.meetings.materials import Material, list_materials
@@ -135,7 +135,7 @@ def _was_moved(context: Context, meeting: Meeting) -> bool:
     if meeting.called_at is None:
         return False
     for change in context.store.changes.list_for(Subject.of(meeting)):
-        if change.field == forms.START and change.at > meeting.called_at + CORRECTION_WINDOW:
+        if change.field == keys.START and change.at > meeting.called_at + CORRECTION_WINDOW:
             return True
     return False
 

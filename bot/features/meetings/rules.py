@@ -39,15 +39,11 @@ def default_end(starts_at: datetime, agenda: Sequence[AgendaLine]) -> datetime:
 def move_end(old_start: datetime, old_end: datetime, new_start: datetime) -> datetime:
     """Return the end of a meeting whose start has changed. All are in the cluster's time zone.
 
-    A meeting of one day keeps the hour of its end, and a longer one the end itself. If that is no
-    longer after the start, it keeps its length.
+    A meeting keeps its length. One of several days keeps its end, if that is still after the start.
     """
-    end = old_end
-    if old_start.date() == old_end.date():
-        end = datetime.combine(new_start.date(), old_end.timetz())
-    if end <= new_start:
-        return new_start + (old_end - old_start)
-    return end
+    if old_start.date() != old_end.date() and new_start < old_end:
+        return old_end
+    return new_start + (old_end - old_start)
 
 
 def is_reply_date_outdated(old: Meeting, edited: Meeting, now: datetime) -> bool:

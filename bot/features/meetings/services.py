@@ -24,7 +24,7 @@ from bot.features.assembly.operations.past_members import list_members_at
 from bot.features.assembly.operations.roll import fix_roll, list_invited_ids, list_seats
 from bot.features.assembly.operations.times import follow_edit
 from bot.features.assembly.policies import may_see
-from bot.features.meetings import forms, rules, views
+from bot.features.meetings import forms, keys, rules, views
 from bot.features.meetings.agenda import services as item_services
 from bot.features.meetings.agenda.parser import decode_agenda
 from bot.features.meetings.agenda_question import AGENDA
@@ -145,7 +145,7 @@ def list_editable_keys(request: Request, meeting: Meeting) -> Collection[str]:
     if _has_begun(request, meeting):
         keys.remove(forms.BODY)
     if not takes_rsvps(meeting, request.now):
-        keys.remove(forms.REPLY_BY)
+        keys.remove(keys.REPLY_BY)
     return keys
 
 
@@ -214,7 +214,7 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
 
 def _find_old_start(meeting: Meeting, changes: Sequence[Change]) -> datetime | None:
     """Return the start that people were last told, if it has changed."""
-    old_value = views.find_told_value(changes, forms.START)
+    old_value = views.find_told_value(changes, keys.START)
     if not old_value:
         return None
     old_start = datetime.fromisoformat(old_value)
@@ -227,20 +227,20 @@ def _read_move(
     context: Context, meeting: Meeting, changes: Sequence[Change]
 ) -> tuple[datetime, datetime]:
     """Return the start that people were last told, and when the present one was set."""
-    times = [change.at for change in changes if change.field == forms.START]
+    times = [change.at for change in changes if change.field == keys.START]
     return _find_old_start(meeting, changes) or meeting.starts_at, max(times, default=context.now)
 
 
 def _find_old_place(meeting: Meeting, changes: Sequence[Change]) -> str | None:
     """Return the place that people were last told, if another has replaced it."""
-    old_place = views.find_told_value(changes, forms.PLACE)
+    old_place = views.find_told_value(changes, keys.PLACE)
     if meeting.place in {None, old_place}:
         return None
     return old_place
 
 
 def _besides_time(changes: Sequence[Change]) -> list[Change]:
-    return [change for change in changes if change.field not in {forms.START, forms.END}]
+    return [change for change in changes if change.field not in {keys.START, keys.END}]
 
 
 def word_correction(context: Context, meeting: Meeting, changes: Sequence[Change]) -> Text | None:
@@ -263,10 +263,10 @@ def amend_correction(
         old_place = _find_old_place(meeting, changes)
         message = views.with_old_start(context, meeting, message, told_start, old_place)
         if old_place:
-            changes = [change for change in changes if change.field != forms.PLACE]
+            changes = [change for change in changes if change.field != keys.PLACE]
             news = word_correction(context, meeting, changes)
             message = views.open_with_new_place(meeting, message, news)
-        besides_start = [change for change in changes if change.field != forms.START]
+        besides_start = [change for change in changes if change.field != keys.START]
         others = describe_net_changes(context, meeting, besides_start)
         message = message.append(ChatOnly(*others))
     if meeting.starts_at <= context.now:
@@ -286,7 +286,7 @@ def _save(request: Request, meeting: Meeting, answers: Answers, *, old: Meeting 
     if meeting.called_at is None and not meeting.closed_at and meeting.ends_at > request.now:
         meeting = replace(meeting, called_at=request.now)
     request.store.meetings.update(meeting)
-    follow_edit(request, meeting, old, has_end=bool(answers[forms.END]))
+    follow_edit(request, meeting, old, has_end=bool(answers[keys.END]))
     _save_agenda(request, meeting, answers[AGENDA])
     _save_guests(request, meeting, forms.read_guests(answers[forms.GUESTS]), old=old)
     if meeting.called_at is None:

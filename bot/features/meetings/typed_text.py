@@ -1,39 +1,51 @@
-"""Says under the offer for a typed text that words change no meeting, and leads to what does.
+"""Adds to the offer under a typed text: the jobs for staff, and a member's answer to a meeting.
 
 Whoever runs a meeting that is going on is first offered to note the text under one of its items.
-All this depends on the person's meetings alone, never on the words (product rule 9).
+What is offered depends on the person's meetings alone, never on the words (product rule 9).
 """
 
 from __future__ import annotations
 
-from dataclasses import replace
+from datetime import date
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import AgendaItem
+from bot.features.assembly.models import AgendaItem, Meeting
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
-from bot.features.inbox.callbacks import SendToOrganisers
+from bot.features.home.views import menu_button
+from bot.features.inbox.callbacks import FillForm, SendToOrganisers
 from bot.features.inbox.handlers import check_own_message
 from bot.features.inbox.models import InboxItem, ItemState
-from bot.features.meetings import forms, lists, services
+from bot.features.inbox.views import job_button
+from bot.features.meetings import forms, services
 from bot.features.meetings.agenda.handlers import AGENDA_ITEM, add_note, show_item
 from bot.features.meetings.attendance.labels import RSVP_LABELS
 from bot.features.meetings.attendance.rules import takes_rsvps
-from bot.features.meetings.callbacks import CallAfterMessage, ChangeAfterMessage, NoteMessage
-from bot.features.meetings.card import meeting_card
+from bot.features.meetings.callbacks import ChangeAfterMessage, NoteMessage
 from bot.features.meetings.menu_part import find_running
-from bot.framework.dates import local_day
-from bot.framework.forms.services import (
-    get_resumable_draft,
-    open_form_with_defaults,
-    save_and_show_step,
-)
+from bot.features.roadmap.forms import ITEM_FORM
+from bot.features.roadmap.models import ActionItem
+from bot.framework.callbacks import Callback
+from bot.framework.dates import local_day, short_day
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise
+from bot.framework.records.declaration import type_of
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Closing, Marker, Options, Screen, Text, lines, screen
+from bot.framework.screen import (
+    Button,
+    Heading,
+    Marker,
+    Options,
+    Row,
+    Screen,
+    Table,
+    Text,
+    lines,
+    screen,
+)
 from bot.lib.parsing.rich_text import html_to_text_with_urls
+from bot.lib.parsing.spoken_dates import names_new_time
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.READ)
@@ -83,41 +95,46 @@ def point_to_meetings(request: Request, inbox_item_id: int) -> Screen:
 
 
 def _for_staff(request: Request, inbox_item_id: int) -> Screen:
-    buttons = [Button(Text("shortcut-meeting"), CallAfterMessage(inbox_item_id))]
-    if services.list_upcoming(request):
-        buttons.append(Button(Text("typed-change-meeting"), ChangeAfterMessage()))
-    return screen(Closing(Text("typed-calls-no-meeting")), buttons=buttons)
+    """Offer to call a meeting, to add to the road map, and to move what is to come."""
+    buttons = [
+        job_button(Text("shortcut-meeting"), inbox_item_id, forms.MEETING_FORM, row=1),
+        job_button(Text("typed-to-roadmap"), inbox_item_id, ITEM_FORM, row=2),
+    ]
+    if _list_movable(request):
+        move = Button(Text("typed-change-meeting"), ChangeAfterMessage(inbox_item_id))
+        buttons.append(move.as_rare())
+    return screen(buttons=buttons)
 
 
-@routes.button(
-    CallAfterMessage,
-    only_opens=True,
-    permission=Permission.MANAGE,
-    refresh=lists.upcoming_screen,
-    authorise=check_own_message,
-)
-def start_calling(request: Request, inbox_item: InboxItem) -> Screen:
-    """Open the form, which quotes the message for copying. An earlier draft is offered instead."""
-    opened = open_form_with_defaults(request, forms.MEETING_FORM)
-    draft = get_resumable_draft(request, forms.MEETING_FORM.name, 0)
-    if draft.has_changes:
-        return opened
-    answers = {**draft.answers, forms.TYPED_MESSAGE: html_to_text_with_urls(inbox_item.html)}
-    step = save_and_show_step(request, replace(draft, answers=answers, initial_answers=answers))
-    return step.append(Closing(Text("typed-how-to-call")))
-
-
-@routes.button(
-    ChangeAfterMessage, only_opens=True, permission=Permission.MANAGE, refresh=lists.upcoming_screen
-)
-def start_changing(request: Request) -> Screen:
-    """Show the only coming meeting, or else the list to choose from."""
+def _list_movable(request: Request) -> list[tuple[Meeting | ActionItem, date]]:
+    """Return the coming meetings and then the open milestones, each with its day."""
     meetings = services.list_upcoming(request)
-    if len(meetings) == 1:
-        shown = meeting_card(request, meetings[0])
-    else:
-        shown = lists.upcoming_screen(request)
-    return shown.marked(Marker.MEETING).append(Closing(Text("typed-how-to-change")))
+    milestones = [each for each in request.store.action_items.list_milestones() if each.is_open]
+    return [
+        *((meeting, local_day(request, meeting.starts_at)) for meeting in meetings),
+        *((milestone, milestone.due) for milestone in milestones),
+    ]
+
+
+@routes.page(ChangeAfterMessage, permission=Permission.MANAGE, authorise=check_own_message)
+def choose_what_moves(request: Request, inbox_item: InboxItem) -> Screen:
+    """Ask which meeting or milestone a message is about. If it names no new time, open the card."""
+
+    def to_row(movable: tuple[Meeting | ActionItem, date]) -> Row:
+        record, day = movable
+        record_type = type_of(request, record)
+        link: Callback = record_type.show(record.id)
+        if has_time:
+            link = FillForm(inbox_item.id, record.id, record_type.edit_form_name)
+        return Row(record_type.title(record), [short_day(request, day)], link=link)
+
+    has_time = names_new_time(html_to_text_with_urls(inbox_item.html))
+    return screen(
+        Heading(Text("typed-what-moves")),
+        Table(_list_movable(request), to_row),
+        buttons=[menu_button()],
+        source=ChangeAfterMessage(inbox_item.id),
+    ).marked(Marker.MEETING)
 
 
 FEATURE = routes.feature()

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
-from itertools import pairwise
 from typing import cast
 from zoneinfo import ZoneInfo
 
@@ -26,16 +25,16 @@ from bot.framework.forms.engine import (
     Suggestions,
     Tell,
     Widget,
-    jump_to_question,
     list_hidden_keys,
-    merge,
 )
 from bot.framework.forms.questions import YES, yes_or_no
-from bot.framework.forms.services import handle_answer, save_draft
 from bot.framework.request import Context, Request
-from bot.framework.screen import Screen, Text, by_channel, joined, lines
+from bot.framework.screen import Text, by_channel, joined, lines
+from bot.lib.parsing.choices import ChoiceKeys, read_choice, read_date_poll
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_period
+from bot.lib.parsing.sentences import Reading, list_dates, list_unused
+from bot.lib.parsing.spoken_dates import read_choice_of_dates, split_choice_of_dates
 from bot.lib.parsing.text import (
     normalise_filled,
     parse_line,
@@ -60,8 +59,6 @@ OPTIONS = "poll_options"
 ANONYMITY = "poll_anonymity"
 SEVERAL = "poll_several"
 DEADLINE = "poll_until"
-_FURTHER_LINES = "further_lines"
-"""What was typed below the question. It waits in the draft until the kind is known."""
 
 DATE = "date"
 OPINION = "opinion"
@@ -98,7 +95,8 @@ def _parse_date(line: str, local_now: datetime) -> str:
     """
     zone = cast("ZoneInfo", local_now.tzinfo)
     tokens = tokenise(line)
-    if "end" in tokens or not _NOT_LATER_THAN.search(fold_case(line)):
+    is_limit = "end" not in tokens and _NOT_LATER_THAN.search(fold_case(line))
+    if not (is_limit or "period" in tokens):
         try:
             return rules.date_title(parse_future_date(line, local_now, zone))
         except Refusal as refusal:
@@ -114,17 +112,16 @@ def _parse_date(line: str, local_now: datetime) -> str:
 
 
 def _parse_line_of_dates(line: str, local_now: datetime) -> list[str]:
-    """Read one date, such as "Tuesday, 11:00", or else several with commas between them."""
+    """Read one date, such as "Tuesday, 11:00", or else several, as in "2, 4 or 9 February"."""
     try:
         return [_parse_date(line, local_now)]
-    except Refusal as refusal:
-        parts = line.split(",")
-        if any("weekday" in tokenise(a) and "date" in tokenise(b) for a, b in pairwise(parts)):
-            raise  # "Tuesday, 18 March" is one date, even if that day is no Tuesday
-        try:
-            return [_parse_date(part.strip(), local_now) for part in parts]
-        except Refusal:
-            raise refusal from None
+    except Refusal:
+        sentences = split_choice_of_dates([line])
+        has_limit = any(each.is_limit for each in list_dates(sentences))
+        dates, is_sure = read_choice_of_dates(sentences, local_now)
+        if has_limit or not is_sure or list_unused(sentences):
+            raise
+        return [_parse_date(each, local_now) for each in dates]
 
 
 def _split_titles(key: str, text: str, context: ParseContext) -> list[str]:
@@ -173,26 +170,13 @@ def _parse_question(text: str, _context: ParseContext) -> str:
     return parse_line(text, limit=MAX_QUESTION_CHARS)
 
 
-def _split_question(text: str, context: ParseContext) -> Mapping[str, str | None]:
-    """Take the first line of a new poll as its question. `read_further_lines` gets the rest."""
-    if _is_edit(context.answers):
-        return {QUESTION: _parse_question(text, context)}
-    question, _, further_lines = "\n".join(normalise_filled(text.splitlines())).partition("\n")
-    return {QUESTION: _parse_question(question, context), _FURTHER_LINES: further_lines or None}
-
-
-def read_further_lines(request: Request, draft: Draft, _answer: str) -> Screen | None:
-    """Answer the question on the dates or options with what was typed below the poll's question.
-
-    If that is refused, the user thus has to send only the list again.
-    """
-    text = draft.answers.get(_FURTHER_LINES)
-    if not (text and KIND in draft.answers and request.is_in_chat):
-        return None
-    draft = replace(draft, answers=merge(draft.answers, {_FURTHER_LINES: None}))
-    draft = jump_to_question(POLL_FORM, draft, DATES if _asks_for_dates(draft.answers) else OPTIONS)
-    save_draft(request, draft)
-    return handle_answer(request, draft, text)
+def _read(_request: Request, text: str, context: ParseContext) -> Reading:
+    """Read a message for the kind of poll that has been chosen. Until then it only waits."""
+    if context.answers.get(KIND) == DATE:
+        return read_date_poll(text, context.now, ChoiceKeys(QUESTION, DATES, DEADLINE))
+    if KIND in context.answers:
+        return read_choice(text, context.now, ChoiceKeys(QUESTION, OPTIONS, DEADLINE))
+    return Reading()
 
 
 def _choose_question_prompt(answers: Answers) -> Text | None:
@@ -252,7 +236,6 @@ POLL_FORM = Form(
         Question(
             QUESTION,
             _parse_question,
-            parse_many=_split_question,
             chat_prompt=_choose_question_prompt,
         ),
         Question(
@@ -287,6 +270,7 @@ POLL_FORM = Form(
         ),
     ),
     echo=_echo,
+    read=_read,
 )
 
 

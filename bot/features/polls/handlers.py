@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import partial
 
 from bot.features.assembly import callbacks
@@ -23,9 +24,10 @@ from bot.framework.dates import until_time
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms.engine import Answers
+from bot.framework.forms.reading import TEXTS_KEY
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
-from bot.framework.forms.services import get_resumable_draft, handle_answer, open_form_with_defaults
+from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
 from bot.framework.records import responses
@@ -99,7 +101,7 @@ POLL = RecordType[Poll](
     show_list=callbacks.ShowBallots(),
     editing=Editing(
         permission=Permission.MANAGE,
-        form=forms.POLL_FORM,
+        form=replace(forms.POLL_FORM, read=None),
         to_answers=forms.to_answers,
         editable=forms.list_editable,
         save=_save_edit,
@@ -259,7 +261,8 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     permission=Permission.MANAGE,
     refresh=show_polls,
     preview=describe_sending,
-    checks=dict.fromkeys((forms.KIND, forms.QUESTION), forms.read_further_lines),
+    command="poll",
+    command_place=CommandPlace(61),
     email_preview=EmailPreview(),
 )
 def submit_poll(request: Request, answers: Answers) -> Screen:
@@ -279,20 +282,9 @@ def start_opinion_poll(request: Request) -> Screen:
 def _start(request: Request, kind: str) -> Screen:
     """Open the form with its kind chosen, or offer a draft in which something was typed."""
     draft = request.store.drafts.find(request.actor.id, forms.POLL_FORM.name, 0)
-    if draft and forms.QUESTION in draft.answers:
+    if draft and draft.answers.keys() & {forms.QUESTION, TEXTS_KEY}:
         return open_form_with_defaults(request, forms.POLL_FORM)
     return open_form_with_defaults(request, forms.POLL_FORM, answers={forms.KIND: kind})
-
-
-@routes.command("poll", place=CommandPlace(61), permission=Permission.MANAGE, refresh=show_polls)
-def start_from_command(request: Request, payload: str) -> Screen:
-    """Open the form, which asks the kind. A text after the command is the question and options."""
-    if not payload:
-        return open_form_with_defaults(request, forms.POLL_FORM)
-    answers = {forms.DEADLINE: forms.USUAL}  # any answer replaces an earlier draft
-    open_form_with_defaults(request, forms.POLL_FORM, answers=answers, step=forms.QUESTION)
-    draft = get_resumable_draft(request, forms.POLL_FORM.name, 0)
-    return handle_answer(request, draft, payload)
 
 
 def close_at_deadline(job: JobContext) -> None:

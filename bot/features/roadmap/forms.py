@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
-from datetime import date
+from datetime import date, datetime, time
 from enum import StrEnum
 
 from bot.features.roadmap import past_events
+from bot.features.roadmap.assignees import Assignees
 from bot.features.roadmap.labels import PHASE_LABELS
 from bot.features.roadmap.models import ActionItem, Phase, Report
+from bot.features.roadmap.rows import MAX_ROWS, Row, read_rows, split_rows
 from bot.features.roadmap.rules import TemplateRole
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
@@ -26,8 +28,10 @@ from bot.framework.forms.engine import (
 from bot.framework.forms.questions import in_user_language, to_picked_id
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text, Value
+from bot.lib.parsing import spoken_dates
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.document_dates import parse_document_date
+from bot.lib.parsing.sentences import Reading, list_unused, split_lines, to_sentences
 from bot.lib.parsing.text import line_parser, paragraph_parser
 from bot.lib.refusal import Refusal
 
@@ -65,6 +69,9 @@ REPORTED_DAY = "reported_day"
 
 _MEETING_DAYS = "general_meeting_days"
 """An entry of the template's draft, not a question: the days of the first general meetings."""
+
+DEFAULT_PHASE = Phase.DEVELOPMENT
+"""The phase of a milestone that was read from a message."""
 
 _PHASES = (None, *Phase)
 """The options of the picker of phases, whose answer is an index into this tuple."""
@@ -204,6 +211,67 @@ def _is_for_person(answers: Answers) -> bool:
     return answers.get(ASSIGNEE) == AssigneeKind.PERSON
 
 
+def is_list(answers: Answers) -> bool:
+    return "\n" in answers.get(TEXT, "")
+
+
+def _unless_list(question: Question) -> Question:
+    return replace(question, when=lambda answers: question.when(answers) and not is_list(answers))
+
+
+def _parse_text_or_rows(text: str, context: ParseContext) -> str:
+    """Return one line for an item, and a line for each row of a list (product rule 6)."""
+    rows = read_rows(text, context.now)
+    if len(rows) <= 1:
+        return line_parser(MAX_TEXT_CHARS)(text)
+    if len(rows) > MAX_ROWS:
+        raise Refusal("action-too-many", limit=MAX_ROWS)
+    if not any(map(is_milestone, rows)):
+        raise Refusal("roadmap-rows-without-dates")
+    return "\n".join(split_rows(text))
+
+
+def is_milestone(row: Row) -> bool:
+    return bool(row.due) and 0 < len(row.title) <= MAX_TEXT_CHARS
+
+
+def to_item(row: Row, assignees: Assignees) -> tuple[ActionItem, list[str]]:
+    """Return a row's unsaved milestone, and the cells that went nowhere.
+
+    It has an owner only if exactly one cell names exactly one participant or person.
+    """
+    item = ActionItem(text=row.title, due=row.due or date.min, phase=DEFAULT_PHASE)
+    owned = {}
+    for name in row.names:
+        with suppress(Refusal):
+            owned[name] = assignees.assign(item, name)
+    if len(owned) != 1:
+        return replace(item, is_unassigned=True), row.names
+    [(name, item)] = owned.items()
+    return item, [other for other in row.names if other != name]
+
+
+def _read_item(request: Request, text: str, context: ParseContext) -> Reading:
+    """Read "what, by when, who". A list stays whole: the review shows its rows."""
+    rows = read_rows(text, context.now)
+    if len(rows) != 1 or not is_milestone(rows[0]):
+        return Reading({TEXT: text}, is_plain=True)
+    item, unused = to_item(rows[0], Assignees(request))
+    answers = to_answers(replace(item, published_on=context.today))
+    keys = [TEXT, DUE, PHASE] if item.is_unassigned else list(answers)
+    return Reading({key: answers[key] for key in keys if answers[key]}, unused=unused)
+
+
+def _read_move(_request: Request, text: str, context: ParseContext) -> Reading:
+    """Read a new due date, also one such as "two weeks later"."""
+    old = datetime.combine(date.fromisoformat(context.answers[DUE]), time(), context.now.tzinfo)
+    sentences = to_sentences(split_lines(text))
+    days, is_sure = spoken_dates.read_move(sentences, context.now, old)
+    reading = Reading(unused=list_unused(sentences), is_plain=True)
+    reading.add(DUE, [day.split()[0] for day in days], is_sure=is_sure)
+    return reading
+
+
 # A new owner or date is always told, but by `bot.features.roadmap.news`, which joins several items.
 DUE_QUESTION = replace(_any_date_question(DUE), tell=Tell.NEVER)
 DONE_ON_QUESTION = replace(
@@ -234,7 +302,7 @@ BASIC_QUESTIONS = (
     *_DETAIL_QUESTIONS,
 )
 
-ITEM_FORM = Form(
+EDITED_FORM = Form(
     "action_item",
     (
         _TEXT_QUESTION,
@@ -250,8 +318,20 @@ ITEM_FORM = Form(
             tell=Tell.NEVER,
         ),
     ),
+    read=_read_move,
 )
-"""The form of the road map. Its last two questions are only for editing an item that is done."""
+"""The form that edits an item. Its last two questions are only for one that is done."""
+ITEM_FORM = Form(
+    "action_item",
+    (
+        Question(
+            TEXT, _parse_text_or_rows, widget=Widget.TEXTAREA, prompt_key=lambda _: "action_rows"
+        ),
+        *map(_unless_list, EDITED_FORM.questions[1:]),
+    ),
+    read=_read_item,
+)
+"""The form that adds to the road map: one item, or all the rows of a pasted list."""
 MEETING_ITEM_FORM = Form("meeting_action_item", BASIC_QUESTIONS)
 RESULT_FORM = Form(
     "milestone_result",

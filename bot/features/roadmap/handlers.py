@@ -24,12 +24,14 @@ from bot.features.roadmap import (
     template,
     views,
 )
+from bot.features.roadmap.assignees import Assignees
 from bot.features.roadmap.callbacks import Place
 from bot.features.roadmap.cards import item_card
 from bot.features.roadmap.coming import build_overview
 from bot.features.roadmap.labels import STAGE_LABELS
 from bot.features.roadmap.lateness import stage_on_paper
 from bot.features.roadmap.models import ActionItem, ActionItemStage, Milestone, Report, State
+from bot.features.roadmap.rows import read_rows
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.dates import local_day, short_day
 from bot.framework.email_preview import EmailPreview
@@ -123,7 +125,7 @@ ACTION_ITEM = RecordType[ActionItem](
     show_parent=_show_parent,
     editing=Editing(
         permission=Permission.RUN_MEETING,
-        form=forms.ITEM_FORM,
+        form=forms.EDITED_FORM,
         to_answers=forms.to_answers,
         editable=_list_editable,
         save=services.save_edit,
@@ -375,7 +377,13 @@ def submit_template(request: Request, answers: Answers) -> Screen:
     email_preview=services.EMAIL_PREVIEW,
 )
 def submit_item(request: Request, answers: Answers) -> Screen:
-    return services.create(request, forms.from_answers(request, answers))
+    if not forms.is_list(answers):
+        return services.create(request, forms.from_answers(request, answers))
+    assignees = Assignees(request)
+    rows = list(filter(forms.is_milestone, read_rows(answers[forms.TEXT], request.local_now)))
+    for row in rows:
+        services.create(request, forms.to_item(row, assignees)[0])
+    return show_roadmap(request).prepend(Text.of("roadmap-rows-added", count=len(rows)))
 
 
 @routes.button(callbacks.SetOwner, refresh=show_roadmap)

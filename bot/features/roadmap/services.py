@@ -7,7 +7,9 @@ from datetime import date
 
 from bot.features.people.reachability import warn_of_unreached
 from bot.features.roadmap import forms, lifecycle, news, rules
+from bot.features.roadmap.assignees import Assignees
 from bot.features.roadmap.models import ActionItem, ActionItemStage, Report, State
+from bot.features.roadmap.rows import Row, read_rows
 from bot.framework.acting import ActingFor
 from bot.framework.email_preview import EmailPreview
 from bot.framework.forms.engine import Answers, Draft
@@ -18,7 +20,7 @@ from bot.framework.records.declaration import TellingChoice, type_of
 from bot.framework.records.filing import Reply
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Screen, Text
+from bot.framework.screen import Screen, Text, Value, joined, lines
 from bot.lib.refusal import Refusal
 
 
@@ -35,6 +37,8 @@ EMAIL_PREVIEW = EmailPreview(job=news.JOB, when=may_tell_assignees)
 
 def review_item(request: Request, answers: Answers) -> Review:
     """Word the review of a new item, with the message that its owners will get, if any."""
+    if forms.is_list(answers):
+        return _review_rows(request, answers[forms.TEXT])
     item = forms.from_answers(request, answers)
     owner_ids = [item.organisation_id] if item.organisation_id else []
     return Review(
@@ -44,6 +48,48 @@ def review_item(request: Request, answers: Answers) -> Review:
         quoted_keys=(forms.TEXT, forms.DUE, forms.RESULT),
         warnings=warn_of_unreached(request, owner_ids),
     )
+
+
+def _review_rows(request: Request, text: str) -> Review:
+    """List each row as it was understood, and then the lines that are no milestone."""
+    assignees = Assignees(request)
+    described = []
+    left_out = []
+    for row in read_rows(text, request.local_now):
+        if forms.is_milestone(row):
+            item, unused = forms.to_item(row, assignees)
+            described.append(_describe_row(request, len(described) + 1, row, item, unused))
+        else:
+            left_out.append(row.line)
+    warnings = [Text.of("roadmap-rows-left-out", lines=lines(*left_out))] if left_out else []
+    question = Text.of("roadmap-rows-review", count=len(described))
+    return Review(
+        question,
+        lines(*described),
+        quoted_keys=(forms.TEXT,),
+        warnings=warnings,
+        hint=Text("roadmap-rows-hint"),
+    )
+
+
+def _describe_row(
+    context: Context, number: int, row: Row, item: ActionItem, unused: list[str]
+) -> Text:
+    due: Value = Text.of("as-is", text=item.due)
+    if row.due_words:
+        due = Text.of("roadmap-row-period", due=item.due, words=row.due_words)
+    owner: Value = None
+    if item.is_for_everybody:
+        owner = Text("action-for-everybody")
+    elif item.person_id:
+        owner = context.store.people.get(item.person_id).name
+    elif item.organisation_id:
+        owner = context.store.organisations.get(item.organisation_id).name
+    rest = None
+    if unused:
+        key = "roadmap-row-unused" if owner else "roadmap-row-no-owner"
+        rest = Text.of(key, words="; ".join(unused))
+    return Text.of("roadmap-row", number=number, row=joined(item.text, due, owner, rest))
 
 
 def create(request: Request, item: ActionItem, *, is_published: bool = True) -> Screen:

@@ -23,6 +23,16 @@ class ChooseAnswer(StepCallback, tag="fa"):
     """A choice, a suggested correction, or "#<index>" of one of the question's suggestions."""
 
 
+class TakeOffer(StepCallback, tag="fo"):
+    """Answer the current question with a doubtful reading of the user's message."""
+
+    number: int
+
+
+class AddUnusedWords(StepCallback, tag="fw"):
+    """Make the words of her message that went nowhere the covering text."""
+
+
 class PickOption(StepCallback, tag="fp"):
     """Choose an option of a picker, untick it, or take a file out of a list."""
 

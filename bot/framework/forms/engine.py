@@ -15,6 +15,7 @@ from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:
     from bot.framework.request import Context, Request
+    from bot.lib.parsing.sentences import Reading
 
 HIDDEN_KEY = "hidden"
 """The entry of `Draft.answers` that lists, separated by spaces, questions that are not asked."""
@@ -33,6 +34,13 @@ TYPED_DAY_KEY = "typed_day"
 
 ADDED_KEY = "added"
 """The entry of `Draft.answers` with what was last added to a formatted text at the review."""
+
+ASKED_KEY = "asked"
+"""The entry of `Draft.answers` that lists questions with an offer. A default does not skip them."""
+
+WAITING_KEY = "waiting"
+"""The entry of `Draft.answers` with those from a new message, as JSON, while she is asked whether
+they replace the draft."""
 
 REVIEW_STEP = "review"
 """The step after the last question, where the user checks the answers before submitting."""
@@ -155,6 +163,11 @@ def list_hidden_keys(answers: Answers) -> list[str]:
 def also_offered_key(question_key: str) -> str:
     """Return the entry of `Draft.answers` with former options that a picker still offers."""
     return f"also_offered_{question_key}"
+
+
+def known_day_key(question_key: str) -> str:
+    """Return the entry of `Draft.answers` with a day whose hour is still to be asked."""
+    return f"known_day_{question_key}"
 
 
 def always_ask(_answers: Answers) -> bool:
@@ -339,6 +352,8 @@ class Form:
     It gets `Draft.subject`, and is called whenever a draft is used, so saved drafts follow the
     data. A question whose meaning has changed must therefore get another key.
     """
+    read: Callable[[Request, str, ParseContext], Reading] | None = None
+    """Returns what a whole message says about its questions; see `bot.framework.forms.reading`."""
 
     @property
     def title(self) -> Text:
@@ -671,9 +686,14 @@ def is_complete(form: Form, draft: Draft) -> bool:
 
 def advance(form: Form, draft: Draft) -> Draft:
     """Return the next version of the draft, at its first unanswered question or the review."""
-    for key in _applicable_keys(form, draft.answers):
-        if key not in draft.answers:
-            return _move_to(draft, key)
+    asked_keys = set(draft.answers.get(ASKED_KEY, "").split()) - {draft.step}
+    answers = merge(draft.answers, {ASKED_KEY: " ".join(sorted(asked_keys)) or None})
+    draft = replace(draft, answers=answers)
+    for key in _applicable_keys(form, answers):
+        if key not in answers or key in asked_keys:
+            draft = _move_to(draft, key)
+            day = answers.get(known_day_key(key))
+            return replace(draft, answers=merge(draft.answers, {TYPED_DAY_KEY: day}))
     return _move_to(draft, REVIEW_STEP)
 
 

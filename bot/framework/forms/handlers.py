@@ -2,13 +2,23 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import FormRoute
-from bot.framework.forms import callbacks, engine, pickers, previews, reviews, services, views
+from bot.framework.forms import (
+    callbacks,
+    engine,
+    pickers,
+    previews,
+    reading,
+    reviews,
+    services,
+    views,
+)
 from bot.framework.forms.engine import Draft, Question, Widget
 from bot.framework.forms.questions import NO, YES
 from bot.framework.permissions import Permission
@@ -45,6 +55,26 @@ def choose_answer(request: Request, callback: callbacks.ChooseAnswer) -> Screen:
         _label, answer = suggestion
         return services.handle_answer(request, draft, answer)
     return services.handle_answer(request, draft, callback.value)
+
+
+@routes.button(callbacks.TakeOffer, refresh=services.show_open_form)
+def take_offer(request: Request, callback: callbacks.TakeOffer) -> Screen:
+    draft = _get_draft(request, callback)
+    form = services.load_route(request, draft).form
+    return services.continue_form(
+        request, reading.take_offer(request, form, draft, callback.number)
+    )
+
+
+@routes.button(callbacks.AddUnusedWords, refresh=services.show_open_form)
+def add_unused_words(request: Request, callback: callbacks.AddUnusedWords) -> Screen:
+    draft = _get_draft(request, callback)
+    form = services.load_route(request, draft).form
+    question = reading.find_covering_question(form, draft)
+    if question is None:
+        raise Refusal("form-out-of-date")
+    draft = engine.jump_to_question(form, draft, question.key)
+    return services.handle_answer(request, draft, reading.with_unused(form, draft, question))
 
 
 def _get_picker(request: Request, callback: callbacks.StepCallback) -> tuple[Draft, Question]:
@@ -219,6 +249,7 @@ def resume_form(request: Request, callback: callbacks.ResumeForm) -> Screen:
     if draft is None:
         raise Refusal("form-out-of-date")
     authorise_form(request, draft.form, draft.subject)
+    draft = replace(draft, answers=engine.merge(draft.answers, {engine.WAITING_KEY: None}))
     return services.save_and_show_step(request, services.fit_to_form(request, draft))
 
 
@@ -226,18 +257,22 @@ def show_draft(request: Request, callback: callbacks.StepCallback) -> Screen:
     return services.show_step(request, _get_draft(request, callback))
 
 
-def _confirm_restart(_request: Request) -> Confirmation:
+def _confirm_restart(request: Request, callback: callbacks.RestartForm) -> Confirmation | None:
+    """Ask, unless the button itself has said that a new message replaces the draft."""
+    if engine.WAITING_KEY in _get_draft(request, callback).answers:
+        return None
     question = Heading(Text("form-start-over-sure"), summary=Text("form-answers-will-go"))
     return Confirmation([question], Text("form-yes-start-over"))
 
 
 @routes.button(callbacks.RestartForm, refresh=show_draft, confirm=_confirm_restart)
 def restart_form(request: Request, callback: callbacks.RestartForm) -> Screen:
-    """Delete the draft and open the same form with only its initial answers."""
+    """Delete the draft and open the same form with its initial answers, or a new message's."""
     draft = _get_draft(request, callback)
     request.store.drafts.delete(request.actor.id, draft)
     form = request.app.forms[draft.form].form
-    return services.open_form_with_defaults(request, form, draft.subject)
+    answers = json.loads(draft.answers.get(engine.WAITING_KEY, "{}"))
+    return services.open_form_with_defaults(request, form, draft.subject, answers)
 
 
 @routes.button(callbacks.RestoreDraft, refresh=services.show_open_form)

@@ -24,6 +24,7 @@ from bot.framework.screen import Markup, Text, by_channel, date_with_weekday
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_past_date
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.rich_text import html_text_length, sanitise_html
+from bot.lib.parsing.sentences import list_dates, to_sentences
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 
@@ -56,11 +57,17 @@ SCAN_EXTENSIONS = (".pdf", ".jpg", ".jpeg", ".png")
 
 
 def left_out_text(lines: Sequence[str]) -> list[Text]:
-    """Return a paragraph that quotes the unused lines of a pasted text; [] if there are none."""
+    """Return a paragraph that quotes the unused lines of a text; [] if there are none.
+
+    A line with a date is bold: it may be an end or a deadline that has kept its default.
+    """
     if not lines:
         return []
-    quoted = tuple(Text.of("as-is", text=line) for line in lines)
-    return [Text.of("form-left-out", lines=quoted)]
+    quoted = []
+    for line in lines:
+        key = "form-left-out-date" if list_dates(to_sentences([line])) else "as-is"
+        quoted.append(Text.of(key, text=line))
+    return [Text.of("form-left-out", lines=tuple(quoted))]
 
 
 def text_question(

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
+from datetime import datetime
 from zlib import crc32
 
 from bot.framework import email_preview
 from bot.framework.confirmation import UnconfirmedError, asking_first
 from bot.framework.email_links import NO_SUBJECT, subject_of
 from bot.framework.feature import FormRoute
-from bot.framework.forms import engine, hour_step, pickers, reviews, text_keys, views
+from bot.framework.forms import engine, hour_step, pickers, reading, reviews, text_keys, views
 from bot.framework.forms.callbacks import ResumeForm, SubmitForm, SubmitSilently
 from bot.framework.forms.engine import Draft, Form, Question, Widget
 from bot.framework.forms.rehearsal import Outgoing, rehearse, rehearse_consequences
@@ -19,7 +21,7 @@ from bot.framework.policies import authorise_form, form_object_ids
 from bot.framework.request import Request
 from bot.framework.screen import Button, Closing, ReplyKind, Screen, Text
 from bot.lib.parsing.datetimes import HourNeededError
-from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.rich_text import RichText, strip_html
 from bot.lib.refusal import Refusal, is_refused
 
 _TRANSITIONS = {
@@ -86,6 +88,39 @@ def open_form_with_defaults(
     if subject:  # the card on which the form was opened stays
         return first_step.as_note()
     return first_step.shown_as(ReplyKind.STEP)
+
+
+def open_form_to_read(
+    request: Request, draft: Draft, message: RichText, written_at: datetime
+) -> Screen:
+    """Start a form from a message and its files, or ask whether it replaces an earlier draft.
+
+    Args:
+        draft: Names the form and its subject, and has any answers that were given already.
+
+    Raises:
+        Refusal: If the user may not fill in the form, or it reads no messages.
+    """
+    route = authorise_form(request, draft.form, draft.subject)
+    form = route.form
+    if form.read is None:
+        raise Refusal("button-expired")
+    initial = _initial_answers(request, route, draft.subject)
+    draft = engine.new_draft(form, subject_id=draft.subject, answers=draft.answers, initial=initial)
+    draft = reading.add_files(form, replace(draft, step=""), message.file, request.local_now)
+    draft = reading.add_text(request, form, draft, message.html, written_at)
+    saved = request.store.drafts.find(request.actor.id, form.name, draft.subject)
+    texts = draft.answers[reading.TEXTS_KEY]
+    if saved and saved.answers.get(reading.TEXTS_KEY) == texts:  # as after a double tap
+        draft = saved
+    elif saved and saved.has_changes:
+        waiting = {**saved.answers, engine.WAITING_KEY: json.dumps(draft.answers)}
+        saved = replace(saved, answers=waiting)
+        request.store.drafts.save(request.actor.id, saved, request.now, is_open=False)
+        return views.saved_draft_screen(form, saved).marked(route.marker(request)).as_note()
+    else:
+        draft = replace(draft, version=_initial_version(request))
+    return save_and_show_step(request, draft).as_note()
 
 
 def prepare_draft(request: Request, form_name: str, subject: int, answers: engine.Answers) -> Draft:
@@ -255,6 +290,8 @@ def show_step(
         question = replace(question, choices=tuple(choices))
         step = views.question_screen(request, form, draft, question, refusal=refusal)
         step = step.append(*_attached_files(request, form, draft, question))
+        offers = reading.show_offers(request, form, draft)
+        step = step.append(*offers.blocks).prepend_buttons(*offers.buttons)
     if question:
         step = step.append_buttons(*question.buttons(request, draft))
     if form.build_for:  # the summary says whose questions these are
@@ -296,7 +333,7 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
         preview = route.warning(request, draft)
     consequences = rehearse_consequences(request, route, draft)
     if isinstance(preview, Screen):
-        preview = _with_consequences(preview, consequences)
+        preview = _with_consequences(reading.add_to_review(form, draft, preview), consequences)
         return preview, _digest(request, preview)
     in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
     buttons = _submit_buttons(request, draft)
@@ -306,7 +343,7 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
         outgoing = rehearse(request, route, draft, preview.cards)
         paper = preview.paper
     review = reviews.review_screen(form, draft, in_words, preview, buttons, outgoing)
-    review = _with_consequences(review, consequences)
+    review = _with_consequences(reading.add_to_review(form, draft, review), consequences)
     return review, _digest(request, review, paper)
 
 
@@ -421,6 +458,8 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
     except Refusal as refusal:
         step = show_step(request, draft, refusal=refusal)
         return views.refused_answer_screen(step, draft, question, refusal) if question else step
+    if question and text in question.choices and reading.TEXTS_KEY in updated.answers:
+        updated = reading.read_again(request, route.form, replace(updated, step=draft.step))
     # One text may answer several questions.
     changed = {key for key, value in updated.answers.items() if value != draft.answers.get(key)}
     return _run_checks(request, updated, changed | {draft.step}) or continue_form(request, updated)

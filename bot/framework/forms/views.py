@@ -137,7 +137,8 @@ def display_answer(question: Question, answers: Mapping[str, str]) -> Text:
 def saved_draft_screen(form: Form, draft: Draft) -> Screen:
     """Describe a draft that the user left, with buttons to resume, restart or delete it."""
     summary = Text.of("form-draft-changed-at", form=Capitalised(form.title), at=draft.changed_at)
-    restart = Button(Text("form-start-over"), callbacks.RestartForm(draft.version))
+    restart_key = "form-use-new-text" if engine.WAITING_KEY in draft.answers else "form-start-over"
+    restart = Button(Text(restart_key), callbacks.RestartForm(draft.version))
     buttons = [
         resume_draft_button(draft).as_primary(),
         restart,

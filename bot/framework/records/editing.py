@@ -59,6 +59,7 @@ def edit_form(record_type: RecordType[Any]) -> Form:
         submit_label=Text("record-save"),
         related_pages=record_type.editing.related_pages,
         find_unusable_choices=record_type.editing.form.find_unusable_choices,
+        read=record_type.editing.form.read,
     )
 
 

@@ -43,8 +43,6 @@ TOTAL_NUMBER_WORDS = {
 
 QUESTION_LABEL_PATTERN = r"(?:вопрос|question|item) (?:№ ?)?"
 """What may stand before the number of a question. «Вопрос» is "question"."""
-QUESTIONS_HEADING_PATTERN = r"(?:вопросы|повестка|на голосование|questions|agenda|motions)"
-"""The first words of a heading above the list: "questions", "agenda", "to be voted on"."""
 
 # Tracking codes
 

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.framework.forms import engine
+from bot.framework.forms import engine, reading
 from bot.framework.forms.callbacks import ResumeForm, StepCallback
 from bot.framework.forms.engine import (
     Answers,
@@ -18,12 +18,18 @@ from bot.framework.forms.engine import (
     Question,
     Widget,
 )
-from bot.framework.forms.services import handle_answer, handle_typed_navigation, save_draft
+from bot.framework.forms.services import (
+    handle_answer,
+    handle_typed_navigation,
+    resolve_answer,
+    save_and_show_step,
+    save_draft,
+)
 from bot.framework.forms.typed_messages import TypedMessage, fingerprint
 from bot.framework.permissions import is_outsider
 from bot.framework.request import Request
 from bot.framework.screen import Screen
-from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html
+from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
 from bot.lib.refusal import Refusal
 from bot.runtime.file_quota import remaining_bytes
 from bot.runtime.file_store import MAX_FILE_BYTES
@@ -95,7 +101,7 @@ def tracking_answer(
     match event:
         case TextMessage(paste=None):
             html = sanitise_html(event.html)
-        case FileMessage() if text_key:
+        case FileMessage() if text_key or form.read:
             html = sanitise_html(event.caption)
         case _:  # an edit could not replace what it gives
             yield
@@ -109,7 +115,10 @@ def tracking_answer(
     finally:
         if updated := request.store.drafts.find(request.actor.id, draft.form, draft.subject):
             typed = _with_effect(typed, form, draft.answers, updated.answers)
-            if html and (typed.given.get(text_key) or "").endswith(html):
+            index = len(reading.list_texts(draft.answers))
+            if reading.list_texts(updated.answers)[index:]:
+                typed = replace(typed, step=reading.step_of(index), fingerprints=fingerprint(html))
+            elif html and (typed.given.get(text_key) or "").endswith(html):
                 typed = replace(typed, step=text_key, fingerprints=fingerprint(html))
             typed_messages.save(request.actor.id, typed, request.now)
 
@@ -142,6 +151,36 @@ def apply_form_input(request: Request, event: InboundEvent, form: Form, draft: D
         raise WrongKindError(_wrong_input_key(question))
     if isinstance(event, TextMessage) and event.forwarded_from and event.text.startswith("/"):
         raise WrongKindError(_wrong_input_key(question))
+    return _read_whole_message(request, event, form, draft) or _apply_message(
+        request, event, form, draft
+    )
+
+
+def _read_whole_message(
+    request: Request, event: InboundEvent, form: Form, draft: Draft
+) -> Screen | None:
+    """Fill the form from a message that says more than the present question asks; else None."""
+    question = engine.current_question(form, draft)
+    if not (form.read and question and isinstance(event, TextMessage | FileMessage)):
+        return None
+    if isinstance(event, TextMessage):
+        html, files = sanitise_html(event.html), event.files
+        if navigated := _follow_typed_navigation(request, draft, event):
+            return navigated
+    else:
+        html, files = sanitise_html(event.caption), (event,)
+    is_choice = resolve_answer(request, question, draft, strip_html(html)) in question.choices
+    if not html or is_choice or not reading.is_more_than_answer(request, form, draft, html):
+        return None
+    for file in files:
+        check_file(file, ())
+        queue_download(request, file, owner_id=request.actor.id)
+    references = " ".join(file.reference for file in files)
+    draft = reading.add_files(form, draft, references, request.local_now)
+    return save_and_show_step(request, reading.add_text(request, form, draft, html, request.now))
+
+
+def _apply_message(request: Request, event: InboundEvent, form: Form, draft: Draft) -> Screen:
     if (
         isinstance(event, TextMessage)
         and event.files

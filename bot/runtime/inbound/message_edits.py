@@ -5,12 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.inbox import services as inbox
-from bot.framework.forms import engine
+from bot.framework.forms import engine, reading
 from bot.framework.forms.engine import Draft
 from bot.framework.forms.services import (
     get_resumable_draft,
     handle_answer,
     load_route,
+    save_and_show_step,
     save_draft,
     show_step,
 )
@@ -46,7 +47,10 @@ def handle_edit(request: Request, message: TextMessage) -> Screen:
         draft = get_resumable_draft(request, typed.form, typed.subject or 0)
     except Refusal:  # it has been discarded
         raise Refusal("edit-ignored") from None
-    if typed.fingerprints:
+    index = reading.find_index(typed.step)
+    if index is not None:
+        response = _read_again(request, typed, draft, message, index)
+    elif typed.fingerprints:
         response = _replace_part(request, typed, draft, message)
     else:
         response = _answer_again(request, typed, draft, message)
@@ -80,6 +84,21 @@ def _replace_part(
     if response.is_refusal:
         _remember(request, typed, part.words)
     return response
+
+
+def _read_again(
+    request: Request, typed: TypedMessage, draft: Draft, message: TextMessage, index: int
+) -> Screen:
+    """Fill the form anew from the message, which gave the text with this index or a part of it."""
+    texts = dict(enumerate(html for html, _written_at in reading.list_texts(draft.answers)))
+    part = _find_part(request, typed, texts.get(index, ""))
+    if part is None:
+        raise Refusal("edit-replaced")
+    words = sanitise_html(message.html)
+    _remember(request, typed, words)
+    form = load_route(request, draft).form
+    draft = reading.replace_text(request, form, draft, index, part.replaced_with(words))
+    return save_and_show_step(request, draft)
 
 
 def _answer_again(

@@ -42,6 +42,10 @@ question-absentee_kind = <b>Ask around, or decide something?</b>
 
     This vote is remote. For one at a meeting, open its agenda item.
 question-absentee_text = { question-ballot_motion } Number several motions, and each is voted on by itself.
+absentee-split-whole = One, on the whole text
+absentee-split-separate = A vote on each item
+label-absentee_split = How it is put
+question-absentee_split = <b>Separate votes, or one?</b>
 absentee-too-many-questions = One vote can have at most { $most } questions. Send the others separately.
 question-absentee_open_until = <b>When does voting close?</b>
 

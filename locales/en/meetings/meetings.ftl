@@ -60,9 +60,8 @@ question-meeting_body = <b>Who is meeting?</b>
 
     The general assembly is all participants.
 label-meeting_title = Title
-question-meeting_title = <b>What is the meeting called? Leave out the date and place</b>
-
-    For example: Discussion of the year’s work plan
+question-meeting_title = <b>What is the meeting called?</b>
+    You can also send a whole invitation.
 label-meeting_start = Start
 question-meeting_start = <b>When will it be?</b>
 
@@ -196,13 +195,13 @@ meeting-on-time = on { $weekday ->
         [6] Saturday
        *[7] Sunday
     } { $day } at { $time }
-typed-calls-no-meeting = <b>A message does not call, move or cancel a meeting.</b>
 typed-note-offer = <b>Note this in the minutes?</b> “{ $title }” is under way. Choose the item.
-typed-change-meeting = Move or cancel a meeting
-typed-to-copy = <i>You wrote (tap to copy):</i>
-    <blockquote expandable><code>{ $text }</code></blockquote>
-typed-how-to-call = <b>Your message fills nothing in by itself.</b> The title, time and place are asked in turn: answer only this question now.
-typed-how-to-change = <b>Your message has changed nothing.</b> Move or cancel a meeting with the buttons on its card.
+typed-change-meeting = Move or cancel
+meeting-ask-move = <b>When and where is it moving to?</b>
+meeting-other-place = Another place
+typed-what-moves = What is moved or cancelled?
+typed-to-roadmap = Add to road map
+typed-to-vote = Poll or vote
 typed-rsvp-offer = <b>Change your answer, or send this to the organisers?</b>
     So far nobody has received it.
 typed-keeps-rsvp = <b>Your answer for { $day } stays “{ $answer }”:</b> a message does not change it.

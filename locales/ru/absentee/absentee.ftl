@@ -42,6 +42,10 @@ question-absentee_kind = <b>Опросить или принять решени�
 
     Здесь голосуют заочно. Для собрания откройте вопрос его повестки.
 question-absentee_text = { question-ballot_motion } Несколько решений пронумеруйте: по каждому проголосуют отдельно.
+absentee-split-whole = Одно, за весь текст
+absentee-split-separate = По каждому пункту
+label-absentee_split = Как голосуем
+question-absentee_split = <b>Отдельные голосования или одно?</b>
 absentee-too-many-questions = В одном голосовании может быть не больше { $most } вопросов. Остальные отправьте отдельно.
 question-absentee_open_until = <b>До какого времени голосуют?</b>
 

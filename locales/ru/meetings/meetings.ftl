@@ -62,9 +62,8 @@ question-meeting_body = <b>Кто собирается?</b>
 
     Общее собрание — это все участники.
 label-meeting_title = Название
-question-meeting_title = <b>Как назовём собрание? Без даты и места</b>
-
-    Например: Обсуждение плана работы на год
+question-meeting_title = <b>Как назовём собрание?</b>
+    Можно прислать и готовое приглашение целиком.
 label-meeting_start = Начало
 question-meeting_start = <b>Когда соберёмся?</b>
 
@@ -205,13 +204,13 @@ meeting-on-time = { $weekday ->
         [6] в субботу
        *[7] в воскресенье
     }, { $day }, в { $time }
-typed-calls-no-meeting = <b>Сообщение не созывает, не переносит и не отменяет собрание.</b>
 typed-note-offer = <b>Записать это в протокол?</b> Идёт собрание «{ $title }». Выберите вопрос.
-typed-change-meeting = Изменить собрание
-typed-to-copy = <i>Вы написали (нажмите, чтобы скопировать):</i>
-    <blockquote expandable><code>{ $text }</code></blockquote>
-typed-how-to-call = <b>Само сообщение ничего не заполняет.</b> Название, время и место спросим по очереди: сейчас ответьте только на этот вопрос.
-typed-how-to-change = <b>Ваше сообщение ничего не изменило.</b> Перенести или отменить собрание можно кнопками на его карточке.
+typed-change-meeting = Перенести или отменить
+meeting-ask-move = <b>На когда и куда переносим?</b>
+meeting-other-place = Другое место
+typed-what-moves = Что переносим или отменяем?
+typed-to-roadmap = В дорожную карту
+typed-to-vote = Опрос или голосование
 typed-rsvp-offer = <b>Изменить ответ или написать организаторам?</b>
     Пока сообщение никому не ушло.
 typed-keeps-rsvp = <b>Ваш ответ на { $day } остаётся «{ $answer }»:</b> сообщение его не меняет.

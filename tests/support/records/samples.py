@@ -9,7 +9,7 @@ from datetime import timedelta
 
 from bot.features.ballots import election_form
 from bot.features.ballots import forms as ballot_forms
-from bot.features.meetings.forms import REPLY_BY
+from bot.features.meetings.keys import REPLY_BY
 from bot.framework.feature import Route
 from bot.framework.forms.engine import Answers, Form, InputKind, ParseContext, Question, Widget
 from bot.framework.forms.fields import as_typed, find_condition

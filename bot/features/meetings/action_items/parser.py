@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
 from dataclasses import dataclass
 
-from bot.features.people.models import OrganisationDetails
 from bot.lib.parsing.text import filled_lines
-from bot.lib.parsing.text_folding import fold_case, fold_words
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary import meetings as vocabulary
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER
@@ -85,37 +82,3 @@ def _split_sentence(line: str, *, has_separator: bool) -> list[str]:
     separator = _SEPARATOR if has_separator else _TASK_START
     parts = [*separator.split(rest, maxsplit=1), deadline[1]]
     return [part.strip(" ,.") for part in parts]
-
-
-def means_all_participants(assignee: str) -> bool:
-    """Return whether a typed assignee is a phrase such as «все» or "everybody"."""
-    return assignee.casefold().strip(" .") in vocabulary.ALL_PARTICIPANTS
-
-
-def names_organisation(assignee: str, details: OrganisationDetails) -> bool:
-    """Return whether each word of `assignee` starts a word of the organisation's names or INN."""
-    known_words = fold_words(f"{details.short_name} {details.full_name} {details.inn or ''}")
-    typed_words = fold_words(assignee)
-    if not typed_words:
-        return False
-    for typed_word in typed_words:
-        if not any(known_word.startswith(typed_word) for known_word in known_words):
-            return False
-    return True
-
-
-def find_name_index(assignee: str, names: Sequence[str]) -> int | None:
-    """Return the index of the equal name, else 0 if there is only one name, else None.
-
-    Case and punctuation are ignored.
-    """
-    for index, name in enumerate(names):
-        if _normalise_name(name) == _normalise_name(assignee):
-            return index
-    if len(names) == 1:
-        return 0
-    return None
-
-
-def _normalise_name(name: str) -> str:
-    return re.sub(r"[^\w]+", " ", fold_case(name)).strip()

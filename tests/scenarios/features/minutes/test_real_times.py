@@ -13,6 +13,7 @@ from bot.features.assembly.operations.attendance import check_in
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.meetings import forms as meeting_forms
+from bot.features.meetings import keys as meeting_keys
 from bot.features.meetings import services as meeting_services
 from bot.features.meetings.agenda.callbacks import FinishMeeting
 from bot.features.meetings.agenda_question import AGENDA
@@ -188,7 +189,7 @@ async def test_meeting_recorded_afterwards_has_the_typed_times(
 ) -> None:
     def record(request: Request) -> Meeting:
         typed = Meeting(ref="", title="Совет", starts_at=at(1, "11:00"), ends_at=at(1, "13:00"))
-        answers = {**meeting_forms.to_answers(typed), meeting_forms.END: end}
+        answers = {**meeting_forms.to_answers(typed), meeting_keys.END: end}
         answers |= {AGENDA: "", meeting_forms.GUESTS: ""}
         return request.store.meetings.get(meeting_services.add(request, answers))
 

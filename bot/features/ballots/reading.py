@@ -1,0 +1,93 @@
+"""Reads a message into the form of a new ballot, once its kind is chosen."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from datetime import datetime
+
+from bot.features.assembly.models import BallotKind
+from bot.features.ballots import forms
+from bot.framework.forms.engine import ParseContext
+from bot.framework.request import Request
+from bot.lib.parsing.choices import ChoiceKeys, read_choice
+from bot.lib.parsing.sentences import (
+    CUT,
+    EDGES,
+    CutText,
+    Reading,
+    Sentence,
+    capitalise,
+    cut_marked_list,
+    is_filler,
+    list_unused,
+    number_lines,
+    says,
+    split_lines,
+    to_sentences,
+)
+from bot.lib.parsing.spoken_dates import read_closing
+from bot.lib.parsing.text import filled_lines, strip_list_markers
+from bot.lib.vocabulary import reading as words
+
+DEADLINE = "absentee_open_until"
+"""The key of a remote ballot's deadline. In a form without it, such a date is left out."""
+_LEAD = rf"(?m:^(?!{words.DECIDING})[^:\n]*(?:{words.PUT_TO_VOTE})[^:\n]*:(?=\s))"
+"""Matches the words that introduce motions, such as "Please put to the vote:"."""
+
+
+def read_ballot(_request: Request, text: str, context: ParseContext) -> Reading:
+    """Read a motion, or a question with its options. The kind is never read (product rule 10)."""
+    answers = context.answers
+    if not forms.is_new(answers):
+        return Reading(is_plain=True)
+    if answers.get(forms.KIND) == BallotKind.MOTION:
+        return _read_motions(text, context.now)
+    if forms.has_options(answers):
+        return read_choice(text, context.now, ChoiceKeys(forms.QUESTION, forms.OPTIONS, DEADLINE))
+    return Reading(unused=filled_lines(text), is_plain=forms.KIND in answers)
+
+
+def _read_motions(text: str, now: datetime) -> Reading:
+    """Take the deadline out of a text. The form itself asks what a numbered list means."""
+    reading = Reading()
+    lines = split_lines(text)
+    cut = cut_marked_list(lines) or CutText(lines, [], [])
+    before = to_sentences(cut.before)
+    after = to_sentences(cut.after)
+    is_introduced = says(_LEAD, text)
+    # Any other date is the motion's own: "Finish the audit by 1 March".
+    voting = [each for each in before + after if is_introduced or says(words.VOTING, each.text)]
+    read_closing(reading, DEADLINE, voting, now)
+    if cut.items:
+        _read_list(reading, cut, before, after)
+    elif is_introduced or reading.list_keys():
+        _read_motions_in_line(reading, before)
+    else:
+        reading.add(forms.QUESTION, [text])
+        reading.is_plain = len(lines) == 1
+    return reading
+
+
+def _read_list(
+    reading: Reading, cut: CutText, before: Sequence[Sentence], after: Sequence[Sentence]
+) -> None:
+    items = cut.items
+    if not items[0][0].isdigit():
+        items = number_lines(strip_list_markers(items))
+    if reading.list_keys():
+        cut = CutText(list_unused(before), items, list_unused(after))
+    reading.add(forms.QUESTION, ["\n".join([*cut.before, *items, *cut.after])])
+
+
+def _read_motions_in_line(reading: Reading, sentences: Sequence[Sentence]) -> None:
+    """Read "put to the vote: this; that". Only one plain sentence is certain."""
+    text = "\n".join(sentence.rest for sentence in sentences)
+    *opening, motion = re.split(f"(?i){_LEAD}", text, maxsplit=1)
+    reading.unused = list_unused(to_sentences("".join(opening).splitlines()))
+    pieces = [piece.strip(EDGES) for piece in re.split(rf"{CUT}|\n", motion)]
+    pieces = [capitalise(re.sub("^that ", "", piece)) for piece in pieces if not is_filler(piece)]
+    motions = ". ".join(pieces).split("; ")
+    if len(motions) > 1:
+        motions = number_lines(motions)
+    reading.add(forms.QUESTION, ["\n".join(motions)], is_sure=len(motions) == len(pieces) == 1)

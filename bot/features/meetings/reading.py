@@ -1,0 +1,343 @@
+"""Reads a sentence or a letter into the form that calls a meeting, or that moves one.
+
+The list is cut off first, so that its dates cannot become the meeting's. Then the link, the dates,
+the place and the title are taken, in that order: each is sought in what the others have left.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import ChainMap
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from datetime import datetime
+from itertools import chain, pairwise, takewhile
+
+from bot.features.assembly.models import MeetingFormat
+from bot.features.meetings.agenda.parser import format_agenda, parse_agenda
+from bot.features.meetings.agenda_question import AGENDA
+from bot.features.meetings.keys import END, FORMAT, LINK, PLACE, REPLY_BY, START, TITLE
+from bot.features.meetings.rules import URL
+from bot.framework.forms.engine import ParseContext
+from bot.framework.request import Request
+from bot.lib.parsing import spoken_dates
+from bot.lib.parsing.sentences import (
+    CUT,
+    EDGES,
+    CutText,
+    DateWords,
+    Reading,
+    Sentence,
+    capitalise,
+    cut_marked_list,
+    cut_plain_list,
+    is_filler,
+    list_unused,
+    number_lines,
+    repeat_months,
+    says,
+    search,
+    split_lines,
+    split_sentences,
+    to_sentences,
+)
+from bot.lib.parsing.text import has_list_marker, join_filled, split_list, strip_list_markers
+from bot.lib.refusal import Refusal
+from bot.lib.vocabulary import reading as words
+from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
+from bot.lib.vocabulary.meetings import AGENDA as AGENDA_NOUN
+from bot.lib.vocabulary.meetings import SAME_TIME
+
+_MAX_OFFERS = 2
+_MAX_TITLE_CHARS = 120
+_FIELD_LABEL = rf"^(?:{words.TITLE_LABEL}|{words.PLACE_LABEL}|{words.WHEN_LABEL}) ?:"
+_ROOM = rf"\b(?:{words.ROOM})\b"
+_EVENT = rf"(?<![\w-])(?:{words.EVENT})(?![\w-])"
+_REQUEST = rf"(?<![\w-])(?:{words.REQUEST_WORDS})(?![\w-])"
+_OUTSIDE_QUOTES = r"(?![^«“]{0,100}[»”])"
+
+
+def read_invitation(_request: Request, text: str, context: ParseContext) -> Reading:
+    """Read the title, times, place, link, agenda and reply date of a new meeting."""
+    reading = Reading()
+    lines = _read_agenda(reading, split_lines(text))
+    sentences = to_sentences(repeat_months(line, also_after_commas=False) for line in lines)
+    _read_link(reading, sentences)
+    has_hour = _read_times(reading, sentences, context.now)
+    _read_place(reading, sentences)
+    _read_title(reading, sentences)
+    _offer_format(reading, sentences, {})
+    reading.unused = list_unused(sentences)
+    has_labels = any(says(_FIELD_LABEL, sentence.text) for sentence in sentences)
+    reading.is_plain = not (has_hour or has_labels)
+    return reading
+
+
+def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
+    """Read the new time, place and link of a meeting. A new day keeps the hour and the length."""
+    reading = Reading()
+    old = datetime.fromisoformat(context.answers[START]).astimezone(context.now.tzinfo)
+    sentences = to_sentences(split_lines(re.sub(f"(?i){SAME_TIME}", "", text)))
+    _read_link(reading, sentences)
+    starts, is_sure = spoken_dates.read_move(sentences, context.now, old)
+    starts = [start if " " in start else f"{start} {old:%H:%M}" for start in starts]
+    reading.add(START, starts, is_sure=is_sure)
+    _read_place(reading, sentences)
+    lacking_keys = {MeetingFormat.HALL: {LINK}, MeetingFormat.ONLINE: {PLACE}}
+    if reading.list_keys() & lacking_keys.get(MeetingFormat(context.answers[FORMAT]), set()):
+        _offer_format(reading, sentences, reading.values)
+    reading.unused = list_unused(sentences)
+    reading.is_plain = not (starts and reading.list_keys() - {START})
+    return reading
+
+
+# The agenda
+
+
+def _read_agenda(reading: Reading, lines: list[str]) -> list[str]:
+    """Read the list, and return the other lines. One without a heading is only offered."""
+    lines = list(map(_unmark_field, lines))
+    headings = [index for index, line in enumerate(lines) if _is_heading(line)]
+    start = max(headings, default=0)
+    is_sure = bool(headings)
+    if marked := cut_marked_list(lines[start:]):
+        first = start + len(marked.before)
+        cut = CutText(lines[:first], lines[first:], [])
+    elif headings:
+        cut, is_sure = _cut_after_heading(lines, start)
+    else:
+        return lines
+    with suppress(Refusal):
+        agenda = parse_agenda("\n".join(cut.items))
+        items = number_lines(format_agenda(agenda.items).splitlines())
+        reading.add(AGENDA, ["\n".join(items)], is_sure=is_sure)
+        before = chain.from_iterable(map(split_sentences, cut.before))
+        kept = [each for each in before if not _is_heading(each) or says(r"\d", each)]
+        return [*kept, *agenda.left_out, *cut.after]
+    return lines
+
+
+def _unmark_field(line: str) -> str:
+    """Keep "1. Date: 5 July" and "• Place: …" from being taken for agenda items."""
+    bare = "".join(strip_list_markers([line]))
+    return bare if says(rf"{_FIELD_LABEL}|^(?:{AGENDA_NOUN}).*:$", bare) else line
+
+
+def _is_heading(line: str) -> bool:
+    """Return whether a line introduces the agenda: with a colon, or in a few words."""
+    with_colon = rf"(?:{words.AGENDA_HEADING})[^.:]{{0,40}}:(?! ?https?:)"
+    short = rf"^(?:\w+ )?(?:{words.AGENDA_HEADING})\w*(?: \w+)?$"
+    return says(f"{with_colon}|{short}", line) and not has_list_marker(line)
+
+
+def _cut_after_heading(lines: list[str], index: int) -> tuple[CutText, bool]:
+    """Return the unmarked list after a heading, and whether it is certain. Commas are not."""
+    match = search(rf"\w*(?:{words.AGENDA_HEADING})[^.:]{{0,40}}: ?(.+)", lines[index])
+    if match is None:
+        cut = cut_plain_list(lines, index + 1)
+        return cut, lines[index].endswith(":")
+    sentence, *others = split_sentences(match[1])
+    items = strip_list_markers(sentence.split("; "))
+    is_sure = len(items) > 1 or ", " not in sentence
+    if not is_sure:
+        items = split_list(sentence, conjunction=",")
+    before = [*lines[:index], lines[index][: match.start()]]
+    return CutText(before, items, [*others, *lines[index + 1 :]]), is_sure
+
+
+# The link
+
+
+def _read_link(reading: Reading, sentences: Sequence[Sentence]) -> None:
+    """Read the link for joining, with its passcode. One to papers or a map is left out."""
+    joining = []
+    others = []
+    for previous, sentence in pairwise([Sentence(""), *sentences]):
+        for match in URL.finditer(sentence.text):
+            lead = sentence.text[: match.start()] or previous.text
+            clause = re.split(r"://|[,;] (?=.{15})", lead)[-1]
+            if says(words.MATERIALS, clause):
+                continue
+            (joining if says(words.JOIN, f"{clause} {match[0]}") else others).append(match[0])
+    urls = (joining or others)[:_MAX_OFFERS]
+    codes = []
+    for sentence in sentences if urls else ():
+        sentence.take(urls[0])
+        for clause in re.split(rf"[,;()]|{CUT}", sentence.rest):
+            if says(words.ACCESS, clause):
+                codes.append(clause.strip(EDGES))
+                sentence.take(clause)
+    reading.add(LINK, ["\n".join([url, *codes]) for url in urls], is_sure=bool(joining))
+
+
+# The times
+
+
+def _read_times(reading: Reading, sentences: Sequence[Sentence], now: datetime) -> bool:
+    """Read the start, the end and the reply date. Return whether an hour is given."""
+    limits = []
+    ends = []
+    starts = []
+    asides = []
+    for each in spoken_dates.list_coming(sentences, now):
+        if each.is_limit and each.has_day:
+            limits.append(each)
+        elif says(words.SIDE_EVENT, each.clause):
+            asides.append(each)
+        elif each.is_limit or says(words.ENDING, each.clause):
+            ends.append(each)
+        else:
+            starts.append(each)
+    readings, is_sure = spoken_dates.take_moment(_choose_start(starts or asides), now)
+    reading.add(START, readings, is_sure=is_sure)
+    if len(ends) == 1 and re.fullmatch(r"\S+ \d\d:\d\d", reading.values.get(START, "")):
+        reading.values[END] = ends[0].text
+        ends[0].sentence.take(f"{ends[0].clause} {ends[0].text}".strip())
+    replies = [each for each in limits if says(words.REPLY, each.sentence.text)]
+    for last in (replies or limits)[-1:]:
+        spoken_dates.read_deadline(reading, REPLY_BY, last, now, is_sure=bool(replies))
+    return " " in "".join(readings)
+
+
+def _choose_start(dates: Sequence[DateWords]) -> list[DateWords]:
+    """Return the words for the day and the hour: labelled ones, or else those that stand together.
+
+    An hour alone is not taken for today's. Nor is a day that a month or week beside it would
+    change, as in «в первый вторник марта».
+    """
+    hours = [each for each in dates if each.has_hour]
+    days = [each for each in dates if each.has_day]
+    labelled = [each for each in days if each.sentence.find_labelled(words.WHEN_LABEL)]
+    whole = [
+        each for each in days if each.has_hour and not says(f"^(?:{words.OR}|/)$", each.before)
+    ]
+    paired = [each for each in days if any(each.sentence is hour.sentence for hour in hours)]
+    days = labelled or whole or paired or days
+    if not days:
+        return []
+    beside = days[0].sentence.dates
+    is_vague = any(each.tokens.keys() & {"period", "week"} and not each.has_day for each in beside)
+    if is_vague and not days[0].tokens.keys() & {"day", "first"}:
+        return []
+    if days[-1].has_hour:
+        return days
+    hours = [each for each in hours if not each.has_day]
+    return days + ([each for each in hours if each in beside] or hours)
+
+
+# The place
+
+
+def _read_place(reading: Reading, sentences: Sequence[Sentence]) -> None:
+    """Fill in a place that has a label. Any other is offered, the most exact one first."""
+    labelled = []
+    found = []
+    for sentence in sentences:
+        place = Sentence(sentence.rest.partition(CUT)[0]).find_labelled(words.PLACE_LABEL)
+        if place:
+            labelled.append(re.sub(rf"(?i)\W*\b(?:\w+ )?(?:{words.ONLINE}).*", "", place))
+            sentence.take(labelled[-1] or CUT)
+        found += [(sentence, each) for each in _find_places(sentence.prose)]
+    if labelled:
+        reading.add(PLACE, [join_filled(", ", labelled)])
+        return
+    found.sort(key=lambda pair: (not says(_ROOM, pair[1]), not pair[0].dates))
+    places = [_reword(place, words.PLACE_TO_NOMINATIVE) for _sentence, place in found]
+    reading.add(PLACE, places[:_MAX_OFFERS], is_sure=False)
+    for sentence, place in found[:1]:
+        sentence.take(place)
+
+
+def _find_places(prose: str) -> list[str]:
+    """Return each run of clauses that begins like a place, and goes on like an address."""
+    name = rf"(?-i:[«\"A-Z{CYRILLIC_UPPER}])"
+    plain_words = rf"(?:(?!{_EVENT}|{_REQUEST}|(?:{words.SMALL_WORDS})\b)[\w'’.-]+ ){{0,3}}"
+    room = rf"(?:{plain_words}|(?-i:[A-Z]\w+ )){_ROOM}"
+    after_preposition = rf"\b(?:{words.AT_PLACE}):? (?:the |our )?(?:{room}|(?:\d+ )?{name})"
+    opening_clause = rf"(?:^|(?<=[,(—])) ?(?:the )?(?:{room}|«[^»]*», ?{room})|^, {name}"
+    end = rf"(?i){_REQUEST}| (?:{words.OR}|to|for)\b| [—–|-] |[;!?]"
+    places = []
+    for part in prose.split(CUT):
+        if match := search(f"{after_preposition}|{opening_clause}", part):
+            whole = match[0].lstrip(",") + re.split(end, part[match.end() :])[0]
+            first, *clauses = whole.split(",")
+            place = ",".join([first, *takewhile(_is_part_of_address, clauses)]).strip(EDGES)
+            is_event = says(_EVENT, first) and not says(_ROOM, match[0])
+            if not (is_event or says(words.ONLINE, first)):
+                places.append(re.sub(r"^([^(]*)\).*", r"\1", place))
+    return places
+
+
+def _is_part_of_address(clause: str) -> bool:
+    is_short_name = says(r"^ ?(?-i:[\dA-ZА-ЯЁ«])\S*(?: \S+){0,2}$|^ ?\w\. ", clause)
+    is_other = says(f"{_EVENT}|{words.REPLY}|{words.ONLINE}", clause)
+    return (is_short_name or says(_ROOM, clause)) and not is_other
+
+
+def _offer_format(
+    reading: Reading, sentences: Sequence[Sentence], filled: Mapping[str, str]
+) -> None:
+    """Let one press answer "hall or online" together with a place or link.
+
+    Args:
+        filled: The values to join to those that are offered.
+    """
+    known = ChainMap(*reading.offers, dict(filled))
+    where = {key: known[key] for key in (PLACE, LINK) if key in known}
+    keys = reading.list_keys()
+    meeting_format = MeetingFormat.HALL
+    if LINK in keys or any(says(words.ONLINE, each.rest) for each in sentences):
+        meeting_format = MeetingFormat.BOTH if PLACE in keys else MeetingFormat.ONLINE
+    if where:
+        reading.offers.append({FORMAT: str(meeting_format), **where})
+
+
+# The title
+
+
+def _read_title(reading: Reading, sentences: Sequence[Sentence]) -> None:
+    """Fill in a title that has a label. Otherwise offer a phrase that names a kind of meeting.
+
+    The second offer is the phrase beside the date, or else the opening one.
+    """
+    found = []
+    for sentence in sentences:
+        title = Sentence(sentence.prose).find_labelled(words.TITLE_LABEL)
+        if title and CUT not in title:
+            reading.add(TITLE, [capitalise(title)])
+            sentence.take_all()
+            return
+        found += [(sentence, phrase) for phrase in _list_phrases(sentence.prose)]
+    found.sort(key=lambda pair: is_filler(pair[1]))  # "meeting" alone says least
+    events = [pair for pair in found if says(_EVENT, pair[1])]
+    dated = [pair for pair in found if CUT in pair[0].rest and says(r"\d", pair[0].text)]
+    best = sorted(events[:1] + dated[:1] + found[:1], key=lambda pair: is_filler(pair[1]))
+    for sentence, phrase in best[:1]:
+        sentence.take(phrase)
+    titles = dict.fromkeys(_to_title(phrase) for _sentence, phrase in best)
+    reading.add(TITLE, list(titles)[:_MAX_OFFERS], is_sure=False)
+
+
+def _list_phrases(prose: str) -> list[str]:
+    """Cut at punctuation and at such words as "we invite you", and trim the small words."""
+    separator = rf"(?i)(?:[,;:!?()|]|{CUT}| [—–-] |{_REQUEST}|https?\S+){_OUTSIDE_QUOTES}"
+    leading = rf"(?i)^(?:(?:{words.SMALL_WORDS}|{words.BEFORE_TITLE})(?: |$))+"
+    trailing = rf"(?i)(?: (?:{words.SMALL_WORDS}|{words.ONLINE}))+$"
+    phrases = []
+    for piece in re.split(separator, prose):
+        phrase = re.sub(trailing, "", re.sub(leading, "", piece.strip(EDGES)))
+        if says(rf"^(?!{words.GREETING})(?=.*[^\W\d]{{3}})[^@]{{,{_MAX_TITLE_CHARS}}}$", phrase):
+            phrases.append(phrase)
+    return phrases
+
+
+def _to_title(phrase: str) -> str:
+    if phrase.isupper() and " " in phrase:
+        phrase = phrase.lower()
+    return capitalise(_reword(phrase, words.TO_NOMINATIVE))
+
+
+def _reword(text: str, replacements: Sequence[tuple[str, str]]) -> str:
+    for pattern, replacement in replacements:
+        text = re.sub(pattern, replacement, text, flags=re.IGNORECASE)
+    return text

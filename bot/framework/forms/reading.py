@@ -1,0 +1,273 @@
+"""Fills a draft from what the user has typed, pasted or forwarded (product rule 6).
+
+A draft keeps its texts, and `Form.read` says what they mean. Whenever a text is added or edited, or
+a choice such as the kind of ballot is made, `read_again` takes back what the last reading filled in
+and reads them anew. What the user has answered herself stays.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import asdict, replace
+from datetime import date, datetime
+
+from bot.framework.forms import engine
+from bot.framework.forms.callbacks import AddUnusedWords, TakeOffer
+from bot.framework.forms.engine import Answers, Draft, Form, ParseContext, Question
+from bot.framework.forms.questions import MAX_COVERING_TEXT_CHARS, left_out_text
+from bot.framework.request import Request
+from bot.framework.screen import Block, Button, Closing, Screen, Text, Value, joined, lines, screen
+from bot.lib.parsing.datetimes import HourNeededError
+from bot.lib.parsing.rich_text import html_to_text_with_urls
+from bot.lib.parsing.sentences import Reading
+from bot.lib.refusal import Refusal, is_refused
+
+TEXTS_KEY = "read_texts"
+"""The entry of `Draft.answers` with the texts, oldest first: JSON of [HTML, its time]."""
+_READING_KEY = "reading"
+"""The entry with the last `Reading` as JSON. Its values are the answers that it has set."""
+_TAKEN_KEY = "taken_offers"
+"""The entry with the offers that were pressed, as JSON."""
+_LEFT_OUT_FILES_KEY = "left_out_files"
+"""The entry that is set if files came with a text, and the form takes none."""
+_STEP_PREFIX = "read "
+_MAX_LABEL_CHARS = 36
+
+
+def list_texts(answers: Answers) -> list[list[str]]:
+    texts: list[list[str]] = json.loads(answers.get(TEXTS_KEY, "[]"))
+    return texts
+
+
+def step_of(index: int) -> str:
+    """Return the `TypedMessage.step` of the message that gave the text with this index."""
+    return f"{_STEP_PREFIX}{index}"
+
+
+def find_index(step: str) -> int | None:
+    """Reverse `step_of`; None for the key of a question."""
+    return int(step.removeprefix(_STEP_PREFIX)) if step.startswith(_STEP_PREFIX) else None
+
+
+def _load(answers: Answers) -> Reading:
+    return Reading(**json.loads(answers.get(_READING_KEY, "{}")))
+
+
+def _with(draft: Draft, updates: Mapping[str, str | None]) -> Draft:
+    return replace(draft, answers=engine.merge(draft.answers, updates))
+
+
+def _is_answered(draft: Draft, key: str) -> bool:
+    return draft.answers.get(key) not in {None, draft.initial_answers.get(key)}
+
+
+def _take_back(draft: Draft, keys: Sequence[str]) -> Draft:
+    return _with(draft, {key: draft.initial_answers.get(key) for key in keys})
+
+
+def is_more_than_answer(request: Request, form: Form, draft: Draft, html: str) -> bool:
+    """Return whether a message is for the form's reader, and not just for its present question.
+
+    A form in which nothing has been typed takes any text that says more than one answer would, and
+    keeps it for later if the kind is still to be chosen. After that, the text must also answer the
+    present question.
+    """
+    question = engine.current_question(form, draft)
+    if form.read is None or question is None:
+        return False
+    text = html_to_text_with_urls(html)
+    context = ParseContext(draft.answers, request.local_now)
+    typed_keys = [each.key for each in form.questions if not (each.choices or each.is_picker)]
+    is_blank = not (form.is_edit or any(_is_answered(draft, key) for key in typed_keys))
+    reading = form.read(request, text, context)
+    read_keys = reading.list_keys()
+    if not (is_blank or question.key in read_keys):
+        return False
+    if not reading.is_plain:
+        return True
+    is_unusable = is_refused(lambda: engine.parse_answers(question, text, context))
+    return is_unusable and bool(read_keys) and not question.is_picker
+
+
+def add_text(request: Request, form: Form, draft: Draft, html: str, written_at: datetime) -> Draft:
+    """Return the draft as filled from one more text, at the first question that is left."""
+    texts = [*list_texts(draft.answers), [html, written_at.isoformat()]]
+    draft = _with(_take_back(draft, [draft.step]), {TEXTS_KEY: json.dumps(texts)})
+    return read_again(request, form, replace(draft, step=""))
+
+
+def replace_text(request: Request, form: Form, draft: Draft, index: int, html: str) -> Draft:
+    """Return the draft as filled from an edited text. What rested on its old words is asked."""
+    texts = list_texts(draft.answers)
+    texts[index][0] = html
+    draft = read_again(
+        request, form, replace(_with(draft, {TEXTS_KEY: json.dumps(texts)}), step="")
+    )
+    offers = _load(draft.answers).offers
+    taken = json.loads(draft.answers.get(_TAKEN_KEY, "[]"))
+    for offer in list(taken):
+        if offer not in offers:
+            taken.remove(offer)
+            draft = _take_back(draft, list(offer))
+    draft = _with(draft, {_TAKEN_KEY: json.dumps(taken)})
+    return read_again(request, form, replace(draft, step=""))
+
+
+def add_files(form: Form, draft: Draft, references: str, now: datetime) -> Draft:
+    """Attach the files that came with a text, or note that the form takes none."""
+    for question in form.questions:
+        if question.is_file_list:
+            files = question.parse(references, ParseContext(draft.answers, now))
+            return _with(draft, {question.key: files})
+    return _with(draft, {_LEFT_OUT_FILES_KEY: references or None})
+
+
+def read_again(request: Request, form: Form, draft: Draft) -> Draft:
+    """Read a draft's texts for its present answers, and advance it. A later text has priority."""
+    filled = _load(draft.answers).values
+    base = _take_back(draft, [key for key in filled if draft.answers.get(key) == filled[key]])
+    draft = base
+    total = Reading()
+    for text in reversed(list_texts(draft.answers)):
+        reading = _read(request, form, base, text)
+        for key, value in reading.values.items():
+            updates = _parse(request, form, draft, key, value)
+            if updates and not _is_answered(draft, key):
+                updates = {each: updates[each] for each in updates if not _is_answered(draft, each)}
+                total.values |= updates
+                draft = _with(draft, updates)
+            elif key in filled:  # she has corrected it since
+                total.values.setdefault(key, filled[key])
+            elif key not in updates or updates[key] != draft.answers[key]:
+                reading.unused += value.splitlines()
+        for offer in reading.offers:
+            if all(_parse(request, form, draft, *pair) for pair in offer.items()):
+                total.offers.append(offer)
+            else:
+                total.unused += "\n".join(offer.values()).splitlines()
+        total.unused = [*reading.unused, *total.unused]
+    asked_keys = [key for key, *_others in total.offers if not _is_answered(draft, key)]
+    stored = {_READING_KEY: json.dumps(asdict(total)), engine.ASKED_KEY: " ".join(asked_keys)}
+    return engine.advance(form, _with(draft, stored))
+
+
+def _read(request: Request, form: Form, draft: Draft, text: Sequence[str]) -> Reading:
+    html, written_at = text
+    now = datetime.fromisoformat(written_at).astimezone(request.app.zone)
+    if form.read is None:
+        return Reading()
+    return form.read(request, html_to_text_with_urls(html), ParseContext(draft.answers, now))
+
+
+def _parse(request: Request, form: Form, draft: Draft, key: str, text: str) -> dict[str, str]:
+    """Return the answers that a question's own parser makes of a text; {} if it refuses it."""
+    context = ParseContext(draft.answers, request.local_now, is_whole_answer=True)
+    question = form.questions_by_key.get(key)
+    if question is None or key in engine.list_hidden_keys(draft.answers):
+        return {}
+    try:
+        return engine.merge({}, engine.parse_answers(question, text, context))
+    except HourNeededError as needed:
+        return {engine.known_day_key(key): needed.day.isoformat()}
+    except Refusal:
+        return {}
+
+
+# Offers
+
+
+def list_offers(answers: Answers, key: str) -> dict[int, dict[str, str]]:
+    """Return the offers for a question, by their number in the draft."""
+    offers = enumerate(_load(answers).offers)
+    return {number: offer for number, offer in offers if next(iter(offer)) == key}
+
+
+def take_offer(request: Request, form: Form, draft: Draft, number: int) -> Draft:
+    """Return the draft with the answers of an offer; raise Refusal if it is not on show."""
+    offer = list_offers(draft.answers, draft.step).get(number)
+    if offer is None:
+        raise Refusal("form-out-of-date")
+    draft = _with(draft, {draft.step: draft.initial_answers.get(draft.step)})
+    for key, text in offer.items():
+        draft = _with(draft, _parse(request, form, draft, key, text))
+    taken = [*json.loads(draft.answers.get(_TAKEN_KEY, "[]")), offer]
+    return engine.advance(form, _with(draft, {_TAKEN_KEY: json.dumps(taken)}))
+
+
+def show_offers(request: Request, form: Form, draft: Draft) -> Screen:
+    """Return the buttons of the present question's offers. Long ones stand in the text."""
+    offers = list_offers(draft.answers, draft.step)
+    labels = [_describe(request, form, draft, offer) for offer in offers.values()]
+    translator = request.app.renderer.translator.for_chat(request.today)
+    shown = [translator.to_plain_text(label, request.language) for label in labels]
+    blocks: list[Block] = []
+    if any(len(text) > _MAX_LABEL_CHARS or "\n" in text for text in shown):
+        if len(labels) == 1:
+            blocks = [Text.of("form-offer", offer=labels[0])]
+            labels = [Text("form-offer-yes")]
+        else:
+            numbered = list(enumerate(labels, 1))
+            blocks = [Text.of("form-offer-numbered", number=n, offer=each) for n, each in numbered]
+            labels = [Text.of("form-offer-number", number=n) for n, _each in numbered]
+    buttons = []
+    for number, label in zip(offers, labels, strict=True):
+        buttons.append(Button(label, TakeOffer(draft.version, number)).as_option().chat_only())
+    return screen(*blocks, buttons=buttons)
+
+
+def _describe(request: Request, form: Form, draft: Draft, offer: Mapping[str, str]) -> Text:
+    parts: list[Value] = []
+    for key, text in offer.items():
+        answers = _parse(request, form, draft, key, text)
+        shown: object = text
+        if key in answers:
+            shown = form.questions_by_key[key].display(answers[key])
+        elif day := answers.get(engine.known_day_key(key)):
+            shown = date.fromisoformat(day)
+        parts.append(Text.of("as-is", text=shown))
+    return Text.of("as-is", text=joined(*parts))
+
+
+# Unused words
+
+
+def list_unused(form: Form, draft: Draft) -> list[str]:
+    """Return the words that are in no answer, such as a link if the meeting is only in a hall."""
+    reading = _load(draft.answers)
+    unused = list(reading.unused)
+    for read in (reading.values, *reading.offers):
+        for key, text in read.items():
+            with suppress(KeyError):
+                if not form.questions_by_key[key].applies(draft.answers):
+                    unused += text.splitlines()
+    submitted = "\n".join(engine.answers_to_submit(form, draft.answers).values()).casefold()
+    return [line for line in dict.fromkeys(unused) if line.casefold() not in submitted]
+
+
+def find_covering_question(form: Form, draft: Draft) -> Question | None:
+    """Return the question of `questions.covering_text`, if the unused words fit into its answer."""
+    for question in engine.applicable_questions(form, draft.answers):
+        if question.key.endswith("covering_text"):
+            text = with_unused(form, draft, question)
+            return question if len(text) <= MAX_COVERING_TEXT_CHARS else None
+    return None
+
+
+def with_unused(form: Form, draft: Draft, question: Question) -> str:
+    return "\n".join([draft.answers.get(question.key, ""), *list_unused(form, draft)]).strip()
+
+
+def add_to_review(form: Form, draft: Draft, review: Screen) -> Screen:
+    """Add what was left out, and the button that makes those words the covering text."""
+    if _LEFT_OUT_FILES_KEY in draft.answers:
+        review = review.append(Closing(Text("form-files-left-out")))
+    unused = list_unused(form, draft)
+    if not unused:
+        return review
+    review = review.append(Closing(lines(*left_out_text(unused))))
+    if find_covering_question(form, draft):
+        add = Button(Text("form-add-unused"), AddUnusedWords(draft.version))
+        return review.append_buttons(add.in_row(2).chat_only())
+    return review

@@ -1,0 +1,348 @@
+"""Cuts a message into sentences, a list and dates, for the forms that read one (product rule 6).
+
+It goes by shape, and decides nothing. A form's reader picks the pieces that answer its questions,
+and marks them with `Sentence.take`. What nobody took is `list_unused`.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import lru_cache
+from itertools import takewhile
+
+from bot.lib.parsing.date_tokens import any_of, tokenise
+from bot.lib.parsing.text import has_list_marker, normalise_filled, normalise_text
+from bot.lib.vocabulary import dates as date_words
+from bot.lib.vocabulary import reading as words
+from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
+
+CUT = "\N{BROKEN BAR}"
+"""Stands in a sentence for words that have been taken out."""
+EDGES = " ,;:.!|—–-"
+"""The punctuation that is trimmed from a piece."""
+MONTH = any_of(date_words.MONTHS)
+
+_MAX_DATE_STARTS = 400
+"""How many words of a text are tried as the start of a date. It bounds the processor time."""
+_LOOK_AHEAD_WORDS = 4
+"""A date may need this many more words to be complete again, as «по московскому времени» does."""
+_MAX_CONTEXT_WORDS = 12
+
+_CAPITAL = f"[A-Z{CYRILLIC_UPPER}]"
+_PICTURE = "[\u2190-\u2bff\U0001f000-\U0001faff]"
+_PICTURE_LABELS = {"📍": "place: ", "📅": "date: ", "🗓": "date: ", "📆": "date: "}
+_SENTENCE_END = re.compile(
+    rf"(?i:(?<!\d )\b(?:[^\W\d]|{words.ABBREVIATIONS})\. )|(?P<end>[.!?]) (?={_CAPITAL})"
+    r"|(?P<sure_end>(?:(?<=[^\W\d]{5})|(?<=[a-z]{4})|(?<=\d:\d\d))\.|[!?]) (?=[^\W\d])"
+)
+_DATE_WORD = re.compile(
+    rf"\d|\b(?:{any_of([*date_words.WEEKDAYS, *date_words.MONTHS_IN_ANY_CASE])}"
+    rf"|{any_of([*date_words.DAY_OFFSETS, *date_words.DURATION_UNITS, *date_words.PARTS_OF_DAY])}"
+    rf"|{date_words.NOON}|{date_words.WEEK}|{date_words.QUARTER}|{date_words.HALF_YEAR}|half)\b"
+    rf"|\b(?:{date_words.HALF_TO_HOUR})",
+    re.IGNORECASE,
+)
+_FILLER = rf"(?:{words.SMALL_WORDS}|{words.REQUEST_WORDS}|{words.FIELD_WORDS})\b"
+
+
+@dataclass
+class Reading:
+    """What a text says about the questions of a form. All texts are input for their parsers."""
+
+    values: dict[str, str] = field(default_factory=dict)
+    """What has one reading, by question key."""
+    offers: list[dict[str, str]] = field(default_factory=list)
+    """Doubtful readings. Each is a button at the question of its first key."""
+    unused: list[str] = field(default_factory=list)
+    """The words that went nowhere."""
+    is_plain: bool = False
+    """Whether the text may well be the answer to one question, and nothing more."""
+
+    def add(self, key: str, texts: Iterable[str], *, is_sure: bool = True) -> None:
+        """Fill in the only reading if it `is_sure`, and otherwise offer each."""
+        distinct = list(dict.fromkeys(filter(None, texts)))
+        if is_sure and len(distinct) == 1:
+            self.values[key] = distinct[0]
+        else:
+            self.offers += [{key: text} for text in distinct]
+
+    def list_keys(self) -> set[str]:
+        """Return the keys of the questions that it fills or has an offer for."""
+        return set(self.values).union(*self.offers)
+
+
+@dataclass(frozen=True)
+class DateWords:
+    """The longest run of words that the grammar of dates accepts, such as "on 5 July at 10"."""
+
+    text: str
+    tokens: Mapping[str, str]
+    """The result of `tokenise`."""
+    before: str
+    """The words before it, back to the previous date of the sentence."""
+    after: str
+    sentence: Sentence
+
+    @property
+    def has_day(self) -> bool:
+        return bool(self.tokens.keys() & {"date", "weekday"})
+
+    @property
+    def has_hour(self) -> bool:
+        return "time" in self.tokens
+
+    @property
+    def clause(self) -> str:
+        """The part of `before` that follows its last comma, colon or dash."""
+        return re.split(r"[,;?]|\.(?: |$)|: |(?:^| )[—–-](?: |$)", self.before)[-1].strip()
+
+    @property
+    def is_limit(self) -> bool:
+        """Whether it is a deadline by its preposition, as "by Friday" is."""
+        anywhere = "^" if "end" in self.tokens else r"\b"  # a range has "to" in its middle
+        has_preposition = says(rf"{anywhere}(?:{words.UNTIL})\b", self.text)
+        return has_preposition or says(rf"\b(?:{words.LIMIT})\W*$", self.before)
+
+    def take(self) -> None:
+        self.sentence.take(self.text)
+
+
+class Sentence:
+    """A sentence or a line of a message.
+
+    Attributes:
+        rest: The text, with CUT for each piece that has been taken.
+    """
+
+    def __init__(self, text: str) -> None:
+        self.text = text
+        self.rest = text
+        self.dates: list[DateWords] = []
+
+    def take(self, piece: str) -> None:
+        self.rest = self.rest.replace(piece, CUT, 1)
+
+    def take_all(self) -> None:
+        self.rest = CUT
+
+    @property
+    def prose(self) -> str:
+        """The rest, also without the dates that were not taken."""
+        prose = self.rest
+        for date in self.dates:
+            if "period" not in date.tokens:  # a month alone may be part of a title or an address
+                prose = prose.replace(date.text, CUT, 1)
+        return prose
+
+    def find_labelled(self, label: str) -> str:
+        """Return what follows a label such as "Place:" at the start; "" if there is none."""
+        match = search(
+            rf"^\W*(?:(?:{words.BEFORE_LABEL}) )?(?:{label})(?: ?:| [—–-]| is) ?(.+)", self.text
+        )
+        return match[1].strip(EDGES) if match else ""
+
+
+def search(pattern: str, text: str) -> re.Match[str] | None:
+    return re.search(pattern, text, re.IGNORECASE)
+
+
+def says(pattern: str, text: str) -> bool:
+    return search(pattern, text) is not None
+
+
+def capitalise(text: str) -> str:
+    return text[:1].upper() + text[1:]
+
+
+def number_lines(items: Iterable[str]) -> list[str]:
+    return [f"{number}. {capitalise(item)}" for number, item in enumerate(items, 1)]
+
+
+def is_filler(text: str) -> bool:
+    """Return whether a text has only such words as "please invite everyone to the"."""
+    return all(says(f"^{_FILLER}", word) for word in re.findall(r"\w[\w'’]*", text))
+
+
+# Lines and lists
+
+
+def split_lines(text: str) -> list[str]:
+    """Return the lines, also the blank ones, with bullets and labels in place of emoji.
+
+    A list that is numbered within one line gets a line for each item.
+    """
+    text = re.sub("([0-9])\ufe0f?\u20e3", r"\1. ", text)
+    text = re.sub(rf"(?im)^(?:{words.ITEM_LABEL}) (?:№ ?)?(\d\d?)[.:)] ", r"\1. ", text)
+    text = re.sub(rf"(?im)^(\W*(?:{words.WHEN_LABEL}|{words.PLACE_LABEL}))\? ", r"\1: ", text)
+    text = re.sub(r"(?m)^[-_=]{2,}", "", re.sub("(?m)^[☐☑✅]", "• ", text))  # rules and boxes
+    if re.search(rf"(?ms)^1 {_CAPITAL}.*^2 {_CAPITAL}", text):  # a table that has lost its tabs
+        text = re.sub(rf"(?m)^(\d\d?) (?={_CAPITAL})", r"\1. ", text)
+    lines = []
+    for line in map(normalise_text, text.splitlines()):
+        if re.search(r"(?<!\S)1([.)]) \D.* 2\1 ", line):
+            lines += re.split(r" (?=\d\d?[.)] \D)", line)
+        else:
+            lines.append(line)
+    first_characters = [line[:1] for line in lines]
+    for index, line in enumerate(lines):
+        is_bullet = re.match(_PICTURE, line) and first_characters.count(line[0]) > 1
+        marker = "• " if is_bullet else _PICTURE_LABELS.get(line[:1], "")
+        lines[index] = marker + normalise_text(re.sub(_PICTURE, " ", line))
+    return lines
+
+
+@dataclass(frozen=True)
+class CutText:
+    """A text as its one list, and the lines around it."""
+
+    before: list[str]
+    items: list[str]
+    """The lines of the list, with their markers."""
+    after: list[str]
+
+
+def cut_marked_list(lines: Sequence[str]) -> CutText | None:
+    """Find the lines from the first bullet or number to the last; None unless there are two."""
+    marked = [index for index, line in enumerate(lines) if has_list_marker(line)]
+    if len(marked) <= 1:
+        return None
+    first = marked[0]
+    end = marked[-1] + 1
+    return CutText(list(lines[:first]), normalise_filled(lines[first:end]), list(lines[end:]))
+
+
+def cut_plain_list(lines: Sequence[str], start: int) -> CutText:
+    """Take the lines from `start` as items, up to a blank line, a deadline or the closing words."""
+
+    def is_item(line: str) -> bool:
+        if not line or says(f"^(?:{words.SIGN_OFF})", line):
+            return False
+        has_limit = any(date.is_limit and date.has_day for date in list_dates(to_sentences([line])))
+        return not has_limit
+
+    rest = "\n".join(lines[start:]).strip().splitlines()
+    items = list(takewhile(is_item, rest))
+    return CutText(list(lines[:start]), items, rest[len(items) :])
+
+
+def split_sentences(line: str) -> list[str]:
+    def mark(match: re.Match[str]) -> str:
+        return f"{match[0].strip()}\n" if match.lastgroup else match[0]
+
+    return _SENTENCE_END.sub(mark, line).splitlines()
+
+
+def to_sentences(lines: Iterable[str]) -> list[Sentence]:
+    """Return the sentences of the lines, each with its dates."""
+    sentences = [Sentence(text) for line in lines for text in split_sentences(line)]
+    starts_left = _MAX_DATE_STARTS
+    for sentence in sentences:
+        starts_left = find_dates(sentence, starts_left)
+    return sentences
+
+
+def list_dates(sentences: Iterable[Sentence]) -> list[DateWords]:
+    """Return the dates that have not been taken."""
+    return [date for each in sentences for date in each.dates if date.text in each.rest]
+
+
+def list_unused(sentences: Iterable[Sentence]) -> list[str]:
+    """Return each sentence of which nothing was taken, and what is left of the others."""
+    unused = []
+    for sentence in sentences:
+        if CUT in sentence.rest:
+            pieces = [piece.strip(f"{EDGES}()") for piece in sentence.rest.split(CUT)]
+            unused.append(" … ".join(piece for piece in pieces if not is_filler(piece)))
+        else:
+            unused.append(sentence.text)
+    return [line for line in unused if not is_filler(line)]
+
+
+# Dates
+
+_DAY = r"\d\d?(?:-?[^\W\d]{1,2})?"
+_DAYS = rf"(?:{_DAY}(?:, ?|,? (?:{words.OR}) |[–-])){{1,9}}{_DAY}"
+_DAYS_BEFORE_MONTH = re.compile(rf"(?i)(?<![\w:./–-])(?P<days>{_DAYS}) (?P<month>{MONTH})\b")
+_DAYS_AFTER_MONTH = re.compile(
+    rf"(?i)(?<!\d )(?<!th )\b(?P<month>{MONTH}) (?P<days>{_DAYS})\b(?![:.]\d| ?[ap]m| (?:{MONTH})\b)"
+)
+
+
+def repeat_months(text: str, *, also_after_commas: bool) -> str:
+    """Spell out «2, 4 или 9 февраля» and "Feb 9 or 10" as whole dates.
+
+    Args:
+        also_after_commas: False leaves "room 5, 12 March" alone.
+    """
+
+    def repeat(match: re.Match[str]) -> str:
+        days = match["days"]
+        is_list = also_after_commas or says(rf"[–-]\d| (?:{words.OR}) ", days)
+        if not is_list or says(r"\d[ap]m", days):
+            return match[0]
+        days = re.sub(r"[–-](?=\d)", " / ", days)
+        return re.sub(_DAY, rf"\g<0> {match['month']}", days)
+
+    return _DAYS_BEFORE_MONTH.sub(repeat, _DAYS_AFTER_MONTH.sub(repeat, text))
+
+
+_tokenise = lru_cache(maxsize=4096)(tokenise)
+
+
+def find_dates(sentence: Sentence, starts_left: int) -> int:
+    """Set a sentence's dates, and return how many more words of the text may be tried."""
+    parts = sentence.text.split(" ")
+    is_date_word = [bool(_DATE_WORD.search(part)) for part in parts]
+    start = 0
+    previous_end = 0
+    while start < len(parts) and starts_left:
+        end = start
+        if any(is_date_word[start : start + _LOOK_AHEAD_WORDS]):
+            starts_left -= 1
+            end = _find_end_of_date(parts, start)
+        if end == start:
+            start += 1
+            continue
+        text = " ".join(parts[start:end]).rstrip(",;:")
+        before = " ".join(parts[previous_end:start][-_MAX_CONTEXT_WORDS:])
+        after = " ".join(parts[end : end + _MAX_CONTEXT_WORDS])
+        sentence.dates.append(DateWords(text, _tokenise(text), before, after, sentence))
+        start = end
+        previous_end = end
+    return starts_left
+
+
+def _find_end_of_date(parts: Sequence[str], start: int) -> int:
+    """Return the end of the longest date that begins at this word; `start` if none does."""
+    if start and says(
+        rf"^(?:{words.NUMBERED_THINGS})\.? \d", " ".join(parts[start - 1 : start + 1])
+    ):
+        return start
+    longest = start
+    end = start
+    while end < min(len(parts), longest + _LOOK_AHEAD_WORDS, start + 2 * _MAX_CONTEXT_WORDS):
+        end += 1
+        text = " ".join(parts[start:end]).rstrip(":")
+        if _is_date(text, " ".join(parts[end : end + 3])):
+            longest = end
+    return longest
+
+
+def _is_date(text: str, after: str) -> bool:
+    """Return whether words are a date where they stand: the 2 of "2nd floor" is none."""
+    tokens = _tokenise(text)
+    keys = tokens.keys()
+    if not keys & {"date", "weekday", "week", "time", "period"}:
+        return False
+    ends_with_number = says(r"(?<![:.]\d)\d(?:-?(?![ap]m)[^\W\d]{1,2})?$", text)
+    if says(f"^(?:{words.COUNTED_THINGS if ends_with_number else words.STREET})", after):
+        return False
+    if keys == {"date", "number"} and ends_with_number:  # "10th anniversary"
+        return not says(rf"^(?!(?:{words.SMALL_WORDS})\b)[^\W\d]", after)
+    is_lone_number = "bare" in keys and "part" not in keys
+    # Such as "1.5" and "3-5", and "10.02, 11.02", whose second date would pass for an hour.
+    is_other_number = says(r"^\W*\d\d?(?:\.\d|[–-](?!00|30)\d\d?)\W*$|^may\W*$", text)
+    is_second_date = says(r"^\d\d?\.(?:0[1-9]|1[0-2])$", tokens.get("time", "").rstrip("."))
+    return not (is_lone_number or is_other_number or is_second_date)

@@ -1,0 +1,229 @@
+"""The words by which the parts of a sentence or a letter are found (product rule 6).
+
+Each entry is a part of a regular expression, for matching without regard to case. Alternatives are
+not enclosed in a group. None of these words decides a fact: what they find is shown or offered.
+"""
+
+# Sentences
+
+ABBREVIATIONS = (
+    "им|пл|пр|ул|пер|наб|просп|каб|ауд|стр|корп|оф|эт|пом|тел|отв|зам|ген|докл|ст|пос|обл"
+    "|mr|mrs|ms|dr|prof|st|no|rm"
+)
+"""After their full stop a sentence goes on: "street", "room", "telephone", "responsible"."""
+
+SMALL_WORDS = (
+    "во?|на|ко?|со?|об?|у|по|до|за|из|от|для|и|а|или|но|же|уже|это|ещ[её]"
+    "|the|an?|to|for|of|in|on|at|by|and|or|with|about|from|up|it|so|but"
+)
+"""Prepositions, conjunctions and articles."""
+
+REQUEST_WORDS = (
+    r"пожалуйста|пож|плиз|пжл|надо|нужно|нужн[аы]|давай(?:те)?|хочу|хотим|прос(?:им|ит|ьба)|прошу"
+    r"|(?:соз(?:да|ов|ыва|ва)|соб[еи]?р|назнач|(?:за)?планир|постав|сдела|организу|пригла[сш]|позов"
+    r"|объяв|напомина|сообща|уведомля|извеща|информиру|запуст|добав|внес|впиш|запиш|подбер|узна"
+    r"|спрос|выясн|провед|провод|перен[ео]с|сдвин)"
+    r"(?:й(?:те)?|и(?:те)?|ь(?:те)?|[аеи]?ть(?:ся)?|ти|[аяу]?[её]м(?:ся)?|им(?:ся)?|[аяу]?[еи]тся"
+    r"|[аяу]?ет|[ае]?ю|ена?|ено)"
+    r"|состо[ия]тся|пройд[её]т|буд[еу][тм]|жд[её]м|едем|ид[её]м|встречаемся|собираемся|зов[её]т"
+    r"|начн[её]тся|начинаем|должн[аоы]|должен|быть|готов[аоы]?"
+    r"|вас|вам|всех|всем|мы|нас|что|котор\w+|коллеги|друзья"
+    r"|please|pls|plz|kindly|can|could|let['’]?s|need|wants?|would|like|set|schedule[d]?|book|arrange"
+    r"|organi[sz]e|create|add|put|invit(?:e[sd]?|ing)|reminder|move[d]?|push|make|find|start|run|ask"
+    r"|reschedule[d]?|postponed?|hold(?:ing)?|held|host(?:ing)?|having|join|attend|takes?|place"
+    r"|is|are|will|be|been|has|have|we(?:['’]\w+)?|you|us|our|your|everyone|all|that|this|there|meets?"
+)
+"""The words with which a secretary asks for something or a letter announces it.
+
+They are never part of a title or a place, and need not be shown as left out.
+"""
+
+FIELD_WORDS = (
+    "дата|время|начало|когда|место|адрес|где|тема|ссылка|ссылке|проведения|срок|собрани[ея]"
+    "|заседание|встреч[ау]|опрос|голосование|варианты|кандидаты|дорожную|карту|то|прежнее|там"
+    "|date|time|when|where|venue|location|address|topic|subject|link|meeting|poll|vote|ballot"
+    "|options|candidates|same|milestones?|road ?map|due|starts?|starting|back"
+)
+"""The names of fields and jobs. They too say nothing that is not on the review."""
+
+# Dates among other words
+
+UNTIL = "до|by|before|until|till"
+LIMIT = (
+    "до|по|ко?|не поз(?:днее|же)(?: чем)?|срок(?: исполнения)?|в срок(?: до)?|дедлайн"
+    "|by|until|till|before|no later than|deadline(?: is)?|due(?: date)?|clos(?:es|ing)(?: on)?"
+)
+"""What stands right before the date of a deadline: "by", "not later than", "term"."""
+
+NUMBERED_THINGS = (
+    r"каб(?:инет\w?)?|ауд(?:итори\w)?|оф(?:ис\w?)?|комн\w*|зал\w?|переговор\w+|д|дом|корп\w*|ул|пл"
+    r"|пр|им|улиц\w|площад\w|п|пункт\w*|ст|верси\w|№|room|rm|suite|floor|item|version|no"
+)
+"""After these a number is no date: "room", "house", "street", "item", "version"."""
+
+COUNTED_THINGS = (
+    r"этаж|корпус|зал|кабинет|аудитори|павильон|цех|подъезд|класс|человек|млн|тыс|руб|%"
+    r"|floor|(?:\w+ ){1,2}(?:street|st|road|rd|lane|avenue|square|way)\b"
+)
+"""Nor is it before these: "floor", "building", "people", "million", "Mill Lane"."""
+
+STREET = r"(?:street|road|lane|avenue)\b"
+"""After these, a month is the name of a street: "15 May Street"."""
+
+OR = "или|либо|и|or|and"
+
+AFTER_DATE = r"начале|середине|после|early|mid|after"
+"""Words that make the following month or day another one: "early", "mid", "after"."""
+
+OTHER_ZONE = r"по \w+ времени|[\w ]{2,25} time\b|(?-i:[A-Z]{1,3}[SD]?T\b)|[+-]\d"
+"""What names a time zone after an hour, if the grammar of dates does not know it."""
+
+# Meetings
+
+GREETING = r"уважаем|дорог|добр[ыо]|здравств|привет|\b(?:dear|hi|hello|from|to:|sent|forwarded)\b"
+BEFORE_LABEL = "the|new|новый|новое|новая"
+TITLE_LABEL = "тема(?: встречи| заседания| собрания)?|название|мероприятие|title|topic|event|what"
+PLACE_LABEL = (
+    "мест[оа](?: проведения| встречи| сбора| прежнее)?(?: собрания| заседания)?|адрес|где"
+    "|place|venue|where|location|address"
+)
+WHEN_LABEL = r"(?:дата|время|когда|начало|date|time|when|starts?)(?:[ &/]+[^\W\d]+){0,4}"
+
+AGENDA_HEADING = (
+    r"повестк|вопросы(?= ?:|$| для| на| к )|обсу[дж]|рассмотр|программ[ае]|\bтемы|\bв плане"
+    r"|agenda|discuss|cover|items|topics|programme|business"
+)
+"""A part of the words that introduce an agenda: "questions", "we will discuss", "programme"."""
+
+EVENT = (
+    r"(?:собрани|заседани|совещани|правлени|обсуждени|обучени|слушани|открыти|мероприяти)[еяию]"
+    r"|(?:видео|онлайн-|бизнес-)?(?:встреч|групп|план[её]рк|выставк|поездк|защит)[аеуы]"
+    r"|(?:страт|видео)?(?:сесси|комисси|конференци|презентаци|экскурси|лекци|коллеги(?=[яю]))[яюи]"
+    r"|(?:\w*совет|\w*комитет|семинар|вебинар|форум|клуб|созвон|стол|тренинг|мастер-класс|завтрак"
+    r"|вечер|визит|президиум|при[её]м|брифинг|практикум|митап|воркшоп|съезд)[ае]?|день"
+    r"|meeting|session|assembly|workshop|seminar|webinar|round ?table|board|(?:sub)?committee"
+    r"|council|group|forum|agm|egm|call|visit|tour|conference|breakfast|lunch|dinner|briefing"
+    r"|review|training|day|evening|panel|catch-up|kick-?off|social|reception|секци[яию]"
+)
+"""The nouns for kinds of meeting, in the cases that an invitation uses."""
+
+BEFORE_TITLE = r"проведении|принять участие|участие|участников|членов|members|next|subject|re|fwd?"
+"""Words that only lead up to a title: "(on) holding", "to take part", "members"."""
+
+TO_NOMINATIVE = (
+    # «очередном заседании», «общего собрания»
+    (r"(?<=[щчжшн])е(?:го|м)(?= (?:\w+ )?\w+ни[яи]\b)", "ее"),
+    (r"(?<=\w\w)о(?:го|м)(?= (?:\w+ )?\w+ни[яи]\b)", "ое"),
+    (r"^((?:\w+[ое]е )*\w+ни)[яию]\b", r"\1е"),
+    # «рабочую группу», «экскурсию»
+    (r"^((?:\w+ую )?\w+)ую(?= )", r"\1ая"),
+    (r"^(\w+)ую(?= \w+ая )", r"\1ая"),
+    (r"^((?:\w+ая )*[\w-]+(?:ч|пп|к))у\b", r"\1а"),
+    (r"^((?:\w+ая )*[\w-]+[сц]и)[юи]\b", r"\1я"),
+    # «вебинаре», «встрече»
+    (r"^(\w+(?:нар|форум|тренинг))е\b", r"\1"),
+    (r"^([\w-]*встреч)е\b", r"\1а"),
+)
+"""(pattern, replacement) pairs that put the first words of a title into the nominative case."""
+
+ROOM = (
+    r"(?:\w+-)?(?:зал|холл|лофт|баз|офис|кабинет|корпус|центр|технопарк|ресторан|коворкинг|этаж"
+    r"|музе|завод|цех|склад|колледж|институт|университет|павильон|дом|штаб|парк|инкубатор)[аейя]?"
+    r"|отел[еьи]|кафе|дк|бц|каб|ауд|ул|пр|пл|пер|наб|проспект\w?|шоссе|переул\w+|(?:пр-к?т)"
+    r"|(?:аудитори|переговор(?=[нк])|гостиниц|площадк|здани|библиотек|администраци|проходн|улиц"
+    r"|набережн|министерств|правительств|мэри|точк[ае] кипени|комнат|дирекци|приёмн)\w+|тпп"
+    r"|\w*room|hall|offices?|cent(?:re|er)|hotel|house|building|floor|lane|street|st|road|rd|avenue"
+    r"|chamber|library|park|suite|college|campus|hub|inn|caf[eé]|restaurant|site|plant|hq|lab|canteen"
+)
+"""The nouns for rooms, buildings and streets."""
+
+AT_PLACE = "по адресу|на базе|во?|на|у|at|in"
+PLACE_TO_NOMINATIVE = (
+    (
+        (
+            r"^(?:в|на) ((?:\w+-)?(?:зал|офис|кабинет|центр|технопарк|ресторан|коворкинг"
+            r"|завод|склад|колледж|институт|университет))е\b"
+        ),
+        r"\1",
+    ),
+    (r"^(?:в|на) (гостиниц|библиотек|площадк|переговорк)е\b", r"\1а"),
+    (r"^(?:в (?=кафе|каб\.|ауд\.|ДК|БЦ)|по адресу:? |(?:at|in) (?:the )?)", ""),
+)
+"""The same for a place: «в технопарке» becomes «технопарк». Any other keeps its preposition."""
+
+ONLINE = (
+    r"онлайн|дистанционн|видеосвяз|\bвкс\b|zoom|\bзум|телемост|teams|google meet|online|remote"
+    r"|virtual"
+)
+JOIN = (
+    rf"{ONLINE}|подключ|присоедин|видео|созвон|вебинар|трансляц|\bвход"
+    r"|join|webinar|\bcall\b|video|//meet|telemost|/j/"
+)
+"""Words beside a link, or in it, by which people take part."""
+MATERIALS = (
+    r"материал|документ|презентаци|регистр|анкет|программ|карт[аеы]\b|схем|проезд|проект|подробн"
+    r"|papers|material|document|slides|regist|sign up|form\b|map\b|directions|details|agenda|draft"
+)
+"""Words beside a link that leads to something else."""
+ACCESS = (
+    r"\b(?:код|пароль|пин|идентификатор|номер (?:встречи|конференции)|passcode|password|code|pin|id)"
+    r"\b[^\d\n]{0,25}\d|\b(?:пароль|код доступа|passcode|password):? \S"
+)
+"""A passcode or a call's number, with its label."""
+
+SIDE_EVENT = (
+    r"регистрац|\bсбор|кофе|фуршет|\bобед|автобус|выезд|отправлен|разошл|пришл|\bот$"
+    r"|прошл|следующее|registration|doors|arriv|coffee|refreshments|lunch|drinks"
+    r"|coach|sent:|dated|^next meeting:|circulat|last "
+)
+"""Words before a time that is not the start: "registration", "gathering", "bus", "dated"."""
+ENDING = r"законч|оконча|финиш|заверш|конец|продл|wrap|finish|\bends?\b|\bclose|done|over by|until"
+REPLY = (
+    r"подтвер|ответ|сообщи|участи|регистр|заявк|запис|запиш|отмет|отпиш|напиш|спис"
+    r"|rsvp|repl|respon|confirm|know|regist|names|book|sign up|attend|numbers"
+)
+"""A part of the words that ask for an answer: "confirm", "reply", "apply", "sign up"."""
+
+# Moves
+
+CANCELLED = r"отмен|cancel|is off"
+"""A text with these opens the card, which can cancel, and not the form that moves."""
+BROUGHT_FORWARD = r"раньше|earlier|sooner|bring\b.*\bforward|brought forward"
+PUT_OFF = r"по[зж]же|позднее|впер[её]д|later|отлож|отклад|postpone|delay|\bback\b"
+
+# Polls and ballots
+
+CLOSING = (
+    r"ответ|отвеч|голос|опрос|бюллетен|отмет|выбер|мнени|позици"
+    r"|срок|answer|repl|respon|vot(?:e|ing)|poll|ballot|clos(?:e|ing)|know|tick|deadline|\bends?\b"
+)
+"""A part of the words beside the date by which people answer or vote."""
+DUE_LABEL = "срок|дедлайн|deadline"
+OPTIONS_LABEL = (
+    "варианты(?: ответ\\w+)?|кандидат(?:ы|уры)|ответы|options|candidates|choices|nominees"
+)
+PUT_TO_VOTE = r"голосова|голосуе|против|решени|вопрос|put to|vote|ballot|motion|resolution|approv"
+"""A part of the words before the colon that introduces motions."""
+DECIDING = r"\w+(?:[аяеиыу]ть|ти)\s(?!на голос)|(?:to|approve|adopt|elect|appoint)\s"
+"""The verb with which a motion itself begins, but not «поставить на голосование»."""
+VOTING = r"голос|бюллетен|ответ(?!ствен)|\bvot|ballot|repl|respon(?!sib)"
+"""A part of the words of a sentence that is about the vote, and not part of the motion."""
+ASKING = (
+    r"^(?:(?:узнай|спроси|выясни)(?:те)?(?: у \w+)?|(?:ask|poll)(?: the)?(?: \w+)?(?= wh| if| how)"
+    r"|(?:сделай |запусти |создай |нужен )?опрос(?= ?:)|(?:start|run|create) an?"
+    r"|(?:quick )?poll(?= ?:)|вопрос(?= ?:)|question(?= ?:))[,: ]+"
+)
+"""What precedes the question itself: "find out from the members", "start a poll:"."""
+ITEM_LABEL = r"вопрос|решение|пункт|question|item|resolution|motion"
+"""What may stand before an item's number."""
+SIGN_OFF = (
+    r"с уважением|спасибо|заранее|просим|просьба|прошу|жд[её]м|можно (?:выбрать|отметить)"
+    r"|thanks|thank you|many thanks|please|(?:\w+ )?regards|best\b"
+)
+"""The first words after a list without numbers."""
+
+# Road maps
+
+OWNER = r"отв\.|ответственн\w+|отвечает|отвечают|исполнител[ьи]|owner|responsible|lead(?= ?:)"
+DUE_HEADING = r"срок|дата|когда|due|date|deadline|when|target"
+TASK_HEADING = r"мероприят|наименован|задач|этап|пункт|что|milestone|task|action|activity|item|what"
