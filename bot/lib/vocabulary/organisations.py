@@ -392,3 +392,32 @@ PLACES = (
     r"|тверь|рязань|пенза|калуга|ярославль|дубна|россия|moscow|london|berlin|paris|boston|russia"
 )
 """A pattern for a cell that is plainly a place."""
+
+# Typed lines. These are alternatives for regular expressions, to be put into a group.
+
+PASTED_INN_LABEL = r"инн|\b(?:inn|tin|tax ?id|tax number)"
+PASTED_KPP_AFTER_INN = "/кпп"
+"""The end of the label «ИНН/КПП», after which both numbers follow."""
+PASTED_OGRN_LABEL = "огрн(?:ип)?|ogrn(?:ip)?|psrn"
+PASTED_KPP_LABEL = "кпп|kpp"
+NAMED_AFTER = r"им\.?|имени"
+"""The word "named after": the person who follows it is part of an institution's name."""
+DEPARTMENTS = (
+    # Reception, accounts, office, secretariat, registry, sales, management, general, website.
+    "при[её]мная|бухгалтерия|офис|секретариат|канцелярия|продажи|дирекция|общий|общая|сайт"
+    "|reception|accounts|office|sales|support|info|website"
+)
+"""A pattern for the single words beside an address that are not a person's name."""
+ORGANISATION_WORDS = (
+    # Plant, factory, works, institute, university, academy, college, centre, clinic, hospital,
+    # laboratory, bank and park, also as the end of a word: «Сбербанк», «Технопарк».
+    r"\w*(?:завод|фабрика|комбинат|институт|университет|академия|колледж|центр|клиника|больница"
+    r"|лаборатория|банк|парк)"
+    # Chamber, corporation, company, firm, holding, concern, association, society, agency, bureau,
+    # enterprise, foundation, union, incubator, school, technical school, two kinds of hospital.
+    r"|палата|корпорация|компания|фирма|холдинг|концерн|объединение|ассоциация|общество|агентство"
+    r"|бюро|предприятие|фонд|союз|инкубатор|школа|техникум|госпиталь|диспансер"
+    r"|plant|factory|institute|university|academy|college|centre|center|clinic|hospital|laboratory"
+    r"|bank|park|chamber|corporation|company|association|society|agency|foundation|trust|school"
+)
+"""A pattern for the kinds of organisation, in the singular."""

@@ -132,6 +132,8 @@ SHORT_EXTENSION_LABEL = "доб"
 """The usual one of them, the counterpart of "ext"."""
 EMAIL_LABEL = "mailto|e-?mail|почта"
 """The words before an email address. «Почта» is "mail"."""
+PASTED_EMAIL_LABEL = r"e-?mail|эл\. ?почта|почта"
+"""The words "email" and "mail"."""
 NUMBER_LABEL = "инн|огрн|огрнип|inn|ogrn"
 """The words before the number of a taxpayer, or of a registration."""
 AT_SIGN_NAMES = "at|собака"
@@ -168,3 +170,10 @@ FILLER_WORDS = (
 
 SELF_INTRODUCTION = r"(?i)^(?:я|меня зовут|i am|i['’]m|my name is) +(?:[-–—] +)?"
 """The words before the name in an answer to "What is your name?"."""
+
+COURTESIES = (
+    # "Respectfully", "with best wishes", "thanks", "hello", "good day", "dear colleagues".
+    "с уважением|с наилучшими|(?:заранее )?спасибо|здравствуйте|добрый (?:день|вечер)|уважаем\\w+"
+    "|(?:(?:best|kind|warm) )?regards|best wishes|(?:yours )?sincerely|thanks|thank you|sent from"
+)
+"""The first words of a greeting or a signature."""

@@ -11,8 +11,10 @@ from collections.abc import Sequence
 
 from bot.lib.parsing.legal_forms import find_legal_form
 from bot.lib.parsing.shapes import looks_like_organisation
+from bot.lib.vocabulary.organisations import ORGANISATION_WORDS
+from bot.lib.vocabulary.people import COURTESIES
 from bot.plugins.spreadsheet_import.models import NAME_COLUMNS, Entry
-from bot.plugins.spreadsheet_import.vocabulary import COURTESIES, ORGANISATION_WORDS, SUBHEADINGS
+from bot.plugins.spreadsheet_import.vocabulary import SUBHEADINGS
 
 _MIN_ACRONYM_CAPITALS = 3
 _MAX_ACRONYM_CHARS = 6

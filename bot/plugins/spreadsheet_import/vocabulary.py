@@ -65,13 +65,6 @@ PLACEHOLDERS = (
 )
 """A pattern for the cells that stand for no value."""
 
-DEPARTMENTS = (
-    # Reception, accounts, office, secretariat, registry, sales, management, general, website.
-    "при[её]мная|бухгалтерия|офис|секретариат|канцелярия|продажи|дирекция|общий|общая|сайт"
-    "|reception|accounts|office|sales|support|info|website"
-)
-"""A pattern for the single words beside an address that are not a person's name."""
-
 FORMULA_ERRORS = r"#[A-ZА-Я/0]{3,}[!?]?|(?:Err|Ошибка):[0-9]{3}"
 """A pattern for a failed formula, in its own case: "#REF!", «#Н/Д» (N/A), «Ошибка:502» (error)."""
 TOTAL_LABELS = (
@@ -124,12 +117,6 @@ YEAR_HEADING_WORDS = "год|с|основан\\w*|year|since|founded"
 
 LIST_TITLE_WORDS = "список|реестр|перечень|участники|list of"
 """The first word of a title: list, register, index, participants."""
-COURTESIES = (
-    # "Respectfully", "with best wishes", "thanks", "hello", "good day", "dear colleagues".
-    "с уважением|с наилучшими|(?:заранее )?спасибо|здравствуйте|добрый (?:день|вечер)|уважаем\\w+"
-    "|(?:(?:best|kind|warm) )?regards|best wishes|(?:yours )?sincerely|thanks|thank you|sent from"
-)
-"""The first words of a greeting or a signature that was pasted with the list."""
 SUBHEADINGS = (
     # "Section", "category".
     r"секция|раздел|категория|section|category"
@@ -146,35 +133,9 @@ SUBHEADINGS = (
     r"|partners|companies|universities|institutes|institutions|organi[sz]ations|hospitals|others)"
 )
 """A pattern for the first words of a subheading, which names a group of participants."""
-ORGANISATION_WORDS = (
-    # Plant, factory, works, institute, university, academy, college, centre, clinic, hospital,
-    # laboratory, bank and park, also as the end of a word: «Сбербанк», «Технопарк».
-    r"\w*(?:завод|фабрика|комбинат|институт|университет|академия|колледж|центр|клиника|больница"
-    r"|лаборатория|банк|парк)"
-    # Chamber, corporation, company, firm, holding, concern, association, society, agency, bureau,
-    # enterprise, foundation, union, incubator, school, technical school, two kinds of hospital.
-    r"|палата|корпорация|компания|фирма|холдинг|концерн|объединение|ассоциация|общество|агентство"
-    r"|бюро|предприятие|фонд|союз|инкубатор|школа|техникум|госпиталь|диспансер"
-    r"|plant|factory|institute|university|academy|college|centre|center|clinic|hospital|laboratory"
-    r"|bank|park|chamber|corporation|company|association|society|agency|foundation|trust|school"
-)
-"""A pattern for the kinds of organisation, in the singular. A subheading has them in the plural."""
 DITTO_WORDS = "то ?же|та же|тот же|он[аи]? же|(?:the )?same(?: as above)?|as above|ditto"
 """A pattern for "the same", written in place of what the row above has."""
 DITTO_MARKS = r"""[-–—]+ ?[/"«»„“”'〃]{1,2} ?[-–—]+|〃"""
 """A pattern for the signs that mean the same, such as «—//—»."""
-PASTED_EMAIL_LABEL = r"e-?mail|эл\. ?почта|почта"
-"""The words "email" and "mail"."""
-PASTED_INN_LABEL = r"инн|\b(?:inn|tin|tax ?id|tax number)"
-PASTED_KPP_AFTER_INN = "/кпп"
-"""The end of the label «ИНН/КПП», after which both numbers follow."""
-PASTED_OGRN_LABEL = "огрн(?:ип)?|ogrn(?:ip)?|psrn"
-PASTED_KPP_LABEL = "кпп|kpp"
-
-
-NAMED_AFTER = r"им\.?|имени"
-"""The word "named after": the person who follows it is part of an institution's name."""
-
-
 HEAD_WORDS = "руководител|директор|director"
 """A pattern for "head" and "director", in any grammatical case."""
