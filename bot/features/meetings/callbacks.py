@@ -22,5 +22,10 @@ class ChangeAfterMessage(Callback, tag="mtgtypedmove"):
     inbox_item_id: int
 
 
+class SendAndChangeAnswer(Callback, tag="mtgtypedrsvp"):
+    meeting_id: int
+    inbox_item_id: int
+
+
 class AskWhereToVote(Callback, tag="votewhere"):
     pass

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from datetime import date
 
-from bot.features.assembly import callbacks
 from bot.features.assembly.models import AgendaItem, Meeting
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
@@ -16,12 +15,14 @@ from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import FillForm, SendToOrganisers
 from bot.features.inbox.handlers import check_own_message
 from bot.features.inbox.models import InboxItem, ItemState
+from bot.features.inbox.services import send as send_item
 from bot.features.inbox.views import job_button
 from bot.features.meetings import forms, services
 from bot.features.meetings.agenda.handlers import AGENDA_ITEM, add_note, show_item
 from bot.features.meetings.attendance.labels import RSVP_LABELS
 from bot.features.meetings.attendance.rules import takes_rsvps
-from bot.features.meetings.callbacks import ChangeAfterMessage, NoteMessage
+from bot.features.meetings.callbacks import ChangeAfterMessage, NoteMessage, SendAndChangeAnswer
+from bot.features.meetings.card import meeting_card
 from bot.features.meetings.menu_part import find_running
 from bot.features.roadmap.forms import ITEM_FORM
 from bot.features.roadmap.models import ActionItem
@@ -89,9 +90,24 @@ def point_to_meetings(request: Request, inbox_item_id: int) -> Screen:
             if seat.rsvp and takes_rsvps(meeting, request.now):
                 day = local_day(request, meeting.starts_at)
                 note = Text.of("typed-keeps-rsvp", day=day, answer=RSVP_LABELS[seat.rsvp])
-                change = Button(Text("typed-change-rsvp"), callbacks.ShowMeeting(meeting.id))
+                send = SendAndChangeAnswer(meeting.id, inbox_item_id)
+                change = Button(Text("typed-change-rsvp"), send)
                 return screen(Options(lines(Text("typed-rsvp-offer"), note), [change]))
     return screen()
+
+
+def check_may_send(request: Request, meeting_id: int, inbox_item_id: int) -> None:
+    authorise(request, Permission.READ, {"meeting": meeting_id})
+    check_own_message(request, inbox_item_id)
+
+
+@routes.button(SendAndChangeAnswer, refresh=meeting_card, authorise=check_may_send)
+def send_and_change_answer(request: Request, meeting: Meeting, inbox_item: InboxItem) -> Screen:
+    """Send the message, which may name who comes instead, and show the meeting's answers."""
+    if inbox_item.state is ItemState.HELD:
+        send_item(request, inbox_item)
+    card = meeting_card(request, meeting).marked(Marker.MEETING)
+    return card.append(Closing(Text("typed-sent-change-rsvp")))
 
 
 def _for_staff(request: Request, inbox_item_id: int) -> Screen:

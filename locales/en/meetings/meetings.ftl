@@ -202,10 +202,11 @@ meeting-other-place = Another place
 typed-what-moves = What is moved or cancelled?
 typed-to-roadmap = Add to road map
 typed-to-vote = Poll or vote
-typed-rsvp-offer = <b>Change your answer, or send this to the organisers?</b>
+typed-rsvp-offer = <b>Send this to the organisers, and change your answer too?</b>
     So far nobody has received it.
 typed-keeps-rsvp = <b>Your answer for { $day } stays “{ $answer }”:</b> a message does not change it.
-typed-change-rsvp = Change my answer
+typed-change-rsvp = Send and change my answer
+typed-sent-change-rsvp = <b>The organisers have your message.</b> Now choose your answer.
 meeting-moved = The meeting has moved { $to }
 meeting-to-time = to { $weekday ->
         [1] Monday

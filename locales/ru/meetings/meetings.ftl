@@ -211,10 +211,11 @@ meeting-other-place = Другое место
 typed-what-moves = Что переносим или отменяем?
 typed-to-roadmap = В дорожную карту
 typed-to-vote = Опрос или голосование
-typed-rsvp-offer = <b>Изменить ответ или написать организаторам?</b>
+typed-rsvp-offer = <b>Отправить это организаторам и заодно изменить ответ?</b>
     Пока сообщение никому не ушло.
 typed-keeps-rsvp = <b>Ваш ответ на { $day } остаётся «{ $answer }»:</b> сообщение его не меняет.
-typed-change-rsvp = Изменить мой ответ
+typed-change-rsvp = Отправить и изменить ответ
+typed-sent-change-rsvp = <b>Сообщение передали организаторам.</b> Теперь выберите ответ.
 meeting-moved = Собрание перенесено { $to }
 meeting-to-time = на { $weekday ->
         [1] понедельник

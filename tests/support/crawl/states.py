@@ -10,7 +10,7 @@ from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.meetings.agenda.callbacks import MarkNoteDecided, UndoNote
 from bot.features.meetings.attendance.callbacks import AddToCounts, SetGuestPresence, TickAttendance
-from bot.features.meetings.callbacks import NoteMessage
+from bot.features.meetings.callbacks import NoteMessage, SendAndChangeAnswer
 from bot.features.meetings.hall.callbacks import (
     AskForHands,
     CloseInHall,
@@ -97,6 +97,7 @@ STATES = (
         for id_ in (RUNNING, FOREIGN)
     ),
     State([NoteMessage], [home.ShowMenu(), "Запись"]),
+    State([SendAndChangeAnswer], [Role.EMAIL_MEMBER, home.ShowMenu(), "Не приду"]),
     State([EnterSelectedHands(HALL_BALLOTS[0], "for")], [SelectVoter(HALL_BALLOTS[0], NEIGHBOUR)]),
     State([EnterOtherHands], [assembly.ShowHands(HALL_BALLOTS[0]), AskForHands]),
     *(

@@ -572,6 +572,15 @@ async def test_typed_apology_leads_to_the_answer_that_still_stands(cluster: Worl
     assert await cluster.rows("SELECT rsvp FROM seats") == [("not_coming",)]
 
 
+async def test_changing_an_answer_does_not_lose_the_typed_words(cluster: World) -> None:
+    await call_meeting(cluster)
+    await cluster.presses(FIRST, ru("rsvp-coming"))
+    await cluster.says(FIRST, "Не смогу, вместо меня придёт мой зам Лосева")
+    assert ru("typed-sent-change-rsvp") in await cluster.presses_keys(FIRST, "typed-change-rsvp")
+    await wait(cluster, hours=1)
+    assert sum("мой зам Лосева" in each["text"] for each in cluster.messages(ORGANISER)) == 1
+
+
 async def test_organisers_typed_text_leads_to_calling_or_changing_a_meeting(cluster: World) -> None:
     await cluster.says(ORGANISER, "Собираемся в четверг")
     assert ru("shortcut-meeting") in cluster.labels(ORGANISER)
