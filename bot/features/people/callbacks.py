@@ -56,6 +56,10 @@ class ShowMyOrganisation(Callback, tag="myorg"):
     pass
 
 
+class AddAfterMessage(Callback, tag="orgtyped"):
+    inbox_item_id: int
+
+
 class NewOrganisation(Callback, tag="neworg"):
     pass
 

@@ -7,7 +7,7 @@ from bot.features.people.accounts import handlers as accounts
 from bot.features.people.applications import handlers as applications
 from bot.features.people.listings import closed_addresses, invitations, welcome
 from bot.features.people.listings import handlers as listings
-from bot.features.people.organisations import directory
+from bot.features.people.organisations import adding, directory
 from bot.features.people.organisations import handlers as organisations
 from bot.features.people.policies import POLICIES
 from bot.features.people.privacy import handlers as privacy
@@ -19,6 +19,7 @@ FEATURE = merge_features(
         Feature(policies=POLICIES),
         accounts.FEATURE,
         directory.FEATURE,
+        adding.FEATURE,
         organisations.FEATURE,
         listings.FEATURE,
         invitations.FEATURE,

@@ -14,5 +14,6 @@ Nothing here reads the clock or the database. The words that the parsers look fo
 * `person_names`, `phone_and_email`: people and their contact details.
 * `tax_numbers`, `legal_forms`: the numbers and names of organisations.
 * `requisite_labels`, `requisites`: a whole sheet of company details, pasted as one text.
+* `organisation_lines`, `organisation_text`: organisations and their people in typed words.
 * `shapes`: whether a text looks like a person, an organisation or a place.
 """

@@ -45,15 +45,21 @@ CONTACT_OR_NUMBER = re.compile(
     rf"(?:,? \(?(?i:{SHORT_EXTENSION_LABEL}|ext)\.? ?\d+\)?)?)"
 )
 """An address or a number with its label, in a group named after its kind, or bare "digits"."""
-_PIECE = re.compile(
+PIECE = re.compile(
     rf"(?:, ?(?:{FORMS_AFTER_COMMA}|{ABBREVIATIONS_PATTERN})\.?(?= ?(?:$|[,;|\t:—–(]|- ))"
-    r"""|«[^«»]*»|"[^"]*"|(?! [-–] | {2})[^,;|\t:—])+"""
+    r"""|://|«[^«»]*»|"[^"]*"|(?! [-–] | {2})[^,;|\t:—])+"""
 )
 """The text between two separators. One in quotes does not count, nor the comma of "Acme, Inc."."""
 _NAMED_AFTER = re.compile(rf"\b({NAMED_AFTER}) ")
 _DEPARTMENT = re.compile(DEPARTMENTS, re.IGNORECASE)
 _BRACKETS = re.compile(r" \(([^()«»]{1,100})\)(?!»)")
 _AFTER_QUOTE = re.compile(r'(?<=[»"])[ .]+\(?(?=\w)')
+
+
+def is_surely_person(name: str) -> bool:
+    """Return whether a name has a patronymic or a common given name, unlike "Blue Sky"."""
+    is_certain = is_given_name_with_surname(name) or NAME_WITH_PATRONYMIC.fullmatch(name)
+    return bool(is_certain) and shapes.looks_like_person(name)
 
 
 def unbracket_people(line: str) -> str:
@@ -63,8 +69,7 @@ def unbracket_people(line: str) -> str:
 
 def _unbracket_person(brackets: re.Match[str]) -> str:
     name, _position = shapes.split_first_person(brackets[1])
-    is_certain = is_given_name_with_surname(name) or NAME_WITH_PATRONYMIC.fullmatch(name)
-    if is_certain and shapes.looks_like_person(name):
+    if is_surely_person(name):
         return f", {brackets[1]},"
     return brackets[0]
 
@@ -94,7 +99,7 @@ def _classify_digits(digits: str) -> str:
 
 def _split_pieces(text: str) -> Iterator[str]:
     """Yield the texts between separators. A bracket that is closed in a later one separates too."""
-    for piece in _PIECE.findall(text):
+    for piece in PIECE.findall(text):
         words = piece.strip(" -–/")
         if words.count("(") != words.count(")"):
             words = words.strip("() ")

@@ -93,6 +93,13 @@ def _split_off(pattern: re.Pattern[str], text: str) -> tuple[str, str]:
     return rest, match["value"]
 
 
+def cut_at_contact(text: str) -> tuple[str, str]:
+    """Split a text before its first address or telephone. The second part is "" without one."""
+    before_email = _EMAIL_IN_TEXT.split(text, maxsplit=1)[0]
+    words = _PHONE_IN_TEXT.split(before_email, maxsplit=1)[0]
+    return words, text[len(words) :]
+
+
 def check_no_contacts(name: str) -> None:
     """Raise Refusal if a name or position, which others see, has a telephone or an address."""
     if contact := _EMAIL_IN_TEXT.search(name) or _PHONE_IN_TEXT.search(name):

@@ -309,6 +309,9 @@ AMBIGUOUS_LABELS: tuple[tuple[Label, str], ...] = (
         Label.FULL_NAME,
         r"(?:(?:full|legal|company)\s+){1,3}name|организация|предприятие|заказчик|исполнитель",
     ),
+    # "Company", and "contact person" or "representative", only before a colon.
+    (Label.FULL_NAME, r"(?:компания|company|organi[sz]ation)(?=:)"),
+    (Label.OTHER, r"(?:контакт(?:ное лицо)?|представитель|contact(?: person| name)?)(?=:)"),
     # "Legal address", perhaps "and actual" or "and postal"; "location"; "registered address".
     (
         Label.LEGAL_ADDRESS,
@@ -421,3 +424,16 @@ ORGANISATION_WORDS = (
     r"|bank|park|chamber|corporation|company|association|society|agency|foundation|trust|school"
 )
 """A pattern for the kinds of organisation, in the singular."""
+BRANCH = "филиал|подразделение|branch"
+"""The words "branch" and "division", which continue a name after a dash."""
+TOWN_ABBREVIATION = r"г\. ?"
+WORDS_BEFORE_NAME = (
+    r"(?:добав(?:ь|ьте|ить)|внес(?:и|ите|ти)|включи(?:те|ть)?|запиши(?:те)?|принять|add|register)"
+    r"(?: в (?:реестр|список|кластер|участники)| организацию| компанию| участника)?"
+)
+"""A request to add, enter, include or accept, perhaps "to the register" or "the organisation"."""
+WORDS_AFTER_NAME = (
+    "просит|хочет|вступает|в (?:состав|список|реестр|кластер|участники)|пожалуйста"
+    "|wants|would|is joining|to the|as an?|please"
+)
+"""The rest of such a request: "asks", "wants", "is joining", "to the list", "please"."""

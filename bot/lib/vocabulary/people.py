@@ -42,6 +42,7 @@ COMMON_GIVEN_NAMES = (
 
 AND = "и|and|&"
 """A pattern for the word between the names of two people."""
+RUSSIAN_AND = "и"
 
 DATIVE_ENDINGS = (
     # Men's names in -y and -i: Белый, Горький, Василий, Толстой, Сергей.
@@ -177,3 +178,7 @@ COURTESIES = (
     "|(?:(?:best|kind|warm) )?regards|best wishes|(?:yours )?sincerely|thanks|thank you|sent from"
 )
 """The first words of a greeting or a signature."""
+WORDS_BEFORE_PERSON = "контакт|контактное лицо|представитель|contact(?: person)?(?: is)?"
+"""The words "contact" and "representative", which may stand before a name without a colon."""
+WORDS_AFTER_PERSON = "из|from"
+"""The word between a person and their organisation."""

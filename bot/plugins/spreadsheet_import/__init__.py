@@ -1,7 +1,8 @@
 """Importing participants from a spreadsheet or a pasted list.
 
 It adds "Import a list" to the register, the first steps and the page of spreadsheets, and takes a
-spreadsheet that an organiser sends unasked. It needs `figures`, whose columns a list can fill.
+list that is given to "Add an organisation" or "Add participants". It needs `figures`, whose columns
+a list can fill.
 
 An import goes through these steps:
 

@@ -29,7 +29,7 @@ class AnswerAboutOrganisation(Callback, tag="impsame"):
     """Say yes (`enabled`) or no about a row of a list.
 
     The question is whether it is the organisation that it resembles or, if it may be a subheading,
-    whether it is a participant.
+    whether it is a participant. With the digest `WHOLE_LIST`, it is whether the list has any.
     """
 
     import_id: int

@@ -14,7 +14,12 @@ from bot.framework.i18n import Language, Translator
 from bot.lib.parsing import shapes
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, find_legal_form
 from bot.lib.parsing.person_names import split_leading_title
-from bot.lib.parsing.phone_and_email import parse_email, parse_phone, reject_contacts
+from bot.lib.parsing.phone_and_email import (
+    cut_at_contact,
+    parse_email,
+    parse_phone,
+    reject_contacts,
+)
 from bot.lib.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import (
     MAX_MESSAGE_UTF16_UNITS,
@@ -27,7 +32,7 @@ from bot.lib.parsing.text import (
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
 from bot.plugins.spreadsheet_import import repairs
-from bot.plugins.spreadsheet_import.models import Entry, Note, NoteKind
+from bot.plugins.spreadsheet_import.models import NAME_COLUMNS, Entry, Note, NoteKind
 from bot.plugins.spreadsheet_import.vocabulary import (
     CONTACT_SYNONYMS,
     CORE_MANUFACTURER_SYNONYMS,
@@ -125,6 +130,13 @@ class RowParser:
             notes.append(Note(NoteKind.SEVERAL_PEOPLE, values={"cell": quote}))
             typed = {key: cell for key, cell in typed.items() if key not in _OWN_COLUMNS}
             typed["name"] = people[0]
+        typed = dict(typed)
+        for column in sorted(NAME_COLUMNS & typed.keys()):
+            name, contacts = cut_at_contact(typed[column][:MAX_MESSAGE_UTF16_UNITS])
+            if contacts:
+                typed[column] = name.rstrip(" \n,;:(<—–-")
+                quote = excerpt(contacts, MAX_UNREAD_CHARS)
+                notes.append(Note(NoteKind.NOT_UNDERSTOOD, values={"cell": quote}))
         cells = _with_derived_cells(typed)
         values: dict[str, str] = {}
         for column in COLUMNS:

@@ -8,19 +8,27 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from itertools import filterfalse
 
 from bot.lib.parsing.legal_forms import find_legal_form
 from bot.lib.parsing.shapes import looks_like_organisation
+from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER
 from bot.lib.vocabulary.organisations import ORGANISATION_WORDS
 from bot.lib.vocabulary.people import COURTESIES
-from bot.plugins.spreadsheet_import.models import NAME_COLUMNS, Entry
+from bot.plugins.spreadsheet_import.models import NAME_COLUMNS, Entry, ParsedList
 from bot.plugins.spreadsheet_import.vocabulary import SUBHEADINGS
 
+WHOLE_LIST = 0
+"""Stands for the digest of the question whether a list has participants at all."""
+
+_PROVING_COLUMNS = frozenset({"inn", "ogrn", "email", "phone"})
 _MIN_ACRONYM_CAPITALS = 3
 _MAX_ACRONYM_CHARS = 6
 _COURTESY = re.compile(rf"(?:{COURTESIES})\b", re.IGNORECASE)
 _SUBHEADING = re.compile(rf"(?:[IVX\d.]+[.) ] ?)?(?:{SUBHEADINGS})\b", re.IGNORECASE)
 _ORGANISATION_WORD = re.compile(rf"\b(?:{ORGANISATION_WORDS})\b", re.IGNORECASE)
+_PHRASE = re.compile(rf"[^\W\d_]{{2}} [a-z{CYRILLIC_LOWER}]{{3}}")
+"""A word in lower case after another, as in "Register the trade mark"."""
 _QUOTE = re.compile('[«"“„]')
 
 
@@ -61,6 +69,21 @@ def find_doubtful_names(entries: Sequence[Entry]) -> set[str]:
     if len(bare) > len(names - bare - doubtful) + len(detailed):
         return doubtful
     return doubtful | (bare - with_other_cells)
+
+
+def may_list_other_things(parsed: ParsedList, names: Sequence[str]) -> bool:
+    """Return whether a whole list may be something else, such as a road map.
+
+    It may if it has no numbers or contact details, and has phrases: either in place of half the
+    new `names`, or in another column, as when the names are those of the milestones' owners.
+    """
+    keys = {column.key for column in parsed.columns}
+    if keys & _PROVING_COLUMNS:
+        return False
+    other_values = [column.first_values for column in parsed.columns if not column.key]
+    unlike = filterfalse(_has_sign_of_organisation, filterfalse(_has_legal_form, names))
+    phrases = list(filter(_PHRASE.search, unlike))
+    return any(map(_PHRASE.search, other_values)) or 2 * len(phrases) >= len(names)
 
 
 def _has_legal_form(name: str) -> bool:

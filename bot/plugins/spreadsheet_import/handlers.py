@@ -9,7 +9,7 @@ from bot.features.home.callbacks import ShowChecklist
 from bot.features.home.handlers import show_tasks
 from bot.features.people import callbacks
 from bot.features.people.listings.welcome import list_unwelcomed_ids
-from bot.features.people.organisations.forms import ORGANISATION_FORM, PREFIX
+from bot.features.people.organisations.forms import ORGANISATION_FORM, SHORT_NAME, WITHOUT_PERSON
 from bot.framework.email_preview import preview_button
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
@@ -19,6 +19,7 @@ from bot.framework.policies import Condition, Policy
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Marker, ReplyKind, Screen, Text, screen
+from bot.lib.parsing.organisation_text import is_list
 from bot.lib.parsing.rich_text import RichText, strip_html
 from bot.lib.parsing.shapes import looks_like_organisation
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
@@ -36,6 +37,7 @@ from bot.plugins.spreadsheet_import.callbacks import (
     ImportList,
     ShowImport,
 )
+from bot.plugins.spreadsheet_import.doubtful_rows import WHOLE_LIST
 from bot.plugins.spreadsheet_import.models import Import, ParsedList
 from bot.plugins.spreadsheet_import.repository import ImportRepository
 
@@ -88,10 +90,17 @@ def _start(request: Request, message: RichText) -> Screen:
     return services.read_again(request, pending)
 
 
-def _receive_unasked_file(request: Request, message: FreeMessage) -> Screen | None:
-    is_list = message.file_name.lower().endswith(forms.EXTENSIONS)
-    if is_list and request.actor.is_organiser:
-        return _start(request, message.content)
+def _receive_from_core(
+    request: Request, _callback: callbacks.NewOrganisation, message: FreeMessage
+) -> Screen | None:
+    """Take a spreadsheet or a list that was given as a new organisation, and nothing else."""
+    get_name = request.store.files.get_name
+    files = message.content.files
+    sheets = [file for file in files if get_name(file).lower().endswith(forms.EXTENSIONS)]
+    if len(sheets) > 1:
+        raise Refusal("import-one-file")
+    if sheets or is_list(strip_html(message.content.html)):
+        return _start(request, RichText(message.content.html, "".join(sheets)))
     return None
 
 
@@ -159,7 +168,7 @@ def answer_about_organisation(
     answers = dict(pending.same_organisations)
     plan = services.make_plan(request, pending)
     digests = {question.digest for question in plan.sameness_questions}
-    digests |= {row.digest for row in plan.doubtful_rows}
+    digests |= {row.digest for row in plan.doubtful_rows} | {WHOLE_LIST}
     if digest in digests:
         answers[str(digest)] = bool(enabled)
     pending = replace(pending, same_organisations=answers)
@@ -210,7 +219,7 @@ def add_left_out_row(request: Request, number: int) -> Screen:
         if task.id == number:
             answers = {}
             if name := task.note.values.get("short_name"):
-                answers[f"{PREFIX}short_name"] = name
+                answers = {SHORT_NAME: name, **WITHOUT_PERSON}
             return open_form_with_defaults(request, ORGANISATION_FORM, answers=answers)
     raise Refusal("button-expired")
 
@@ -228,7 +237,9 @@ FEATURE = routes.feature(
         uploads=uploads.KINDS,
         policies={"import": _POLICY},
         tasks=(tasks.list_tasks,),
-        message_handlers=(_receive_unasked_file,),
-        text_handlers={ShowImport: _receive_more_lines},
+        text_handlers={
+            ShowImport: _receive_more_lines,
+            callbacks.NewOrganisation: _receive_from_core,
+        },
     )
 )

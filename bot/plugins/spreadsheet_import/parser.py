@@ -8,6 +8,7 @@ from dataclasses import replace
 from itertools import islice, zip_longest
 
 from bot.features.people.sheet_columns import IDENTITY_COLUMNS, PERSON_COLUMNS
+from bot.lib.parsing.organisation_text import split_enumeration
 from bot.lib.parsing.shapes import looks_like_organisation, normalise_heading
 from bot.lib.parsing.tax_numbers import is_valid_inn
 from bot.lib.parsing.text import join_filled
@@ -168,6 +169,7 @@ def parse_pasted(
     text = pasted.join_messages(messages)
     if rows := pasted.split_table(text):
         return parse_sheets({"": rows}, layout, parser, own_columns=own_columns)
+    text = "\n".join(map(split_enumeration, text.splitlines()))
     rows = pasted.split_lines(text)
     sheets = {"": rows} if rows else {}
     parsed = parse_sheets(sheets, layout, parser, pasted.LINE_KEYS)

@@ -18,6 +18,7 @@ from bot.lib.parsing.organisation_lines import (
     split_line,
     unbracket_people,
 )
+from bot.lib.parsing.organisation_text import split_description
 from bot.lib.parsing.person_names import JOB_TITLE, NAME_WITH_PATRONYMIC
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, utf16_length
 from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LOWER
@@ -171,7 +172,8 @@ def _with_organisation(line: str, parts: list[Part], *, expects_person: bool) ->
         first_key = "rest"
     has_contact = any(_MISTYPED_CONTACT.search(text) for _, text in parts[1:])
     if set(keys) <= {"short_name", "rest", "name"} and not (is_person or has_person or has_contact):
-        return [("short_name", line)]  # its commas, dashes and brackets are part of the name
+        name, description = split_description(line)  # other commas and dashes are part of the name
+        return [("short_name", name), ("rest", description)]
     if "short_name" in keys:
         index = keys.index("short_name")
         if index and is_abbreviation(parts[index][1]):  # «Лад, ООО»

@@ -20,6 +20,7 @@ from bot.lib.mailboxes import mailbox_key
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.spreadsheet_import import rules, tasks, views
 from bot.plugins.spreadsheet_import.cells import RowParser, excerpt, list_choice_spellings
+from bot.plugins.spreadsheet_import.doubtful_rows import WHOLE_LIST, may_list_other_things
 from bot.plugins.spreadsheet_import.models import (
     Entry,
     Fault,
@@ -90,7 +91,12 @@ def show(context: Context, pending: Import) -> Screen:
         return views.reading_screen(pending)
     if pending.parsed.fault:
         return views.unreadable_screen(pending, pending.parsed)
-    return views.preview_screen(pending, pending.parsed, make_plan(context, pending))
+    plan = make_plan(context, pending)
+    is_confirmed = pending.same_organisations.get(str(WHOLE_LIST))
+    names = [planned.organisation.name for planned in plan.new]
+    if names and not is_confirmed and may_list_other_things(pending.parsed, names):
+        return views.doubtful_list_screen(pending, names)
+    return views.preview_screen(pending, pending.parsed, plan)
 
 
 def make_plan(context: Context, pending: Import) -> Plan:

@@ -53,6 +53,7 @@ from bot.plugins.spreadsheet_import.callbacks import (
     ShowImport,
 )
 from bot.plugins.spreadsheet_import.cells import excerpt
+from bot.plugins.spreadsheet_import.doubtful_rows import WHOLE_LIST
 from bot.plugins.spreadsheet_import.models import Fault, Import, Note, NoteKind, ParsedList
 from bot.plugins.spreadsheet_import.own_columns import views as column_views
 from bot.plugins.spreadsheet_import.own_columns.models import UnreadValue
@@ -160,6 +161,20 @@ def unreadable_screen(pending: Import, parsed: ParsedList) -> Screen:
         Callout("bad", Text(fault_key), text=Text(advice_key)),
         *_describe_layout(parsed, {}),
         buttons=buttons,
+        source=ShowImport(pending.id),
+        text_input=_more_lines(pending),
+    )
+
+
+def doubtful_list_screen(pending: Import, names: Sequence[str]) -> Screen:
+    """Ask whether a list has participants at all. Neither answer is the main one."""
+    agree = Button(
+        Text("import-are-participants"), AnswerAboutOrganisation(pending.id, WHOLE_LIST, 1)
+    )
+    return screen(
+        Heading(Text("import-doubtful-list")),
+        Text.of("import-doubtful-list-body", names=_join_first(names)),
+        buttons=[agree, _layout_button(pending), _discard_button(pending)],
         source=ShowImport(pending.id),
         text_input=_more_lines(pending),
     )

@@ -14,7 +14,7 @@ organisation-new-effect = { $vote ->
         [votes] It gets a vote at once.
        *[unasked] It gets a vote at once. If it is a public authority, press “Role”.
     }
-organisation-new-completes = No second one is added: the same organisation’s card gains what it lacks.
+organisation-new-completes = No second one is added: the same organisation’s card gains what it lacks. If it has people already, a new person is added as a contact, without a vote.
 organisation-added = The organisation is now in the register.
 organisation-exists = This organisation is already there: { $name }, { $status }. Find it in the register. If this is another one, give both an INN or make the name more precise.
 organisation-may-exist = { $match }
@@ -25,7 +25,19 @@ label-organisation_same = Similar organisation
 organisation-same-same = The same one
 organisation-same-another = Another one
 organisation-completed = No second organisation was added. This card has gained whatever it lacked.
-organisation-person-not-saved = Not saved with the organisation: { $details }. Add people and their contact details on its card afterwards.
+organisation-unused-words = <b>Left out:</b> “{ $words }”
+organisation-mistyped-number = ⚠️ The number { $number } has a mistake, so it is not saved.
+organisation-name-unclear = It is not clear which words are the organisation’s name. Write the name alone.
+organisation-one-at-a-time = This looks like a list, and importing lists is switched off here. Add the organisations one at a time.
+organisation-add-typed = Add participants
+organisation-file-not-read = This file cannot be read as a list. Copy the names from it and send them as text.
+organisation-files-left-out = The attached files are left out.
+organisation-draft-first = Finish or delete this draft, then press the same button under your message again.
+organisation-person = Representative
+organisation-person-prompt = <b>Main representative’s full name</b>
+organisation-email-prompt = <b>Representative’s email</b>
+organisation-phone-prompt = <b>Representative’s telephone</b>
+organisation-position-prompt = <b>Representative’s position</b>
 likely-match = <b>This may be { $name }</b> ({ $reasons }).
 likely-reasons = { $first }; { $second }
 likely-former-name = formerly { $value }
@@ -75,9 +87,14 @@ organisation-requisites = Company details
 organisation-background = Details and representatives
 organisation-official-name = Full name
 organisation-contact-only = You are a contact: you get messages and can RSVP. Representatives vote and act for the organisation. Its main representative or an organiser can change your role.
+question-new_organisation = <b>What is the organisation called?</b>
+
+    Type its name, or paste its details or a signature. For example: Daisy LLC, Anna Orlova, anna@example.org
+field-new_organisation = <b>Name</b> for lists and minutes
+    You can paste its details or the signature of an email here.
 question-organisation_short_name = <b>What is the organisation called?</b>
 
-    Paste its company details, or type the name. For example: Daisy LLC
+    For example: Daisy LLC
 field-organisation_short_name = <b>Name</b> for lists and minutes
 label-organisation_short_name = Name
 question-organisation_full_name = <b>Full name</b>

@@ -14,7 +14,7 @@ organisation-new-effect = { $vote ->
         [votes] Она сразу получит право голоса.
        *[unasked] Она сразу получит право голоса. Если это орган власти, нажмите «Роль».
     }
-organisation-new-completes = Вторая не появится: в карточку той же организации добавятся недостающие сведения.
+organisation-new-completes = Вторая не появится: в карточку той же организации добавятся недостающие сведения. Если в ней уже есть люди, новый человек станет контактным лицом, без права голоса.
 organisation-added = Организация добавлена в реестр.
 organisation-exists = Такая организация уже есть: { $name }, { $status }. Найдите её в реестре. Если это другая, укажите ИНН у обеих или уточните название.
 organisation-may-exist = { $match }
@@ -25,7 +25,19 @@ label-organisation_same = Похожая организация
 organisation-same-same = Та же самая
 organisation-same-another = Другая
 organisation-completed = Вторая организация не добавлена. Недостающие сведения внесены в эту карточку.
-organisation-person-not-saved = В карточку организации не попадёт: { $details }. Людей и их контакты добавьте в ней после сохранения.
+organisation-unused-words = <b>Не вошло:</b> «{ $words }»
+organisation-mistyped-number = ⚠️ В номере { $number } ошибка, поэтому он не сохранится.
+organisation-name-unclear = Непонятно, где здесь название организации. Напишите только его.
+organisation-one-at-a-time = Похоже на список, а загрузка списков здесь отключена. Добавьте организации по одной.
+organisation-add-typed = Добавить участников
+organisation-file-not-read = Этот файл не прочитать как список. Скопируйте из него названия и пришлите текстом.
+organisation-files-left-out = Приложенные файлы не сохранятся.
+organisation-draft-first = Закончите или удалите этот черновик и снова нажмите ту же кнопку под своим сообщением.
+organisation-person = Представитель
+organisation-person-prompt = <b>ФИО основного представителя</b>
+organisation-email-prompt = <b>Почта представителя</b>
+organisation-phone-prompt = <b>Телефон представителя</b>
+organisation-position-prompt = <b>Должность представителя</b>
 likely-match = <b>Возможно, это { $name }</b> ({ $reasons }).
 likely-reasons = { $first }; { $second }
 likely-former-name = прежнее название — { $value }
@@ -75,9 +87,14 @@ organisation-requisites = Реквизиты
 organisation-background = Реквизиты и представители
 organisation-official-name = Наименование
 organisation-contact-only = Вы контактное лицо: получаете сообщения и отвечаете на приглашения. Голосуют и действуют за организацию её представители. Роль меняет основной представитель или организатор.
+question-new_organisation = <b>Как называется организация?</b>
+
+    Напишите название, вставьте реквизиты или подпись из письма. Например: ООО «Ромашка», Орлова Анна, anna@example.org
+field-new_organisation = <b>Название</b> для списков и протоколов
+    Сюда можно вставить реквизиты или подпись из письма.
 question-organisation_short_name = <b>Как называется организация?</b>
 
-    Вставьте реквизиты целиком или напишите название. Например: ООО «Ромашка»
+    Например: ООО «Ромашка»
 field-organisation_short_name = <b>Название</b> для списков и протоколов
 label-organisation_short_name = Название
 question-organisation_full_name = <b>Полное название</b>

@@ -63,9 +63,15 @@ def participants_xlsx(*numbers: int) -> bytes:
     return make_xlsx(("Участники кластера",), HEADER_ROW, *rows)
 
 
-async def upload_spreadsheet(world: World, content: bytes, *, person: int = users.ORGANISER) -> str:
+async def send_spreadsheet(world: World, content: bytes, *, person: int = users.ORGANISER) -> str:
     """Send a workbook to the bot and return the reply."""
     return await world.sends_file(person, "Список.XLSX", content, mime=XLSX_MIME)
+
+
+async def upload_spreadsheet(world: World, content: bytes, *, person: int = users.ORGANISER) -> str:
+    """Send a workbook outside any form, have it read as participants, and return the reply."""
+    await send_spreadsheet(world, content, person=person)
+    return await world.presses(person, ru("organisation-add-typed"))
 
 
 async def paste_list(world: World, text: str, *, person: int = users.ORGANISER) -> str:

@@ -120,6 +120,8 @@ _PUBLICATIONS = {
         (["SendNow"], "PendingQuestion PendingEnclosure", INSIDERS),
         (["form minutes_issue"], "SharedNote DraftTask", INSIDERS | GUESTS),
         (["SendToOrganisers"], "MemberJotting StaffJotting", STAFF),
+        (["SendAndChangeAnswer"], "MemberJotting", STAFF),
+        (["form organisation"], "StaffJotting", INSIDERS),
         (["NoteMessage"], "StaffJotting", STAFF | OFFICERS),
         (["form announcement"], "StaffJotting", INSIDERS),
         (["AcceptApplication"], "ApplicantCompany", INSIDERS),
@@ -233,7 +235,7 @@ _ROUTE_GRANTS = {
     # Nobody changes another person's address: a new address is a new person.
     **{
         (route, table): [Grant(STAFF | MAIN_REPRESENTATIVES, "newcomer", column)]
-        for route in (*_LISTING_FORMS, "form new_organiser")
+        for route in (*_LISTING_FORMS, "form new_organiser", "form organisation")
         for table, column in (("people", "id"), ("identities", "person_id"))
     },
     ("form listing_edit", "listings"): [BY_SELF],

@@ -79,8 +79,8 @@ _Updates = Mapping[str, str | None]
 
 _CONTACTS = ContactFields(EMAIL, PHONE)
 _parse_person = reject_contacts(reject_gibberish(name_parser(_MAX_NAME_CHARS)))
-_parse_short_name = reject_gibberish(name_parser(requisites.MAX_SHORT_NAME_CHARS))
-_parse_full_name = reject_gibberish(name_parser(requisites.MAX_FULL_NAME_CHARS))
+_parse_short_name = reject_contacts(reject_gibberish(name_parser(requisites.MAX_SHORT_NAME_CHARS)))
+_parse_full_name = reject_contacts(reject_gibberish(name_parser(requisites.MAX_FULL_NAME_CHARS)))
 
 
 def _is_number(text: str) -> bool:

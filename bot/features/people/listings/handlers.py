@@ -9,8 +9,9 @@ from difflib import SequenceMatcher
 from bot.features.people import callbacks
 from bot.features.people.callbacks import Place
 from bot.features.people.listings import forms, losses, rules, services, views
+from bot.features.people.listings.answers import is_shared_mailbox, read_details
 from bot.features.people.merge_choice import merge_choice_screen
-from bot.features.people.models import Listing, ListingDetails, ListingRole, Organisation, Person
+from bot.features.people.models import Listing, ListingRole, Organisation, Person
 from bot.features.people.organisations.directory import show_directory
 from bot.features.people.organisations.handlers import show_by_id, show_organisation
 from bot.features.people.policies import LISTING_POLICY, may_manage_people, may_read_listing
@@ -67,33 +68,6 @@ def _list_editable(request: Request, listing: Listing) -> Collection[str]:
     return keys
 
 
-def _read_answers(request: Request, answers: Answers, old: Listing | None = None) -> ListingDetails:
-    """Return the details, or ask a question again if a name is missing or the address is the bot's.
-
-    A member must give a name, or the card would show that of whoever has the address.
-    """
-    details = forms.from_answers(answers)
-    stays_nameless = old and not old.name and old.email == details.email
-    if not (details.name or request.actor.is_organiser or stays_nameless):
-        raise QuestionNeededError(Refusal("listing-name-required"), {forms.NAME: None})
-    if not (details.name or details.email):
-        raise QuestionNeededError(Refusal("listing-needs-name"), {forms.NAME: None})
-    if is_same_mailbox(details.email, request.app.sender_email):
-        raise QuestionNeededError(Refusal("listing-address-is-bots"), {forms.EMAIL: None})
-    return details
-
-
-def _is_shared_mailbox(request: Request, details: ListingDetails, answers: Answers) -> bool:
-    """Ask staff if the address is known under another name. A member is never asked."""
-    holder = services.find_other_holder(request, details.name, details.email)
-    if holder is None or not request.actor.is_organiser:
-        return False
-    if not answers.get(forms.HOLDER):
-        reason = Refusal("listing-address-known", email=details.email, name=holder.name)
-        raise QuestionNeededError(reason, {forms.KNOWN_EMAIL: details.email, forms.HOLDER: None})
-    return answers[forms.HOLDER] == forms.SHARED_MAILBOX
-
-
 def _is_known_mailbox(request: Request, email: str | None) -> bool:
     """Return whether an address is already a shared mailbox. A member is never told so."""
     if not email:
@@ -103,7 +77,7 @@ def _is_known_mailbox(request: Request, email: str | None) -> bool:
 
 
 def _replace(request: Request, listing: Listing, answers: Answers) -> int:
-    details = _read_answers(request, answers)
+    details = read_details(request, answers)
     if is_same_mailbox(details.email, listing.email):  # an office address stays with the office
         raise QuestionNeededError(Refusal("listing-same-address"), {forms.EMAIL: None})
     return services.replace_person(
@@ -111,20 +85,20 @@ def _replace(request: Request, listing: Listing, answers: Answers) -> int:
         listing,
         ListingRole(answers[forms.ROLE]),
         details,
-        is_shared_mailbox=_is_shared_mailbox(request, details, answers),
+        is_shared_mailbox=is_shared_mailbox(request, details, answers),
     )
 
 
 def _save(request: Request, listing: Listing, answers: Answers) -> int | None:
     """Save an edited card. Another address opens another listing, whose id is then returned."""
-    details = _read_answers(request, answers, listing)
+    details = read_details(request, answers, listing)
     if details.email != listing.email:
         if is_same_mailbox(details.email, listing.email):
             reason = Refusal("listing-same-mailbox", email=details.email, listed=listing.email)
             raise QuestionNeededError(reason, {forms.EMAIL: listing.email})
         is_known_mailbox = _is_known_mailbox(request, details.email)
         if listing.has_signed_in and (
-            is_known_mailbox or _is_shared_mailbox(request, details, answers)
+            is_known_mailbox or is_shared_mailbox(request, details, answers)
         ):
             reason = Refusal("listing-keeps-own-address", email=details.email)
             raise QuestionNeededError(
@@ -276,13 +250,13 @@ def review_listing(request: Request, organisation: Organisation, answers: Answer
     is_reviewed_on_page=False,
 )
 def submit_listing(request: Request, organisation: Organisation, answers: Answers) -> Screen:
-    details = _read_answers(request, answers)
+    details = read_details(request, answers)
     listing_id = services.list_person(
         request,
         organisation.id,
         ListingRole(answers[forms.ROLE]),
         details,
-        is_shared_mailbox=_is_shared_mailbox(request, details, answers),
+        is_shared_mailbox=is_shared_mailbox(request, details, answers),
     )
     return _show_listed(request, listing_id)
 

@@ -11,10 +11,8 @@ from bot.features.people.callbacks import Selection
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.listings.rules import has_anybody_joined
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
-from bot.features.people.organisations import directory_views, forms, services, views
+from bot.features.people.organisations import directory_views, services, views
 from bot.features.people.organisations.handlers import (
-    add_from_answers,
-    review_addition,
     show_organisation,
 )
 from bot.features.people.organisations.partners import find_by_words
@@ -22,7 +20,6 @@ from bot.features.people.organisations.rules import CLUSTER_ROLES
 from bot.features.people.register_columns import RegisterView
 from bot.framework.callbacks import Callback
 from bot.framework.feature import CommandPlace, Feature, FreeMessage, MenuSection
-from bot.framework.forms.engine import Answers
 from bot.framework.menu import list_tabs
 from bot.framework.parts import page_parts
 from bot.framework.permissions import MEMBER_ROLES, Permission
@@ -284,17 +281,6 @@ def show_my_organisation(request: Request) -> Screen:
         buttons=[menu_button()],
         source=callbacks.ShowMyOrganisation(),
     )
-
-
-@routes.form(
-    callbacks.NewOrganisation,
-    forms.ORGANISATION_FORM,
-    refresh=show_directory,
-    preview=review_addition,
-    is_reviewed_on_page=False,
-)
-def submit_organisation(request: Request, answers: Answers) -> Screen:
-    return add_from_answers(request, answers)
 
 
 @routes.button(callbacks.SetStatus, refresh=show_directory)

@@ -1,19 +1,36 @@
-"""The one form that adds and edits an organisation, and the form of its status."""
+"""The forms that add and edit an organisation, and the form of its status."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import asdict, replace
+from contextlib import suppress
+from dataclasses import asdict, fields, replace
 
+from bot.features.people.callbacks import NewOrganisation
 from bot.features.people.labels import CLUSTER_ROLE_LABELS, LEGAL_FORM_LABELS
+from bot.features.people.listings import forms as person
 from bot.features.people.models import Organisation, OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations import rules
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Widget
+from bot.framework.forms.engine import (
+    Answers,
+    Form,
+    ParseContext,
+    PartlyReadError,
+    Question,
+    Widget,
+)
+from bot.framework.forms.questions import YES, yes_or_no
+from bot.framework.request import Context
 from bot.framework.screen import Text
+from bot.lib.parsing.organisation_text import (
+    TypedText,
+    is_list,
+)
+from bot.lib.parsing.person_names import NameAndPosition
+from bot.lib.parsing.phone_and_email import reject_contacts
 from bot.lib.parsing.requisites import MAX_SHORT_NAME_CHARS, Requisites, extract_requisites
-from bot.lib.parsing.shapes import list_people
 from bot.lib.parsing.tax_numbers import parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import (
     join_filled,
@@ -22,6 +39,7 @@ from bot.lib.parsing.text import (
     normalise_text,
     paragraph_parser,
     reason_parser,
+    shorten,
     visible_length,
 )
 from bot.lib.refusal import Refusal
@@ -50,59 +68,113 @@ SAME = "organisation_same"
 ANOTHER = "another"
 MATCH = "likely_match"
 """An entry of the draft, not a question: the name for which SAME is asked."""
-_PERSONAL = "pasted_person"
-"""Another such entry: the head, telephone and email in pasted details, which no field takes."""
+PASTED_LIST = "pasted_list"
+"""Another such entry: a list that was given for the name, on its way to the import."""
+_CAN_IMPORT = "can_import"
+"""Another: whether a plug-in takes such a list."""
+_UNUSED = "pasted_person"
+"""Another: the words of a pasted text that no field takes."""
+_MISTYPED = "mistyped_numbers"
+"""Another: its INN, OGRN or KPP, if that is no valid one."""
+WITHOUT_PERSON = dict.fromkeys((person.NAME, person.EMAIL, person.PHONE), "")
+"""The answers with which a chat does not ask for the person. A page has the fields in view."""
 
-_GROUPED_PHONE = re.compile(r"\b(?:[0-9][0-9 ()-]{2,12}-[0-9]{2}-[0-9]{2}|89[0-9]{9})\b")
+_MAX_UNUSED_CHARS = 600
+_MAX_PASTED_CHARS = 60_000
 
 
 def _parse_short_name(text: str) -> str:
     if visible_length(normalise_text(text)) > MAX_SHORT_NAME_CHARS:
         advice = Text("organisation-full-name-field")
         raise Refusal("organisation-name-too-long", limit=MAX_SHORT_NAME_CHARS, advice=advice)
-    return name_parser(MAX_SHORT_NAME_CHARS)(text)
+    return reject_contacts(name_parser(MAX_SHORT_NAME_CHARS))(text)
 
 
-def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str | None]:
-    """Take a name, or fill what is still empty from pasted company details."""
+def _read_name(text: str, context: ParseContext) -> Answers:
+    """Take a name, with any company details and person beside it, or set a list aside.
+
+    Raises:
+        PartlyReadError: If it is unclear which words are the name. The rest is kept.
+    """
+    if is_list(text):
+        if context.answers.get(_CAN_IMPORT) != YES:
+            raise Refusal("organisation-one-at-a-time")
+        return {PASTED_LIST: text}
     found = extract_requisites(text)
-    found.check_numbers()
+    typed = TypedText(text)
+    name = typed.find_name(found)
+    answers = {key: context.answers.get(key, "") for key in WITHOUT_PERSON}
+    used = [name]
+    if name != typed.text:
+        details = _read_details(found, context)
+        answers |= details
+        used += details.values()
+    if named := typed.find_person(name, found):
+        personal, words = _read_person(named, typed, context)
+        answers |= personal
+        used += words
+    answers[_UNUSED] = typed.quote_unused(used)
+    answers[_MISTYPED] = join_filled(", ", (found.wrong_inn, found.wrong_ogrn, found.wrong_kpp))
+    if not name:
+        raise PartlyReadError("organisation-name-unclear", answers)
+    return {**answers, SHORT_NAME: _parse_short_name(name)}
+
+
+def _read_details(found: Requisites, context: ParseContext) -> dict[str, str]:
+    """Return the answers that pasted company details give, for the fields that are still empty."""
     if len(found.inns) > 1:
         raise Refusal("organisation-several-inns", numbers=", ".join(found.inns))
-    name = found.short_name or found.full_name
-    has_several_lines = "\n" in text.strip()
-    if not (name and (found.inns or found.ogrn or has_several_lines)):
-        return {SHORT_NAME: _parse_short_name(text), _PERSONAL: None}
     pasted = {
-        "full_name": found.full_name if found.full_name != name else "",
+        "inn": "".join(found.inns),
         "ogrn": found.ogrn,
         "kpp": found.kpp,
         "legal_form": found.legal_form,
         "address": found.address,
     }
-    if found.inns:
-        pasted["inn"] = found.inns[0]
-    answers: dict[str, str | None] = {_PERSONAL: _quote_personal(text, found) or None}
+    if found.full_name != found.short_name:
+        pasted["full_name"] = found.full_name
+    answers = {}
     for field, value in pasted.items():
         if value and not context.answers.get(PREFIX + field):
             answers[PREFIX + field] = value
-    answers[SHORT_NAME] = _parse_short_name(name)
     return answers
 
 
-def _quote_personal(text: str, found: Requisites) -> str:
-    """Return the person and the contact details that a text has."""
-    people = [found.person.name] if found.person else list_people(text)[:1]
-    phone = found.phone
-    if not phone and (unlabelled := _GROUPED_PHONE.search(text)):
-        phone = unlabelled[0]
-    return join_filled(", ", (*people, phone, found.email))
+def _read_person(
+    named: NameAndPosition, typed: TypedText, context: ParseContext
+) -> tuple[dict[str, str], list[str]]:
+    """Return the person's answers, and the words that gave them. An invalid one stays unused."""
+    values = {
+        person.NAME: named.name,
+        person.POSITION: named.position,
+        person.EMAIL: next(iter(typed.list_words("email")), ""),
+        person.PHONE: next(iter(typed.list_words("phone")), ""),
+    }
+    answers = dict.fromkeys(values, "")
+    used = []
+    for key, words in values.items():
+        with suppress(Refusal):
+            answers[key] = person.LISTING_FORM.questions_by_key[key].parse(words, context)
+            used.append(words)
+    return answers, used
 
 
-def _note_personal(answers: Answers) -> list[Text]:
-    if not answers.get(_PERSONAL):
-        return []
-    return [Text.of("organisation-person-not-saved", details=answers[_PERSONAL])]
+def _note_unused(answers: Answers) -> list[Text]:
+    notes = []
+    if words := answers.get(_UNUSED):
+        notes.append(Text.of("organisation-unused-words", words=shorten(words, _MAX_UNUSED_CHARS)))
+    if numbers := answers.get(_MISTYPED):
+        notes.append(Text.of("organisation-mistyped-number", number=numbers))
+    return notes
+
+
+def _look_up_import(context: Context) -> Answers:
+    return {_CAN_IMPORT: yes_or_no(NewOrganisation in context.app.features.text_handlers)}
+
+
+def _person_question(key: str, label: Text, prompt: Text) -> Question:
+    """Return a question of the listing's form, worded for a page that is about an organisation."""
+    return replace(person.LISTING_FORM.questions_by_key[key], label=label, prompt=prompt)
 
 
 def _parse_percent(text: str) -> str:
@@ -123,45 +195,70 @@ def _optional_choice(
     )
 
 
+_NAME = questions.text_question(SHORT_NAME, _parse_short_name)
+_DETAILS = (
+    questions.optional_text(FULL_NAME, reject_contacts(name_parser(300))),
+    questions.optional_text(INN, parse_inn),
+    _optional_choice(
+        "cluster_role", rules.CLUSTER_ROLES, CLUSTER_ROLE_LABELS, label_prefix="cluster-role"
+    ),
+    questions.choice_question(
+        VOTE,
+        (OrganisationStatus.OBSERVES, OrganisationStatus.VOTES),
+        when=lambda answers: answers.get(CLUSTER_ROLE) == rules.AUTHORITY,
+    ),
+    questions.optional_text(f"{PREFIX}specialisation", line_parser(200)),
+    questions.optional_text(f"{PREFIX}offers", paragraph_parser(500), Widget.TEXTAREA),
+    questions.optional_text(
+        f"{PREFIX}needs", paragraph_parser(rules.MAX_NEEDS_CHARS), Widget.TEXTAREA
+    ),
+    questions.optional_text(f"{PREFIX}partner_contact", line_parser(150)),
+    questions.optional_text(f"{PREFIX}cluster_share", _parse_percent),
+    questions.optional_text(f"{PREFIX}address", line_parser(300)),
+    questions.optional_text(f"{PREFIX}ogrn", parse_ogrn),
+    questions.optional_text(f"{PREFIX}kpp", parse_kpp),
+    _optional_choice("legal_form", rules.LEGAL_FORMS, LEGAL_FORM_LABELS, label_prefix="legal-form"),
+)
+_PERSON = (
+    _person_question(person.NAME, Text("organisation-person"), Text("organisation-person-prompt")),
+    _person_question(person.EMAIL, Text("label-listing_email"), Text("organisation-email-prompt")),
+    person.LISTING_FORM.questions_by_key[person.HOLDER],
+    replace(
+        _person_question(
+            person.PHONE, Text("label-listing_phone"), Text("organisation-phone-prompt")
+        ),
+        default=None,
+    ),
+    _person_question(
+        person.POSITION, Text("label-listing_position"), Text("organisation-position-prompt")
+    ),
+)
+
 ORGANISATION_FORM = Form(
     "organisation",
     (
         replace(
-            questions.text_question(SHORT_NAME, _parse_short_name),
-            parse_many=_parse_name_or_details,
-            notes=_note_personal,
+            _NAME,
+            parse_many=_read_name,
+            notes=_note_unused,
+            widget=Widget.TEXTAREA,
+            max_page_chars=_MAX_PASTED_CHARS,
+            look_up=_look_up_import,
+            prompt_key=lambda _answers: "new_organisation",
         ),
-        questions.optional_text(FULL_NAME, name_parser(300)),
-        questions.optional_text(INN, parse_inn),
-        _optional_choice(
-            "cluster_role", rules.CLUSTER_ROLES, CLUSTER_ROLE_LABELS, label_prefix="cluster-role"
-        ),
-        questions.choice_question(
-            VOTE,
-            (OrganisationStatus.OBSERVES, OrganisationStatus.VOTES),
-            when=lambda answers: answers.get(CLUSTER_ROLE) == rules.AUTHORITY,
-        ),
-        questions.optional_text(f"{PREFIX}specialisation", line_parser(200)),
-        questions.optional_text(f"{PREFIX}offers", paragraph_parser(500), Widget.TEXTAREA),
-        questions.optional_text(
-            f"{PREFIX}needs", paragraph_parser(rules.MAX_NEEDS_CHARS), Widget.TEXTAREA
-        ),
-        questions.optional_text(f"{PREFIX}partner_contact", line_parser(150)),
-        questions.optional_text(f"{PREFIX}cluster_share", _parse_percent),
-        questions.optional_text(f"{PREFIX}address", line_parser(300)),
-        questions.optional_text(f"{PREFIX}ogrn", parse_ogrn),
-        questions.optional_text(f"{PREFIX}kpp", parse_kpp),
-        _optional_choice(
-            "legal_form", rules.LEGAL_FORMS, LEGAL_FORM_LABELS, label_prefix="legal-form"
-        ),
+        *_PERSON,
+        *_DETAILS,
         questions.choice_question(
             SAME,
             ("same", ANOTHER),
             when=lambda answers: answers.get(MATCH) == answers.get(SHORT_NAME, ""),
         ),
     ),
+    is_reviewed_if=lambda _request, draft: bool(_note_unused(draft.answers)),
+    echo=lambda _request, _draft: None,  # a chat asks one question, so there are no steps to count
     summary=Text("organisation-new-summary"),
 )
+EDIT_FORM = Form("organisation", (_NAME, *_DETAILS))
 
 STATUS_FORM = Form(
     "status",
@@ -181,7 +278,6 @@ def to_answers(organisation: Organisation) -> Answers:
 
 
 def from_answers(answers: Answers) -> OrganisationDetails:
-    values = {key.removeprefix(PREFIX): value for key, value in answers.items() if value}
-    values.pop(SAME.removeprefix(PREFIX), None)
-    values.pop(VOTE.removeprefix(PREFIX), None)
+    names = [field.name for field in fields(OrganisationDetails)]
+    values = {name: answers[PREFIX + name] for name in names if answers.get(PREFIX + name)}
     return OrganisationDetails(**{"full_name": values["short_name"], **values})

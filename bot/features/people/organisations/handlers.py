@@ -19,7 +19,7 @@ from bot.features.people.policies import ORGANISATION_POLICY, may_manage_people
 from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
-from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.forms.engine import Answers
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Loss, Review
 from bot.framework.parts import page_parts
@@ -54,7 +54,6 @@ from bot.framework.screen import (
 )
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text_folding import contains_words
-from bot.lib.refusal import Refusal
 
 _PARTICIPATION_PERIOD = timedelta(days=365)
 _STATUS_WORDS: dict[str, Text] = {
@@ -116,7 +115,7 @@ ORGANISATION = RecordType[Organisation](
     show_list=callbacks.ShowDirectory(),
     editing=Editing(
         permission=Permission.REPRESENT,
-        form=forms.ORGANISATION_FORM,
+        form=forms.EDIT_FORM,
         to_answers=forms.to_answers,
         editable=_list_editable,
         save=_save,
@@ -326,44 +325,6 @@ def warn_of_merge(
 def merge(request: Request, organisation: Organisation, survivor: Organisation) -> Screen:
     notes = services.merge(request, organisation, survivor)
     return show_by_id(request, survivor.id).prepend(*notes).prepend(Text("merge-done"))
-
-
-def review_addition(_request: Request, answers: Answers) -> Review:
-    effect = Text.of("organisation-new-effect", vote=answers.get(forms.VOTE, "unasked"))
-    if answers.get(forms.SAME, forms.ANOTHER) != forms.ANOTHER:
-        effect = Text("organisation-new-completes")
-    edits = {
-        forms.SHORT_NAME: Text("label-organisation_short_name"),
-        forms.INN: Text("label-organisation_inn"),
-        forms.CLUSTER_ROLE: Text("label-applicant_role"),
-    }
-    return Review(Text("organisation-new-review"), effect, edits=[edits])
-
-
-def add_from_answers(request: Request, answers: Answers) -> Screen:
-    """Add an organisation and return its card, or the card of the one that it turns out to be.
-
-    Raises:
-        Refusal: If it is certainly there already.
-        QuestionNeededError: If it may be, and staff have not said.
-    """
-    details = forms.from_answers(answers)
-    match = services.load_index(request).find(details)
-    if match and match.is_certain:
-        status = STATUS_LABELS[match.organisation.status]
-        raise Refusal("organisation-exists", name=views.describe(match.organisation), status=status)
-    if match and not answers.get(forms.SAME):
-        reason = Refusal("organisation-may-exist", match=views.describe_likely_match(match))
-        raise QuestionNeededError(reason, {forms.MATCH: details.short_name, forms.SAME: None})
-    if match and answers[forms.SAME] != forms.ANOTHER:
-        same = match.organisation
-        given = replace(details, full_name=details.short_name)  # it may be a former name
-        services.update_details(request, same, rules.fill_missing(same.details, given))
-        return show_by_id(request, same.id).prepend(Text("organisation-completed"))
-
-    chosen_status = OrganisationStatus(answers.get(forms.VOTE, OrganisationStatus.VOTES))
-    organisation_id = services.add_organisation(request, details, chosen_status)
-    return show_by_id(request, organisation_id).prepend(Text("organisation-added"))
 
 
 FEATURE = routes.feature(

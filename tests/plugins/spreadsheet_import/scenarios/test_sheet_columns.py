@@ -114,6 +114,7 @@ async def test_one_press_on_the_page_imports_without_them(cluster: World) -> Non
 
 async def test_one_column_is_left_out(cluster: World) -> None:
     await paste_list(cluster, "Название;Долг;Заметка\nЛад;5;звонить утром")
+    await cluster.presses(ORGANISER, ru("import-are-participants"))  # a remark may be a milestone
     await cluster.presses(ORGANISER, f"{ru('import-column-leave-out')}: Долг", ru("import-confirm"))
     assert await cluster.rows(COLUMNS) == [("Заметка", "text", None, 0)]
 

@@ -19,6 +19,7 @@ from tests.plugins.spreadsheet_import.steps import (
     make_xlsx,
     participants_xlsx,
     paste_list,
+    send_spreadsheet,
     upload_spreadsheet,
 )
 from tests.support import users
@@ -67,7 +68,7 @@ async def test_list_is_imported_and_welcomed_in_the_chat(mailing: World, is_file
     await mailing.says(ORGANISER, "/participants")
     await mailing.presses(ORGANISER, ru("directory-import"), ru("long-job-continue"))
     if is_file:
-        preview = await upload_spreadsheet(mailing, participants_xlsx(2, 3))
+        preview = await send_spreadsheet(mailing, participants_xlsx(2, 3))
     else:
         preview = await mailing.says(ORGANISER, LIST)
     assert "Новых организаций: 2 · Все с правом голоса\nНовых людей: 2" in preview
@@ -259,7 +260,8 @@ async def test_members_and_strangers_cannot_import_or_export(cluster: World) -> 
     await start_and_consent(cluster, users.COLLEAGUE)
     await upload_spreadsheet(cluster, participants_xlsx(3))
     for person in (users.APPLICANT, users.COLLEAGUE, users.STRANGER):
-        await upload_spreadsheet(cluster, participants_xlsx(4), person=person)
+        await send_spreadsheet(cluster, participants_xlsx(4), person=person)
+        assert ru("organisation-add-typed") not in await cluster.all_labels(person)
         message_id = cluster.messages(person)[-1]["message_id"]
         for data in ("import", "imp:1", "impno:1", "export", "table:participants"):
             cluster.telegram.press(person, message_id, data)
@@ -273,7 +275,7 @@ async def test_members_and_strangers_cannot_import_or_export(cluster: World) -> 
 async def test_undecided_list_leaves_nothing_behind(cluster: World, has_expired: bool) -> None:
     await cluster.says(ORGANISER, "/participants")
     await cluster.presses(ORGANISER, ru("directory-import"))
-    await upload_spreadsheet(cluster, participants_xlsx(2))
+    await send_spreadsheet(cluster, participants_xlsx(2))
     if has_expired:
         cluster.clock.tick(days=8)
         await cluster.app.cleanup.purge_expired()
@@ -303,7 +305,7 @@ async def test_thousand_rows_are_imported(cluster: World) -> None:
 async def test_erasure_of_the_sender_deletes_a_waiting_list(cluster: World) -> None:
     await cluster.says(ORGANISER, "/participants")
     await cluster.presses(ORGANISER, ru("directory-import"))
-    await upload_spreadsheet(cluster, participants_xlsx(2, 3))
+    await send_spreadsheet(cluster, participants_xlsx(2, 3))
     waiting = "SELECT id FROM imports UNION ALL SELECT id FROM files"
     assert await cluster.rows(waiting)
     await cluster.says(ORGANISER, "/forget")

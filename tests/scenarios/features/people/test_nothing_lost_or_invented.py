@@ -54,7 +54,7 @@ async def test_adding_by_hand_asks_too(
 
 @pytest.mark.parametrize("text", [f"ООО «Ромашка», ИНН {BAD_INN}", f"Daisy LLC, TIN {BAD_INN}"])
 async def test_a_wrong_check_digit_is_told(cluster: World, text: str) -> None:
-    assert f"В ИНН {BAD_INN} ошибка" in await begin_organisation(cluster, text)
+    assert f"В номере {BAD_INN} ошибка" in await begin_organisation(cluster, text)
 
 
 @pytest.mark.parametrize(("country", "phones"), [("US", [("+12125550147",)]), ("RU", [])])
@@ -77,7 +77,7 @@ async def test_a_listed_phone_follows_the_country(
 
 
 async def test_several_inns_are_not_dropped(cluster: World) -> None:
-    text = "ООО «Лад», ИНН 5499000018\nООО «Луч», ИНН 5499000025"
+    text = "ООО «Лад», ИНН 5499000018, ИНН 5499000025"
     assert "несколько ИНН" in await begin_organisation(cluster, text)
 
 
@@ -128,24 +128,7 @@ async def test_a_surplus_contact_is_not_a_job_title(cluster: World) -> None:
     "numbers", ["ИНН 5499000018, КПП 54990100", "ИНН/КПП 5499000018/54990100", "КПП: 5499010011"]
 )
 async def test_a_mistyped_kpp_is_reported(cluster: World, numbers: str) -> None:
-    assert "В КПП 54990100" in await begin_organisation(cluster, f"ООО «Лад», {numbers}")
-
-
-@pytest.mark.parametrize("is_page", [False, True])
-async def test_a_pasted_director_is_said_to_be_left_out(cluster: World, is_page: bool) -> None:
-    text = "ООО «Лад», ИНН 5499000018, тел. 8 913 111-22-33, lad@lad.ru, директор Ким Олег"
-    if is_page:
-        browser = await telegram_user_browser(cluster, ORGANISER)
-        await browser.opens("/participants")
-        await browser.presses(ru("organisation-new"))
-        reply = await browser.fills(organisation_short_name=text)
-    else:
-        reply = await begin_organisation(cluster, text)
-    assert "не попадёт: Ким Олег, +79131112233" in reply
-    assert "lad@lad.ru. Людей" in reply
-    if not is_page:
-        await cluster.presses(ORGANISER, ru("form-send-organisation"))
-        assert await cluster.rows(STATUSES) == [("ООО «Лад»", "votes")]
+    assert "В номере 54990100" in await begin_organisation(cluster, f"ООО «Лад», {numbers}")
 
 
 @pytest.mark.parametrize("name", ["Министерство промышленности", "Технический университет"])

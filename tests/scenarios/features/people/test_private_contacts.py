@@ -38,6 +38,7 @@ LISTING = listing_forms.LISTING_FORM.questions_by_key
         [f"{NAME}, директор, 8 913 000-00-02, {EMAIL}"],
         [f"{NAME}, директор, {EMAIL}", "8 913 000-00-02"],
         [f"{NAME}, директор", f"8 913 000-00-02, {EMAIL}"],
+        [f"{NAME}, директор", f"Почта {EMAIL}\nтел. +7 (913) 000-00-02"],
     ],
 )
 async def test_only_staff_see_an_applicants_contacts(world: World, messages: list[str]) -> None:

@@ -2,7 +2,11 @@
 
 import-start = Import a list
 directory-import = Import a list
-import-register-hint = You can import a list from Excel or Word.
+import-register-hint = You can import a list from an Excel file, or paste it as text.
+import-one-file = Send one spreadsheet at a time.
+import-doubtful-list = Is this a list of participants?
+import-doubtful-list-body = These would be added as organisations: { $names }. The list has no INN, telephone or email, so it may be something else. Nothing is saved yet.
+import-are-participants = Yes, these are participants
 import-template-hint = The table of participants is also the template: you can add to it and import it again.
 form-name-import = participant list
 question-import_source = <b>Send the participant list as a file (Excel, ODS, CSV) or as text</b>

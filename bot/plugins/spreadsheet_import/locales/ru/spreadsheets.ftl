@@ -2,7 +2,11 @@
 
 import-start = Загрузить список
 directory-import = Загрузить список
-import-register-hint = Готовый список можно загрузить из Excel или Word.
+import-register-hint = Готовый список можно загрузить из файла Excel или вставить текстом.
+import-one-file = Присылайте таблицы по одной.
+import-doubtful-list = Это список участников?
+import-doubtful-list-body = Как организации будут добавлены: { $names }. В списке нет ни ИНН, ни телефонов, ни почты: возможно, он о другом. Пока ничего не сохранено.
+import-are-participants = Да, это участники
 import-template-hint = Таблица участников служит и образцом: её можно дополнить и загрузить обратно.
 form-name-import = список участников
 question-import_source = <b>Пришлите список участников: файлом (Excel, ODS, CSV) или текстом</b>

@@ -1,0 +1,37 @@
+"""Checks a form's answers about a person against the register, and asks what is missing."""
+
+from __future__ import annotations
+
+from bot.features.people.listings import forms, services
+from bot.features.people.models import Listing, ListingDetails
+from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.request import Request
+from bot.lib.mailboxes import is_same_mailbox
+from bot.lib.refusal import Refusal
+
+
+def read_details(request: Request, answers: Answers, old: Listing | None = None) -> ListingDetails:
+    """Return the details, or ask a question again if a name is missing or the address is the bot's.
+
+    A member must give a name, or the card would show that of whoever has the address.
+    """
+    details = forms.from_answers(answers)
+    stays_nameless = old and not old.name and old.email == details.email
+    if not (details.name or request.actor.is_organiser or stays_nameless):
+        raise QuestionNeededError(Refusal("listing-name-required"), {forms.NAME: None})
+    if not (details.name or details.email):
+        raise QuestionNeededError(Refusal("listing-needs-name"), {forms.NAME: None})
+    if is_same_mailbox(details.email, request.app.sender_email):
+        raise QuestionNeededError(Refusal("listing-address-is-bots"), {forms.EMAIL: None})
+    return details
+
+
+def is_shared_mailbox(request: Request, details: ListingDetails, answers: Answers) -> bool:
+    """Ask staff if the address is known under another name. A member is never asked."""
+    holder = services.find_other_holder(request, details.name, details.email)
+    if holder is None or not request.actor.is_organiser:
+        return False
+    if not answers.get(forms.HOLDER):
+        reason = Refusal("listing-address-known", email=details.email, name=holder.name)
+        raise QuestionNeededError(reason, {forms.KNOWN_EMAIL: details.email, forms.HOLDER: None})
+    return answers[forms.HOLDER] == forms.SHARED_MAILBOX

@@ -1,0 +1,151 @@
+"""Adding an organisation with its person, from the register or from a typed message.
+
+A list is not added here. A plug-in takes it by declaring a text handler for `NewOrganisation`.
+"""
+
+from __future__ import annotations
+
+import html
+from dataclasses import replace
+
+from bot.features.inbox.callbacks import SendToOrganisers
+from bot.features.inbox.handlers import check_own_message
+from bot.features.inbox.models import InboxItem, ItemState
+from bot.features.people import callbacks
+from bot.features.people.labels import STATUS_LABELS
+from bot.features.people.listings import forms as person
+from bot.features.people.listings.answers import is_shared_mailbox, read_details
+from bot.features.people.listings.services import list_person
+from bot.features.people.models import ListingRole, OrganisationStatus
+from bot.features.people.organisations import forms, rules, services, views
+from bot.features.people.organisations.directory import show_directory
+from bot.features.people.organisations.handlers import show_by_id
+from bot.framework.feature import FreeMessage
+from bot.framework.forms.engine import Answers, Draft, QuestionNeededError
+from bot.framework.forms.reviews import Review
+from bot.framework.forms.services import get_resumable_draft, handle_answer, open_form_with_defaults
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Closing, Marker, Screen, Text, screen
+from bot.lib.parsing.rich_text import RichText, html_to_text_with_urls
+from bot.lib.refusal import Refusal
+
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
+
+
+def review_addition(_request: Request, answers: Answers) -> Review:
+    effect = Text.of("organisation-new-effect", vote=answers.get(forms.VOTE, "unasked"))
+    if answers.get(forms.SAME, forms.ANOTHER) != forms.ANOTHER:
+        effect = Text("organisation-new-completes")
+    edits = {
+        forms.SHORT_NAME: Text("label-organisation_short_name"),
+        forms.INN: Text("label-organisation_inn"),
+        forms.CLUSTER_ROLE: Text("label-applicant_role"),
+    }
+    person_edits = {
+        person.NAME: Text("organisation-person"),
+        person.EMAIL: Text("label-listing_email"),
+        person.PHONE: Text("label-listing_phone"),
+    }
+    return Review(Text("organisation-new-review"), effect, edits=[edits, person_edits])
+
+
+def _import(request: Request, content: RichText) -> Screen | None:
+    """Return the preview of the plug-in that takes lists; None without one, or without a list."""
+    receive = request.app.features.text_handlers.get(callbacks.NewOrganisation)
+    if receive is None:
+        return None
+    return receive(request, callbacks.NewOrganisation(), FreeMessage(content))
+
+
+def hand_over_list(request: Request, draft: Draft, text: str) -> Screen | None:
+    """Close the form and import a list that was given for the name."""
+    if not text:
+        return None
+    request.store.drafts.delete(request.actor.id, draft)
+    return _import(request, RichText(html.escape(text, quote=False)))
+
+
+@routes.form(
+    callbacks.NewOrganisation,
+    forms.ORGANISATION_FORM,
+    refresh=show_directory,
+    preview=review_addition,
+    is_reviewed_on_page=False,
+    checks={forms.PASTED_LIST: hand_over_list},
+)
+def submit_organisation(request: Request, answers: Answers) -> Screen:
+    """Add an organisation with its person, or complete the one that it turns out to be.
+
+    Raises:
+        Refusal: If it is certainly there already.
+        QuestionNeededError: If it may be, and staff have not said.
+    """
+    details = forms.from_answers(answers)
+    match = services.load_index(request).find(details)
+    if match and match.is_certain:
+        status = STATUS_LABELS[match.organisation.status]
+        raise Refusal("organisation-exists", name=views.describe(match.organisation), status=status)
+    if match and not answers.get(forms.SAME):
+        reason = Refusal("organisation-may-exist", match=views.describe_likely_match(match))
+        raise QuestionNeededError(reason, {forms.MATCH: details.short_name, forms.SAME: None})
+    if match and answers[forms.SAME] != forms.ANOTHER:
+        same = match.organisation
+        given = replace(details, full_name=details.short_name)  # it may be a former name
+        services.update_details(request, same, rules.fill_missing(same.details, given))
+        _list_person(request, same.id, answers)
+        return show_by_id(request, same.id).prepend(Text("organisation-completed"))
+
+    chosen_status = OrganisationStatus(answers.get(forms.VOTE, OrganisationStatus.VOTES))
+    organisation_id = services.add_organisation(request, details, chosen_status)
+    _list_person(request, organisation_id, answers)
+    return show_by_id(request, organisation_id).prepend(Text("organisation-added"))
+
+
+def _list_person(request: Request, organisation_id: int, answers: Answers) -> None:
+    """List the form's person, if it has one. Beside others, they get no vote unasked."""
+    if not any(map(answers.get, [*forms.WITHOUT_PERSON, person.POSITION])):
+        return
+    details = read_details(request, answers)
+    has_people = request.store.listings.list_for(organisation_id)
+    role = ListingRole.CONTACT if has_people else ListingRole.MAIN
+    is_shared = is_shared_mailbox(request, details, answers)
+    list_person(request, organisation_id, role, details, is_shared_mailbox=is_shared)
+
+
+@routes.part(SendToOrganisers)
+def offer_to_add(request: Request, inbox_item_id: int) -> Screen:
+    if not request.actor.is_organiser:
+        return screen()
+    add = Button(Text("organisation-add-typed"), callbacks.AddAfterMessage(inbox_item_id))
+    return screen(buttons=[add.as_fallback()])
+
+
+@routes.button(
+    callbacks.AddAfterMessage, only_opens=True, refresh=show_directory, authorise=check_own_message
+)
+def add_after_message(request: Request, inbox_item: InboxItem) -> Screen:
+    """Import a held list, or answer the form's first question. An earlier draft is offered instead.
+
+    A list names many people, so the held copy goes: the import deletes its own when it ends.
+    """
+    if inbox_item.state is not ItemState.HELD:
+        raise Refusal("button-expired")
+    if preview := _import(request, RichText(inbox_item.html, inbox_item.files)):
+        request.store.drafts.close_open(request.actor.id)
+        request.store.inbox.delete(inbox_item.id)
+        return preview
+    if not inbox_item.html:
+        raise Refusal("organisation-file-not-read")
+    opened = open_form_with_defaults(request, forms.ORGANISATION_FORM)
+    draft = get_resumable_draft(request, forms.ORGANISATION_FORM.name, 0)
+    if draft.has_changes:
+        return opened.append(Closing(Text("organisation-draft-first")))
+    step = handle_answer(request, draft, html_to_text_with_urls(inbox_item.html))
+    if inbox_item.files:
+        return step.append(Closing(Text("organisation-files-left-out")))
+    return step
+
+
+FEATURE = routes.feature()

@@ -1,0 +1,96 @@
+"""A text about one organisation gives its name and person; a list is told from it."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.lib.parsing.organisation_text import TypedText, is_list, split_enumeration
+from bot.lib.parsing.requisites import extract_requisites
+
+
+def read(text: str) -> tuple[str, str]:
+    assert not is_list(text)
+    typed = TypedText(text)
+    found = extract_requisites(text)
+    name = typed.find_name(found)
+    return name, typed.find_person(name, found).name
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "Министерство промышленности, торговли и развития предпринимательства",
+        "Department for Business, Energy and Industrial Strategy",
+        "Smith, Jones & Partners",
+        "Новосибирский филиал ООО «Лад»",
+        "ООО «Иванов и Партнёры»",
+        "Институт ядерной физики им. Г. И. Будкера",
+        "Торговый дом «Заря» (Томск)",
+        "ИП Ким Олег Петрович",
+        "Центр Специалист",
+        "John Lewis",
+        "Лад, ООО",
+        "Acme, Inc.",
+        "Школа № 12",
+    ],
+)
+def test_a_name_alone_stays_as_it_is(name: str) -> None:
+    assert read(name) == (name, "")
+    assert split_enumeration(name) == name
+
+
+@pytest.mark.parametrize(
+    ("text", "name", "person"),
+    [
+        ("Add Kestrel Ltd, contact is Sam Okafor (CEO), 07700 900412", "Kestrel Ltd", "Sam Okafor"),
+        (
+            "Nick Harlow from Greenway Packaging wants to join, nick@example.org",
+            "Greenway Packaging",
+            "Nick Harlow",
+        ),
+        (
+            "Can you add Bluebell Ltd? Tom Reed, CEO, t@example.org",
+            "Bluebell Ltd",
+            "Tom Reed",
+        ),
+        (
+            "Company: Harbour Marine\nContact: Jo Bloggs\njb@example.org",
+            "Harbour Marine",
+            "Jo Bloggs",
+        ),
+        ("Организация: Технопарк\nКонтактное лицо: Ким Олег", "Технопарк", "Ким Олег"),
+        ("Организация: Технопарк\nОтветственный: Ким Олег", "Технопарк", "Ким Олег"),
+        (
+            "С уважением,\nАнна Дорохова\nДиректор\nАО «Керамика»\n8 913 111-22-33",
+            "АО «Керамика»",
+            "Анна Дорохова",
+        ),
+        ("Просим включить ООО «Лад» в состав кластера.\nКим Олег", "ООО «Лад»", "Ким Олег"),
+        ("Ким Олег, директор ООО «Лад», kim@example.org", "ООО «Лад»", "Ким Олег"),
+        ("ИП Ким Олег Петрович, тел 8 913 111-22-33", "ИП Ким Олег Петрович", "Ким Олег Петрович"),
+        ("ООО «Лад», директор Ким Олег, бухгалтер Орлова Анна, a@example.org", "ООО «Лад»", ""),
+        ("ООО «Лад»\nИНН 5499000018\nБанк: ПАО Сбербанк", "ООО «Лад»", ""),
+        ("ООО Лад 8 913 111-22-33", "ООО Лад", ""),
+        ("ООО Лад, г. Томск, ул. Ленина, 5", "ООО Лад", ""),
+        ("ООО «Бета-Мед» — оптовая торговля", "ООО «Бета-Мед»", ""),
+        ("Blue Sky, Jo Bloggs, info@example.org", "", ""),
+    ],
+)
+def test_the_name_and_person_are_found_or_left_empty(text: str, name: str, person: str) -> None:
+    assert read(text) == (name, person)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Ромашка\nЛад",
+        "Ромашка, Лад и Вектор",
+        "ООО Лад и ООО Луч",
+        "ООО «Лад» и ООО «Луч»",
+        "Acme Ltd and Blue Sky Ltd",
+        "ООО «Лад», ИНН 5499000018\nООО «Луч»",
+        "Ромашка — Иванов Иван, i@example.org\nЛад — Петров Пётр, p@example.org",
+    ],
+)
+def test_several_organisations_are_a_list(text: str) -> None:
+    assert is_list(text)
