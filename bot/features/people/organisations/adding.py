@@ -119,7 +119,7 @@ def offer_to_add(request: Request, inbox_item_id: int) -> Screen:
     if not request.actor.is_organiser:
         return screen()
     add = Button(Text("organisation-add-typed"), callbacks.AddAfterMessage(inbox_item_id))
-    return screen(buttons=[add.as_fallback()])
+    return screen(buttons=[add.as_rare()])
 
 
 @routes.button(
