@@ -35,6 +35,7 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
+    Closing,
     Heading,
     Marker,
     Options,
