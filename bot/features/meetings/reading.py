@@ -32,6 +32,7 @@ from bot.lib.parsing.sentences import (
     cut_marked_list,
     cut_plain_list,
     is_filler,
+    list_dates,
     list_unused,
     number_lines,
     repeat_months,
@@ -45,15 +46,18 @@ from bot.lib.parsing.text import has_list_marker, join_filled, split_list, strip
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary import reading as words
 from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
+from bot.lib.vocabulary.ballots import AND_PATTERN
 from bot.lib.vocabulary.meetings import AGENDA as AGENDA_NOUN
 from bot.lib.vocabulary.meetings import SAME_TIME
 
 _MAX_OFFERS = 2
+_MAX_TITLES = 3
 _MAX_TITLE_CHARS = 120
 _FIELD_LABEL = rf"^(?:{words.TITLE_LABEL}|{words.PLACE_LABEL}|{words.WHEN_LABEL}) ?:"
 _ROOM = rf"\b(?:{words.ROOM})\b"
 _EVENT = rf"(?<![\w-])(?:{words.EVENT})(?![\w-])"
 _REQUEST = rf"(?<![\w-])(?:{words.REQUEST_WORDS})(?![\w-])"
+_LENGTH = rf"(?:\d+ )?(?:{words.HOURS_OR_MINUTES})"
 _OUTSIDE_QUOTES = r"(?![^«“]{0,100}[»”])"
 
 
@@ -79,6 +83,8 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     old = datetime.fromisoformat(context.answers[START]).astimezone(context.now.tzinfo)
     sentences = to_sentences(split_lines(re.sub(f"(?i){SAME_TIME}", "", text)))
     _read_link(reading, sentences)
+    for sentence in sentences:  # a month's last day suits a deadline, but not a meeting
+        sentence.dates = [each for each in sentence.dates if "period" not in each.tokens]
     starts, is_sure = spoken_dates.read_move(sentences, context.now, old)
     starts = [start if " " in start else f"{start} {old:%H:%M}" for start in starts]
     reading.add(START, starts, is_sure=is_sure)
@@ -100,7 +106,9 @@ def _read_agenda(reading: Reading, lines: list[str]) -> list[str]:
     headings = [index for index, line in enumerate(lines) if _is_heading(line)]
     start = max(headings, default=0)
     is_sure = bool(headings)
-    if marked := cut_marked_list(lines[start:]):
+    marked = cut_marked_list(lines[start:])
+    # Bullets may also mark the day, the hour and the place.
+    if marked and (headings or _names_start(marked.before + marked.after)):
         first = start + len(marked.before)
         cut = CutText(lines[:first], lines[first:], [])
     elif headings:
@@ -117,8 +125,13 @@ def _read_agenda(reading: Reading, lines: list[str]) -> list[str]:
     return lines
 
 
+def _names_start(lines: Sequence[str]) -> bool:
+    return not all(each.is_limit for each in list_dates(to_sentences(lines)))
+
+
 def _unmark_field(line: str) -> str:
     """Keep "1. Date: 5 July" and "• Place: …" from being taken for agenda items."""
+    line = re.sub(rf"(?i)\b(?:{words.WILL_DISCUSS}) (?=[^.:]+, )", "agenda: ", line)
     bare = "".join(strip_list_markers([line]))
     return bare if says(rf"{_FIELD_LABEL}|^(?:{AGENDA_NOUN}).*:$", bare) else line
 
@@ -126,7 +139,7 @@ def _unmark_field(line: str) -> str:
 def _is_heading(line: str) -> bool:
     """Return whether a line introduces the agenda: with a colon, or in a few words."""
     with_colon = rf"(?:{words.AGENDA_HEADING})[^.:]{{0,40}}:(?! ?https?:)"
-    short = rf"^(?:\w+ )?(?:{words.AGENDA_HEADING})\w*(?: \w+)?$"
+    short = rf"^(?:\w+ )?(?:{words.AGENDA_HEADING})\w*(?: \w+)?$(?<!{words.PROGRAMME})"
     return says(f"{with_colon}|{short}", line) and not has_list_marker(line)
 
 
@@ -140,7 +153,7 @@ def _cut_after_heading(lines: list[str], index: int) -> tuple[CutText, bool]:
     items = strip_list_markers(sentence.split("; "))
     is_sure = len(items) > 1 or ", " not in sentence
     if not is_sure:
-        items = split_list(sentence, conjunction=",")
+        items = split_list(sentence, conjunction=AND_PATTERN)
     before = [*lines[:index], lines[index][: match.start()]]
     return CutText(before, items, [*others, *lines[index + 1 :]]), is_sure
 
@@ -188,15 +201,30 @@ def _read_times(reading: Reading, sentences: Sequence[Sentence], now: datetime) 
             ends.append(each)
         else:
             starts.append(each)
-    readings, is_sure = spoken_dates.take_moment(_choose_start(starts or asides), now)
+    readings, is_sure = spoken_dates.take_moment(
+        _choose_start(starts) or _choose_start(starts + asides), now
+    )
     reading.add(START, readings, is_sure=is_sure)
-    if len(ends) == 1 and re.fullmatch(r"\S+ \d\d:\d\d", reading.values.get(START, "")):
-        reading.values[END] = ends[0].text
-        ends[0].sentence.take(f"{ends[0].clause} {ends[0].text}".strip())
+    if re.fullmatch(r"\S+ \d\d:\d\d", reading.values.get(START, "")):
+        _read_end(reading, sentences, ends)
     replies = [each for each in limits if says(words.REPLY, each.sentence.text)]
     for last in (replies or limits)[-1:]:
         spoken_dates.read_deadline(reading, REPLY_BY, last, now, is_sure=bool(replies))
     return " " in "".join(readings)
+
+
+def _read_end(reading: Reading, sentences: Sequence[Sentence], ends: Sequence[DateWords]) -> None:
+    """Read "it should finish by noon", or else a length that follows the start."""
+    if len(ends) == 1:
+        reading.values[END] = ends[0].text
+        ends[0].sentence.take(f"{ends[0].clause} {ends[0].text}".strip())
+        return
+    for sentence in sentences:
+        match = search(rf"(?:{words.LASTING}) ({_LENGTH})\W*(?:$|,)", sentence.rest)
+        if match and not says(words.SIDE_EVENT, sentence.rest):
+            reading.values[START] += f" for {match[1]}"
+            sentence.take(match[0])
+            return
 
 
 def _choose_start(dates: Sequence[DateWords]) -> list[DateWords]:
@@ -245,7 +273,10 @@ def _read_place(reading: Reading, sentences: Sequence[Sentence]) -> None:
     places = [_reword(place, words.PLACE_TO_NOMINATIVE) for _sentence, place in found]
     reading.add(PLACE, places[:_MAX_OFFERS], is_sure=False)
     for sentence, place in found[:1]:
-        sentence.take(place)
+        if not says(
+            rf"^{CUT}, (?-i:[^\W\dA-Z{CYRILLIC_UPPER}])[^,]*$", sentence.prose
+        ):  # the title
+            sentence.take(place)
 
 
 def _find_places(prose: str) -> list[str]:
@@ -256,9 +287,11 @@ def _find_places(prose: str) -> list[str]:
     after_preposition = rf"\b(?:{words.AT_PLACE}):? (?:the |our )?(?:{room}|(?:\d+ )?{name})"
     opening_clause = rf"(?:^|(?<=[,(—])) ?(?:the )?(?:{room}|«[^»]*», ?{room})|^, {name}"
     end = rf"(?i){_REQUEST}| (?:{words.OR}|to|for)\b| [—–|-] |[;!?]"
+    last_words = rf"^, (?!.*{_REQUEST})[^\W\d]{{4}}[^,]{{,30}}$"  # right after the date
     places = []
     for part in prose.split(CUT):
-        if match := search(f"{after_preposition}|{opening_clause}", part):
+        match = search(f"{after_preposition}|{opening_clause}", part) or search(last_words, part)
+        if match:
             whole = match[0].lstrip(",") + re.split(end, part[match.end() :])[0]
             first, *clauses = whole.split(",")
             place = ",".join([first, *takewhile(_is_part_of_address, clauses)]).strip(EDGES)
@@ -298,7 +331,7 @@ def _offer_format(
 def _read_title(reading: Reading, sentences: Sequence[Sentence]) -> None:
     """Fill in a title that has a label. Otherwise offer a phrase that names a kind of meeting.
 
-    The second offer is the phrase beside the date, or else the opening one.
+    The phrase beside the date and the opening one come next.
     """
     found = []
     for sentence in sentences:
@@ -311,16 +344,16 @@ def _read_title(reading: Reading, sentences: Sequence[Sentence]) -> None:
     found.sort(key=lambda pair: is_filler(pair[1]))  # "meeting" alone says least
     events = [pair for pair in found if says(_EVENT, pair[1])]
     dated = [pair for pair in found if CUT in pair[0].rest and says(r"\d", pair[0].text)]
-    best = sorted(events[:1] + dated[:1] + found[:1], key=lambda pair: is_filler(pair[1]))
+    best = sorted(events[:2] + dated[:1] + found[:1], key=lambda pair: is_filler(pair[1]))
     for sentence, phrase in best[:1]:
         sentence.take(phrase)
     titles = dict.fromkeys(_to_title(phrase) for _sentence, phrase in best)
-    reading.add(TITLE, list(titles)[:_MAX_OFFERS], is_sure=False)
+    reading.add(TITLE, list(titles)[:_MAX_TITLES], is_sure=False)
 
 
 def _list_phrases(prose: str) -> list[str]:
     """Cut at punctuation and at such words as "we invite you", and trim the small words."""
-    separator = rf"(?i)(?:[,;:!?()|]|{CUT}| [—–-] |{_REQUEST}|https?\S+){_OUTSIDE_QUOTES}"
+    separator = rf"(?i)(?:[,;:!?()|]| @ |{CUT}| [—–-] |{_REQUEST}|https?\S+){_OUTSIDE_QUOTES}"
     leading = rf"(?i)^(?:(?:{words.SMALL_WORDS}|{words.BEFORE_TITLE})(?: |$))+"
     trailing = rf"(?i)(?: (?:{words.SMALL_WORDS}|{words.ONLINE}))+$"
     phrases = []

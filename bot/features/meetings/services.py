@@ -141,12 +141,12 @@ def add(request: Request, answers: Answers) -> int:
 
 def list_editable_keys(request: Request, meeting: Meeting) -> Collection[str]:
     """Return the keys of the questions. The body is fixed once the meeting has begun."""
-    keys = {question.key for question in forms.MEETING_FORM.questions}
+    editable = {question.key for question in forms.MEETING_FORM.questions}
     if _has_begun(request, meeting):
-        keys.remove(forms.BODY)
+        editable.remove(forms.BODY)
     if not takes_rsvps(meeting, request.now):
-        keys.remove(keys.REPLY_BY)
-    return keys
+        editable.remove(keys.REPLY_BY)
+    return editable
 
 
 def _has_begun(context: Context, meeting: Meeting) -> bool:

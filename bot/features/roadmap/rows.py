@@ -19,7 +19,7 @@ from bot.lib.parsing.sentences import (
     split_lines,
     split_sentences,
 )
-from bot.lib.parsing.spoken_dates import resolve
+from bot.lib.parsing.spoken_dates import list_coming, resolve
 from bot.lib.parsing.text import has_letters, normalise_filled, strip_list_markers
 from bot.lib.vocabulary import reading as words
 from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
@@ -39,7 +39,7 @@ _LAST_CELL = re.compile(rf"(.*\b[^\W\dA-Z{CYRILLIC_UPPER}]\w*) (?=[A-Z{CYRILLIC_
 """Matches up to the last capital after a word in lower case. Telegram turns tabs into spaces."""
 _OWNER_LABEL = re.compile(rf"(?i)[,.;(]? ?\b(?:{words.OWNER})(?:\b|(?<=\.))[ :—–-]*")
 _BEFORE_DUE = re.compile(
-    rf"(?i)(?:\W*\b(?:{words.LIMIT}|{words.SMALL_WORDS}|{words.REQUEST_WORDS})\b)+\W*$"
+    rf"(?i)(?:(?:^|[ ,;:(—–-]+)(?:{words.LIMIT}|{words.SMALL_WORDS}|{words.REQUEST_WORDS})\b)+\W*$"
 )
 _TASK_OF_PERSON = re.compile(r"^([A-Z]\w+(?: [A-Z]\w+)?) (?:to|will) ")
 """Matches "Keith to finish the report"."""
@@ -65,7 +65,9 @@ def read_rows(text: str, now: datetime) -> list[Row]:
     rows = []
     for line in _join_details(split_rows(text)[: MAX_ROWS * 3]):
         if _HEADING.match(line) and "\n" in text:
-            has_owner_before_due = says(f"(?:{words.OWNER}) [^|]*(?:{words.DUE_HEADING})", line)
+            has_owner_before_due = says(
+                f"(?:{words.OWNER_HEADING}) [^|]*(?:{words.DUE_HEADING})", line
+            )
             continue
         row = _read_row(line, now, is_day_first=is_day_first)
         if has_owner_before_due and (title := _LAST_CELL.match(row.title)):
@@ -121,7 +123,7 @@ def _join_details(lines: Sequence[str]) -> list[str]:
 def _read_row(line: str, now: datetime, *, is_day_first: bool) -> Row:
     row = Row(line)
     sentence = _to_sentence("".join(strip_list_markers([_ROW_NUMBER.sub("", line)])))
-    if due := _choose_due(sentence):
+    if due := _choose_due(sentence, now):
         readings, _is_sure = resolve(due.tokens.get("date", due.text), now)
         if len(readings) == 1 or (readings and is_day_first and "first" in due.tokens):
             row.due = datetime.strptime(readings[0][:10], "%d.%m.%Y").date()  # noqa: DTZ007 - a day
@@ -141,9 +143,11 @@ def _is_capitalised(cell: str) -> bool:
     return says(rf"^(?:(?-i:[A-Z{CYRILLIC_UPPER}«])\S*(?: |$))+$", cell)
 
 
-def _choose_due(sentence: Sentence) -> DateWords | None:
-    """Return the last date that follows "by", or else the last one: the end of "from … to …"."""
-    dates = [each for each in sentence.dates if each.has_day or "period" in each.tokens]
+def _choose_due(sentence: Sentence, now: datetime) -> DateWords | None:
+    """Return the last coming date that follows "by", or else the last one, which ends a span."""
+    dates = [
+        each for each in list_coming([sentence], now) if each.has_day or "period" in each.tokens
+    ]
     dates.sort(key=lambda each: each.is_limit)
     if not dates or says(rf"\b(?:{words.AFTER_DATE})\W*$", dates[-1].before):
         return None

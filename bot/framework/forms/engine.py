@@ -123,9 +123,14 @@ class ParseContext:
         return date.fromisoformat(typed) if typed else None
 
     def day_of(self, key: str) -> date:
-        """Return the day that a time alone is on: the one just typed, the answer's, or today."""
+        """Return the day that a time alone is on: the one just typed or offered, or the answer's.
+
+        Without any of these it is today.
+        """
         if self.typed_day:
             return self.typed_day
+        if key in self.answers.get(ASKED_KEY, "").split():
+            key = first_offer_key(key)
         try:
             answer = datetime.fromisoformat(self.answers[key])
         except (KeyError, ValueError):
@@ -168,6 +173,11 @@ def also_offered_key(question_key: str) -> str:
 def known_day_key(question_key: str) -> str:
     """Return the entry of `Draft.answers` with a day whose hour is still to be asked."""
     return f"known_day_{question_key}"
+
+
+def first_offer_key(question_key: str) -> str:
+    """Return the entry of `Draft.answers` with the answer that a question's first offer gives."""
+    return f"first_offer_{question_key}"
 
 
 def always_ask(_answers: Answers) -> bool:

@@ -130,6 +130,7 @@ def read_again(request: Request, form: Form, draft: Draft) -> Draft:
     base = _take_back(draft, [key for key in filled if draft.answers.get(key) == filled[key]])
     draft = base
     total = Reading()
+    first_offers: dict[str, str | None] = {}
     for text in reversed(list_texts(draft.answers)):
         reading = _read(request, form, base, text)
         for key, value in reading.values.items():
@@ -143,14 +144,17 @@ def read_again(request: Request, form: Form, draft: Draft) -> Draft:
             elif key not in updates or updates[key] != draft.answers[key]:
                 reading.unused += value.splitlines()
         for offer in reading.offers:
-            if all(_parse(request, form, draft, *pair) for pair in offer.items()):
-                total.offers.append(offer)
-            else:
+            parsed = [_parse(request, form, draft, *pair) for pair in offer.items()]
+            if not all(parsed):
                 total.unused += "\n".join(offer.values()).splitlines()
+            elif offer not in total.offers:
+                total.offers.append(offer)
+                key, *_others = offer
+                first_offers.setdefault(engine.first_offer_key(key), parsed[0].get(key))
         total.unused = [*reading.unused, *total.unused]
     asked_keys = [key for key, *_others in total.offers if not _is_answered(draft, key)]
     stored = {_READING_KEY: json.dumps(asdict(total)), engine.ASKED_KEY: " ".join(asked_keys)}
-    return engine.advance(form, _with(draft, stored))
+    return engine.advance(form, _with(draft, {**first_offers, **stored}))
 
 
 def _read(request: Request, form: Form, draft: Draft, text: Sequence[str]) -> Reading:

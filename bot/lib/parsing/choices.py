@@ -26,6 +26,7 @@ from bot.lib.parsing.sentences import (
 from bot.lib.parsing.spoken_dates import read_choice_of_dates, read_closing, split_choice_of_dates
 from bot.lib.parsing.text import split_list, strip_list_markers
 from bot.lib.vocabulary import reading as words
+from bot.lib.vocabulary.ballots import AND_PATTERN, OR_PATTERN
 
 _MAX_OFFERS = 2
 _LABEL = rf"(?:{words.OPTIONS_LABEL})"
@@ -101,7 +102,7 @@ def _split(line: str) -> tuple[list[str], bool]:
     options = strip_list_markers(re.split(r"; ?| \| | vs\.? |(?<![\d:/]) ?/ ?(?!/)| / ", line))
     if len(options) > 1:
         return options, True
-    return split_list(line), False
+    return split_list(line, OR_PATTERN if says(f" (?:{OR_PATTERN}) ", line) else AND_PATTERN), False
 
 
 def _take_options_in_line(sentences: Sequence[Sentence]) -> tuple[list[str], bool]:

@@ -85,7 +85,7 @@ _RANGE_START = (
 )
 _UNTIL = rf" (?:{words.UNTIL}) "
 _RANGE_END = rf"(?P<end>[0-9]{{1,2}})(?:[:.-](?P<end_minute>[0-9]{{2}}))?(?: ?{_O_CLOCK})?"
-_RANGE_DASH = r"[ -](?=\d+(?P=gap))|(?<=m)[ -]|[ -](?=[0-9:.]+ [ap]\.?m)|-(?!15|20)"
+_RANGE_DASH = r"[ -](?=\d+(?P=gap))|(?<=[m.])[ -]|[ -](?=[0-9:.]+ [ap]\.?m)|-(?!15|20)"
 """What joins two times in place of "to". «10-15» is left alone, since it may be 10:15."""
 _ZONE = rf"(?P<place>{any_of(words.ZONES)})"
 _UNIT = rf"(?P<unit>{any_of(words.DURATION_UNITS)})"
@@ -103,7 +103,8 @@ _TOKEN_PATTERNS = (
     ("date", rf"{_ON}(?P<year>[0-9]{{4}})(?P<mark>[./-])(?P<month>[0-9]{{1,2}})(?P=mark){_DAY}"),
     ("date", rf"{_ON}{_DAY}(?P<mark>[.-])(?P<month>[0-9]{{1,2}})(?P=mark){_YEAR}"),
     ("date", rf"{_ON}(?P<first>[0-9]{{1,2}})/(?P<second>[0-9]{{1,2}})(?:/{_YEAR})?"),
-    # "5 July", "July the 5th"
+    # "5-Jul-16", "5 July", "July the 5th"
+    ("date", rf"{_ON}{_DAY}-{_MONTH_NAME}(?:-{_YEAR})?"),
     ("date", rf"{_ON}{_DAY} ?(?:of )?{_MONTH_NAME}\.?{_YEAR_AFTER_MONTH_NAME}"),
     ("date", rf"{_ON}{_MONTH_NAME}\.? (?:the )?{_DAY}(?![0-9]){_YEAR_AFTER_MONTH_NAME}"),
     # «5 числа», "the 5th"
@@ -128,7 +129,7 @@ _TOKEN_PATTERNS = (
     (
         "time",
         (
-            rf"{_RANGE_START}(?: (?P<part>{words.AM_OR_PM}))?(?:{_UNTIL}|{_RANGE_DASH})"
+            rf"{_RANGE_START}(?: (?P<part>{words.AM_OR_PM})\.?)?(?:{_UNTIL}|{_RANGE_DASH})"
             rf"{_RANGE_END}(?: (?P<end_part>{words.AM_OR_PM}))?"
         ),
     ),

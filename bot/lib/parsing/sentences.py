@@ -24,7 +24,7 @@ EDGES = " ,;:.!|—–-"
 """The punctuation that is trimmed from a piece."""
 MONTH = any_of(date_words.MONTHS)
 
-_MAX_DATE_STARTS = 400
+_MAX_DATE_STARTS = 250
 """How many words of a text are tried as the start of a date. It bounds the processor time."""
 _LOOK_AHEAD_WORDS = 4
 """A date may need this many more words to be complete again, as «по московскому времени» does."""
@@ -44,6 +44,10 @@ _DATE_WORD = re.compile(
     rf"|\b(?:{date_words.HALF_TO_HOUR})",
     re.IGNORECASE,
 )
+_NUMBERED = re.compile(
+    rf"(?i)(?:{words.NUMBERED_THINGS})\.? \d(?!\d* (?:{MONTH}))|(?:{words.NAMED_AFTER_DAYS})\.? \d"
+)
+"""Matches "room 2.14", and «ул. 8 Марта», which is a street."""
 _FILLER = rf"(?:{words.SMALL_WORDS}|{words.REQUEST_WORDS}|{words.FIELD_WORDS})\b"
 
 
@@ -176,6 +180,10 @@ def split_lines(text: str) -> list[str]:
     text = re.sub("([0-9])\ufe0f?\u20e3", r"\1. ", text)
     text = re.sub(rf"(?im)^(?:{words.ITEM_LABEL}) (?:№ ?)?(\d\d?)[.:)] ", r"\1. ", text)
     text = re.sub(rf"(?im)^(\W*(?:{words.WHEN_LABEL}|{words.PLACE_LABEL}))\? ", r"\1: ", text)
+    text = re.sub(rf"(?m)^((?i:{words.SHORT_LABEL}))\s(?={_CAPITAL})", r"\1: ", text)
+    text = re.sub(r"(?m)^\((\d\d?)\) ", r"\1) ", text)
+    if re.search(r"(?m)^A[.)] .*\nB[.)] ", text):
+        text = re.sub("(?m)^[A-J][.)] ", "• ", text)
     text = re.sub(r"(?m)^[-_=]{2,}", "", re.sub("(?m)^[☐☑✅]", "• ", text))  # rules and boxes
     if re.search(rf"(?ms)^1 {_CAPITAL}.*^2 {_CAPITAL}", text):  # a table that has lost its tabs
         text = re.sub(rf"(?m)^(\d\d?) (?={_CAPITAL})", r"\1. ", text)
@@ -266,7 +274,8 @@ _DAY = r"\d\d?(?:-?[^\W\d]{1,2})?"
 _DAYS = rf"(?:{_DAY}(?:, ?|,? (?:{words.OR}) |[–-])){{1,9}}{_DAY}"
 _DAYS_BEFORE_MONTH = re.compile(rf"(?i)(?<![\w:./–-])(?P<days>{_DAYS}) (?P<month>{MONTH})\b")
 _DAYS_AFTER_MONTH = re.compile(
-    rf"(?i)(?<!\d )(?<!th )\b(?P<month>{MONTH}) (?P<days>{_DAYS})\b(?![:.]\d| ?[ap]m| (?:{MONTH})\b)"
+    rf"(?i)(?<!\d )(?<!th )\b(?P<month>{MONTH}) (?P<days>{_DAYS})\b"
+    rf"(?![:.]\d| ?[ap]m| (?:{MONTH})\b)"
 )
 
 
@@ -316,9 +325,7 @@ def find_dates(sentence: Sentence, starts_left: int) -> int:
 
 def _find_end_of_date(parts: Sequence[str], start: int) -> int:
     """Return the end of the longest date that begins at this word; `start` if none does."""
-    if start and says(
-        rf"^(?:{words.NUMBERED_THINGS})\.? \d", " ".join(parts[start - 1 : start + 1])
-    ):
+    if start and _NUMBERED.match(" ".join(parts[start - 1 : start + 2])):
         return start
     longest = start
     end = start
@@ -331,7 +338,7 @@ def _find_end_of_date(parts: Sequence[str], start: int) -> int:
 
 
 def _is_date(text: str, after: str) -> bool:
-    """Return whether words are a date where they stand: the 2 of "2nd floor" is none."""
+    """Return whether words are a date where they stand: "2nd" in "2nd floor" is none."""
     tokens = _tokenise(text)
     keys = tokens.keys()
     if not keys & {"date", "weekday", "week", "time", "period"}:
@@ -341,8 +348,9 @@ def _is_date(text: str, after: str) -> bool:
         return False
     if keys == {"date", "number"} and ends_with_number:  # "10th anniversary"
         return not says(rf"^(?!(?:{words.SMALL_WORDS})\b)[^\W\d]", after)
-    is_lone_number = "bare" in keys and "part" not in keys
-    # Such as "1.5" and "3-5", and "10.02, 11.02", whose second date would pass for an hour.
+    is_lone_number = "part" not in keys and tokens.get("time", "-").strip(".") == tokens.get("bare")
+    is_lone_number |= keys == {"time", "bare"}
+    # Such as "1.5" and "3-5". In "10.02, 11.02" the second date would pass for an hour.
     is_other_number = says(r"^\W*\d\d?(?:\.\d|[–-](?!00|30)\d\d?)\W*$|^may\W*$", text)
     is_second_date = says(r"^\d\d?\.(?:0[1-9]|1[0-2])$", tokens.get("time", "").rstrip("."))
     return not (is_lone_number or is_other_number or is_second_date)

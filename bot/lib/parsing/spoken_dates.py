@@ -121,8 +121,9 @@ def read_closing(reading: Reading, key: str, sentences: Sequence[Sentence], now:
     for each in reversed(list_coming(sentences, now)):
         lead = each.before.rpartition(": ")[2]
         is_limit = each.is_limit or says(f"{words.ENDING}|{words.DUE_LABEL}", lead)
-        is_about_answers = says(words.CLOSING, f"{lead} {each.after}") and "?" not in each.after
-        if is_limit and (is_about_answers or is_filler(each.clause + each.after)):
+        is_about_answers = says(words.CLOSING, f"{lead} {each.after}")
+        stands_apart = each.sentence is not sentences[0] or is_filler(each.clause + each.after)
+        if is_limit and "?" not in each.after and (is_about_answers or stands_apart):
             read_deadline(reading, key, each, now, is_sure=each.has_day)
             return
 

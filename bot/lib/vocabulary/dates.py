@@ -105,7 +105,7 @@ DAY_OFFSETS = _expand_synonyms(
         "позавчера": -2,
         "вчера|yesterday": -1,
         "сегодня|today": 0,
-        "завтра|tomorrow": 1,
+        "завтра|tomorrow|tmrw": 1,
         "послезавтра|day after tomorrow": 2,
     }
 )
@@ -113,7 +113,7 @@ DAY_OFFSETS = _expand_synonyms(
 
 DURATION_UNITS = _expand_synonyms(
     {
-        "минуту|минуты|минут|мин|minute|minutes|min": (DurationUnit.MINUTE, 1),
+        "минуту|минуты|минут|мин|minute|minutes|mins|min": (DurationUnit.MINUTE, 1),
         "полчаса|half an hour": (DurationUnit.MINUTE, 30),
         "час|часа|часов|hour|hours": (DurationUnit.MINUTE, 60),
         "полтора часа|1.5 часа|hour and a half|1.5 hours": (DurationUnit.MINUTE, 90),

@@ -28,10 +28,13 @@ REQUEST_WORDS = (
     r"|состо[ия]тся|пройд[её]т|буд[еу][тм]|жд[её]м|едем|ид[её]м|встречаемся|собираемся|зов[её]т"
     r"|начн[её]тся|начинаем|должн[аоы]|должен|быть|готов[аоы]?"
     r"|вас|вам|всех|всем|мы|нас|что|котор\w+|коллеги|друзья"
-    r"|please|pls|plz|kindly|can|could|let['’]?s|need|wants?|would|like|set|schedule[d]?|book|arrange"
-    r"|organi[sz]e|create|add|put|invit(?:e[sd]?|ing)|reminder|move[d]?|push|make|find|start|run|ask"
+    r"|please|pls|plz|kindly|can|could|let['’]?s|need|wants?|would|like|set|schedule[d]?"
+    r"|book|arrange"
+    r"|organi[sz]e|create|add|put|invit(?:e[sd]?|ing)|reminder|move[d]?|push|make|find"
+    r"|start|run|ask"
     r"|reschedule[d]?|postponed?|hold(?:ing)?|held|host(?:ing)?|having|join|attend|takes?|place"
-    r"|is|are|will|be|been|has|have|we(?:['’]\w+)?|you|us|our|your|everyone|all|that|this|there|meets?"
+    r"|is|are|will|be|been|has|have|we(?:['’]\w+)?|you|us|our|your|everyone|all|that|this"
+    r"|there|meets?"
 )
 """The words with which a secretary asks for something or a letter announces it.
 
@@ -51,15 +54,19 @@ FIELD_WORDS = (
 UNTIL = "до|by|before|until|till"
 LIMIT = (
     "до|по|ко?|не поз(?:днее|же)(?: чем)?|срок(?: исполнения)?|в срок(?: до)?|дедлайн"
-    "|by|until|till|before|no later than|deadline(?: is)?|due(?: date)?|clos(?:es|ing)(?: on)?"
+    "|by|until|till|before|no later than|(?:deadline|cut-off)(?: is)?|due(?: date)?"
+    "|clos(?:es|ing)(?: on)?"
 )
 """What stands right before the date of a deadline: "by", "not later than", "term"."""
 
 NUMBERED_THINGS = (
-    r"каб(?:инет\w?)?|ауд(?:итори\w)?|оф(?:ис\w?)?|комн\w*|зал\w?|переговор\w+|д|дом|корп\w*|ул|пл"
-    r"|пр|им|улиц\w|площад\w|п|пункт\w*|ст|верси\w|№|room|rm|suite|floor|item|version|no"
+    r"каб(?:инет\w?)?|ауд(?:итори\w)?|оф(?:ис\w?)?|комн\w*|зал\w?|переговор\w+|(?-i:д|п)"
+    r"|дом|корп\w*"
+    r"|пункт\w*|ст|верси\w|№|room|rm|suite|floor|item|version|no"
 )
-"""After these a number is no date: "room", "house", "street", "item", "version"."""
+"""After these a number is no date: "room", "house", "item", "version"."""
+NAMED_AFTER_DAYS = r"ул|пл|пр|им|улиц\w|площад\w|проспект\w?"
+"""Streets and squares, which are often named after a date."""
 
 COUNTED_THINGS = (
     r"этаж|корпус|зал|кабинет|аудитори|павильон|цех|подъезд|класс|человек|млн|тыс|руб|%"
@@ -80,9 +87,14 @@ OTHER_ZONE = r"по \w+ времени|[\w ]{2,25} time\b|(?-i:[A-Z]{1,3}[SD]?T\
 
 # Meetings
 
-GREETING = r"уважаем|дорог|добр[ыо]|здравств|привет|\b(?:dear|hi|hello|from|to:|sent|forwarded)\b"
+GREETING = (
+    r"переслано|уважаем|дорог|добр[ыо]|здравств|привет|\b(?:dear|hi|hello|from|to:|sent"
+    r"|forwarded)\b"
+)
 BEFORE_LABEL = "the|new|новый|новое|новая"
-TITLE_LABEL = "тема(?: встречи| заседания| собрания)?|название|мероприятие|title|topic|event|what"
+SHORT_LABEL = "что|где|место|тема|what|where|venue|topic"
+"""The labels that are known without a colon, as in a table that has lost its tabs."""
+TITLE_LABEL = "тема(?: встречи| заседания| собрания)?|название|что|title|topic|event|what"
 PLACE_LABEL = (
     "мест[оа](?: проведения| встречи| сбора| прежнее)?(?: собрания| заседания)?|адрес|где"
     "|place|venue|where|location|address"
@@ -90,10 +102,15 @@ PLACE_LABEL = (
 WHEN_LABEL = r"(?:дата|время|когда|начало|date|time|when|starts?)(?:[ &/]+[^\W\d]+){0,4}"
 
 AGENDA_HEADING = (
-    r"повестк|вопросы(?= ?:|$| для| на| к )|обсу[дж]|рассмотр|программ[ае]|\bтемы|\bв плане"
+    r"повестк|вопросы(?= ?:|$| для| на| к )|обсу[дж]|рассмотр|программ[ае]|\bтемы|о ч[её]м"
     r"|agenda|discuss|cover|items|topics|programme|business"
 )
 """A part of the words that introduce an agenda: "questions", "we will discuss", "programme"."""
+
+PROGRAMME = "программа"
+"""Alone on its line, this heads a whole paper and not its list."""
+WILL_DISCUSS = "обсудим|рассмотрим|to discuss|we will discuss"
+"""The words after which a sentence may list the agenda without a colon."""
 
 EVENT = (
     r"(?:собрани|заседани|совещани|правлени|обсуждени|обучени|слушани|открыти|мероприяти)[еяию]"
@@ -107,7 +124,9 @@ EVENT = (
 )
 """The nouns for kinds of meeting, in the cases that an invitation uses."""
 
-BEFORE_TITLE = r"проведении|принять участие|участие|участников|членов|members|next|subject|re|fwd?"
+BEFORE_TITLE = (
+    r"проведении|принять участие|участие|участников|членов|members|next|subject|invitation|re|fwd?"
+)
 """Words that only lead up to a title: "(on) holding", "to take part", "members"."""
 
 TO_NOMINATIVE = (
@@ -132,8 +151,10 @@ ROOM = (
     r"|отел[еьи]|кафе|дк|бц|каб|ауд|ул|пр|пл|пер|наб|проспект\w?|шоссе|переул\w+|(?:пр-к?т)"
     r"|(?:аудитори|переговор(?=[нк])|гостиниц|площадк|здани|библиотек|администраци|проходн|улиц"
     r"|набережн|министерств|правительств|мэри|точк[ае] кипени|комнат|дирекци|приёмн)\w+|тпп"
-    r"|\w*room|hall|offices?|cent(?:re|er)|hotel|house|building|floor|lane|street|st|road|rd|avenue"
-    r"|chamber|library|park|suite|college|campus|hub|inn|caf[eé]|restaurant|site|plant|hq|lab|canteen"
+    r"|meeting room|\w*room|hall|offices?|cent(?:re|er)|hotel|house|building|floor|lane"
+    r"|street|st|road|rd|avenue"
+    r"|chamber|library|park|suite|college|campus|hub|inn|caf[eé]|restaurant|site|plant|hq"
+    r"|lab|canteen"
 )
 """The nouns for rooms, buildings and streets."""
 
@@ -166,18 +187,25 @@ MATERIALS = (
 )
 """Words beside a link that leads to something else."""
 ACCESS = (
-    r"\b(?:код|пароль|пин|идентификатор|номер (?:встречи|конференции)|passcode|password|code|pin|id)"
+    r"\b(?:код|пароль|пин|идентификатор|номер (?:встречи|конференции)|passcode|password"
+    r"|code|pin|id)"
     r"\b[^\d\n]{0,25}\d|\b(?:пароль|код доступа|passcode|password):? \S"
 )
 """A passcode or a call's number, with its label."""
 
 SIDE_EVENT = (
-    r"регистрац|\bсбор|кофе|фуршет|\bобед|автобус|выезд|отправлен|разошл|пришл|\bот$"
-    r"|прошл|следующее|registration|doors|arriv|coffee|refreshments|lunch|drinks"
-    r"|coach|sent:|dated|^next meeting:|circulat|last "
+    r"регистрац|\bсбор|кофе|фуршет|\bобед|автобус|выезд|отправлен|разошл|пришл|\bот$|прошл"
+    r"|следующее|registration|doors|arriv|coffee|refreshments|lunch|drinks|coach|sent:|dated"
+    r"|^next meeting:|circulat|last "
 )
 """Words before a time that is not the start: "registration", "gathering", "bus", "dated"."""
-ENDING = r"законч|оконча|финиш|заверш|конец|продл|wrap|finish|\bends?\b|\bclose|done|over by|until"
+ENDING = (
+    r"законч|оконча|финиш|заверш|конец|продл|закрыва"
+    r"|shuts|wrap|finish|\bends?\b|\bclose|done|over by|until"
+)
+HOURS_OR_MINUTES = "полчаса|полтора часа|час|минут|мин|an hour|hours?|minutes|mins?"
+LASTING = r"\bна|займ\w+|(?:продолж|длит)\w+:?|\bfor|duration:?|lasts?|,"
+"""What stands before the length of a meeting: "for", "will take", "duration"."""
 REPLY = (
     r"подтвер|ответ|сообщи|участи|регистр|заявк|запис|запиш|отмет|отпиш|напиш|спис"
     r"|rsvp|repl|respon|confirm|know|regist|names|book|sign up|attend|numbers"
@@ -200,13 +228,14 @@ CLOSING = (
 """A part of the words beside the date by which people answer or vote."""
 DUE_LABEL = "срок|дедлайн|deadline"
 OPTIONS_LABEL = (
-    "варианты(?: ответ\\w+)?|кандидат(?:ы|уры)|ответы|options|candidates|choices|nominees"
+    "варианты(?: ответ\\w+)?|кандидат(?:ы|уры)|ответы|options|(?:candidates|choices"
+    "|nominees)(?: are)?"
 )
-PUT_TO_VOTE = r"голосова|голосуе|против|решени|вопрос|put to|vote|ballot|motion|resolution|approv"
+PUT_TO_VOTE = r"голос[оу]|заочк|против|решени|вопрос|put to|vote|ballot|motion|resol|approv"
 """A part of the words before the colon that introduces motions."""
 DECIDING = r"\w+(?:[аяеиыу]ть|ти)\s(?!на голос)|(?:to|approve|adopt|elect|appoint)\s"
 """The verb with which a motion itself begins, but not «поставить на голосование»."""
-VOTING = r"голос|бюллетен|ответ(?!ствен)|\bvot|ballot|repl|respon(?!sib)"
+VOTING = r"голос|бюллетен|вернуть|ответ(?!ствен)|\bvot|ballot|repl|respon(?!sib)"
 """A part of the words of a sentence that is about the vote, and not part of the motion."""
 ASKING = (
     r"^(?:(?:узнай|спроси|выясни)(?:те)?(?: у \w+)?|(?:ask|poll)(?: the)?(?: \w+)?(?= wh| if| how)"
@@ -224,6 +253,7 @@ SIGN_OFF = (
 
 # Road maps
 
-OWNER = r"отв\.|ответственн\w+|отвечает|отвечают|исполнител[ьи]|owner|responsible|lead(?= ?:)"
+OWNER = r"отв\.|ответственн\w+|отвеча[ею]т|исполнител[ьи]|owner|responsible|lead(?= ?:)"
+OWNER_HEADING = rf"{OWNER}|кто|who|lead"
 DUE_HEADING = r"срок|дата|когда|due|date|deadline|when|target"
 TASK_HEADING = r"мероприят|наименован|задач|этап|пункт|что|milestone|task|action|activity|item|what"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.meetings.action_items.parser import (
+from bot.features.roadmap.assignees import (
     ActionItemLine,
     find_name_index,
     means_all_participants,

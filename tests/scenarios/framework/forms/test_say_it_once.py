@@ -1,0 +1,212 @@
+"""An organiser's own message fills the form of the job that she presses (product rule 6)."""
+
+from __future__ import annotations
+
+from collections import Counter
+from pathlib import Path
+
+import pytest
+
+from tests.support import typed_texts
+from tests.support.labels import ru
+from tests.support.snapshots import cached_step
+from tests.support.steps.meetings import call_meeting, open_meeting
+from tests.support.steps.records import texts, wait
+from tests.support.steps.voters import VOTER_BASE, add_voters
+from tests.support.typed_texts import Verdict
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+MEMBER = VOTER_BASE + 2
+CALL = ru("shortcut-meeting")
+VOTE = ru("typed-to-vote")
+ROAD_MAP = ru("typed-to-roadmap")
+YES = ru("form-offer-yes")
+SENTENCE = (
+    "Общее собрание 19 марта в 11:00 в технопарке, конференц-зал. "
+    "Повестка: создание организации; её форма; дорожная карта."
+)
+LETTER = """Тема: Экспорт
+Дата: 19 марта, 11:00
+Место: зал 2
+Ссылка для подключения: https://meet.example.org/a
+Код доступа: 551902
+Повестка:
+1. Отчёт — докладчик Иванов И.И.
+2. План
+Просим подтвердить участие до 16 марта.
+При себе иметь паспорт."""
+MOTIONS = (
+    "Уважаемые коллеги! Просим проголосовать по вопросам:\n"
+    "1. Утвердить смету\n2. Принять план\nСпасибо"
+)
+
+
+@pytest.fixture
+@cached_step
+async def cluster(world: World) -> World:
+    await add_voters(world, 2, 3)
+    return world
+
+
+async def start(world: World, text: str, *labels: str) -> str:
+    await world.says(ORGANISER, text)
+    return await world.presses(ORGANISER, *labels)
+
+
+async def edit_message(world: World, old: str, new: str) -> str:
+    [message] = [each for each in world.telegram.data.messages.values() if each.text == old]
+    world.telegram.edit(ORGANISER, message.message_id, new)
+    await world.settle()
+    return world.screen(ORGANISER)
+
+
+@pytest.mark.essential
+async def test_a_sentence_becomes_an_invitation_in_five_actions(cluster: World):
+    await start(cluster, SENTENCE, CALL, "Общее собрание", "технопарк", "Пригласить")
+    invitation = cluster.screen(MEMBER)
+    for words in ("19 марта", "11:00", "технопарк, конференц-зал", "3. Дорожная карта"):
+        assert words in invitation
+
+
+async def test_a_letter_keeps_its_passcode_speaker_reply_date_file_and_other_words(cluster: World):
+    cluster.telegram.send_file(ORGANISER, "plan.pdf", b"%PDF-1.4", caption=LETTER)
+    await cluster.settle()
+    review = await cluster.presses(ORGANISER, CALL, ru("meeting-mode-both"))
+    assert "Не вошло:\nПри себе иметь паспорт." in review
+    assert "Не вошло" not in await cluster.presses(ORGANISER, ru("form-add-unused"))
+    await cluster.presses(ORGANISER, "Пригласить")
+    await wait(cluster, minutes=1)
+    chat = str(cluster.messages(MEMBER)).replace("\\xa0", " ")
+    for words in ("551902", "Иванов", "16 марта", "plan.pdf", "При себе иметь паспорт"):
+        assert words in chat
+
+
+async def test_a_link_is_shown_as_left_out_if_they_meet_only_in_a_hall(cluster: World):
+    review = await start(cluster, LETTER, CALL, ru("meeting-mode-hall"))
+    assert "meet.example.org" in review.partition("Не вошло")[2]
+
+
+async def test_a_letter_can_be_pasted_at_the_first_question(cluster: World):
+    await cluster.says(ORGANISER, "/menu")
+    await cluster.presses(ORGANISER, CALL)
+    await cluster.says(ORGANISER, LETTER)
+    assert "2. План" in await cluster.presses(ORGANISER, ru("meeting-mode-both"))
+
+
+async def test_labelled_lines_at_the_place_are_not_all_the_place(cluster: World):
+    await cluster.says(ORGANISER, "/menu")
+    await cluster.presses(ORGANISER, CALL)
+    await cluster.says(ORGANISER, "Совет", "19 марта в 11:00")
+    await cluster.presses(ORGANISER, ru("meeting-mode-hall"))
+    review = await cluster.says(ORGANISER, "Дата: 20 марта\nВремя: 12:00\nМесто: зал 2", "а; б")
+    card, _heading, left_out = review.partition("Не вошло")
+    assert "зал 2" in card
+    assert "2. б" in card
+    assert "20" in left_out
+    assert "Дата:" not in card
+
+
+async def test_a_day_without_an_hour_asks_only_the_hour(cluster: World):
+    await start(cluster, "Годовое собрание 22 апреля, время уточню", CALL, "Годовое собрание")
+    assert "22 апреля, 15:00" in await cluster.says(ORGANISER, "15")
+
+
+async def test_a_typed_hour_is_on_the_day_that_is_offered(cluster: World):
+    await start(cluster, "Совет 25 марта в 2:30", CALL, "Совет")
+    assert "25 марта, 14:30" in await cluster.says(ORGANISER, "14:30")
+
+
+async def test_editing_the_message_reads_it_again_and_keeps_her_answers(cluster: World):
+    await start(cluster, SENTENCE, CALL)
+    await cluster.says(ORGANISER, "Учредительное собрание")
+    await cluster.presses(ORGANISER, "технопарк")
+    edited = SENTENCE.replace("19 марта", "20 марта").replace("в технопарке", "в офисе")
+    await edit_message(cluster, SENTENCE, edited)
+    review = await cluster.presses(ORGANISER, "офис")
+    for words in ("Учредительное собрание", "20 марта", "офис"):
+        assert words in review
+
+
+async def test_an_earlier_draft_is_replaced_only_if_she_says_so(cluster: World):
+    await start(cluster, LETTER, CALL)
+    await cluster.says(ORGANISER, "/menu")
+    assert ru("form-draft-found") in await start(cluster, SENTENCE, CALL)
+    await cluster.presses(ORGANISER, ru("form-use-new-text"), "Общее собрание")
+    assert "Её форма" in await cluster.presses(ORGANISER, "технопарк")
+
+
+async def test_a_member_is_offered_no_job(cluster: World):
+    await cluster.says(MEMBER, SENTENCE)
+    assert not {CALL, VOTE, ROAD_MAP} & set(await cluster.all_labels(MEMBER))
+
+
+@pytest.mark.parametrize(
+    ("text", "start_words"),
+    [
+        ("на час позже", "16 марта, 11:00"),
+        ("23 марта", "23 марта, 10:00"),
+        ("23 марта, в то же время", "23 марта, 10:00"),
+        ("на пятницу 20-е на два часа дня, место то же", "20 марта, 14:00"),
+    ],
+)
+async def test_a_move_is_said_as_to_a_colleague(cluster: World, text: str, start_words: str):
+    await call_meeting(cluster)
+    await open_meeting(cluster, ORGANISER, ru("record-move"))
+    assert "Не вошло" not in await cluster.says(ORGANISER, text)
+    await cluster.presses(ORGANISER, ru("record-save"))
+    await wait(cluster, minutes=10)
+    assert start_words in cluster.screen(MEMBER).splitlines()[0]
+
+
+async def test_options_between_commas_are_offered_and_a_poll_says_that_it_takes_no_file(cluster):
+    caption = "Какой формат удобнее? очно, онлайн или смешанный"
+    cluster.telegram.send_file(ORGANISER, "plan.pdf", b"%PDF-1.4", caption=caption)
+    await cluster.settle()
+    asked = await cluster.presses(ORGANISER, VOTE, ru("ballot-kind-opinion_poll"))
+    assert "очно\nонлайн\nсмешанный" in asked
+    review = await cluster.presses(ORGANISER, YES, ru("poll-anonymity-named"))
+    assert "Файлы не войдут" in review
+
+
+@pytest.mark.parametrize(("answer", "count"), [("separate", 2), ("whole", 1)])
+async def test_lines_around_motions_are_asked_about(cluster: World, answer: str, count: int):
+    labels = (VOTE, ru("ballot-kind-motion"), ru(f"absentee-split-{answer}"))
+    review = await start(cluster, MOTIONS, *labels)
+    assert ("Не вошло" in review) == (answer == "separate")
+    await cluster.presses(ORGANISER, "Начать")
+    questions = [question for (question,) in await cluster.rows("SELECT question FROM ballots")]
+    assert len(questions) == count
+    assert ("Спасибо" in str(questions)) == (answer == "whole")
+
+
+@pytest.mark.essential
+async def test_a_road_map_of_18_rows_takes_three_actions(cluster: World):
+    [(owner,)] = await cluster.rows("SELECT short_name FROM organisations WHERE id = 1")
+    rows = [f"{day}. Пункт номер {day} готов — до {day} мая — {owner}" for day in range(1, 18)]
+    review = await start(
+        cluster, "\n".join([*rows, "18. Знак — II квартал", "19. Выставка"]), ROAD_MAP
+    )
+    assert "30 июня («II квартал»)" in review
+    assert "Выставка" in review.partition("Не вошло")[2]
+    before = len(texts(cluster, MEMBER))
+    await cluster.presses(ORGANISER, ru("form-send-action_item"))
+    await wait(cluster, minutes=15)
+    assert await cluster.rows("SELECT count(*), count(organisation_id) FROM action_items") == [
+        (18, 17)
+    ]
+    assert len(texts(cluster, MEMBER)) == before + 1
+
+
+@pytest.mark.parametrize("path", sorted(typed_texts.FIXTURES.iterdir()), ids=lambda path: path.stem)
+async def test_labelled_texts_are_read(path: Path, tmp_path: Path):
+    """The reader was written with these at hand, so this only guards against losses."""
+    world = await typed_texts.open_cluster(tmp_path)
+    findings = []
+    try:
+        for case in typed_texts.load_cases(path):
+            findings += await typed_texts.score(world, case)
+    finally:
+        await world.close()
+    assert [each for each in findings if each.verdict is Verdict.WRONG] == []
+    assert Counter(each.verdict for each in findings)[Verdict.MISSED] <= 0.15 * len(findings)
