@@ -17,6 +17,7 @@ nav:
       - organisers.md
       - Основы:
           - organisers/rules.md
+          - organisers/from-a-message.md
           - organisers/mistakes.md
           - organisers/hand-over.md
       - Участники:
