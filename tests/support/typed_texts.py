@@ -187,7 +187,7 @@ def _matches(field: str, got: str, want: Any) -> bool:
     if field == "agenda":
         items = [line.title for line in decode_agenda(got)]
     elif field == "motions":
-        items = split_questions(got)[0]
+        items = [re.sub("(?i)^that ", "", each) for each in split_questions(got)[0]]
     elif re.match(r"\d\d\.\d\d\.20", got):
         items = [
             re.sub(r"(\d\d)\.(\d\d)\.(\d{4}) ?([\d:]*).*", r"\3-\2-\1T\4", each) for each in items

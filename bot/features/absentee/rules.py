@@ -43,7 +43,7 @@ def split_questions(text: str) -> tuple[list[str], list[str]]:
             items[-1].append(line)
         else:
             before.append(line)
-    if len(items) <= 1:
+    if len(items) <= 1 or "".join(before).endswith("?"):  # under a question they are options
         return [text], []
     first, *rest = items[-1]
     continuation = list(

@@ -52,8 +52,10 @@ from bot.framework.forms.questions import (
     to_picked_id,
     yes_or_no,
 )
+from bot.framework.forms.reading import TEXTS_KEY
 from bot.framework.request import Context
 from bot.framework.screen import Text
+from bot.lib.parsing.choices import ChoiceKeys, read_choice
 from bot.lib.parsing.text import (
     filled_lines,
     normalise_filled,
@@ -375,6 +377,12 @@ def _change_kind(kind: str, context: ParseContext) -> dict[str, str | None]:
     updates |= _list_kind_defaults(kind, answers)
     if kind == ELECTION:  # its secrecy is a deciding question
         updates |= {ELECTS: None, PROCEDURE: None}
+    if old_kind == BallotKind.MOTION and QUESTION in answers and TEXTS_KEY not in answers:
+        # A page's field is not kept as a message, so the options are read from it here.
+        keys = ChoiceKeys(QUESTION, OPTIONS, deadline="")
+        read = read_choice(answers[QUESTION], context.now, keys).values
+        if read.keys() == {QUESTION, OPTIONS}:
+            updates |= read
     return updates
 
 

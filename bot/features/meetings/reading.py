@@ -296,7 +296,7 @@ def _find_places(prose: str) -> list[str]:
             first, *clauses = whole.split(",")
             place = ",".join([first, *takewhile(_is_part_of_address, clauses)]).strip(EDGES)
             is_event = says(_EVENT, first) and not says(_ROOM, match[0])
-            if not (is_event or says(words.ONLINE, first)):
+            if not (is_event or is_filler(first) or says(words.ONLINE, first)):
                 places.append(re.sub(r"^([^(]*)\).*", r"\1", place))
     return places
 

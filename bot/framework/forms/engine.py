@@ -700,7 +700,8 @@ def advance(form: Form, draft: Draft) -> Draft:
     answers = merge(draft.answers, {ASKED_KEY: " ".join(sorted(asked_keys)) or None})
     draft = replace(draft, answers=answers)
     for key in _applicable_keys(form, answers):
-        if key not in answers or key in asked_keys:
+        is_offered = key in asked_keys and answers.get(key) == draft.initial_answers.get(key)
+        if key not in answers or is_offered:
             draft = _move_to(draft, key)
             day = answers.get(known_day_key(key))
             return replace(draft, answers=merge(draft.answers, {TYPED_DAY_KEY: day}))

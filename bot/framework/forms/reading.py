@@ -15,14 +15,14 @@ from datetime import date, datetime
 
 from bot.framework.forms import engine
 from bot.framework.forms.callbacks import AddUnusedWords, TakeOffer
-from bot.framework.forms.engine import Answers, Draft, Form, ParseContext, Question
+from bot.framework.forms.engine import Answers, Draft, Form, ParseContext, Question, Widget
 from bot.framework.forms.questions import MAX_COVERING_TEXT_CHARS, left_out_text
 from bot.framework.request import Request
 from bot.framework.screen import Block, Button, Closing, Screen, Text, Value, joined, lines, screen
 from bot.lib.parsing.datetimes import HourNeededError
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.sentences import Reading
-from bot.lib.refusal import Refusal, is_refused
+from bot.lib.refusal import Refusal
 
 TEXTS_KEY = "read_texts"
 """The entry of `Draft.answers` with the texts, oldest first: JSON of [HTML, its time]."""
@@ -33,7 +33,7 @@ _TAKEN_KEY = "taken_offers"
 _LEFT_OUT_FILES_KEY = "left_out_files"
 """The entry that is set if files came with a text, and the form takes none."""
 _STEP_PREFIX = "read "
-_MAX_LABEL_CHARS = 36
+_MAX_LABEL_CHARS = 30
 
 
 def list_texts(answers: Answers) -> list[list[str]]:
@@ -83,12 +83,18 @@ def is_more_than_answer(request: Request, form: Form, draft: Draft, html: str) -
     is_blank = not (form.is_edit or any(_is_answered(draft, key) for key in typed_keys))
     reading = form.read(request, text, context)
     read_keys = reading.list_keys()
-    if not (is_blank or question.key in read_keys):
+    # A field for several lines has its own way with lists.
+    if not (is_blank or (question.key in read_keys and question.widget is not Widget.TEXTAREA)):
         return False
     if not reading.is_plain:
         return True
-    is_unusable = is_refused(lambda: engine.parse_answers(question, text, context))
-    return is_unusable and bool(read_keys) and not question.is_picker
+    try:
+        engine.parse_answers(question, text, context)
+    except HourNeededError as needed:  # a move keeps the old hour, and otherwise it is asked
+        return form.is_edit and needed.reason is None
+    except Refusal:
+        return bool(read_keys) and not question.is_picker
+    return False
 
 
 def add_text(request: Request, form: Form, draft: Draft, html: str, written_at: datetime) -> Draft:

@@ -60,8 +60,8 @@ question-meeting_body = <b>Who is meeting?</b>
 
     The general assembly is all participants.
 label-meeting_title = Title
-question-meeting_title = <b>What is the meeting called?</b>
-    You can also send a whole invitation.
+question-meeting_title = <b>What is the meeting called?</b> You can also send the whole invitation.
+    For example: Discussion of the annual plan
 label-meeting_start = Start
 question-meeting_start = <b>When will it be?</b>
 

@@ -62,8 +62,8 @@ question-meeting_body = <b>Кто собирается?</b>
 
     Общее собрание — это все участники.
 label-meeting_title = Название
-question-meeting_title = <b>Как назовём собрание?</b>
-    Можно прислать и готовое приглашение целиком.
+question-meeting_title = <b>Как назовём собрание?</b> Можно прислать и всё приглашение.
+    Например: Обсуждение плана работы на год
 label-meeting_start = Начало
 question-meeting_start = <b>Когда соберёмся?</b>
 

@@ -63,7 +63,9 @@ def find_opener(request: Request, record_type: RecordType) -> Route:
     routes = [
         route
         for route in request.app.features.routes
-        if route.opens_form is record_type.editing.form and not isinstance(route.trigger, str)
+        if route.opens_form
+        and route.opens_form.name == record_type.editing.form.name
+        and not isinstance(route.trigger, str)
     ]
     assert routes, f"Declare the form that creates a {record_type.name} with `Routes.form`."
     return routes[0]

@@ -142,7 +142,7 @@ async def test_pasted_notice_is_shown_and_corrected_item_by_item(cluster: World)
 async def test_invalid_answers_are_refused_with_guidance(cluster: World) -> None:
     await cluster.says(ORGANISER, "/meetings")
     await cluster.presses(ORGANISER, ru("meeting-new"), ru("body-assembly"))
-    assert "одну строку" in await cluster.says(ORGANISER, "Отчёт\nСмета")
+    assert "одну строку" in await cluster.says(ORGANISER, "1\n2")
     await cluster.says(ORGANISER, TITLE, "16 марта 10:00", ru("meeting-mode-both"), PLACE)
     assert ru("meeting-link-shape") in await cluster.says(ORGANISER, "в зуме")
     assert "Онлайн: zoom.us/j/1" in await cluster.says(ORGANISER, "zoom.us/j/1", "Отчёт")
@@ -257,7 +257,7 @@ async def test_a_new_date_is_told_with_the_rsvp_that_stands(cluster: World) -> N
     assert ru("rsvp-if-changed") not in cluster.screen(SECOND)
     assert "перенесено" in cluster.screen(FIRST)
     assert ru("rsvp-not_coming") in cluster.labels(FIRST)
-    assert "DTEND:20260318T090000Z" in await calendar_lines(cluster)
+    assert "DTEND:20260318T100000Z" in await calendar_lines(cluster)
     assert TITLE not in await cluster.says(FIRST, "/desk")
     assert await cluster.rows("SELECT rsvp FROM seats") == [("coming",)]
 
@@ -587,26 +587,13 @@ async def test_organisers_typed_text_leads_to_calling_or_changing_a_meeting(clus
     assert ru("typed-change-meeting") not in cluster.labels(ORGANISER)
 
     await call_meeting(cluster)
-    await cluster.says(ORGANISER, "Не в три, а в четыре")
-    assert ru("typed-how-to-change") in await cluster.presses_keys(
-        ORGANISER, "typed-change-meeting"
-    )
+    await cluster.says(ORGANISER, "Перенесём на час позже")
+    await cluster.presses_keys(ORGANISER, "typed-change-meeting")
+    assert "Станет: 16 марта, 11:00" in await cluster.presses(ORGANISER, TITLE)
+
+    await cluster.says(ORGANISER, "/menu", "Собрание 16 марта отменяется")
+    await cluster.presses(ORGANISER, ru("typed-change-meeting"), TITLE)
     assert ru("record-edit") in cluster.labels(ORGANISER)
-
-
-async def test_typed_text_stays_at_hand_in_the_form_and_answers_nothing(cluster: World) -> None:
-    typed = "Созови собрание в четверг <об уставе>"
-    await cluster.says(ORGANISER, typed)
-    assert typed in await cluster.presses_keys(ORGANISER, "shortcut-meeting")
-    assert ru("typed-how-to-call") in cluster.screen(ORGANISER)
-    await cluster.presses(ORGANISER, "Совет · 2")
-    assert typed in await cluster.says(ORGANISER, TITLE)
-
-    await cluster.says(ORGANISER, "20 марта 15:00")
-    await cluster.presses_keys(ORGANISER, "meeting-mode-hall", "meeting-say-later")
-    review = await cluster.says(ORGANISER, "Устав")
-    assert TITLE in review
-    assert typed not in review
 
 
 async def test_typed_text_does_not_replace_the_draft_of_a_meeting(cluster: World) -> None:

@@ -121,7 +121,6 @@ async def test_a_meeting_is_moved_to_the_same_hour_by_video(cluster: World) -> N
     await wait(cluster, hours=1)
     await open_meeting(cluster, ORGANISER, ru("record-edit"), ru("label-meeting_start"))
     await cluster.says(ORGANISER, "9 марта в то же время")
-    await cluster.presses(ORGANISER, ru("form-hour-as-before", time="14:30"))
     await cluster.presses(ORGANISER, EDIT, ru("label-meeting_format"), ru("meeting-mode-online"))
     await cluster.says(ORGANISER, LINK)
     await cluster.presses(ORGANISER, ru("record-save"))

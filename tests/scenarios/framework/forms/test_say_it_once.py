@@ -63,14 +63,16 @@ async def edit_message(world: World, old: str, new: str) -> str:
 
 @pytest.mark.essential
 async def test_a_sentence_becomes_an_invitation_in_five_actions(cluster: World):
-    await start(cluster, SENTENCE, CALL, "Общее собрание", "технопарк", "Пригласить")
+    await start(cluster, SENTENCE, CALL, "Общее собрание", YES, "Пригласить")
     invitation = cluster.screen(MEMBER)
     for words in ("19 марта", "11:00", "технопарк, конференц-зал", "3. Дорожная карта"):
         assert words in invitation
 
 
 async def test_a_letter_keeps_its_passcode_speaker_reply_date_file_and_other_words(cluster: World):
-    cluster.telegram.send_file(ORGANISER, "plan.pdf", b"%PDF-1.4", caption=LETTER)
+    cluster.telegram.send_file(
+        ORGANISER, "plan.pdf", b"%PDF-1.4", mime="application/pdf", caption=LETTER
+    )
     await cluster.settle()
     review = await cluster.presses(ORGANISER, CALL, ru("meeting-mode-both"))
     assert "Не вошло:\nПри себе иметь паспорт." in review
@@ -120,7 +122,7 @@ async def test_a_typed_hour_is_on_the_day_that_is_offered(cluster: World):
 async def test_editing_the_message_reads_it_again_and_keeps_her_answers(cluster: World):
     await start(cluster, SENTENCE, CALL)
     await cluster.says(ORGANISER, "Учредительное собрание")
-    await cluster.presses(ORGANISER, "технопарк")
+    await cluster.presses(ORGANISER, YES)
     edited = SENTENCE.replace("19 марта", "20 марта").replace("в технопарке", "в офисе")
     await edit_message(cluster, SENTENCE, edited)
     review = await cluster.presses(ORGANISER, "офис")
@@ -133,7 +135,7 @@ async def test_an_earlier_draft_is_replaced_only_if_she_says_so(cluster: World):
     await cluster.says(ORGANISER, "/menu")
     assert ru("form-draft-found") in await start(cluster, SENTENCE, CALL)
     await cluster.presses(ORGANISER, ru("form-use-new-text"), "Общее собрание")
-    assert "Её форма" in await cluster.presses(ORGANISER, "технопарк")
+    assert "Её форма" in await cluster.presses(ORGANISER, YES)
 
 
 async def test_a_member_is_offered_no_job(cluster: World):
@@ -161,7 +163,9 @@ async def test_a_move_is_said_as_to_a_colleague(cluster: World, text: str, start
 
 async def test_options_between_commas_are_offered_and_a_poll_says_that_it_takes_no_file(cluster):
     caption = "Какой формат удобнее? очно, онлайн или смешанный"
-    cluster.telegram.send_file(ORGANISER, "plan.pdf", b"%PDF-1.4", caption=caption)
+    cluster.telegram.send_file(
+        ORGANISER, "plan.pdf", b"%PDF-1.4", mime="application/pdf", caption=caption
+    )
     await cluster.settle()
     asked = await cluster.presses(ORGANISER, VOTE, ru("ballot-kind-opinion_poll"))
     assert "очно\nонлайн\nсмешанный" in asked

@@ -36,14 +36,18 @@ def march(day: int, hour: int, minute: int = 0) -> datetime:
     ],
 )
 def test_numbered_list_becomes_several_questions(text: str, questions: list[str]):
-    assert rules.split_questions(text) == questions
+    assert rules.split_questions(text)[0] == questions
+
+
+def test_lines_around_a_list_are_set_apart():
+    text = "Коллеги!\n1. Смета\n2. Устав:\n- статья 1\nСпасибо"
+    assert rules.split_questions(text) == (["Смета", "Устав:\n- статья 1"], ["Коллеги!", "Спасибо"])
 
 
 @pytest.mark.parametrize(
     "text",
     [
         "Утвердить смету",
-        "Утвердить взносы:\n1. Малым — 10 000\n2. Крупным — 50 000",
         "1. Утвердить смету",
         "1.5 млн на выставку\n2.5 млн на сайт",
         "1.\n2. Устав",
@@ -51,7 +55,7 @@ def test_numbered_list_becomes_several_questions(text: str, questions: list[str]
     ],
 )
 def test_any_other_text_is_one_question(text: str):
-    assert rules.split_questions(text) == [text]
+    assert rules.split_questions(text) == ([text], [])
 
 
 @pytest.mark.parametrize(

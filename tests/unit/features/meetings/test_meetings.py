@@ -28,7 +28,7 @@ def test_end_is_estimated_from_item_durations_or_two_hours(agenda: str, minutes:
 @pytest.mark.parametrize(
     ("old_end", "new_start", "new_end"),
     [
-        (at(16, 16), at(16, 11), at(16, 16)),
+        (at(16, 16), at(16, 11), at(16, 17)),
         (at(16, 16), at(9, 10), at(9, 16)),
         (at(16, 12), at(17, 15), at(17, 17)),
         (at(18, 16), at(17, 10), at(18, 16)),

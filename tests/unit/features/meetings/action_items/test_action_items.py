@@ -4,12 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.roadmap.assignees import (
-    ActionItemLine,
-    find_name_index,
-    means_all_participants,
-    parse_action_item_lines,
-)
+from bot.features.meetings.action_items.parser import ActionItemLine, parse_action_item_lines
+from bot.features.roadmap.assignees import find_name_index, means_all_participants
 from bot.lib.refusal import Refusal
 
 DRAFT_CHARTER = ActionItemLine("Иванову", "подготовить устав", "15 января")
