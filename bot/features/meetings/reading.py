@@ -58,6 +58,7 @@ _ROOM = rf"\b(?:{words.ROOM})\b"
 _EVENT = rf"(?<![\w-])(?:{words.EVENT})(?![\w-])"
 _REQUEST = rf"(?<![\w-])(?:{words.REQUEST_WORDS})(?![\w-])"
 _LENGTH = rf"(?:\d+ )?(?:{words.HOURS_OR_MINUTES})"
+_NAME = rf"(?-i:[«\"A-Z{CYRILLIC_UPPER}])"
 _OUTSIDE_QUOTES = r"(?![^«“]{0,100}[»”])"
 
 
@@ -258,7 +259,7 @@ def _choose_start(dates: Sequence[DateWords]) -> list[DateWords]:
 
 def _read_place(reading: Reading, sentences: Sequence[Sentence]) -> None:
     """Fill in a place that has a label. Any other is offered, the most exact one first."""
-    labelled = []
+    labelled: list[str] = []
     found = []
     for sentence in sentences:
         place = Sentence(sentence.rest.partition(CUT)[0]).find_labelled(words.PLACE_LABEL)
@@ -281,11 +282,10 @@ def _read_place(reading: Reading, sentences: Sequence[Sentence]) -> None:
 
 def _find_places(prose: str) -> list[str]:
     """Return each run of clauses that begins like a place, and goes on like an address."""
-    name = rf"(?-i:[«\"A-Z{CYRILLIC_UPPER}])"
     plain_words = rf"(?:(?!{_EVENT}|{_REQUEST}|(?:{words.SMALL_WORDS})\b)[\w'’.-]+ ){{0,3}}"
     room = rf"(?:{plain_words}|(?-i:[A-Z]\w+ )){_ROOM}"
-    after_preposition = rf"\b(?:{words.AT_PLACE}):? (?:the |our )?(?:{room}|(?:\d+ )?{name})"
-    opening_clause = rf"(?:^|(?<=[,(—])) ?(?:the )?(?:{room}|«[^»]*», ?{room})|^, {name}"
+    after_preposition = rf"\b(?:{words.AT_PLACE}):? (?:the |our )?(?:{room}|(?:\d+ )?{_NAME})"
+    opening_clause = rf"(?:^|(?<=[,(—])) ?(?:the )?(?:{room}|«[^»]*», ?{room})|^, {_NAME}"
     end = rf"(?i){_REQUEST}| (?:{words.OR}|to|for)\b| [—–|-] |[;!?]"
     last_words = rf"^, (?!.*{_REQUEST})[^\W\d]{{4}}[^,]{{,30}}$"  # right after the date
     places = []
@@ -302,7 +302,7 @@ def _find_places(prose: str) -> list[str]:
 
 
 def _is_part_of_address(clause: str) -> bool:
-    is_short_name = says(r"^ ?(?-i:[\dA-ZА-ЯЁ«])\S*(?: \S+){0,2}$|^ ?\w\. ", clause)
+    is_short_name = says(rf"^ ?(?:\d|{_NAME})\S*(?: \S+){{0,2}}$|^ ?\w\. ", clause)
     is_other = says(f"{_EVENT}|{words.REPLY}|{words.ONLINE}", clause)
     return (is_short_name or says(_ROOM, clause)) and not is_other
 
@@ -359,7 +359,10 @@ def _list_phrases(prose: str) -> list[str]:
     phrases = []
     for piece in re.split(separator, prose):
         phrase = re.sub(trailing, "", re.sub(leading, "", piece.strip(EDGES)))
-        if says(rf"^(?!{words.GREETING})(?=.*[^\W\d]{{3}})[^@]{{,{_MAX_TITLE_CHARS}}}$", phrase):
+        if says(
+            rf"^(?!{words.GREETING}|(?:{words.PLACE_LABEL}|{words.WHEN_LABEL})$)(?=.*[^\W\d]{{3}})[^@]{{,{_MAX_TITLE_CHARS}}}$",
+            phrase,
+        ):
             phrases.append(phrase)
     return phrases
 

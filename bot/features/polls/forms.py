@@ -33,7 +33,7 @@ from bot.framework.screen import Text, by_channel, joined, lines
 from bot.lib.parsing.choices import ChoiceKeys, read_choice, read_date_poll
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_period
-from bot.lib.parsing.sentences import Reading, list_dates, list_unused
+from bot.lib.parsing.sentences import Reading, list_unused
 from bot.lib.parsing.spoken_dates import read_choice_of_dates, split_choice_of_dates
 from bot.lib.parsing.text import (
     normalise_filled,
@@ -117,9 +117,8 @@ def _parse_line_of_dates(line: str, local_now: datetime) -> list[str]:
         return [_parse_date(line, local_now)]
     except Refusal:
         sentences = split_choice_of_dates([line])
-        has_limit = any(each.is_limit for each in list_dates(sentences))
         dates, is_sure = read_choice_of_dates(sentences, local_now)
-        if has_limit or not is_sure or list_unused(sentences):
+        if _NOT_LATER_THAN.search(fold_case(line)) or not is_sure or list_unused(sentences):
             raise
         return [_parse_date(each, local_now) for each in dates]
 

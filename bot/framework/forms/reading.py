@@ -17,6 +17,7 @@ from bot.framework.forms import engine
 from bot.framework.forms.callbacks import AddUnusedWords, TakeOffer
 from bot.framework.forms.engine import Answers, Draft, Form, ParseContext, Question, Widget
 from bot.framework.forms.questions import MAX_COVERING_TEXT_CHARS, left_out_text
+from bot.framework.i18n import refusal_text
 from bot.framework.request import Request
 from bot.framework.screen import Block, Button, Closing, Screen, Text, Value, joined, lines, screen
 from bot.lib.parsing.datetimes import HourNeededError
@@ -32,6 +33,8 @@ _TAKEN_KEY = "taken_offers"
 """The entry with the offers that were pressed, as JSON."""
 _LEFT_OUT_FILES_KEY = "left_out_files"
 """The entry that is set if files came with a text, and the form takes none."""
+_REFUSED_PREFIX = "refused_"
+"""Begins the entry with what a text said about a question, if its parser has refused that."""
 _STEP_PREFIX = "read "
 _MAX_LABEL_CHARS = 30
 
@@ -86,7 +89,9 @@ def is_more_than_answer(request: Request, form: Form, draft: Draft, html: str) -
     # A field for several lines has its own way with lists.
     if not (is_blank or (question.key in read_keys and question.widget is not Widget.TEXTAREA)):
         return False
-    if not reading.is_plain:
+    if not (
+        reading.is_plain or (question.widget is Widget.DATETIME and read_keys == {question.key})
+    ):
         return True
     try:
         engine.parse_answers(question, text, context)
@@ -136,7 +141,7 @@ def read_again(request: Request, form: Form, draft: Draft) -> Draft:
     base = _take_back(draft, [key for key in filled if draft.answers.get(key) == filled[key]])
     draft = base
     total = Reading()
-    first_offers: dict[str, str | None] = {}
+    entries: dict[str, str | None] = {}
     for text in reversed(list_texts(draft.answers)):
         reading = _read(request, form, base, text)
         for key, value in reading.values.items():
@@ -147,6 +152,8 @@ def read_again(request: Request, form: Form, draft: Draft) -> Draft:
                 draft = _with(draft, updates)
             elif key in filled:  # she has corrected it since
                 total.values.setdefault(key, filled[key])
+            elif key in form.questions_by_key and key not in draft.answers:  # it will be asked
+                entries[f"{_REFUSED_PREFIX}{key}"] = value
             elif key not in updates or updates[key] != draft.answers[key]:
                 reading.unused += value.splitlines()
         for offer in reading.offers:
@@ -156,11 +163,11 @@ def read_again(request: Request, form: Form, draft: Draft) -> Draft:
             elif offer not in total.offers:
                 total.offers.append(offer)
                 key, *_others = offer
-                first_offers.setdefault(engine.first_offer_key(key), parsed[0].get(key))
+                entries.setdefault(engine.first_offer_key(key), parsed[0].get(key))
         total.unused = [*reading.unused, *total.unused]
     asked_keys = [key for key, *_others in total.offers if not _is_answered(draft, key)]
     stored = {_READING_KEY: json.dumps(asdict(total)), engine.ASKED_KEY: " ".join(asked_keys)}
-    return engine.advance(form, _with(draft, {**first_offers, **stored}))
+    return engine.advance(form, _with(draft, {**entries, **stored}))
 
 
 def _read(request: Request, form: Form, draft: Draft, text: Sequence[str]) -> Reading:
@@ -212,7 +219,7 @@ def show_offers(request: Request, form: Form, draft: Draft) -> Screen:
     labels = [_describe(request, form, draft, offer) for offer in offers.values()]
     translator = request.app.renderer.translator.for_chat(request.today)
     shown = [translator.to_plain_text(label, request.language) for label in labels]
-    blocks: list[Block] = []
+    blocks: list[Block] = _explain_refusal(request, form, draft)
     if any(len(text) > _MAX_LABEL_CHARS or "\n" in text for text in shown):
         if len(labels) == 1:
             blocks = [Text.of("form-offer", offer=labels[0])]
@@ -225,6 +232,18 @@ def show_offers(request: Request, form: Form, draft: Draft) -> Screen:
     for number, label in zip(offers, labels, strict=True):
         buttons.append(Button(label, TakeOffer(draft.version, number)).as_option().chat_only())
     return screen(*blocks, buttons=buttons)
+
+
+def _explain_refusal(request: Request, form: Form, draft: Draft) -> list[Block]:
+    """Say why the present question is asked although her message has an answer to it."""
+    text = draft.answers.get(f"{_REFUSED_PREFIX}{draft.step}")
+    if text and draft.step not in draft.answers:
+        context = ParseContext(draft.answers, request.local_now, is_whole_answer=True)
+        try:
+            engine.parse_answers(form.questions_by_key[draft.step], text, context)
+        except Refusal as refusal:
+            return [refusal_text(refusal)]
+    return []
 
 
 def _describe(request: Request, form: Form, draft: Draft, offer: Mapping[str, str]) -> Text:

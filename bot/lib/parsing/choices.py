@@ -23,7 +23,12 @@ from bot.lib.parsing.sentences import (
     split_lines,
     to_sentences,
 )
-from bot.lib.parsing.spoken_dates import read_choice_of_dates, read_closing, split_choice_of_dates
+from bot.lib.parsing.spoken_dates import (
+    list_coming,
+    read_choice_of_dates,
+    read_closing,
+    split_choice_of_dates,
+)
 from bot.lib.parsing.text import split_list, strip_list_markers
 from bot.lib.vocabulary import reading as words
 from bot.lib.vocabulary.ballots import AND_PATTERN, OR_PATTERN
@@ -63,10 +68,18 @@ def read_choice(text: str, now: datetime, keys: ChoiceKeys) -> Reading:
 def read_date_poll(text: str, now: datetime, keys: ChoiceKeys) -> Reading:
     """Read what a date is sought for, and the dates to choose from."""
     reading = Reading()
-    sentences = split_choice_of_dates(split_lines(text))
-    read_closing(reading, keys.deadline, sentences, now)
-    dates, is_sure = read_choice_of_dates(sentences, now)
-    if len(dates) > 1:
+    lines = split_lines(text)
+    cut = _cut_list(lines)
+    sentences = to_sentences(cut.before + cut.after)
+    is_list = says(r"^\S+(?: \S+){,5}$", "".join(cut.items[:1]))
+    if is_list and not list_coming(to_sentences(cut.before), now):  # a line for each date
+        read_closing(reading, keys.deadline, sentences, now)
+        dates, is_sure = cut.items, True
+    else:
+        sentences = split_choice_of_dates(lines)
+        read_closing(reading, keys.deadline, sentences, now)
+        dates, is_sure = read_choice_of_dates(sentences, now)
+    if len(dates) > 1 or is_list:
         reading.add(keys.options, ["\n".join(dates)], is_sure=is_sure)
     else:
         reading.unused = dates

@@ -514,7 +514,9 @@ async def test_result_names_the_best_date_and_lets_staff_call_the_meeting(cluste
 
 
 async def test_options_typed_in_one_line_go_out_apart(cluster: World):
-    await send_poll(cluster, "Какое обучение нужно?\nЭкспорт, Гранты или Сбыт (опт, розница)")
+    await cluster.says(ORGANISER, "/poll Какое обучение?\nЭкспорт, Гранты или Сбыт (опт, розница)")
+    await cluster.presses_keys(ORGANISER, "poll-kind-opinion", "form-offer-yes")
+    await cluster.presses_keys(ORGANISER, "poll-anonymity-named", "form-send-poll")
     assert cluster.labels(FIRST)[:3] == ["Экспорт", "Гранты", "Сбыт (опт, розница)"]
 
 
