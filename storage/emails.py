@@ -49,22 +49,6 @@ class EmailRecipient:
 
 
 @dataclass(frozen=True)
-class NewDelivery:
-    """A message that has just been queued, with the ways in which its recipient can be reached."""
-
-    id: int
-    kind: str
-    body: str
-    """The rendered screen as JSON."""
-    due_at: datetime
-    name: str | None
-    language: str
-    email: str | None
-    """None if the recipient has no address, or it is closed."""
-    has_telegram: bool
-
-
-@dataclass(frozen=True)
 class ClosedAddress:
     """A listed email address to which nothing is sent any more."""
 
@@ -85,14 +69,6 @@ class EmailRepository(Repository):
     def find_recipient(self, person_id: int) -> EmailRecipient | None:
         """Return a person with their email address; None if unknown, erased or without one."""
         return self._sql.find("find_email_recipient", EmailRecipient, person_id=person_id)
-
-    def find_last_delivery_id(self) -> int:
-        """Return the id of the newest outbox message; 0 if there is none."""
-        return int(self._sql.value("find_last_delivery_id"))
-
-    def list_deliveries_after(self, delivery_id: int) -> list[NewDelivery]:
-        """Return the later messages to people, oldest first, without edits of chat messages."""
-        return self._sql.list_of("list_deliveries_after", NewDelivery, id=delivery_id)
 
     def list_closed_addresses(self) -> list[ClosedAddress]:
         """Return the closed addresses, once for each listing with a participant, oldest first."""

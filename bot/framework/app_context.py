@@ -11,12 +11,11 @@ from zoneinfo import ZoneInfo
 
 from bot.framework.callbacks import Callback
 from bot.framework.current_cluster import CurrentCluster
-from bot.framework.email_preview import SampleEmail
 from bot.framework.feature import Feature, FormRoute, Handler, Route
 from bot.framework.i18n import Language
 from bot.framework.problems import Problem
 from bot.framework.rendering import Renderer
-from bot.framework.request import Context, Request
+from bot.framework.request import Request
 from bot.framework.screen import Button, Screen, Text
 from bot.lib.address import TELEGRAM
 from bot.lib.expiring_cache import ExpiringCache
@@ -78,8 +77,6 @@ class AppContext:
     """Returns the SHA-256 of every file that is still there, without reading any."""
     signing_key: Callable[[str], str]
     """Returns the installation's secret key, given the hash of the last restore's journal entry."""
-    write_sample_email: Callable[[Context, int], SampleEmail]
-    """Returns the email of a queued message, given its id, for staff to look at."""
     identity: BotIdentity
     channels: tuple[str, ...] = (TELEGRAM,)
     """The configured channels through which people can be notified."""

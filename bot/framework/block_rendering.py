@@ -30,7 +30,6 @@ from bot.framework.screen import (
     Callout,
     Choice,
     Column,
-    EmailBody,
     Facts,
     Figure,
     Figures,
@@ -106,8 +105,6 @@ class BlockRenderer:
                 return self._facts(block)
             case Section():
                 return RenderedBlock("section", buttons=self._block_buttons(block))
-            case EmailBody():
-                return RenderedBlock("email", self.html(block.text), quote=block.html)
             case Chart():
                 return RenderedBlock("chart", chart=block.translate(self.plain_text))
         return None

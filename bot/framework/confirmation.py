@@ -18,7 +18,6 @@ from typing import Annotated, Any
 from zlib import crc32
 
 from bot.framework.callbacks import Callback
-from bot.framework.email_preview import preview_button
 from bot.framework.feature import Route
 from bot.framework.policies import ObjectIds, object_ids
 from bot.framework.request import Request
@@ -176,8 +175,6 @@ def _ask(route: Route, request: Request, callback: Callback, error: UnconfirmedE
     confirmation = error.confirmation
     yes = Confirm(error.digest, renderer.codec.encode(callback))
     question = error.to_screen(yes, route.marker)
-    if route.email_preview:
-        question = question.append_buttons(preview_button(renderer.codec, yes))
     if origin := route.read_only_handler(request, callback).source:
         question = question.append_buttons(
             Button(confirmation.no or Text("form-back"), origin).as_back()

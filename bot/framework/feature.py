@@ -36,7 +36,6 @@ if TYPE_CHECKING:
     from bot.features.assembly.models import Ballot, Bilingual, Outcome
     from bot.features.people.register_columns import RegisterColumns
     from bot.framework.acting import ActingFor
-    from bot.framework.email_preview import EmailPreview
     from bot.framework.forms.reviews import Review
     from bot.framework.records.declaration import RecordType
     from bot.framework.uploads import UploadKind
@@ -199,8 +198,6 @@ class Route:
 
     Emails are forwarded, so it must show no contacts, and be harmless to repeat.
     """
-    email_preview: EmailPreview | None = None
-    """Set if staff may see the button's email first. Its screen adds `preview_button`."""
     marker: Marker | None = None
     """Opens the chat message of a page."""
     is_answer: bool = False
@@ -264,8 +261,8 @@ class FormRoute:
     """Given the subject, raises Refusal if the form no longer applies, as to a cancelled record."""
     initial: Callable[[Request, int], Answers] | None = None
     """Given the subject, returns the answers with which the form opens."""
-    email_preview: EmailPreview | None = None
-    """Set if staff may see the form's email first. The form then has a button for that."""
+    sending_jobs: Sequence[str] = ()
+    """The kinds of jobs that send the form's messages. Its review runs them, to quote those."""
 
     @property
     def needs_confirmation(self) -> bool:

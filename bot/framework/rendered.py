@@ -151,7 +151,6 @@ BlockKind = Literal[
     "table",
     "section",
     "chart",
-    "email",
 ]
 
 
@@ -176,7 +175,7 @@ class RenderedBlock:
     status: str = ""
     """The heading's status, or the receipt of options."""
     quote: str = ""
-    """The callout's quotation, or the whole HTML document of an email, whose words are `html`."""
+    """The callout's quotation."""
     lead: RenderedLead | None = None
     buttons: tuple[RenderedButton, ...] = ()
     """The block's own; see `list_block_buttons`."""

@@ -16,7 +16,6 @@ from bot.framework import acting as acting_module
 from bot.framework.acting import Acting, ActingFor, PickOrganisation
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm, Confirmation, run_if_agreed
-from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import (
     AnswerCheck,
     CommandPlace,
@@ -39,7 +38,7 @@ from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.subjects import pack_callback, unpack_callback
 from bot.framework.permissions import Permission
 from bot.framework.policies import keep_id, object_ids
-from bot.framework.records import access, editing, email_previews
+from bot.framework.records import access, editing
 from bot.framework.records import reviews as record_reviews
 from bot.framework.records.declaration import RecordType, marker_of
 from bot.framework.records.models import Subject
@@ -253,10 +252,8 @@ class Routes:
         permission: Permission | None = None,
         confirm: Callable[..., Confirmation | None] | None = None,
         acting: Acting | None = None,
-        required_channel: str = "",
         allows_email_link: bool = False,
         authorise: Callable[..., object] | None = None,
-        email_preview: EmailPreview | None = None,
         is_answer: bool = False,
         only_opens: bool = False,
         rests_on: Callable[..., Sequence[object]] | None = None,
@@ -269,11 +266,8 @@ class Routes:
             confirm: Returns what the user must agree to first, or None to act at once.
             acting: Set if the action is done for an organisation. A user who has several is asked
                 for which. The callback then needs the field `acting_for`.
-            required_channel: As in `Routes.page`.
             allows_email_link: As in `Routes.page`.
             authorise: As in `Routes.page`.
-            email_preview: Lets staff see the email that a press would send. The screen with the
-                button must add `preview_button`.
             is_answer: Whether a press redraws its message, even a notice, and even if it is
                 refused. `refresh` must then return the card.
             only_opens: Whether it only opens a screen, a file or a form's step. It is then never
@@ -289,13 +283,11 @@ class Routes:
                 _bind(handler),
                 self._or_default(permission),
                 refresh=_bind(refresh),
-                required_channel=required_channel,
                 section=self._section,
                 marker=self._marker,
                 functions=_without_none(handler, refresh, confirm, rests_on),
                 allows_email_link=allows_email_link,
                 authorise=_bind_optional(authorise),
-                email_preview=email_preview,
                 is_answer=is_answer,
                 only_opens=only_opens,
                 rests_on=_bind_optional(rests_on),
@@ -326,7 +318,7 @@ class Routes:
         submit_label: Callable[[Request, Answers], Text] | None = None,
         checks: Mapping[str, AnswerCheck] | None = None,
         acting: Acting | None = None,
-        email_preview: EmailPreview | None = None,
+        sending_jobs: Sequence[str] = (),
     ) -> Callable[[H], H]:
         """Declare the handler of a submitted form, and the button that opens the form.
 
@@ -349,7 +341,8 @@ class Routes:
             checks: Checks that need the database, by question key. Each runs on the answer and
                 again on submission, and returns None to accept it, or a screen to show instead.
             acting: As in `Routes.button`.
-            email_preview: Lets staff see the email that submitting would send.
+            sending_jobs: The kinds of jobs to which the handler may leave its messages. The review
+                runs them too, so that it can quote what they send.
         """
         permission = self._or_default(permission)
         opener_type = callback_type or Callback
@@ -390,7 +383,7 @@ class Routes:
                 submit_label=submit_label,
                 is_reviewed_on_page=is_reviewed_on_page,
                 marker=lambda _request: self._marker,
-                email_preview=email_preview,
+                sending_jobs=sending_jobs,
             )
             if acting:
                 check_acting = _bind_to_subject(_check_acting, opener_type)
@@ -479,7 +472,7 @@ def _declare(record_type: RecordType[Any]) -> Feature:
         initial=partial(editing.initial_answers, record_type),
         checks=conflict_checks,
         warning=partial(record_reviews.review_edit, record_type),
-        email_preview=email_previews.for_edit(record_type),
+        sending_jobs=[editing.TELL_CHANGES_JOB, record_type.messages.news_job],
     )
     forms = [edit]
     if record_type.removal.cancel:
@@ -487,7 +480,7 @@ def _declare(record_type: RecordType[Any]) -> Feature:
             editing.cancel_form(record_type),
             submit=partial(editing.submit_cancellation, record_type),
             warning=partial(record_reviews.review_cancellation, record_type),
-            email_preview=email_previews.for_cancellation(record_type),
+            sending_jobs=[record_type.messages.news_job],
         )
         forms.append(cancel)
     return Feature(

@@ -193,26 +193,6 @@ email-closed-open = Correct the address
 
 email-resent = This is a corrected email. It replaces the one that we sent you earlier.
 
-email-preview-button = Preview the email
-email-preview-title = This is how the email will look
-email-preview-unsent = Nothing has been sent yet. Links do not work in the preview.
-email-preview-by-email = { $count ->
-        [one] { $count } person gets
-       *[other] { $count } people get
-    } it by email
-email-preview-by-chat = { $count ->
-        [one] { $count } person gets
-       *[other] { $count } people get
-    } a message in Telegram
-email-preview-later = It goes out later: { $when }
-email-preview-to = First recipient
-email-preview-subject = Subject
-email-preview-send = Send
-email-preview-chat-title = This is how the message will look
-email-preview-chat = Nothing has been sent yet. There will be no emails: all recipients use Telegram.
-email-preview-nobody = There will be no email: right now there is nobody to send it to.
-email-preview-silent-edit = There will be no email about this edit. To send one, change something and choose to tell the recipients.
-
 ## The page of an emailed link
 
 email-link-needs-code = You need to sign in for this. We will send a code to the address that received the email.

@@ -198,28 +198,6 @@ email-closed-open = Исправить адрес
 
 email-resent = Это исправленное письмо. Оно заменяет то, которое мы отправили вам раньше.
 
-email-preview-button = Посмотреть письмо
-email-preview-title = Так будет выглядеть письмо
-email-preview-unsent = Пока ничего не отправлено. Ссылки при просмотре не работают.
-email-preview-by-email = По почте его { $count ->
-        [one] получит { $count } человек
-        [few] получат { $count } человека
-       *[many] получат { $count } человек
-    }
-email-preview-by-chat = Сообщение в Telegram { $count ->
-        [one] получит { $count } человек
-        [few] получат { $count } человека
-       *[many] получат { $count } человек
-    }
-email-preview-later = Уйдёт не сразу: { $when }
-email-preview-to = Первый адресат
-email-preview-subject = Тема
-email-preview-send = Отправить
-email-preview-chat-title = Так будет выглядеть сообщение
-email-preview-chat = Пока ничего не отправлено. Писем не будет: все адресаты читают нас в Telegram.
-email-preview-nobody = Письма не будет: сейчас его некому отправить.
-email-preview-silent-edit = Об этой правке письма не будет. Чтобы оно ушло, измените что-нибудь и включите уведомление получателей.
-
 ## The page of an emailed link
 
 email-link-needs-code = Для этого нужно войти. Мы отправим код на тот же адрес, куда пришло письмо.

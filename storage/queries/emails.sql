@@ -9,19 +9,6 @@ SELECT p.id AS person_id, p.ref, p.language, i.address, i.is_stopped, p.signed_i
 FROM people p JOIN identities i ON i.person_id = p.id AND i.channel = 'email'
 WHERE p.id = :person_id;
 
--- name: find_last_delivery_id$
--- Return the id of the newest outbox message, or 0 if there is none.
-SELECT COALESCE(max(id), 0) FROM outbox;
-
--- name: list_deliveries_after
--- List the messages to people that were queued after :id, with each person's working addresses. Edits are left out.
-SELECT d.id, d.kind, d.body, d.due_at, p.name, p.language,
-    (SELECT i.address FROM reachable_identities i WHERE i.person_id = p.id AND i.channel = 'email') AS email,
-    EXISTS (SELECT 1 FROM reachable_identities i WHERE i.person_id = p.id AND i.channel = 'telegram') AS has_telegram
-FROM outbox d JOIN people p ON p.id = d.person_id
-WHERE d.id > :id AND d.is_chat_only = 0 AND NOT EXISTS (SELECT 1 FROM group_chats g WHERE g.id = d.person_id)
-ORDER BY d.id;
-
 -- name: list_closed_addresses
 -- List the participants' listings whose email address was stopped or has bounced.
 SELECT l.id AS listing_id, o.short_name AS organisation, i.address, i.is_stopped

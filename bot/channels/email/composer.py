@@ -30,8 +30,8 @@ class EmailComposer:
     app: AppContext
     accepts_replies: bool
     """Whether the footer invites the reader to reply by email."""
-    link_tokens: LinkTokens | None = None
-    """Signs the links. Without it, as for a preview, they all lead to the website's front page."""
+    link_tokens: LinkTokens
+    """Signs the links."""
 
     def build_email(
         self,

@@ -21,8 +21,7 @@ class LinkBuilder:
     """Builds the links of one email."""
 
     app: AppContext
-    tokens: LinkTokens | None
-    """None makes every link lead to the front page."""
+    tokens: LinkTokens
     store: Store
     recipient: EmailRecipient | None
     """None if the address is nobody's; the links are then ordinary ones."""
@@ -56,8 +55,6 @@ class LinkBuilder:
         return replace(rendered, document="", blocks=(*rendered.blocks, block))
 
     def _url(self, subject: Subject, path: str) -> str:
-        if self.tokens is None:
-            return self.app.public_url
         if self.recipient is None:
             return self.app.public_url + path
         token = self.tokens.create(self.store, self.recipient, subject)

@@ -106,12 +106,8 @@ class FormPages:
             files,
             removed=tuple(str(value) for value in data.getlist("remove")),
             saves_only="save" in request.query_params,
-            previews_email="email" in request.query_params,
         )
         reply = await self.actions.handle(request, visitor, post)
-        is_preview = post.previews_email and reply.rendered.title and not reply.rendered.source
-        if is_preview:
-            return await self.actions.redirect_to_reply(request, visitor, reply)
         return await self._redirect(request, visitor, reply, draft)
 
     async def refuse(

@@ -6,7 +6,6 @@ from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from bot.framework import email_preview
 from bot.framework.forms import engine, fields, pickers, services, text_keys, views
 from bot.framework.forms.callbacks import EditAnswer, LeaveForm
 from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
@@ -67,8 +66,6 @@ class FormView:
     """What the record's card says, to be read beside the fields."""
     is_editable_later: bool
     """Whether it creates a record at once, which the same form can then edit."""
-    has_email_preview: bool
-    """Whether the fields have "Preview the email". A form with a review offers it there."""
     last_step: RenderedScreen | None
     """The review, or a question with a page of its own, to show instead of the fields."""
 
@@ -113,7 +110,6 @@ def load_form_view(
         subject=subject,
         background=background,
         is_editable_later=draft.form in editable_forms and not route.needs_confirmation,
-        has_email_preview=not route.needs_confirmation and email_preview.is_offered(request, draft),
         last_step=render_last_step(request, draft),
     )
 

@@ -12,7 +12,7 @@ from functools import cached_property, partial
 from http import HTTPStatus
 
 from starlette.requests import Request
-from starlette.responses import HTMLResponse, Response
+from starlette.responses import Response
 from starlette.routing import Mount, Route
 
 from bot.channels.web import urls
@@ -34,7 +34,7 @@ from bot.channels.web.navigation import (
 )
 from bot.channels.web.public_pages import PublicPages
 from bot.channels.web.rendering import PageRenderer
-from bot.channels.web.security_headers import FRAMED_EMAIL_HEADERS, SECURITY_HEADERS, redirect
+from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import Visitor
 from bot.channels.web.static_files import STATIC_PATH, CachedStaticFiles
 from bot.framework.i18n import refusal_text
@@ -85,7 +85,6 @@ class WebRoutes:
             Route("/forms/{name}", submit, methods=["POST"]),
             Route("/forms/{name}/{subject}", submit, methods=["POST"]),
             Route("/now/{token}", protected(self._show_saved_reply)),
-            Route("/now/{token}/email", protected(self._show_framed_email)),
             Route("/c/{name}/{code}", protected(self._show_deep_link)),
             Route("/press", protected(self.actions.submit_button), methods=["POST"]),
             Route(
@@ -203,17 +202,6 @@ class WebRoutes:
         card = PageCard(saved.reply.rendered, path, saved.reply.file)
         viewer = await self.pages.read_as(visitor, partial(load_card_viewer, card=card))
         return self.pages.render_card(visitor, viewer, card)
-
-    async def _show_framed_email(self, request: Request, visitor: Visitor) -> Response:
-        """Return the email of a saved reply, for the frame on that reply's page."""
-        viewer = await self.pages.read_as(visitor, basic_viewer)
-        path = request.scope["path"].removesuffix("/email")
-        saved = self.screens.find(visitor.session_key, viewer.access, path)
-        if saved:
-            for block in saved.reply.rendered.blocks:
-                if block.kind == "email":
-                    return HTMLResponse(block.quote, headers=FRAMED_EMAIL_HEADERS)
-        return Response(status_code=HTTPStatus.NOT_FOUND, headers=SECURITY_HEADERS)
 
     async def _download_generated_file(self, request: Request, visitor: Visitor) -> Response:
         """Return a page's file, up to date; redirect if it has none or rendering fails."""

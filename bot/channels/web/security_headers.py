@@ -11,7 +11,6 @@ _CSP_DIRECTIVES = {
     "font-src": "'self'",
     "img-src": "'self'",
     "media-src": "'self'",
-    "frame-src": "'self'",
     "connect-src": "'self'",
     "form-action": "'self'",
     "base-uri": "'none'",
@@ -27,18 +26,6 @@ SECURITY_HEADERS = {
     "Cache-Control": "no-store",
 }
 """The headers that forbid third-party content, framing, MIME sniffing and caching."""
-
-FRAMED_EMAIL_HEADERS = {
-    **SECURITY_HEADERS,
-    "Content-Security-Policy": (
-        "default-src 'none'; style-src 'unsafe-inline'; img-src 'self'; form-action 'none'; "
-        "base-uri 'none'; frame-ancestors 'self'; sandbox allow-same-origin"
-    ),
-}
-"""Those of an email in a frame of our own page. Its styles are inline, and it can run nothing.
-
-It keeps its origin only so that the page can measure its height.
-"""
 
 
 def redirect(path: str) -> Response:

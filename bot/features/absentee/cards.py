@@ -14,7 +14,6 @@ from bot.features.assembly.views import body_name, covering_text
 from bot.features.ballots import ballot_page, question_heading, record, status_and_terms
 from bot.features.ballots.links import start_voting_button
 from bot.features.minutes.views import card_part
-from bot.framework.email_preview import preview_button
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.cards import card
 from bot.framework.request import Request
@@ -100,7 +99,6 @@ def _list_staff_buttons(request: Request, vote: AbsenteeVote) -> list[Button]:
         if not any(ballots.must_be_edited(request, ballot) for ballot in vote.ballots):
             send_now = SendNow(vote.id)
             buttons.append(Button(Text("send-now"), send_now).as_primary())
-            buttons.append(preview_button(request.app.renderer.codec, send_now).as_rare())
         if len(vote.ballots) < forms.MAX_QUESTIONS:
             buttons.append(
                 Button(

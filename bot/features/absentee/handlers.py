@@ -28,7 +28,6 @@ from bot.features.polls.callbacks import NewDatePoll, NewOpinionPoll
 from bot.features.polls.forms import KIND as POLL_KIND
 from bot.features.polls.forms import POLL_FORM
 from bot.framework.confirmation import Confirmation
-from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import CommandPlace, Feature, merge_features
 from bot.framework.forms.engine import Answers, Draft
 from bot.framework.forms.reading import list_texts
@@ -194,15 +193,11 @@ def offer_to_ask(request: Request, inbox_item_id: int) -> Screen:
     command="ballot",
     command_place=CommandPlace(61),
     checks={ballot_forms.KIND: _hand_over_to_poll},
-    email_preview=EmailPreview(job=services.OPEN_JOB),
+    sending_jobs=[services.OPEN_JOB],
 )
 def submit_vote(request: Request, answers: Answers) -> Screen:
     answers = add_new_body(request, answers)
     return created(request, ABSENTEE_VOTE, services.add(request, answers))
-
-
-def _is_remote(_request: Request, draft: Draft) -> bool:
-    return not draft.answers.get(forms.ITEM)
 
 
 @routes.form(
@@ -212,7 +207,7 @@ def _is_remote(_request: Request, draft: Draft) -> bool:
     initial=ballot_forms.initial_answers,
     preview=review.review_vote,
     submit_label=review.label_submit_button,
-    email_preview=EmailPreview(job=services.OPEN_JOB, when=_is_remote),
+    sending_jobs=[services.OPEN_JOB],
 )
 def submit_proposal(request: Request, answers: Answers) -> Screen:
     """Send a prefilled ballot, or prepare it under an item of a coming meeting."""
@@ -257,7 +252,7 @@ def _list_what_opens(request: Request, absentee_vote: AbsenteeVote) -> list[obje
     return grounds
 
 
-@routes.button(SendNow, refresh=show_vote, email_preview=EmailPreview(), rests_on=_list_what_opens)
+@routes.button(SendNow, refresh=show_vote, rests_on=_list_what_opens)
 def send_now(request: Request, absentee_vote: AbsenteeVote) -> Screen:
     vote = services.open_vote(request, absentee_vote)
     copies.send_notice(request, vote)

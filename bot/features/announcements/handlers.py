@@ -21,7 +21,6 @@ from bot.features.people.models import Organisation
 from bot.features.people.organisations import directory
 from bot.framework import dates
 from bot.framework.acting import Acting, ActingFor
-from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import CommandPlace, Feature, MenuSection, Overview
 from bot.framework.forms.callbacks import StepCallback
 from bot.framework.forms.engine import ADDED_KEY, HIDDEN_KEY, Answers, Draft, jump_to_question
@@ -278,7 +277,7 @@ def _awaits_acknowledgement(request: Request, announcement: Announcement) -> boo
     initial=forms.initial_answers,
     preview=review.describe_sending,
     submit_label=review.label_submit_button,
-    email_preview=EmailPreview(job=services.SEND_JOB),
+    sending_jobs=[services.SEND_JOB],
 )
 def submit_announcement(request: Request, answers: Answers) -> Screen:
     """Save a new announcement and show its card. Unless it is for later, it is sent now."""

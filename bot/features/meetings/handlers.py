@@ -29,9 +29,8 @@ from bot.features.people.reachability import describe_audience, warn_of_unreache
 from bot.features.polls import services as polls
 from bot.features.polls.models import Poll
 from bot.framework.dates import local_day, short_day
-from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import CommandPlace, Feature, MenuSection, Task, merge_features
-from bot.framework.forms.engine import PRESET_KEY, Answers, Draft, ParseContext
+from bot.framework.forms.engine import PRESET_KEY, Answers, ParseContext
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
@@ -265,11 +264,6 @@ def _submit_label(request: Request, answers: Answers) -> Text:
     return Text("form-send-meeting")
 
 
-def _is_ahead(request: Request, draft: Draft) -> bool:
-    """Return False for a past meeting, which is only recorded."""
-    return forms.from_answers(draft.answers).ends_at > request.now
-
-
 @routes.form(
     callbacks.NewMeeting,
     forms.MEETING_FORM,
@@ -278,7 +272,6 @@ def _is_ahead(request: Request, draft: Draft) -> bool:
     initial=forms.default_secretary,
     preview=describe_calling,
     submit_label=_submit_label,
-    email_preview=EmailPreview(when=_is_ahead),
 )
 def submit_meeting(request: Request, answers: Answers) -> Screen:
     if poll := _find_poll_to_end(request, answers):

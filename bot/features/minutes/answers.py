@@ -11,12 +11,12 @@ from bot.features.minutes import chairs, forms, officers, services, signers, typ
 from bot.features.minutes.content import collect, name_person
 from bot.features.minutes.models import Content
 from bot.features.minutes.state import MinutesState, load_state
-from bot.framework.email_preview import rolled_back
 from bot.framework.forms import engine
 from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft, Form
 from bot.framework.forms.questions import yes_or_no
 from bot.framework.forms.services import save_and_show_step
 from bot.framework.request import Request
+from bot.framework.rollback import rolled_back
 from bot.framework.screen import NotInChat, Screen, Text
 from bot.lib.refusal import Refusal, require_target
 

@@ -54,7 +54,6 @@ from bot.features.minutes.state import MinutesState, load_state
 from bot.features.minutes.watching import watch_minutes
 from bot.framework.callbacks import Callback
 from bot.framework.dates import short_day
-from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import SCAN_EXTENSIONS, YES
@@ -191,7 +190,6 @@ def _issue(
     refresh=show_minutes,
     initial=open_issue,
     preview=reviews.review_issue,
-    email_preview=EmailPreview(),
     checks={
         forms.BEGAN: check_times,
         forms.ENDED: check_times,
@@ -270,7 +268,6 @@ def check_takes_scan(request: Request, minutes: Meeting, number: int) -> Answers
     refresh=show_minutes,
     initial=check_takes_scan,
     preview=reviews.review_scan,
-    email_preview=EmailPreview(),
 )
 def submit_scan(request: Request, minutes: Meeting, number: int, answers: Answers) -> Screen:
     references = forms.list_scan_references(answers)

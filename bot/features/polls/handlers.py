@@ -21,7 +21,6 @@ from bot.features.polls.models import Poll
 from bot.framework.acting import Acting, ActingFor, list_response
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import until_time
-from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.reading import TEXTS_KEY
@@ -263,7 +262,6 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     preview=describe_sending,
     command="poll",
     command_place=CommandPlace(61),
-    email_preview=EmailPreview(),
 )
 def submit_poll(request: Request, answers: Answers) -> Screen:
     return created(request, POLL, services.add(request, _read_answers(request, answers)))

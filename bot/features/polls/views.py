@@ -209,7 +209,7 @@ def list_given_answers(context: Context, poll: Poll) -> list[tuple[Audience, Giv
     """Return each answer with those who gave it, for a corrected notice to show.
 
     Those from whom an edit took marks are told why they are asked again. The answers to an
-    anonymous poll are left out: a corrected notice goes to colleagues, and staff can preview it.
+    anonymous poll are left out: a corrected notice goes to colleagues.
     """
     if poll.is_anonymous:
         return []

@@ -34,7 +34,6 @@ from bot.features.roadmap.models import ActionItem, ActionItemStage, Milestone, 
 from bot.features.roadmap.rows import read_rows
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.dates import local_day, short_day
-from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import CommandPlace, Feature, MenuSection
 from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, ParseContext
 from bot.framework.forms.fields import as_typed
@@ -349,7 +348,7 @@ def _review_template(_request: Request) -> Review:
     refresh=show_roadmap,
     initial=_initial_template_answers,
     preview=_review_template,
-    email_preview=EmailPreview(job=news.JOB),
+    sending_jobs=[news.JOB],
 )
 def submit_template(request: Request, answers: Answers) -> Screen:
     """Add the template's milestones or, if they are there, count their dates from another day."""
@@ -374,7 +373,7 @@ def submit_template(request: Request, answers: Answers) -> Screen:
     refresh=show_roadmap,
     initial=lambda _request: {HIDDEN_KEY: f"{forms.DONE_ON} {forms.ACHIEVED_RESULT}"},
     preview=services.review_item,
-    email_preview=services.EMAIL_PREVIEW,
+    sending_jobs=[news.JOB],
 )
 def submit_item(request: Request, answers: Answers) -> Screen:
     if not forms.is_list(answers):
@@ -464,7 +463,7 @@ def prepare_result(request: Request, action_item: ActionItem) -> Answers:
     refresh=show_action_item,
     initial=prepare_result,
     preview=services.review_result,
-    email_preview=EmailPreview(job=news.JOB),
+    sending_jobs=[news.JOB],
 )
 def submit_result(request: Request, action_item: ActionItem, answers: Answers) -> Screen:
     prepare_result(request, action_item)

@@ -11,8 +11,7 @@ from bot.features.roadmap.assignees import Assignees
 from bot.features.roadmap.models import ActionItem, ActionItemStage, Report, State
 from bot.features.roadmap.rows import Row, read_rows
 from bot.framework.acting import ActingFor
-from bot.framework.email_preview import EmailPreview
-from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.engine import Answers
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.records import editing, responses
@@ -22,17 +21,6 @@ from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Screen, Text, Value, joined, lines
 from bot.lib.refusal import Refusal
-
-
-def may_tell_assignees(_request: Request, draft: Draft) -> bool:
-    """Return False for a new item that is for the staff or has no owner: nobody is told of it."""
-    return draft.answers.get(forms.ASSIGNEE) not in {
-        forms.AssigneeKind.STAFF,
-        forms.AssigneeKind.NOBODY,
-    }
-
-
-EMAIL_PREVIEW = EmailPreview(job=news.JOB, when=may_tell_assignees)
 
 
 def review_item(request: Request, answers: Answers) -> Review:

@@ -46,7 +46,7 @@ def list_paragraphs(blocks: Sequence[RenderedBlock]) -> list[Paragraph]:
             paragraph = Paragraph(
                 _join_lines(caption, html),
                 _place(block),
-                is_quoted=block.is_quoted or block.kind == "email",
+                is_quoted=block.is_quoted,
                 is_attached=is_after_bare_title and not caption and _continues_title(block),
             )
             paragraphs.append(paragraph)

@@ -13,7 +13,6 @@ person may have several, but only one is open in the chat and takes what they ty
 * `views`, `pickers`, `hour_step`: the screens of the steps in a chat.
 * `reviews`: the last screen, which a form can word with a `Review`, and the list behind "Edit".
 * `rehearsal`: the recipient's card, which a review quotes.
-* `previews`: the email that submitting would send.
 * `fields`: the same form as the fields of a web page.
 * `subjects`: how the button that opened a form is stored in its draft.
 

@@ -13,7 +13,6 @@ from bot.framework.forms import (
     callbacks,
     engine,
     pickers,
-    previews,
     reading,
     reviews,
     services,
@@ -147,7 +146,7 @@ def list_answers(request: Request, callback: callbacks.ShowAnswers) -> Screen:
     route = services.load_route(request, draft)
     done = Button(Text("form-complete"), callbacks.ResumeForm(draft.subject, draft.form))
     listing = reviews.answers_screen(request, route.form, draft)
-    listing = listing.append_buttons(done.as_primary(), *services.list_previews(request, draft))
+    listing = listing.append_buttons(done.as_primary())
     return replace(listing, source=callback, marker=route.marker(request))
 
 
@@ -206,18 +205,13 @@ def _list_review_and_subject(request: Request, callback: callbacks.SubmitForm) -
     callbacks.SubmitForm, refresh=show_draft_or_subject, rests_on=_list_review_and_subject
 )
 def submit_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
-    """Submit a form from its review screen, or from the preview of its email."""
+    """Submit a form from its review screen."""
     return finish_form(request, callback, services.submit_reviewed)
 
 
 @routes.button(callbacks.SubmitSilently, refresh=show_draft_or_subject, rests_on=list_review)
 def submit_silently(request: Request, callback: callbacks.SubmitSilently) -> Screen:
     return finish_form(request, callback, partial(services.submit_reviewed, is_silent=True))
-
-
-def preview_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
-    """Show the email that this button would send."""
-    return finish_form(request, callback, previews.preview_draft)
 
 
 def finish_form(

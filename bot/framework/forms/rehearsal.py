@@ -15,14 +15,14 @@ from functools import partial
 from itertools import chain
 
 from bot.framework.confirmation import start_watches
-from bot.framework.email_preview import EmailPreview, rolled_back, run_with_jobs
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine
 from bot.framework.forms.engine import Draft
 from bot.framework.policies import form_object_ids
 from bot.framework.records.copies import UPDATE_POSTS_JOB
 from bot.framework.rendering import Viewport
-from bot.framework.request import Notification, Request
+from bot.framework.request import JobContext, Notification, Request
+from bot.framework.rollback import rolled_back
 from bot.framework.screen import ButtonKind, Screen, Text
 from bot.lib.refusal import Refusal
 
@@ -97,12 +97,12 @@ def rehearse(
     collecting = replace(request, rehearsed=notifications, receipt_ids=[])
     submission = engine.to_submission(route.form, draft, is_silent=is_silent)
     submit = partial(route.submit, collecting, submission)
-    send = partial(run_with_jobs, collecting, route.email_preview or EmailPreview(), submit)
+    send = partial(_run_with_jobs, collecting, route.sending_jobs, submit)
     groups = {chat.id: chat.title for chat in request.store.group_chats.list_all()}
     try:
         with rolled_back(collecting):
             # Posts come last, since the form's own jobs may schedule them.
-            reply = run_with_jobs(collecting, EmailPreview(job=UPDATE_POSTS_JOB), send)
+            reply = _run_with_jobs(collecting, [UPDATE_POSTS_JOB], send)
             personal = [each for each in notifications if each.recipient.person_id not in groups]
             screens = choose(Rehearsal(collecting, reply, personal))
             cards = [render_card(collecting, screen) for screen in screens]
@@ -112,6 +112,20 @@ def rehearse(
     posted_ids = sorted(told_ids & groups.keys())
     posts = [Text.of("review-group-post", name=groups[chat_id]) for chat_id in posted_ids]
     return Outgoing(cards, posts)
+
+
+def _run_with_jobs(request: Request, kinds: Sequence[str], send: Callable[[], Screen]) -> Screen:
+    """Call `send`, then the jobs of these kinds that it schedules. Only inside `rolled_back`."""
+    store = request.store
+    for kind in kinds:  # those of other records must not run below
+        store.jobs.cancel_all(kind, request.now)
+    reply = send()
+    for job in list(chain.from_iterable(map(store.jobs.list_waiting, kinds))):
+        context = JobContext(
+            job.due_at, store, request.app, job.key, job.due_at, rehearsed=request.rehearsed
+        )
+        request.app.features.jobs[job.kind].handler(context)
+    return reply
 
 
 def rehearse_consequences(request: Request, route: FormRoute, draft: Draft) -> list[Text]:

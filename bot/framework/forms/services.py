@@ -8,7 +8,6 @@ from dataclasses import replace
 from datetime import datetime
 from zlib import crc32
 
-from bot.framework import email_preview
 from bot.framework.confirmation import UnconfirmedError, asking_first
 from bot.framework.email_links import NO_SUBJECT, subject_of
 from bot.framework.feature import FormRoute
@@ -327,7 +326,7 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
     if form.is_edit and not (route.warning and draft.has_changes):
         preview = reviews.answers_screen(request, form, draft)
         preview = preview.append_buttons(
-            *_submit_buttons(request, draft), views.leave_button(form, draft)
+            submit_button(request, draft), views.leave_button(form, draft)
         )
     elif route.warning:
         preview = route.warning(request, draft)
@@ -336,7 +335,7 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
         preview = _with_consequences(reading.add_to_review(form, draft, preview), consequences)
         return preview, _digest(request, preview)
     in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
-    buttons = _submit_buttons(request, draft)
+    buttons = [submit_button(request, draft)]
     outgoing = Outgoing()
     paper = None
     if isinstance(preview, reviews.Review) and preview.cards:
@@ -380,18 +379,6 @@ def _reads_the_same(request: Request, draft: Draft, shown: engine.ShownReview, d
     then = shown.at.astimezone(request.now.tzinfo)  # the digest has the `repr` of times
     _review, digest_then = _draw_review(replace(request, now=then), draft)
     return digest_then == shown.digest
-
-
-def _submit_buttons(request: Request, draft: Draft) -> list[Button]:
-    return [submit_button(request, draft), *list_previews(request, draft)]
-
-
-def list_previews(request: Request, draft: Draft) -> list[Button]:
-    """Return the button "Preview the email", if the user may see one of this form."""
-    if not email_preview.is_offered(request, draft):
-        return []
-    submit = SubmitForm(draft.version, draft.subject, draft.form)
-    return [email_preview.preview_button(request.app.renderer.codec, submit)]
 
 
 def submit_button(request: Request, draft: Draft) -> Button:

@@ -39,7 +39,6 @@ The modules:
 * `cards`: builds a record's card.
 * `editing`, `history`, `copies`, `responses`: the behaviour described above.
 * `reviews`: the last screen of an edit and of a cancellation.
-* `email_previews`: when staff may see the email of an edit or a cancellation first.
 * `corrections`, `recalls`: word the messages about an edit and a recall.
 * `reminder_text`, `answered`: repeat a notice under a first line, and with its reader's answer.
 * `files`: serves stored and generated files to whoever may read their record.

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TypeVar
 
-from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import ANY_RECORD, Feature
 from bot.framework.permissions import Permission
 from bot.framework.records import access, callbacks, copies, editing, files, history, responses
@@ -86,7 +85,6 @@ routes.button(
     callbacks.RemindByHand,
     refresh=responses.show_call_list,
     authorise=_may_follow_up,
-    email_preview=EmailPreview(),
     rests_on=_on_subject(_list_wording),
 )(responses.remind_by_hand)
 

@@ -13,7 +13,6 @@ from enum import Enum, auto
 from bot.framework.acting import ActingFor
 from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
 from bot.framework.dates import by_deadline, was_due
-from bot.framework.email_preview import preview_button
 from bot.framework.feature import FreeMessage, Task
 from bot.framework.i18n import restore_links
 from bot.framework.menu import find_section_icon
@@ -801,7 +800,6 @@ def call_list_screen(request: Request, record: Record) -> Screen:
     if groups[_CallGroup.SILENT] and _may_remind_by_hand(request, responses):
         remind = callbacks.RemindByHand.of(record)
         buttons.insert(0, Button(Text("reminder-button"), remind).as_primary())
-        buttons.append(preview_button(request.app.renderer.codec, remind).as_rare())
     buttons.append(Button(Text("form-back"), record_type.show(record.id)).as_back())
     source = callbacks.ShowCallList.of(record)
     call_list = screen(*blocks, buttons=buttons, source=source, text_input=TextInput(source))

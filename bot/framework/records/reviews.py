@@ -13,7 +13,6 @@ from bot.framework.forms.callbacks import ShowAnswers, SubmitForm, SubmitSilentl
 from bot.framework.forms.engine import Answers, Draft, InputKind, Question, Tell
 from bot.framework.forms.rehearsal import Rehearsal, commonest_notice, rehearse
 from bot.framework.forms.reviews import Review, list_notes, quote_card
-from bot.framework.forms.services import list_previews
 from bot.framework.records import copies, editing, history
 from bot.framework.records.declaration import CancelText, RecordType, TellingChoice, type_of
 from bot.framework.records.models import Record
@@ -48,7 +47,6 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
         messages.insert(0, [Text.of("record-if-told", button=telling.label)])
     warnings = record_type.editing.warn_of_edit(request, record, {**current, **changed})
 
-    buttons += [preview.not_in_chat() for preview in list_previews(request, draft)]
     more = Button(Text("form-correct-rest"), ShowAnswers(draft.version))
     return screen(
         Text.of("record-edit-sure", title=record_type.title(record)),

@@ -233,16 +233,6 @@ class Attachments:
 
 
 @dataclass(frozen=True)
-class EmailBody:
-    """An email to look at: in a frame on a page, and as its words in a chat."""
-
-    html: str
-    """The whole HTML document."""
-    text: str
-    """Its plain-text part."""
-
-
-@dataclass(frozen=True)
 class TextFile:
     """A small generated text file."""
 
@@ -273,7 +263,6 @@ Block = (
     | Group
     | Chart[Value]
     | Attachments
-    | EmailBody
     | TextFile
     | LazyFile
 )

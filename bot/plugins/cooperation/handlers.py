@@ -10,11 +10,12 @@ from bot.features.people.callbacks import MergeOrganisations, ShowOrganisation
 from bot.features.people.exports import export_file_screen
 from bot.features.people.models import Organisation
 from bot.features.roadmap import forms as item_forms
+from bot.features.roadmap import news as roadmap_news
 from bot.features.roadmap.callbacks import ShowActionItem
 from bot.features.roadmap.lateness import visible_stages
 from bot.features.roadmap.models import ActionItem
-from bot.features.roadmap.services import EMAIL_PREVIEW, review_item
 from bot.features.roadmap.services import create as create_item
+from bot.features.roadmap.services import review_item
 from bot.features.roadmap.views import item_table
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.confirmation import Confirmation
@@ -531,7 +532,7 @@ def assign_to_lead(request: Request, project: Project) -> Answers:
     refresh=show_project,
     initial=assign_to_lead,
     preview=review_item,
-    email_preview=EMAIL_PREVIEW,
+    sending_jobs=[roadmap_news.JOB],
 )
 def submit_milestone(request: Request, project: Project, answers: Answers) -> Screen:
     milestone = item_forms.from_answers(request, answers)

@@ -15,9 +15,8 @@ from bot.features.home.views import menu_button
 from bot.features.minutes.callbacks import ShowAllMinutes
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import until_day
-from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import BallotSubject, Feature, MenuSection, merge_features
-from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft
+from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.forms.questions import YES, to_picked_id, yes_or_no
 from bot.framework.menu import list_tabs
 from bot.framework.messages import MessageKind
@@ -346,10 +345,6 @@ def prepare_upload(request: Request, document: Document) -> Answers:
     return {HIDDEN_KEY: forms.SEND}
 
 
-def _is_sent_at_once(_request: Request, draft: Draft) -> bool:
-    return draft.answers.get(forms.SEND) == YES
-
-
 @routes.form(
     callbacks.NewVersion,
     forms.VERSION_FORM,
@@ -357,7 +352,6 @@ def _is_sent_at_once(_request: Request, draft: Draft) -> bool:
     refresh=show_document,
     initial=prepare_upload,
     preview=form_reviews.review_upload,
-    email_preview=EmailPreview(when=_is_sent_at_once),
 )
 def submit_version(request: Request, document: Document, answers: Answers) -> Screen:
     """Add a draft, unless staff send it at once. Staff are told of a drafter's upload."""
@@ -412,7 +406,6 @@ def confirm_publishing(request: Request, document_version: DocumentVersion) -> C
     permission=Permission.MANAGE,
     refresh=show_version,
     confirm=confirm_publishing,
-    email_preview=EmailPreview(),
 )
 def publish_version(request: Request, document_version: DocumentVersion) -> Screen:
     sent = replace(document_version, is_sent=True)
@@ -481,7 +474,6 @@ def prepare_review(request: Request, document_version: DocumentVersion) -> Answe
     refresh=show_version,
     initial=prepare_review,
     preview=form_reviews.review_request_for_comments,
-    email_preview=EmailPreview(),
 )
 def submit_review(request: Request, document_version: DocumentVersion, answers: Answers) -> Screen:
     prepare_review(request, document_version)

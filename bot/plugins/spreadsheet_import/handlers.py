@@ -10,7 +10,6 @@ from bot.features.home.handlers import show_tasks
 from bot.features.people import callbacks
 from bot.features.people.listings.welcome import list_unwelcomed_ids
 from bot.features.people.organisations.forms import ORGANISATION_FORM, SHORT_NAME, WITHOUT_PERSON
-from bot.framework.email_preview import preview_button
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.services import open_form_with_defaults
@@ -201,8 +200,7 @@ def confirm_import(request: Request, import_id: int, fingerprint: int) -> Screen
         raise Refusal("import-changed")
     task_count = services.apply_plan(request, plan)
     request.store.use(ImportRepository).delete_of_person(request.actor.id)
-    preview = preview_button(request.app.renderer.codec, callbacks.WelcomeEverybody())
-    result = views.result_screen(plan, len(list_unwelcomed_ids(request)), task_count, preview)
+    result = views.result_screen(plan, len(list_unwelcomed_ids(request)), task_count)
     return result.shown_as(ReplyKind.OUTCOME)
 
 

@@ -261,14 +261,12 @@ def _unread_row(names: Mapping[int, str], unread: UnreadValue) -> Row:
     return Row(names[unread.key.organisation_id], [note_text(unread.row, unread.note)])
 
 
-def result_screen(
-    plan: Plan, unwelcomed_count: int, task_count: int, preview_welcome: Button
-) -> Screen:
+def result_screen(plan: Plan, unwelcomed_count: int, task_count: int) -> Screen:
     not_joined = Button(Text("not-joined"), callbacks.ShowNotJoined())
     if unwelcomed_count:
         label = Text.of("welcome-everybody", count=unwelcomed_count)
         welcome = Button(label, callbacks.WelcomeEverybody()).as_primary()
-        buttons = [welcome, preview_welcome, not_joined]
+        buttons = [welcome, not_joined]
     else:
         buttons = [not_joined.as_primary()]
     figures = [

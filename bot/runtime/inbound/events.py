@@ -122,8 +122,6 @@ class FormPost:
     """References of saved files to take out of the draft."""
     saves_only: bool
     """Whether the user pressed the button that saves the draft without submitting it."""
-    previews_email: bool = False
-    """Whether they pressed the one that saves it and shows the email that it would send."""
 
 
 @dataclass(frozen=True)

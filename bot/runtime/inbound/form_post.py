@@ -6,7 +6,7 @@ import html
 from dataclasses import dataclass, field, replace
 
 from bot.framework.feature import FormRoute
-from bot.framework.forms import engine, fields, pickers, previews, services
+from bot.framework.forms import engine, fields, pickers, services
 from bot.framework.forms.engine import Draft, InputKind, ParseContext, Question
 from bot.framework.i18n import refusal_text
 from bot.framework.policies import authorise_form
@@ -229,9 +229,6 @@ class _Submission:
             return services.save_and_show_step(request, draft)
         try:
             with request.savepoint():
-                if self.post.previews_email:
-                    services.save_and_show_step(request, draft)  # for the preview's button
-                    return previews.preview_draft(request, route, draft)
                 return services.submit_draft(request, route, draft)
         except Refusal as refusal:
             draft = replace(draft, step=self._questions()[0].key)

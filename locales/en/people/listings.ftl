@@ -139,7 +139,6 @@ welcome-waiting = { $count } { $count ->
         [one] person has
        *[other] people have
     } not had the welcome yet
-welcome-preview = See the email
 welcome-ticked = Choose people
 form-name-welcome = the welcome
 form-send-welcome = Send the welcome

@@ -141,7 +141,6 @@ welcome-waiting = { $count } { $count ->
         [few] человека ещё не получили
        *[many] человек ещё не получили
     } приветствие
-welcome-preview = Показать письмо
 welcome-ticked = Выбрать людей
 form-name-welcome = приветствие
 form-send-welcome = Отправить приветствие

@@ -24,7 +24,6 @@ from bot.features.inbox.callbacks import SetItemClosed, ShowInboxItem
 from bot.framework.acting import PickOrganisation
 from bot.framework.callbacks import Callback, LongJob, ShowMoreButtons, ShowPage, StartLongJob
 from bot.framework.confirmation import Confirm
-from bot.framework.email_preview import PreviewEmail
 from bot.framework.feature import Command, Route, Task
 from bot.framework.forms import callbacks as forms
 from bot.framework.forms.engine import (
@@ -233,8 +232,6 @@ class ChatCrawler:
             ]
         if route.trigger is Confirm:
             return self._confirmations
-        if route.trigger is PreviewEmail:
-            return self._previews
         if route.trigger is PickOrganisation:
             actions = self._list_buttons(each for each in ALL_FEATURES.routes if each.list_acting)
             unresolved = (action for action in actions if not action.acting_for)
@@ -257,20 +254,6 @@ class ChatCrawler:
             if not shown and visit.is_accepted:
                 forged[type(action)] = Confirm(0, codec.encode(action))
         return [*confirmations, *forged.values()]
-
-    @cached_property
-    def _previews(self) -> list[PreviewEmail]:
-        """The previews of buttons that the organiser is shown, and one that is refused."""
-        declared = self._list_buttons(each for each in ALL_FEATURES.routes if each.email_preview)
-        shown = []
-        refused = []
-        for action in chain(self._confirmations, declared):
-            preview = PreviewEmail(self._app.renderer.codec.encode(action))
-            if self.try_action(Role.ORGANISER, preview, "PreviewEmail").is_accepted:
-                shown.append(preview)
-            else:
-                refused.append(preview)
-        return [*refused[:1], *shown]
 
     def _open_route(self, route: Route, role: Role) -> Iterator[Visit]:
         """Try every object; then other options and missing objects, and a duplicate update."""

@@ -22,7 +22,6 @@ from bot.features.meetings.hall.callbacks import (
 from bot.features.minutes.callbacks import CloseWithoutMinutes, SignMinutes
 from bot.features.people import callbacks as people
 from bot.framework.confirmation import Confirm
-from bot.framework.email_preview import PreviewEmail
 from bot.framework.forms import callbacks as forms
 from bot.framework.records.callbacks import EditRecord
 from tests.support.crawl.assembly import (
@@ -132,7 +131,6 @@ STATES = (
     State([CloseEarly(OPEN_VOTE)], _ALL_VOTE),
     State([Confirm], [*_ALL_VOTE, CloseEarly(OPEN_VOTE)]),
     # Messages and forms
-    State([PreviewEmail], [NewAnnouncement(), "Новости кластера", forms.ShowAnswers]),
     State(
         [forms.PickOption, forms.ShowOptions],
         [EditRecord(SENT_NEWS, "announcement"), EditField("announcement_recipients"), "ООО"],

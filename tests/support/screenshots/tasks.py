@@ -7,7 +7,7 @@ from contextlib import asynccontextmanager
 from datetime import datetime
 from pathlib import Path
 
-from playwright.async_api import Browser, BrowserContext, expect
+from playwright.async_api import Browser, BrowserContext
 
 from bot.framework.i18n import Language
 from bot.plugins.discussion.demo import load_comments
@@ -187,12 +187,10 @@ async def announcements(tour: Tour) -> None:
         announcement_text=tour.texts.announcement,
         announcement_subject=tour.texts.announcement_subject,
     )
-    await site.presses("page-next", "email-preview-button")
-    email = site.main.frame_locator("iframe").locator("body")
-    await expect(email).to_contain_text(tour.texts.announcement)
-    await site.page.wait_for_function("() => document.querySelector('iframe').style.height")
+    await site.presses("page-next")
+    await site.sees(tour.texts.announcement)
     await tour.camera.site("task-announcements", site, LONG_PAGE_PX)
-    await site.presses("email-preview-send")
+    await site.presses("form-send-announcement")
 
 
 async def inbox(tour: Tour) -> None:

@@ -108,17 +108,6 @@ function addOwnTimes() {
 }
 addOwnTimes();
 
-// A framed email is as high as its text, so that only the page scrolls. Load events do not bubble.
-function fitEmails() {
-  for (const frame of document.querySelectorAll("iframe.email")) {
-    const email = frame.contentDocument?.body;
-    if (email?.firstChild) frame.style.height = `${Math.ceil(email.parentNode.getBoundingClientRect().height)}px`;
-  }
-}
-fitEmails();
-document.addEventListener("load", fitEmails, true);
-addEventListener("resize", fitEmails);
-
 function replacePage(page) {
   const shownTitle = document.title;
   document.title = page.title;

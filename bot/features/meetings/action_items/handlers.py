@@ -18,9 +18,8 @@ from bot.features.roadmap import forms as item_forms
 from bot.features.roadmap import news
 from bot.features.roadmap.callbacks import ShowActionItems
 from bot.features.roadmap.models import ActionItem
-from bot.features.roadmap.services import create, may_tell_assignees
+from bot.features.roadmap.services import create
 from bot.features.roadmap.views import item_line, item_table
-from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers, Draft
 from bot.framework.forms.rehearsal import commonest_notice
@@ -128,10 +127,6 @@ def _check_assignees(request: Request, _draft: Draft, answer: str) -> None:
     services.from_lines(request, answer)
 
 
-def _is_told_at_once(request: Request, draft: Draft) -> bool:
-    return forms.is_published_at_once(request, draft) and may_tell_assignees(request, draft)
-
-
 def _describe_lines(request: Request, answers: Answers) -> Review:
     """Name the assignees as they were understood, and quote what the first of them will get."""
     names = request.store.organisations.list_names()
@@ -147,9 +142,6 @@ def _describe_item(_request: Request) -> Review:
     return Review(Text("action-review"), cards=commonest_notice)
 
 
-_EMAIL_PREVIEW = EmailPreview(job=news.JOB, when=_is_told_at_once)
-
-
 @routes.form(
     callbacks.NewActionItems,
     forms.PASTE_FORM,
@@ -157,7 +149,7 @@ _EMAIL_PREVIEW = EmailPreview(job=news.JOB, when=_is_told_at_once)
     initial=_check_may_add,
     checks={forms.LINES: _check_assignees},
     preview=_describe_lines,
-    email_preview=_EMAIL_PREVIEW,
+    sending_jobs=[news.JOB],
 )
 def submit_action_items(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
     items = services.from_lines(request, answers[forms.LINES])
@@ -174,7 +166,7 @@ def submit_action_items(request: Request, agenda_item: AgendaItem, answers: Answ
     refresh=show_action_items,
     initial=_check_may_add,
     preview=_describe_item,
-    email_preview=_EMAIL_PREVIEW,
+    sending_jobs=[news.JOB],
 )
 def submit_action_item(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
     return _add(request, agenda_item, item_forms.from_answers(request, answers))

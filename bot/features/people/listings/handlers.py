@@ -17,7 +17,6 @@ from bot.features.people.organisations.handlers import show_by_id, show_organisa
 from bot.features.people.policies import LISTING_POLICY, may_manage_people, may_read_listing
 from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
-from bot.framework.email_preview import preview_button
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.forms.rehearsal import every_notice
@@ -202,7 +201,6 @@ def _staff_buttons(request: Request, listing: Listing, organisation: Organisatio
     if can_be_welcomed and organisation.is_participant and not listing.has_signed_in:
         welcome = callbacks.Welcome(listing.id)
         buttons.append(Button(Text("form-send-welcome"), welcome).as_primary())
-        buttons.append(preview_button(request.app.renderer.codec, welcome).as_rare())
     if listing.person_id != request.actor.id:
         merge = Button(
             Text("merge-button"), callbacks.ChooseSamePerson(listing.id), long_job=LongJob.MERGE

@@ -13,7 +13,6 @@ from bot.features.people.listings.handlers import show_listing
 from bot.features.people.listings.invitations import make_invitations
 from bot.features.people.members import members_have_changed
 from bot.features.people.models import Listing
-from bot.framework.email_preview import EmailPreview, preview_button
 from bot.framework.feature import Task
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form
@@ -120,12 +119,9 @@ def show_not_joined(request: Request) -> Screen:
 
     buttons = []
     summary = None
-    preview = preview_button(request.app.renderer.codec, callbacks.WelcomeEverybody())
     if unwelcomed_ids:
         label = Text.of("welcome-everybody", count=len(unwelcomed_ids))
         buttons.append(Button(label, callbacks.WelcomeEverybody()).as_primary())
-        # A page shows it in the callout below. In a chat, the short label lets it share a row.
-        buttons.append(Button(Text("welcome-preview"), preview.callback))
     reachable = _list_reachable(request)
     if reachable:
         summary = by_channel(elsewhere=Text("not-joined-hint"))
@@ -137,7 +133,7 @@ def show_not_joined(request: Request) -> Screen:
         buttons.append(invite)
     if unwelcomed_ids:
         title = Text.of("welcome-waiting", count=len(unwelcomed_ids))
-        blocks.append(NotInChat(Callout("neutral", title, buttons=[preview])))
+        blocks.append(NotInChat(Callout("neutral", title)))
     unreachable_ids = {listing.person_id for listing in listings if listing.name}
     unreachable_ids -= {listing.person_id for listing in reachable}
     if unreachable_ids:
@@ -158,7 +154,6 @@ def _list_welcomed_next(request: Request) -> list[int]:
 @routes.button(
     callbacks.WelcomeEverybody,
     refresh=show_not_joined,
-    email_preview=EmailPreview(),
     rests_on=_list_welcomed_next,
 )
 def welcome_everybody(request: Request) -> Screen:
@@ -185,14 +180,13 @@ def review_welcome(request: Request, answers: Answers) -> Review:
     WELCOME_FORM,
     refresh=show_not_joined,
     preview=review_welcome,
-    email_preview=EmailPreview(),
 )
 def submit_welcome(request: Request, answers: Answers) -> Screen:
     done = _send(request, questions.picked_ids(answers[RECIPIENTS]))
     return show_not_joined(request).prepend(done)
 
 
-@routes.button(callbacks.Welcome, refresh=show_listing, email_preview=EmailPreview())
+@routes.button(callbacks.Welcome, refresh=show_listing)
 def welcome_one(request: Request, listing: Listing) -> Screen:
     done = _send(request, [listing.person_id])
     return show_listing(request, listing).prepend(done)

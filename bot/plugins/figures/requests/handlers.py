@@ -8,7 +8,6 @@ from datetime import datetime
 from bot.features.people import callbacks
 from bot.features.people.callbacks import ShowOrganisation
 from bot.framework.acting import Acting, ActingFor
-from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.reviews import Review
@@ -138,7 +137,6 @@ def _describe_sending(request: Request, answers: Answers) -> Review:
     refresh=show_requests,
     initial=_default_answers,
     preview=_describe_sending,
-    email_preview=EmailPreview(),
 )
 def submit_request(request: Request, answers: Answers) -> Screen:
     figure_request = forms.from_answers(request, answers)

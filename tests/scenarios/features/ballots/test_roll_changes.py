@@ -10,8 +10,8 @@ from bot.features.ballots.question_heading import get_roll_notes
 from bot.features.ballots.sending_to_phones import send_ballot
 from bot.features.people.listings import services as listings
 from bot.features.people.models import ListingDetails, ListingRole
-from bot.framework.email_preview import rolled_back
 from bot.framework.request import Request
+from bot.framework.rollback import rolled_back
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.labels import ru

@@ -9,16 +9,17 @@ import pytest
 
 from bot.framework.forms.callbacks import SubmitForm, SubmitSilently
 from bot.framework.records.callbacks import CancelRecord, RemoveRecord
+from tests.support import users
 from tests.support.labels import has_text, ru
 from tests.support.plugins import ALL_FEATURES
 from tests.support.records.clients import ChatClient, PageClient
-from tests.support.records.previews import open_cluster
 from tests.support.records.samples import Sample
-from tests.support.records.setup import MEMBERS
+from tests.support.records.setup import MEMBERS, set_up_cluster
 from tests.support.steps.announcements import ORGANISER
+from tests.support.steps.emails import link_email
 from tests.support.steps.records import announce, open_card, wait
-from tests.support.web_client import telegram_user_browser
-from tests.support.world import World
+from tests.support.web_client import PUBLIC_URL, FakeMailer, telegram_user_browser
+from tests.support.world import World, make_settings
 
 IN_CHAT = MEMBERS[2]
 OLD, NEW = "Взнос — 5 000 рублей.", "Взнос — 50 000 рублей."
@@ -27,8 +28,14 @@ TELL, SILENTLY = ru("record-save-and-tell"), ru("record-save-silently")
 
 @pytest.fixture
 async def cluster(tmp_path: Path) -> AsyncIterator[World]:
-    async with open_cluster(tmp_path) as world:
-        yield world
+    """Two members get emails, and the third one uses Telegram."""
+    world = await World.open(make_settings(tmp_path, public_url=PUBLIC_URL), mail=FakeMailer())
+    users.add_accounts(world.telegram)
+    await set_up_cluster(world)
+    await link_email(world, MEMBERS[0], "first@example.org")
+    await link_email(world, MEMBERS[1], "second@example.org")
+    yield world
+    await world.close()
 
 
 async def review_new_sum(world: World) -> str:
