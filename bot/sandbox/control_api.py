@@ -185,7 +185,6 @@ class ControlApi:
                 "members": [self.telegram.get_person(member).name for member in chat.member_ids],
                 "history": recent,
                 "earlier": len(history) - len(recent),
-                "keyboard": chat.reply_keyboard,
                 "commands": self.telegram.commands(person_id, chat_id),
                 "description": self._bot_description(person_id),
             }

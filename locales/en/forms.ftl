@@ -34,7 +34,6 @@ form-review = Is everything right?
 form-what-to-change = <b>What should change?</b>
 form-review-question = <b>{ $question }</b>
 form-correct-rest = Edit the rest
-form-share-number = Share my number
 review-group-post = The bot will also post in the Telegram group “{ $name }”.
 review-card = What they will get
 review-answers = <b>Their answers:</b> { $answers }

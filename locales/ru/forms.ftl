@@ -34,7 +34,6 @@ form-review = Всё верно?
 form-what-to-change = <b>Что изменить?</b>
 form-review-question = <b>{ $question }</b>
 form-correct-rest = Изменить другое
-form-share-number = Отправить мой номер
 review-group-post = Бот напишет и в группу «{ $name }» в Telegram.
 review-card = Что они получат
 review-answers = <b>Кнопки ответа:</b> { $answers }

@@ -267,11 +267,6 @@ class World(ChatDriver):
         rows = next(self._newest_first(user_id))["buttons"]
         return [[button["text"] for button in row] for row in rows]
 
-    def input_keyboard(self, user_id: int) -> list[list[str]]:
-        """Return the rows of the buttons under the input field."""
-        rows = self.telegram.data.chats[user_id].reply_keyboard
-        return [[button["text"] for button in row] for row in rows]
-
     def unfolded(self, user_id: int, position: int = -1) -> str:
         """Return one of `messages` without its fold: what the user was certainly shown."""
         message = self.telegram.data.messages[self.messages(user_id)[position]["message_id"]]

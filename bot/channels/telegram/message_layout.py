@@ -9,9 +9,6 @@ from telegram import (
     InlineKeyboardButton,
     InlineKeyboardMarkup,
     InputFile,
-    KeyboardButton,
-    ReplyKeyboardMarkup,
-    ReplyKeyboardRemove,
 )
 from telegram.constants import KeyboardButtonStyle, MessageLimit, ParseMode
 
@@ -34,8 +31,6 @@ class MessagePart:
     parse_mode: str | None = ParseMode.HTML
     topic_id: int | None = None
     is_silent: bool = False
-    input_markup: ReplyKeyboardMarkup | ReplyKeyboardRemove | None = None
-    """Changes the buttons under the input field. Only a new text without `markup` can."""
 
 
 def split_into_messages(
@@ -102,16 +97,6 @@ def inline_keyboard(rendered: RenderedScreen) -> InlineKeyboardMarkup | None:
     for row in rendered.buttons:
         rows.append([_inline_button(button) for button in row])
     return InlineKeyboardMarkup(rows) if rows else None
-
-
-def contact_keyboard(rows: Sequence[Sequence[str]]) -> ReplyKeyboardMarkup | ReplyKeyboardRemove:
-    """Return buttons for under the input field, the first of which shares the user's number."""
-    if not rows:
-        return ReplyKeyboardRemove()
-    [share], *others = rows
-    keyboard = [[KeyboardButton(share, request_contact=True)]]
-    keyboard += [list(map(KeyboardButton, row)) for row in others]
-    return ReplyKeyboardMarkup(keyboard, resize_keyboard=True)
 
 
 def _choose_style(button: RenderedButton) -> str | None:

@@ -189,12 +189,6 @@ class ReplySender:
 
     async def _show(self, pending: PendingReply) -> None:
         """Show the reply and then, even if that fails, the only copy of a secret vote's code."""
-        if line := pending.reply.keyboard_removal:
-            removal = Reply(
-                line, ReplyKind.NOTE, language=pending.reply.language, contact_keyboard=()
-            )
-            with _log_delivery_failure(pending.incoming):
-                await self._send(pending.follow_up(removal))
         receipt = pending.reply.secret_receipt
         if receipt is None:
             await self._edit_or_send(pending)
@@ -332,10 +326,6 @@ class ReplySender:
 
     async def _send_text(self, chat_id: int, reply: Reply, note: Text | None) -> tuple[int, ...]:
         preface = self.translator.to_html(note, reply.language)
-        if reply.contact_keyboard is not None:
-            return await self.sender.send_with_contact_keyboard(
-                chat_id, reply.rendered, reply.contact_keyboard, preface=preface
-            )
         return await self.sender.send_all(chat_id, reply.rendered, preface=preface)
 
     async def _render_file(self, chat_id: int, file: TextFile | LazyFile) -> bytes:

@@ -22,7 +22,6 @@ from bot.channels.telegram.client import BotApiClient
 from bot.channels.telegram.local_links import spell_out_local_links
 from bot.channels.telegram.message_layout import (
     MessagePart,
-    contact_keyboard,
     fits_in_caption,
     inline_keyboard,
     split_into_messages,
@@ -102,14 +101,6 @@ class TelegramSender:
         message_ids = await self._send_parts(chat_id, parts)
         self.charts.record_message(chat_id, message_ids[-1])
         return message_ids
-
-    async def send_with_contact_keyboard(
-        self, chat_id: int, rendered: RenderedScreen, rows: Sequence[Sequence[str]], *, preface: str
-    ) -> tuple[int, ...]:
-        """Send a text like `send_all`, and set or remove the buttons under the input field."""
-        *parts, last = split_into_messages(rendered, preface)
-        last = replace(last, input_markup=contact_keyboard(rows))
-        return await self._send_parts(chat_id, [*parts, last])
 
     async def _send_silent_photo(self, chat_id: int, photo: str | bytes) -> Message:
         source = InputFile(photo, "chart.png") if isinstance(photo, bytes) else photo
@@ -394,7 +385,7 @@ async def _send_text(client: BotApiClient, chat_id: int, part: MessagePart) -> M
         chat_id,
         part.text,
         parse_mode=part.parse_mode,
-        reply_markup=part.markup or part.input_markup,
+        reply_markup=part.markup,
         link_preview_options=NO_LINK_PREVIEW,
         message_thread_id=part.topic_id,
         disable_notification=part.is_silent,

@@ -272,8 +272,6 @@ class Question:
     """Replaces the message `question-<key>` in the same way."""
     choice_labels: Mapping[str, Text] = field(default_factory=dict, hash=False)
     """Replace the messages `<label_prefix>-<choice>` in the same way."""
-    asks_own_number: bool = False
-    """Whether it asks for the user's own telephone, which a chat can then share with one press."""
     has_own_page: bool = False
     """Whether the website asks it before the fields, since it decides which fields there are.
 

@@ -44,8 +44,7 @@ def question_screen(
         paragraphs += question.notes(draft.answers)
         paragraphs.append(Closing(question.correction_hint))
     paragraphs.append(Closing(question.suggest(draft.answers).hint))
-    step = screen(*paragraphs, buttons=_question_buttons(form, draft, question, refusal))
-    return replace(step, asks_for_contact=question.asks_own_number)
+    return screen(*paragraphs, buttons=_question_buttons(form, draft, question, refusal))
 
 
 def with_resolved_choices(request: Request, question: Question, answers: Answers) -> Question:

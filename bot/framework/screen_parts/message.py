@@ -128,8 +128,6 @@ class Screen:
 
     A chat needs no such return: it sends an edit's form as a new message, and the list stays.
     """
-    asks_for_contact: bool = False
-    """Whether a chat puts its buttons under the input field, below "Share my number"."""
     task_count: int | None = None
     """How many tasks the user has, if the screen lists them: the site's menu takes this count."""
 

@@ -25,7 +25,6 @@ from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context, Request, Sender
 from bot.framework.screen import Marker, ReplyKind, Screen, Text, screen
 from bot.lib.address import EMAIL, Address, telegram_address
-from bot.runtime.inbound import contact_keyboard
 from bot.runtime.inbound.cards import keep_receipt
 from bot.runtime.inbound.events import (
     ButtonPress,
@@ -293,7 +292,6 @@ class Dispatcher:
         unguarded_reply = self._build_reply(request, response, incoming.event)
         reply = self._quick_presses.protect_permanent(incoming, unguarded_reply)
         if not incoming.is_from_web:  # a page leaves the chat as it is
-            reply = contact_keyboard.adjust_reply(request, draft, response, reply)
             card = describe_card(request, incoming.event, response, reply)
             if card and draft:
                 card = keep_receipt(request, card)

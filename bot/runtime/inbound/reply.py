@@ -59,10 +59,6 @@ class Reply:
     """Whether it answers a press that `QuickPressGuard` has kept from its handler."""
     takes_text: bool = False
     """Whether the screen has a `TextInput`."""
-    contact_keyboard: tuple[tuple[str, ...], ...] | None = None
-    """Rows of labels for under the input field; the first shares a contact. () removes them."""
-    keyboard_removal: RenderedScreen | None = None
-    """A line to send before this message, which removes those rows."""
     first_item: int = 0
     """See `NewCard.first_item`."""
     card: NewCard | None = None
@@ -75,9 +71,9 @@ class Reply:
     def can_replace_message(self, press: ButtonPress) -> bool:
         """Return whether the reply can be shown by editing the message that was pressed.
 
-        Whatever its kind, a file, a long text or a keyboard under the input field needs a new one.
+        Whatever its kind, a file or a long text needs a new one.
         """
-        if self.kind.needs_new_message or self.contact_keyboard:
+        if self.kind.needs_new_message:
             return False
         if press.is_on_permanent and not self.kind.redraws:
             return False

@@ -1,6 +1,6 @@
 // The message input, command menu and attachments.
 
-import { byId, make, reconcile } from "./dom.js";
+import { byId, make } from "./dom.js";
 import { ask, showError, toast } from "./dialogs.js";
 import { translate } from "./i18n.js";
 
@@ -35,14 +35,6 @@ export function drawComposer(view) {
   byId("start").disabled = person.deactivated;
   byId("start").textContent = translate(person.deactivated ? "gone" : person.blocked ? "restart" : getState().payload ? "start_with" : "start");
   byId("text").placeholder = translate("message");
-  byId("keyboard").hidden = !view.keyboard.length;
-  reconcile(byId("keyboard"), view.keyboard.map((row, key) => ({ key, version: JSON.stringify(row), draw: () => make("div", {}, row.map(replyButton)) })));
-}
-
-// A button under the input sends its label, or the user's own contact.
-function replyButton({ text, request_contact: sharesContact }) {
-  const onclick = () => (sharesContact ? shareContact() : actions.say(text, null).catch(showError));
-  return make("button", { type: "button", className: "key", onclick }, make("span", {}, text));
 }
 
 // Make the next text a reply or an edit; null makes it a new message.

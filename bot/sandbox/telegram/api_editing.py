@@ -7,7 +7,7 @@ from typing import Any
 from bot.sandbox.telegram.api_call import ApiCall
 from bot.sandbox.telegram.links import parse_start_link
 from bot.sandbox.telegram.models import Json, Message, bad_request
-from bot.sandbox.telegram.reply_markup import parse_markup, parse_reply_keyboard
+from bot.sandbox.telegram.reply_markup import parse_markup
 from bot.sandbox.telegram.state import TelegramState
 from bot.sandbox.telegram.text import utf16_length
 
@@ -42,8 +42,6 @@ def edit_message_reply_markup(call: ApiCall) -> Json:
 def _edit(call: ApiCall, part: str = "", **changes: Any) -> Json:  # noqa: ANN401 - fields of Message
     """Replace the buttons and, if `part` is "text" or "caption", that part too."""
     telegram = call.telegram
-    if parse_reply_keyboard(call) is not None:
-        raise bad_request("Inline keyboard expected")
     changes["inline_keyboard"] = parse_markup(call)
     chat = call.get_readable_chat()
     stored = telegram.data.messages.get(call.integer("message_id"))

@@ -10,7 +10,7 @@ from telegram.constants import ChatAction
 from bot.sandbox.telegram.api_call import ApiCall
 from bot.sandbox.telegram.api_objects import attachment_fields, image_size
 from bot.sandbox.telegram.models import AcceptedMessage, Chat, Json, StoredFile, Upload, bad_request
-from bot.sandbox.telegram.reply_markup import parse_markup, parse_reply_keyboard
+from bot.sandbox.telegram.reply_markup import parse_markup
 from bot.sandbox.telegram.text import clean_file_name
 
 CHAT_ACTIONS = frozenset(action.value for action in ChatAction)
@@ -93,11 +93,8 @@ def _parse_media_item(item: object, call: ApiCall) -> ApiCall:
 
 def _send(call: ApiCall, fields: Json) -> Json:
     markup = parse_markup(call)
-    reply_keyboard = parse_reply_keyboard(call)
     chat = call.get_writable_chat()
     call.telegram.rate_limits.consume(chat.id, call.telegram.now())
-    if reply_keyboard is not None:
-        chat.reply_keyboard = reply_keyboard
     return _post(call, chat, fields, markup)
 
 

@@ -62,8 +62,6 @@ class Chat:
     topic_ids: list[int] = field(default_factory=list)
     closed_topic_ids: list[int | None] = field(default_factory=list)
     """None stands for the General topic, which has no id in the Bot API."""
-    reply_keyboard: list[list[Json]] = field(default_factory=list)
-    """The rows of buttons that the bot has put under the input field."""
 
     @property
     def has_bot(self) -> bool:

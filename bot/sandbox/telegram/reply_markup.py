@@ -22,20 +22,6 @@ def parse_markup(params: Params) -> list[list[Json]] | None:
     return None
 
 
-def parse_reply_keyboard(params: Params) -> list[list[Json]] | None:
-    """Return the rows that `reply_markup` puts under the input field: [] removes them.
-
-    None leaves them as they are. Each button has `text` and `request_contact`.
-    """
-    markup = _read_markup(params)
-    if markup.get("remove_keyboard"):
-        return []
-    if "keyboard" not in markup:
-        return None
-    rows = _parse_rows(markup["keyboard"], "keyboard")
-    return [[_parse_reply_button(button) for button in row] for row in rows]
-
-
 def _read_markup(params: Params) -> Json:
     value = params.json_value(
         "reply_markup", error_message="Can't parse reply keyboard markup JSON object"
@@ -44,15 +30,9 @@ def _read_markup(params: Params) -> Json:
         return {}
     if not isinstance(value, dict):
         raise bad_request("Object expected as reply markup")
-    if "force_reply" in value:
-        raise BotApiError(501, "Not Implemented: the fake cannot force a reply")
+    if value.keys() & {"force_reply", "keyboard", "remove_keyboard"}:
+        raise BotApiError(501, "Not Implemented: the fake has only inline keyboards")
     return value
-
-
-def _parse_reply_button(button: object) -> Json:
-    fields = button if isinstance(button, dict) else {"text": button}
-    text = require_str(fields, "text", error_prefix="Can't parse keyboard button: ")
-    return {"text": text, "request_contact": bool(fields.get("request_contact"))}
 
 
 def _parse_rows(value: object, field: str) -> list[list[Any]]:

@@ -29,9 +29,6 @@ field-applicant_name = <b>Your name</b>
 question-applicant_position = <b>Your position</b>
 question-applicant_phone = <b>Which number should we call?</b>
 
-    Type it, preferably a work number, or press the button below. Other organisations will not see it.
-field-applicant_phone = <b>Which number should we call?</b>
-
     A work number is best. Other organisations will not see it.
 question-applicant_email = <b>Your email address, for the organisers</b>
 label-applicant_email = Email

@@ -29,9 +29,6 @@ field-applicant_name = <b>Ваши фамилия, имя и отчество</b
 question-applicant_position = <b>Ваша должность</b>
 question-applicant_phone = <b>По какому телефону вам звонить?</b>
 
-    Напишите номер, лучше рабочий, или нажмите кнопку внизу. Другие организации его не увидят.
-field-applicant_phone = <b>По какому телефону вам звонить?</b>
-
     Лучше рабочий. Другие организации его не увидят.
 question-applicant_email = <b>Ваша почта — для организаторов</b>
 label-applicant_email = Почта

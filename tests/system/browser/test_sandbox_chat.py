@@ -182,16 +182,6 @@ async def test_user_can_link_a_word_forward_and_share_their_contact(visit, demo)
     await page.locator("#dialog .main").click()
     await expect(page.locator(".own", has_text="Переслано от: Ян")).to_contain_text("министерства")
 
-    keyboard = {"keyboard": [[{"text": "Мой номер", "request_contact": True}]]}
-    demo.bot.call("sendMessage", chat_id=IVAN, text="Телефон?", reply_markup=keyboard)
-    await button(page, "Мой номер").click()
-    await page.locator("#dialog .main").click()
-    await expect(page.locator(".own", has_text="+7383")).to_be_visible()
-    demo.bot.call(
-        "sendMessage", chat_id=IVAN, text="Спасибо", reply_markup={"remove_keyboard": True}
-    )
-    await expect(button(page, "Мой номер")).to_have_count(0)
-
 
 async def test_long_button_label_is_truncated_to_one_line(visit, demo):
     page = await visit(width=390, height=800)

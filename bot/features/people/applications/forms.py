@@ -231,7 +231,7 @@ APPLICATION_FORM = Form(
             suggest=_suggest_head,
         ),
         questions.optional_text(POSITION, reject_contacts(name_parser(MAX_POSITION_CHARS))),
-        replace(_CONTACTS.accept_both(phone_question(PHONE)), asks_own_number=True),
+        _CONTACTS.accept_both(phone_question(PHONE)),
         _pasted(questions.optional_text(EMAIL, parse_address, Widget.EMAIL)),
     ),
 )

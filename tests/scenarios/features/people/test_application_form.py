@@ -336,27 +336,15 @@ async def test_account_with_an_invisible_name_can_apply(world: World) -> None:
 @pytest.mark.parametrize(
     ("number", "shown"), [("73830000011", "+7 383 000-00-11"), ("14155550123", "+1 415")]
 )
-async def test_own_number_is_shared_with_one_press(world: World, number: str, shown: str) -> None:
+async def test_own_contact_gives_the_phone(
+    world: World, number: str, shown: str
+) -> None:
     await fill_application_until(world, "phone")
-    navigation = [ru("form-back"), ru("form-cancel")]
-    assert world.input_keyboard(APPLICANT) == [[ru("form-share-number")], navigation]
 
     review = await world.shares_contact(APPLICANT, number)
 
     assert shown in review
     assert MAKER.name in review
-    assert world.messages(APPLICANT)[-2]["text"].startswith(f"Телефон: {shown}")
-    assert world.input_keyboard(APPLICANT) == []
-
-
-@pytest.mark.parametrize("way_out", [ru("form-back"), ru("form-cancel"), "/menu"])
-async def test_share_button_goes_however_the_step_is_left(world: World, way_out: str) -> None:
-    await fill_application_until(world, "phone")
-    await world.says(APPLICANT, "не помню")
-    assert world.input_keyboard(APPLICANT)
-    await world.says(APPLICANT, way_out)
-    assert world.input_keyboard(APPLICANT) == []
-    assert world.labels(APPLICANT)
 
 
 async def test_phone_typo_gets_a_suggestion(world: World) -> None:
@@ -366,7 +354,6 @@ async def test_phone_typo_gets_a_suggestion(world: World) -> None:
     assert ru("application-review") in await world.presses(
         APPLICANT, ru("form-accept-suggestion", value="+7 383 000-00-02")
     )
-    assert world.input_keyboard(APPLICANT) == []
 
 
 async def test_reply_to_an_earlier_message_leaves_the_phone_question_open(world: World) -> None:

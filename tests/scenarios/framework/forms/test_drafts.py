@@ -166,7 +166,6 @@ async def test_revisited_answer_can_be_left_unchanged(world: World) -> None:
         APPLICANT, ru("cluster-role-supplier"), "Анна Демидова", "+7 383 000-00-02"
     )
     assert "+7 383 000-00-02" in await world.presses(APPLICANT, ru("label-applicant_phone"))
-    assert world.input_keyboard(APPLICANT) == [[ru("form-share-number")], [ru("form-back")]]
     assert review.endswith(await world.says(APPLICANT, ru("form-back")))
 
 
