@@ -92,7 +92,7 @@ def review_screen(
     draft: Draft,
     in_words: Answers,
     preview: Review | Text,
-    buttons: Sequence[Button],
+    submit: Button,
     outgoing: Outgoing,
 ) -> Screen:
     """Show what submitting will do, and the answers as they were understood.
@@ -101,7 +101,6 @@ def review_screen(
         in_words: The answers with names in place of ids.
         preview: A text is the opening as it stands. That of a form with one question should quote
             the answer, which is not listed.
-        buttons: The one that submits, then any others.
         outgoing: What the recipients will get.
     """
     if isinstance(preview, Review):
@@ -131,7 +130,7 @@ def review_screen(
     return screen(
         *body,
         Closing(ChatOnly(hint), *list_notes(questions, in_words), *review.warnings),
-        buttons=_list_buttons(form, draft, review, buttons),
+        buttons=_list_buttons(form, draft, review, submit),
     )
 
 
@@ -152,16 +151,11 @@ def _list_answers(card: QuotedCard) -> Text | None:
     return Text.of("review-answers", answers=joined(*unbroken))
 
 
-def _list_buttons(
-    form: Form, draft: Draft, review: Review, buttons: Sequence[Button]
-) -> list[Button]:
+def _list_buttons(form: Form, draft: Draft, review: Review, submit: Button) -> list[Button]:
     if review.refused_key:
         label = Text.of("form-mend", label=Text(text_keys.label_key(review.refused_key)))
         mend = Button(label, callbacks.EditAnswer(draft.version, review.refused_key))
-        buttons = [mend.as_primary().chat_only()]
-    submit, *others = buttons
-    if not form.has_single_question:  # a chat has them with the list of answers
-        others = [button.not_in_chat() for button in others]
+        submit = mend.as_primary().chat_only()
     leave = views.leave_button(form, draft)
     if review.loss:
         submit = replace(submit, label=review.loss.agree).as_confirmation()
@@ -172,7 +166,6 @@ def _list_buttons(
         keyboard.append(review.alternative(draft).in_row(1))
         submit = submit.demoted().in_row(2)
     keyboard.append(submit.in_row(0) if submit.is_confirmation else submit)  # beside the way out
-    keyboard += [button.in_row(2) for button in others]
     keyboard += _list_edit_buttons(form, draft, review)
     keyboard += [button.in_row(button.row or submit.row) for button in review.buttons(draft)]
     if not form.has_single_question:

@@ -335,13 +335,13 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
         preview = _with_consequences(reading.add_to_review(form, draft, preview), consequences)
         return preview, _digest(request, preview)
     in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
-    buttons = [submit_button(request, draft)]
+    submit = submit_button(request, draft)
     outgoing = Outgoing()
     paper = None
     if isinstance(preview, reviews.Review) and preview.cards:
         outgoing = rehearse(request, route, draft, preview.cards)
         paper = preview.paper
-    review = reviews.review_screen(form, draft, in_words, preview, buttons, outgoing)
+    review = reviews.review_screen(form, draft, in_words, preview, submit, outgoing)
     review = _with_consequences(reading.add_to_review(form, draft, review), consequences)
     return review, _digest(request, review, paper)
 

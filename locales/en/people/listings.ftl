@@ -135,10 +135,6 @@ welcome-sent-at = Sent { $at }
 welcome-not-sent = Not welcomed
 welcome-impossible = Needs an invitation
 welcome-everybody = Welcome everybody ({ $count })
-welcome-waiting = { $count } { $count ->
-        [one] person has
-       *[other] people have
-    } not had the welcome yet
 welcome-ticked = Choose people
 form-name-welcome = the welcome
 form-send-welcome = Send the welcome

@@ -136,11 +136,6 @@ welcome-sent-at = Отправлено { $at }
 welcome-not-sent = Без приветствия
 welcome-impossible = Нужно приглашение
 welcome-everybody = Поприветствовать всех ({ $count })
-welcome-waiting = { $count } { $count ->
-        [one] человек ещё не получил
-        [few] человека ещё не получили
-       *[many] человек ещё не получили
-    } приветствие
 welcome-ticked = Выбрать людей
 form-name-welcome = приветствие
 form-send-welcome = Отправить приветствие

@@ -32,7 +32,6 @@ from bot.framework.screen import (
     Column,
     Heading,
     Marker,
-    NotInChat,
     Row,
     Screen,
     ShortTime,
@@ -131,9 +130,6 @@ def show_not_joined(request: Request) -> Screen:
     invite = Button(Text("invitation-file"), callbacks.InviteEverybody())
     if any(listing.name for listing in listings):
         buttons.append(invite)
-    if unwelcomed_ids:
-        title = Text.of("welcome-waiting", count=len(unwelcomed_ids))
-        blocks.append(NotInChat(Callout("neutral", title)))
     unreachable_ids = {listing.person_id for listing in listings if listing.name}
     unreachable_ids -= {listing.person_id for listing in reachable}
     if unreachable_ids:
