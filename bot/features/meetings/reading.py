@@ -164,8 +164,8 @@ def _cut_after_heading(lines: list[str], index: int) -> tuple[CutText, bool]:
 
 def _read_link(reading: Reading, sentences: Sequence[Sentence]) -> None:
     """Read the link for joining, with its passcode. One to papers or a map is left out."""
-    joining = []
-    others = []
+    joining: list[str] = []
+    others: list[str] = []
     for previous, sentence in pairwise([Sentence(""), *sentences]):
         for match in URL.finditer(sentence.text):
             lead = sentence.text[: match.start()] or previous.text

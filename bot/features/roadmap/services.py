@@ -41,7 +41,7 @@ def review_item(request: Request, answers: Answers) -> Review:
 def _review_rows(request: Request, text: str) -> Review:
     """List each row as it was understood, and then the lines that are no milestone."""
     assignees = Assignees(request)
-    described = []
+    described: list[Text] = []
     left_out = []
     for row in read_rows(text, request.local_now):
         if forms.is_milestone(row):

@@ -185,6 +185,7 @@ async def test_a_refused_list_is_sent_again_without_its_question(cluster: World)
 
 async def test_weekdays_with_commas_are_the_coming_ones(cluster: World):
     await write_poll(cluster, "Когда экскурсия?\nвторник, среда, понедельник", "poll-kind-date")
+    await cluster.presses_keys(ORGANISER, "form-offer-yes")  # Monday could also be today
     assert "Вт, 3 марта · Ср, 4 марта · Пн, 9 марта" in cluster.screen(ORGANISER)
 
 
