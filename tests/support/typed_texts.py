@@ -188,6 +188,7 @@ def _matches(field: str, got: str, want: Any) -> bool:
         items = [line.title for line in decode_agenda(got)]
     elif field == "motions":
         items = [re.sub("(?i)^that ", "", each) for each in split_questions(got)[0]]
+        want = [re.sub("(?i)^that ", "", each) for each in want]
     elif re.match(r"\d\d\.\d\d\.20", got):
         items = [
             re.sub(r"(\d\d)\.(\d\d)\.(\d{4}) ?([\d:]*).*", r"\3-\2-\1T\4", each) for each in items

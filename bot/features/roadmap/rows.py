@@ -63,7 +63,7 @@ def read_rows(text: str, now: datetime) -> list[Row]:
     is_day_first = says(r"\b(?:1[3-9]|[23]\d)/\d\d?\b", text)
     has_owner_before_due = False
     rows = []
-    for line in _join_details(split_rows(text)[: MAX_ROWS * 3]):
+    for line in _join_details(split_rows(text)):
         if _HEADING.match(line) and "\n" in text:
             has_owner_before_due = says(
                 f"(?:{words.OWNER_HEADING}) [^|]*(?:{words.DUE_HEADING})", line
@@ -78,14 +78,23 @@ def read_rows(text: str, now: datetime) -> list[Row]:
 
 
 def split_rows(text: str) -> list[str]:
-    """Return the lines, with "|" between cells. A single one may list several rows."""
+    """Return the lines, with "|" between cells. One that lists several rows is divided."""
     lines = normalise_filled(split_lines(re.sub(r"[ \t]*\t[ \t]*|(?<=\S) {3,}", " | ", text)))
-    if len(lines) == 1:
-        for parts in (lines[0].split("; "), split_sentences(lines[0]), lines[0].split(", ")):
-            sentences = list(map(_to_sentence, parts[:MAX_ROWS]))
-            if len(parts) > 1 and all(each.dates and not _is_detail(each) for each in sentences):
-                return parts
-    return lines
+    return [
+        row for line in lines[: MAX_ROWS * 3] for row in _split_line(line, is_only=len(lines) == 1)
+    ]
+
+
+def _split_line(line: str, *, is_only: bool) -> list[str]:
+    """Divide a line that has several tasks with dates. Commas divide only a lone line."""
+    divisions = [line.split("; "), split_sentences(line)]
+    if is_only:
+        divisions.append(line.split(", "))
+    for parts in divisions:
+        sentences = map(_to_sentence, parts[:MAX_ROWS])
+        if sum(bool(each.dates) and not _is_detail(each) for each in sentences) > 1:
+            return parts
+    return [line]
 
 
 def _to_sentence(line: str) -> Sentence:

@@ -580,3 +580,12 @@ async def test_an_added_date_takes_its_place_in_order(cluster: World) -> None:
     await edit_poll(cluster, ru("label-poll_dates"), "18 марта 11:00")
     await press(cluster, FIRST, ShowPoll(1))
     assert re.search("11:00.*15:00.*20 марта.*2 апреля", " ".join(cluster.labels(FIRST)))
+
+
+@pytest.mark.parametrize("text", ["10, 12 или 17 марта", "10, 12 or 17 March, 11 am each"])
+async def test_dates_may_share_their_month_and_hour(cluster: World, text: str):
+    await write_poll(cluster, "Когда экскурсия?", "poll-kind-date")
+    await cluster.says(ORGANISER, text)
+    await cluster.presses(ORGANISER, ru("label-poll_dates"))
+    review = await cluster.says(ORGANISER, "и ещё 11 марта")
+    assert all(f"{day} марта" in review for day in (10, 11, 12, 17))

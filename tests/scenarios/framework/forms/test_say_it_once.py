@@ -15,6 +15,7 @@ from tests.support.steps.records import texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.typed_texts import Verdict
 from tests.support.users import ORGANISER
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 MEMBER = VOTER_BASE + 2
@@ -214,3 +215,20 @@ async def test_labelled_texts_are_read(path: Path, tmp_path: Path):
         await world.close()
     assert [each for each in findings if each.verdict is Verdict.WRONG] == []
     assert Counter(each.verdict for each in findings)[Verdict.MISSED] <= 0.15 * len(findings)
+
+
+async def test_a_table_is_pasted_on_the_website(cluster: World):
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens("/roadmap")
+    await page.presses(ru("roadmap-new"))
+    table = "№\tМероприятие\tСрок\n1\tРеестр участников\tдо 01.04.2026\n2\tФорум\tсентябрь 2026 г."
+    assert "Добавить 2 пункта?" in await page.fills(action_text=table)
+    await page.presses(ru("form-send-action_item"))
+    rows = await cluster.rows("SELECT text, due FROM action_items ORDER BY id")
+    assert rows == [("Реестр участников", "2026-04-01"), ("Форум", "2026-09-30")]
+
+
+async def test_a_milestone_is_moved_by_two_weeks(cluster: World):
+    await start(cluster, "Форум — 15 мая\nОтчёт — 1 июня", ROAD_MAP, ru("form-send-action_item"))
+    review = await start(cluster, "на две недели позже", ru("typed-change-meeting"), "Форум")
+    assert "29 мая" in review

@@ -316,3 +316,40 @@ def test_unclear_period_is_refused(text, key, suggestion):
 
 def test_a_month_after_the_31st_is_the_last_day_of_a_shorter_month():
     assert parse_future_date("in a month", at(31, 9, month=1), NSK) == date(2016, 2, 29)
+
+
+@pytest.mark.parametrize(
+    ("text", "period"),
+    [
+        ("21 July, 3 to 5 pm", "21 15:00-17:00"),
+        ("21 Jul 3-5pm", "21 15:00-17:00"),
+        ("21 Jul 11-1pm", "21 11:00-13:00"),
+        ("21 July, 10am for two hours", "21 10:00-12:00"),
+        ("21 июля в 12 на полтора часа", "21 12:00-13:30"),
+        ("Date: 21 July 2016. Time: 10:00", "21 10:00"),
+        ("21 июля в три часа дня", "21 15:00"),
+        ("в пятницу 15-го в два часа дня", "15 14:00"),
+        ("21 июля в половине одиннадцатого", "21 10:30"),
+        ("19 июля 2016 года в 17 ч. 30 мин. (время местное)", "19 17:30"),
+        ("давайте в четверг в 11", "07 11:00"),
+        ("21 July 9am London time", "21 14:00"),
+    ],
+)
+def test_times_are_read_as_people_say_them(text, period):
+    start, end = parse_period(text, FRIDAY, NSK)
+    assert f"{start:%d %H:%M}" + (f"-{end:%H:%M}" if end else "") == period
+
+
+@pytest.mark.parametrize(
+    ("text", "day"),
+    [
+        ("Сентябрь 2017 г.", date(2017, 9, 30)),
+        ("май 2017 года", date(2017, 5, 31)),
+        ("сентябрь", date(2016, 9, 30)),
+        ("I квартал", date(2017, 3, 31)),
+        ("Q4", date(2016, 12, 31)),
+        ("к концу августа", date(2016, 8, 31)),
+    ],
+)
+def test_a_month_or_quarter_is_its_last_day(text, day):
+    assert parse_future_date(text, FRIDAY, NSK) == day
