@@ -136,15 +136,15 @@ def read_choice_of_dates(sentences: Sequence[Sentence], now: datetime) -> tuple[
     """
     dates = list_coming(sentences, now)
     hours = [each.tokens for each in dates if each.has_hour]
-    common = [each.tokens["week"] + " week" for each in dates if "week" in each.tokens][:1]
+    common = {"week": each.tokens["week"] + " week" for each in dates if "week" in each.tokens}
     if len(hours) == 1:
-        common.append(f"{hours[0]['time']} {hours[0].get('part', '')}")
+        common["time"] = f"{hours[0]['time']} {hours[0].get('part', '')}"
     options: list[str] = []
     is_sure = True
     for each in dates:
         text = each.text
-        for shared in common:
-            if tokenise(f"{text} {shared}"):
+        for kind, shared in common.items():
+            if kind not in each.tokens:
                 text += f" {shared}"
         if not each.has_day:
             text = f"{options[-1].split()[0]} {text}" if options and len(hours) > 1 else ""

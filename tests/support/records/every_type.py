@@ -26,6 +26,7 @@ from tests.support.users import ORGANISER
 from tests.support.world import World
 
 FIXED_FIELDS = {
+    "absentee_split": "It decides how many questions there are. Each is then edited by itself.",
     "ballot_elects": "Once saved, an election of people is a choice, and is edited as one.",
     "offered_legal_forms": "Once saved, they are edited as the options of a choice.",
     "action_achieved_result": "A new item is not done. The road map's scenarios enter it later.",
