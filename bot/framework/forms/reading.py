@@ -82,8 +82,9 @@ def is_more_than_answer(request: Request, form: Form, draft: Draft, html: str) -
         return False
     text = html_to_text_with_urls(html)
     context = ParseContext(draft.answers, request.local_now)
-    typed_keys = [each.key for each in form.questions if not (each.choices or each.is_picker)]
-    is_blank = not (form.is_edit or any(_is_answered(draft, key) for key in typed_keys))
+    typed_keys = {each.key for each in form.questions if not (each.choices or each.is_picker)}
+    changes = dict(draft.answers.items() - draft.initial_answers.items())
+    is_blank = not (form.is_edit or any(map(changes.get, typed_keys)))
     reading = form.read(request, text, context)
     read_keys = reading.list_keys()
     # A field for several lines has its own way with lists.
@@ -98,7 +99,7 @@ def is_more_than_answer(request: Request, form: Form, draft: Draft, html: str) -
     except HourNeededError as needed:  # a move keeps the old hour, and otherwise it is asked
         return form.is_edit and needed.reason is None
     except Refusal:
-        return bool(read_keys) and not question.is_picker
+        return bool(read_keys) and not question.is_picker and reading.values != {question.key: text}
     return False
 
 
@@ -146,28 +147,38 @@ def read_again(request: Request, form: Form, draft: Draft) -> Draft:
         reading = _read(request, form, base, text)
         for key, value in reading.values.items():
             updates = _parse(request, form, draft, key, value)
-            if updates and not _is_answered(draft, key):
-                updates = {each: updates[each] for each in updates if not _is_answered(draft, each)}
-                total.values |= updates
-                draft = _with(draft, updates)
-            elif key in filled:  # she has corrected it since
+            is_open = not _is_answered(draft, key)
+            for each, answer in updates.items():
+                if not _is_answered(draft, each) and (is_open or each in filled):
+                    total.values[each] = answer
+                    draft = _with(draft, {each: answer})
+            if key in filled and not is_open:  # she has corrected it since
                 total.values.setdefault(key, filled[key])
-            elif key in form.questions_by_key and key not in draft.answers:  # it will be asked
-                entries[f"{_REFUSED_PREFIX}{key}"] = value
-            elif key not in updates or updates[key] != draft.answers[key]:
+            elif key not in updates and key in form.questions_by_key.keys() - draft.answers.keys():
+                entries[f"{_REFUSED_PREFIX}{key}"] = value  # it will be asked
+            elif not updates or (not is_open and updates.get(key) != draft.answers[key]):
                 reading.unused += value.splitlines()
-        for offer in reading.offers:
-            parsed = [_parse(request, form, draft, *pair) for pair in offer.items()]
-            if not all(parsed):
-                total.unused += "\n".join(offer.values()).splitlines()
-            elif offer not in total.offers:
-                total.offers.append(offer)
-                key, *_others = offer
-                entries.setdefault(engine.first_offer_key(key), parsed[0].get(key))
+        entries |= _add_offers(request, form, draft, reading, total)
         total.unused = [*reading.unused, *total.unused]
     asked_keys = [key for key, *_others in total.offers if not _is_answered(draft, key)]
     stored = {_READING_KEY: json.dumps(asdict(total)), engine.ASKED_KEY: " ".join(asked_keys)}
     return engine.advance(form, _with(draft, {**entries, **stored}))
+
+
+def _add_offers(
+    request: Request, form: Form, draft: Draft, reading: Reading, total: Reading
+) -> dict[str, str | None]:
+    """Add the usable offers to `total`, and return the entries of `engine.first_offer_key`."""
+    entries: dict[str, str | None] = {}
+    for offer in reading.offers:
+        parsed = [_parse(request, form, draft, *pair) for pair in offer.items()]
+        if not all(parsed):
+            total.unused += "\n".join(offer.values()).splitlines()
+        elif offer not in total.offers:
+            total.offers.append(offer)
+            key, *_others = offer
+            entries.setdefault(engine.first_offer_key(key), parsed[0].get(key))
+    return entries
 
 
 def _read(request: Request, form: Form, draft: Draft, text: Sequence[str]) -> Reading:
@@ -188,6 +199,8 @@ def _parse(request: Request, form: Form, draft: Draft, key: str, text: str) -> d
         return engine.merge({}, engine.parse_answers(question, text, context))
     except HourNeededError as needed:
         return {engine.known_day_key(key): needed.day.isoformat()}
+    except engine.PartlyReadError as refusal:
+        return engine.merge({}, refusal.updates)
     except Refusal:
         return {}
 

@@ -272,7 +272,9 @@ def list_unused(sentences: Iterable[Sentence]) -> list[str]:
 
 _DAY = r"\d\d?(?:-?[^\W\d]{1,2})?"
 _DAYS = rf"(?:{_DAY}(?:, ?|,? (?:{words.OR}) |[–-])){{1,9}}{_DAY}"
-_DAYS_BEFORE_MONTH = re.compile(rf"(?i)(?<![\w:./–-])(?P<days>{_DAYS}) (?P<month>{MONTH})\b")
+_DAYS_BEFORE_MONTH = re.compile(
+    rf"(?i)(?<![\w:./–-]){words.NOT_AFTER_AT}(?P<days>{_DAYS}) (?P<month>{MONTH})\b"
+)
 _DAYS_AFTER_MONTH = re.compile(
     rf"(?i)(?<!\d )(?<!th )\b(?P<month>{MONTH}) (?P<days>{_DAYS})\b"
     rf"(?![:.]\d| ?[ap]m| (?:{MONTH})\b)"
@@ -344,7 +346,8 @@ def _is_date(text: str, after: str) -> bool:
     if not keys & {"date", "weekday", "week", "time", "period"}:
         return False
     ends_with_number = says(r"(?<![:.]\d)\d(?:-?(?![ap]m)[^\W\d]{1,2})?$", text)
-    if says(f"^(?:{words.COUNTED_THINGS if ends_with_number else words.STREET})", after):
+    following = rf"{words.COUNTED_THINGS}|(?:{MONTH})\b" if ends_with_number else words.STREET
+    if says(f"^(?:{following})", after):
         return False
     if keys == {"date", "number"} and ends_with_number:  # "10th anniversary"
         return not says(rf"^(?!(?:{words.SMALL_WORDS})\b)[^\W\d]", after)

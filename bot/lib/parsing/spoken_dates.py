@@ -32,6 +32,7 @@ from bot.lib.parsing.text import strip_list_markers
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary import reading as words
+from bot.lib.vocabulary.dates import FROM
 
 _MAX_OFFERS = 3
 
@@ -136,7 +137,10 @@ def read_choice_of_dates(sentences: Sequence[Sentence], now: datetime) -> tuple[
     """
     dates = list_coming(sentences, now)
     hours = [each.tokens for each in dates if each.has_hour]
-    common = {"week": each.tokens["week"] + " week" for each in dates if "week" in each.tokens}
+    common = {}
+    for each in dates:
+        if "week" in each.tokens:
+            common["week"] = f"{each.tokens['week']} week"
     if len(hours) == 1:
         common["time"] = f"{hours[0]['time']} {hours[0].get('part', '')}"
     options: list[str] = []
@@ -153,6 +157,7 @@ def read_choice_of_dates(sentences: Sequence[Sentence], now: datetime) -> tuple[
             options += readings[:1]
             is_sure &= is_certain
         each.take()
+    is_sure &= not any(says(r"\b\d\d?\b", each.sentence.rest) for each in dates)  # a number is left
     return options, is_sure and len({" " in option for option in options}) == 1
 
 
@@ -180,7 +185,8 @@ def read_move(
     for each in list_coming(sentences, now):
         base = max(now, old - timedelta(days=1)) if each.tokens.keys() == {"weekday"} else now
         readings = resolve(each.text, base, old.date())[0]
-        if readings[:1] in ([f"{old:%d.%m.%Y}"], [f"{old:%d.%m.%Y %H:%M}"]):
+        is_former = each.has_day and says(rf"\b(?:{FROM})$", each.before)
+        if is_former or readings[:1] in ([f"{old:%d.%m.%Y}"], [f"{old:%d.%m.%Y %H:%M}"]):
             each.take()
         elif not says(words.REPLY, each.clause):
             new.append(each)

@@ -54,7 +54,7 @@ FIELD_WORDS = (
 
 UNTIL = "до|by|before|until|till"
 LIMIT = (
-    "до|по|ко?|не поз(?:днее|же)(?: чем)?|срок(?: исполнения)?|в срок(?: до)?|дедлайн"
+    r"до|(?<=[^\d] )по|(?-i:По)|ко?|не поз(?:днее|же)(?: чем)?|срок(?: исполнения)?|в срок(?: до)?|дедлайн"
     "|by|until|till|before|no later than|(?:deadline|cut-off)(?: is)?|due(?: date)?"
     "|clos(?:es|ing)(?: on)?"
 )
@@ -79,6 +79,9 @@ STREET = r"(?:street|road|lane|avenue)\b"
 """After these, a month is the name of a street: "15 May Street"."""
 
 OR = "или|либо|и|or|and"
+
+NOT_AFTER_AT = "(?<!at )(?<!or )(?<! в )(?<!или )"
+"""Look-behinds that keep the hours of "at 10 or 2" from being taken for days."""
 
 AFTER_DATE = r"начале|середине|после|early|mid|after"
 """Words that make the following month or day another one: "early", "mid", "after"."""

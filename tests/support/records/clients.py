@@ -149,7 +149,7 @@ class Client(ABC):
 
     async def start_editing(self, record_type: RecordType, record_id: int) -> None:
         await self.send(record_type.show(record_id))
-        await self.press(EditRecord, question_key="")
+        await self.press(EditRecord, record_type=record_type.name)
 
     async def edit(
         self, record_type: RecordType, record_id: int, answers: Samples, *, tell: bool = False

@@ -8,8 +8,8 @@ from __future__ import annotations
 import html
 from dataclasses import replace
 
-from bot.features.inbox.callbacks import SendToOrganisers
-from bot.features.inbox.handlers import check_own_message
+from bot.features.inbox.callbacks import FillForm, SendToOrganisers
+from bot.features.inbox.handlers import check_own_message, fill_form
 from bot.features.inbox.models import InboxItem, ItemState
 from bot.features.people import callbacks
 from bot.features.people.labels import STATUS_LABELS
@@ -23,12 +23,11 @@ from bot.features.people.organisations.handlers import show_by_id
 from bot.framework.feature import FreeMessage
 from bot.framework.forms.engine import Answers, Draft, QuestionNeededError
 from bot.framework.forms.reviews import Review
-from bot.framework.forms.services import get_resumable_draft, handle_answer, open_form_with_defaults
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Closing, Marker, Screen, Text, screen
-from bot.lib.parsing.rich_text import RichText, html_to_text_with_urls
+from bot.framework.screen import Button, Marker, Screen, Text, screen
+from bot.lib.parsing.rich_text import RichText
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
@@ -126,7 +125,7 @@ def offer_to_add(request: Request, inbox_item_id: int) -> Screen:
     callbacks.AddAfterMessage, only_opens=True, refresh=show_directory, authorise=check_own_message
 )
 def add_after_message(request: Request, inbox_item: InboxItem) -> Screen:
-    """Import a held list, or answer the form's first question. An earlier draft is offered instead.
+    """Import a held list, or fill the form from the message.
 
     A list names many people, so the held copy goes: the import deletes its own when it ends.
     """
@@ -138,14 +137,7 @@ def add_after_message(request: Request, inbox_item: InboxItem) -> Screen:
         return preview
     if not inbox_item.html:
         raise Refusal("organisation-file-not-read")
-    opened = open_form_with_defaults(request, forms.ORGANISATION_FORM)
-    draft = get_resumable_draft(request, forms.ORGANISATION_FORM.name, 0)
-    if draft.has_changes:
-        return opened.append(Closing(Text("organisation-draft-first")))
-    step = handle_answer(request, draft, html_to_text_with_urls(inbox_item.html))
-    if inbox_item.files:
-        return step.append(Closing(Text("organisation-files-left-out")))
-    return step
+    return fill_form(request, inbox_item, FillForm(inbox_item.id, 0, forms.ORGANISATION_FORM.name))
 
 
 FEATURE = routes.feature()

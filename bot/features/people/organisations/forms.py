@@ -31,6 +31,7 @@ from bot.lib.parsing.organisation_text import (
 from bot.lib.parsing.person_names import NameAndPosition
 from bot.lib.parsing.phone_and_email import reject_contacts
 from bot.lib.parsing.requisites import MAX_SHORT_NAME_CHARS, Requisites, extract_requisites
+from bot.lib.parsing.sentences import Reading
 from bot.lib.parsing.tax_numbers import parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import (
     join_filled,
@@ -257,6 +258,7 @@ ORGANISATION_FORM = Form(
     is_reviewed_if=lambda _request, draft: bool(_note_unused(draft.answers)),
     echo=lambda _request, _draft: None,  # a chat asks one question, so there are no steps to count
     summary=Text("organisation-new-summary"),
+    read=lambda _request, text, _context: Reading({SHORT_NAME: text}, is_plain=True),
 )
 EDIT_FORM = Form("organisation", (_NAME, *_DETAILS))
 

@@ -93,7 +93,7 @@ async def test_a_typed_message_fills_the_form_but_spares_an_earlier_draft(cluste
     assert "Осипов" in await cluster.presses(ORGANISER, ru("organisation-add-typed"))
     await cluster.says(ORGANISER, "/menu", "ООО «Лад»")
     offer = await cluster.presses(ORGANISER, ru("organisation-add-typed"))
-    assert ru("organisation-draft-first") in offer
+    assert ru("form-draft-found") in offer
     await cluster.presses(ORGANISER, cluster.labels(ORGANISER)[0], ADD)
     assert await cluster.rows(PEOPLE) == SAVED
 

@@ -232,3 +232,10 @@ async def test_a_milestone_is_moved_by_two_weeks(cluster: World):
     await start(cluster, "Форум — 15 мая\nОтчёт — 1 июня", ROAD_MAP, ru("form-send-action_item"))
     review = await start(cluster, "на две недели позже", ru("typed-change-meeting"), "Форум")
     assert "29 мая" in review
+
+
+async def test_editing_a_message_mends_the_organisation_that_was_read_from_it(cluster: World):
+    text = "ООО «СибМедТех», директор Иванов Сергей Петрович, ivanov@example.org"
+    await start(cluster, text, ru("organisation-add-typed"))
+    review = await edit_message(cluster, text, text.replace("Иванов", "Иванцов"))
+    assert "Иванцов Сергей Петрович" in review
