@@ -22,7 +22,7 @@ class FileContents(ABC):
     def read(self, digest: str) -> bytes | None:
         """Return the content, or None if it is missing or corrupt."""
         content = self._load(digest)
-        if content is not None and sha256(content).hexdigest() == digest:
+        if _has_digest(content, digest):
             return content
         log.error("stored file is missing or corrupt", sha256=digest)
         return None
@@ -30,7 +30,7 @@ class FileContents(ABC):
     def is_intact(self, digest: str) -> bool:
         """Return whether `read` would succeed, without logging an error."""
         content = self._load(digest)
-        return content is not None and sha256(content).hexdigest() == digest
+        return _has_digest(content, digest)
 
     @abstractmethod
     def write(self, digest: str, content: bytes) -> None:
@@ -85,3 +85,7 @@ class FolderContents(FileContents):
         with suppress(OSError):
             return (self._folder / digest).read_bytes()
         return None
+
+
+def _has_digest(content: bytes | None, digest: str) -> bool:
+    return content is not None and sha256(content).hexdigest() == digest

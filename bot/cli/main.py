@@ -421,9 +421,8 @@ def _existing_cluster_settings() -> Settings:
     from bot.config.settings import SANDBOX_DIR, demo_settings, describe_missing_channel
 
     settings = _cluster_settings()
-    has_database = settings.uses_postgres or settings.database_path.exists()
     message = describe_missing_channel(settings)
-    if has_database or not message:
+    if settings.has_database or not message:
         return settings
     demo = demo_settings(settings.model_copy(update={"data_dir": settings.data_dir / SANDBOX_DIR}))
     if demo.database_path.exists():

@@ -302,6 +302,10 @@ class Settings(BaseSettings):
         return self.database_url.get_secret_value().startswith(validators.POSTGRES_SCHEMES)
 
     @property
+    def has_database(self) -> bool:
+        return self.uses_postgres or self.database_path.exists()
+
+    @property
     def database_path(self) -> Path:
         """The SQLite file named by DATABASE_URL, or `veche.db` in the data folder."""
         path = self.database_url.get_secret_value().removeprefix("sqlite:///")
@@ -390,7 +394,7 @@ def check_sandbox_fallback_allowed(settings: Settings) -> None:
             "MAIL_URL: it is empty, and so is BOT_TOKEN: nobody could log in to the pages; "
             "allowed: MAIL_URL with MAIL_FROM, or the token"
         )
-    if settings.uses_postgres or settings.database_path.exists():
+    if settings.has_database:
         database = "DATABASE_URL" if settings.uses_postgres else settings.database_path
         raise SettingsError(
             f"BOT_TOKEN: it is empty, and {database} holds real data; "

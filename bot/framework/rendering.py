@@ -140,7 +140,7 @@ def _as_email(screen: Screen) -> Screen:
         return screen
     heading = replace(heading, meta=[_under_label(fact) for fact in heading.meta])
     if screen.email.body is not None:
-        options = [block for block in screen.blocks if isinstance(block, Options)]
+        options = screen.option_blocks
         body = [
             block for block in select_for_page(screen.email.body) if not isinstance(block, Options)
         ]

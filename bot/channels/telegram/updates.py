@@ -329,13 +329,16 @@ class UpdateReceiver:
 
         Python runs one thread at a time, so background work that starts meanwhile delays them.
         """
-        reply_tasks = [tasks.reply_task for tasks in self._latest_tasks.values()]
+        reply_tasks = self._list_reply_tasks()
         if reply_tasks:
             await asyncio.wait(reply_tasks, timeout=GIVE_WAY_SECONDS)
 
+    def _list_reply_tasks(self) -> list[asyncio.Task[None]]:
+        return [tasks.reply_task for tasks in self._latest_tasks.values()]
+
     async def shut_down(self) -> None:
         """Wait up to SHUTDOWN_TIMEOUT_SECONDS for pending replies, then cancel them."""
-        reply_tasks = [tasks.reply_task for tasks in self._latest_tasks.values()]
+        reply_tasks = self._list_reply_tasks()
         await finish_or_cancel(reply_tasks, SHUTDOWN_TIMEOUT_SECONDS)
 
 

@@ -95,12 +95,15 @@ def _parse_deadline(text: str, context: ParseContext) -> str:
     return questions.parse_deadline(DEADLINE, text, context)
 
 
+def read_opening(context: Context, opens_at: str) -> datetime:
+    return context.now if opens_at == NOW else datetime.fromisoformat(opens_at)
+
+
 def _resolve_deadline(context: Context, answers: Answers) -> str:
     """Return the deadline as a time, also if it is the usual one."""
     if answers[DEADLINE] != USUAL:
         return answers[DEADLINE]
-    opens_at = answers.get(OPENS_AT, NOW)
-    starts_at = context.now if opens_at == NOW else datetime.fromisoformat(opens_at)
+    starts_at = read_opening(context, answers.get(OPENS_AT, NOW))
     bodies = context.store.bodies
     body = bodies.find(read_body_id(answers, ASSEMBLY_ID)) or bodies.get(ASSEMBLY_ID)
     return rules.usual_deadline(context.app.calendar, starts_at, body.min_ballot_days).isoformat()

@@ -22,7 +22,6 @@ from bot.features.ballots import record
 from bot.features.minutes.services import issue_automatically
 from bot.features.roadmap.template import follow_moved_meeting
 from bot.framework.forms.engine import Answers, QuestionNeededError
-from bot.framework.forms.questions import NOW
 from bot.framework.messages import MessageKind, Sound
 from bot.framework.permissions import Permission
 from bot.framework.records import copies
@@ -96,7 +95,7 @@ def apply_answers(context: Context, vote: AbsenteeVote, answers: Answers) -> Abs
     """Return a vote with the body, times, covering text and files of a form, not yet checked."""
     vote = replace(vote, body_id=forms.read_body_id(answers, vote.body_id))
     if opens_at := answers.get(forms.OPENS_AT):
-        starts_at = context.now if opens_at == NOW else datetime.fromisoformat(opens_at)
+        starts_at = forms.read_opening(context, opens_at)
         vote = replace(vote, starts_at=starts_at)
     if answers.get(forms.DEADLINE) == forms.USUAL:
         min_days = context.store.bodies.get(vote.body_id).min_ballot_days

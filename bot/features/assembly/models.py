@@ -710,6 +710,16 @@ class Ballot:
         return [option.title for option in self.options]
 
 
+def select_voter_ids(roll: Iterable[RollEntry]) -> list[int]:
+    """Return the ids of the organisations on a roll that are not left out of the ballot."""
+    return [entry.organisation_id for entry in roll if not entry.is_left_out]
+
+
+def select_ids_by_rsvp(seats: Iterable[Seat], answer: Rsvp) -> list[int]:
+    """Return the ids of the organisations that gave this answer to the invitation."""
+    return [seat.organisation_id for seat in seats if seat.rsvp is answer]
+
+
 def filter_open(ballots: Iterable[Ballot]) -> list[Ballot]:
     return [ballot for ballot in ballots if ballot.is_open]
 
@@ -801,10 +811,6 @@ class BallotBox:
     def awaited_in_hall(self) -> list[RollEntry]:
         """The voters that are present and have no vote yet."""
         return [entry for entry in self.present if entry.organisation_id not in self.votes]
-
-    @property
-    def left_out_names(self) -> tuple[str, ...]:
-        return tuple(entry.name for entry in self.roll if entry.is_left_out)
 
     @property
     def pressed_votes(self) -> dict[int, Vote]:

@@ -8,7 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     show_wording,
 )
-from bot.features.assembly.models import Ballot, Meeting
+from bot.features.assembly.models import Ballot, Meeting, select_voter_ids
 from bot.features.assembly.operations import absentee, ballots
 from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.assembly.policies import PART_POLICY, limiting_guest_id
@@ -110,7 +110,7 @@ def _list_remote_voter_ids(context: Context, ballot: Ballot) -> list[int]:
     if not context.store.meetings.get(ballot.meeting_id).is_remote:
         return []
     roll = context.store.votes.list_roll(ballot.id)
-    return [entry.organisation_id for entry in roll if not entry.is_left_out]
+    return select_voter_ids(roll)
 
 
 def corrected_button(ballot: Ballot) -> Button:

@@ -15,6 +15,7 @@ from bot.features.assembly.models import (
     LegalForce,
     Meeting,
     Procedure,
+    select_voter_ids,
 )
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.absentee import shorten
@@ -93,7 +94,7 @@ def _name_members(names: Sequence[str]) -> Text | None:
 
 def list_voter_ids(context: Context, meeting: Meeting, ballot: Ballot) -> list[int]:
     roll = build_roll(context, meeting, ballot)
-    return [entry.organisation_id for entry in roll if not entry.is_left_out]
+    return select_voter_ids(roll)
 
 
 def name_kind(ballot: Ballot) -> str:

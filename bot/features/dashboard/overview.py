@@ -11,7 +11,14 @@ from datetime import date, datetime
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question, show_wording
 from bot.features.assembly.counting.majorities import quorum_needed
-from bot.features.assembly.models import ASSEMBLY_ID, Ballot, Decision, Meeting, MeetingStage
+from bot.features.assembly.models import (
+    ASSEMBLY_ID,
+    Ballot,
+    Decision,
+    Meeting,
+    MeetingStage,
+    filter_open,
+)
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.decisions.wording import decision_source, decision_title
 from bot.features.meetings.attendance.cards import own_answer
@@ -145,7 +152,7 @@ def _with_quorum(figure: Figure, needed: int) -> Figure:
 
 def _list_ballot_figures(request: Request, votes: Sequence[Meeting]) -> list[Figure]:
     """Return the turnout of each open ballot of a hall, and then of each absentee vote."""
-    ballots = [ballot for ballot in request.store.ballots.list_unfinished() if ballot.is_open]
+    ballots = filter_open(request.store.ballots.list_unfinished())
     remote_ids = {vote.id for vote in votes}
     figures = []
     for ballot in ballots:

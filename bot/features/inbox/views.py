@@ -352,7 +352,7 @@ def offer(request: Request, held: InboxItem) -> Screen:
         blocks = [Text("inbox-offer"), *parts.blocks]
         buttons = [send_button(held).as_primary(), *parts.buttons]
         marker = Marker.MESSAGE
-    questions = [block for block in parts.blocks if isinstance(block, Options)]
+    questions = parts.option_blocks
     if questions:
         blocks = [questions[0]]
         for question in questions[1:]:

@@ -17,6 +17,7 @@ from bot.features.assembly.models import (
     MeetingStage,
     Rsvp,
     filter_standing,
+    select_ids_by_rsvp,
 )
 from bot.features.assembly.operations import meetings
 from bot.features.assembly.operations.hall_numbers import fix_numbers
@@ -544,7 +545,7 @@ def _build_reminders(context: Context, meeting: Meeting) -> dict[Addressee, Scre
     reminders: dict[Addressee, Screen] = {}
     for answer in sorted(PROMISES.intersection(list_answers(meeting))):
         answered = reminder.append(ChatOnly(rsvp_options(meeting, answer)))
-        ids = [seat.organisation_id for seat in seats if seat.rsvp is answer]
+        ids = select_ids_by_rsvp(seats, answer)
         for addressee in list_addressees(Audience(ids)):
             if addressee in reminders:
                 reminders[addressee] = reminder.append(ChatOnly(rsvp_options(meeting)))

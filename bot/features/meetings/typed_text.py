@@ -25,7 +25,7 @@ from bot.features.meetings.callbacks import ChangeAfterMessage, NoteMessage, Sen
 from bot.features.meetings.card import meeting_card
 from bot.features.meetings.menu_part import find_running
 from bot.features.roadmap.forms import ITEM_FORM
-from bot.features.roadmap.models import ActionItem
+from bot.features.roadmap.models import ActionItem, select_open
 from bot.framework.callbacks import Callback
 from bot.framework.dates import local_day, short_day
 from bot.framework.permissions import Permission
@@ -126,7 +126,7 @@ def _for_staff(request: Request, inbox_item_id: int) -> Screen:
 def _list_movable(request: Request) -> list[tuple[Meeting | ActionItem, date]]:
     """Return the coming meetings and then the open milestones, each with its day."""
     meetings = services.list_upcoming(request)
-    milestones = [each for each in request.store.action_items.list_milestones() if each.is_open]
+    milestones = select_open(request.store.action_items.list_milestones())
     return [
         *((meeting, local_day(request, meeting.starts_at)) for meeting in meetings),
         *((milestone, milestone.due) for milestone in milestones),

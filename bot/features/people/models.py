@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
@@ -109,6 +110,10 @@ class Organisation:
     @property
     def is_participant(self) -> bool:
         return self.status is not OrganisationStatus.FORMER
+
+
+def select_participants(organisations: Iterable[Organisation]) -> list[Organisation]:
+    return [organisation for organisation in organisations if organisation.is_participant]
 
 
 @dataclass(frozen=True)

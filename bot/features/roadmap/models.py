@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from enum import StrEnum
@@ -178,3 +179,7 @@ class Report:
     """The day on which the work was done. Only the form of a milestone's report asks for it."""
     organisation: str = ""
     """The name of the organisation. Read only."""
+
+
+def select_open(items: Iterable[ActionItem]) -> list[ActionItem]:
+    return [item for item in items if item.is_open]

@@ -25,6 +25,7 @@ from bot.framework.messages import MessageKind, Sound
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
 from bot.framework.records import copies, responses
+from bot.framework.records.copies import list_listed_ids
 from bot.framework.records.models import CORRECTION_WINDOW, Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import (
@@ -128,7 +129,7 @@ def list_asked_ids(context: Context, item: ActionItem) -> list[int]:
 def _list_assignee_ids(context: Context, item: ActionItem) -> set[int]:
     if item.person_id and not item.is_for_observer:
         return {item.person_id}
-    return _list_people_ids(context, list_asked_ids(context, item))
+    return list_listed_ids(context, list_asked_ids(context, item))
 
 
 def _select_assignee_ids(
@@ -139,11 +140,6 @@ def _select_assignee_ids(
         return {item.person_id}
     asked_ids = set(list_asked_ids(context, item))
     return {listing.person_id for listing in listings if listing.organisation_id in asked_ids}
-
-
-def _list_people_ids(context: Context, organisation_ids: Sequence[int]) -> set[int]:
-    addressees = context.store.copies.list_addressees(Audience(organisation_ids))
-    return {addressee.person_id for addressee in addressees}
 
 
 def schedule(context: Context, item: ActionItem, *, is_new: bool = False) -> None:
@@ -326,7 +322,7 @@ def _list_public_ids(context: Context, event: Event) -> set[int]:
     organisation_ids = list(list_participants(context))
     if event is Event.SOON:
         organisation_ids = context.store.organisations.list_voter_ids()
-    return {*_list_people_ids(context, organisation_ids), *context.store.organisers.list_ids()}
+    return {*list_listed_ids(context, organisation_ids), *context.store.organisers.list_ids()}
 
 
 def _is_reminder_due(job: JobContext, item: ActionItem) -> bool:
@@ -379,7 +375,7 @@ def _for_assignees(context: Context, item: ActionItem, event: Event) -> dict[int
     owing_ids = [owner_id for owner_id in owner_ids if owner_id not in reported_ids]
     if event is Event.DONE:
         event = Event.CLOSED
-    return dict.fromkeys(_list_people_ids(context, owing_ids), event)
+    return dict.fromkeys(list_listed_ids(context, owing_ids), event)
 
 
 def _build_message(context: Context, news: News, reader: Reader) -> Screen:

@@ -8,7 +8,7 @@ from datetime import date
 
 from bot.features.roadmap import callbacks, rules, views
 from bot.features.roadmap.lateness import visible_stages
-from bot.features.roadmap.models import ActionItem, ActionItemStage, Milestone, State
+from bot.features.roadmap.models import ActionItem, ActionItemStage, Milestone, State, select_open
 from bot.framework.forms.questions import list_participants
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
@@ -63,7 +63,7 @@ def figures(request: Request, milestones: Sequence[Milestone]) -> Figures:
         milestones: By due date, and without cancelled ones.
     """
     today = request.today
-    open_milestones = [milestone for milestone in milestones if milestone.is_open]
+    open_milestones = select_open(milestones)
     ahead = [milestone for milestone in open_milestones if milestone.due >= today]
     under_way = [item for item in open_milestones if rules.is_under_way(item, milestones, today)]
 

@@ -9,7 +9,14 @@ from datetime import date, datetime, time, timedelta, tzinfo
 from enum import StrEnum
 from itertools import chain
 
-from bot.features.roadmap.models import SOON, ActionItem, ActionItemStage, Milestone, Phase
+from bot.features.roadmap.models import (
+    SOON,
+    ActionItem,
+    ActionItemStage,
+    Milestone,
+    Phase,
+    select_open,
+)
 from bot.lib.work_calendar import WorkCalendar
 
 END_OF_DAY = time(23, 59)
@@ -146,7 +153,7 @@ def by_urgency(items: Sequence[ActionItem]) -> list[ActionItem]:
     """Return the open items, earliest due first, then the others, latest first."""
     by_due = sorted(items, key=lambda item: item.due)
     closed = [item for item in reversed(by_due) if not item.is_open]
-    return [item for item in by_due if item.is_open] + closed
+    return select_open(by_due) + closed
 
 
 def is_long_closed(item: ActionItem, today: date) -> bool:

@@ -745,3 +745,8 @@ def _find_refusal(
     except Refusal as refusal:
         return refusal
     return None
+
+
+def format_answers(values: Mapping[str, object]) -> dict[str, str]:
+    """Return a record's values as a form's answers. A missing value gives an empty answer."""
+    return {key: str(value or "") for key, value in values.items()}

@@ -64,10 +64,15 @@ class Outgoing:
     """A line for each connected group that gets a new post."""
 
 
+def list_notices(rehearsal: Rehearsal) -> list[Screen]:
+    """Return the message of each recipient."""
+    return [notification.screen for notification in rehearsal.notifications]
+
+
 def commonest_notice(rehearsal: Rehearsal) -> list[Screen]:
     """Return the message that most people get; [] if nobody gets one. The usual `CardChooser`."""
-    counts = Counter(id(notification.screen) for notification in rehearsal.notifications)
-    screens = [notification.screen for notification in rehearsal.notifications]
+    screens = list_notices(rehearsal)
+    counts = Counter(id(screen) for screen in screens)
     screens.sort(key=lambda screen: counts[id(screen)], reverse=True)
     return screens[:1]
 

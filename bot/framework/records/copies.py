@@ -85,7 +85,7 @@ def list_addressees(context: Context, record: Record) -> dict[int, Addressee]:
     return {addressee.person_id: addressee for addressee in addressees}
 
 
-def _list_listed_ids(context: Context, organisation_ids: Collection[int]) -> set[int]:
+def list_listed_ids(context: Context, organisation_ids: Collection[int]) -> set[int]:
     """Return the ids of the people who are listed for these organisations."""
     addressees = context.store.copies.list_addressees(Audience(organisation_ids))
     return {addressee.person_id for addressee in addressees}
@@ -144,7 +144,7 @@ def catch_up(context: Context, record: Record) -> datetime | None:
     if list_dropped_notices(context, record):
         update_copies(context, record)
     organisation_ids = type_of(context, record).messages.audience(context, record).organisation_ids
-    listed_ids = _list_listed_ids(context, organisation_ids)
+    listed_ids = list_listed_ids(context, organisation_ids)
     waiting_ids = listed_ids - context.store.listings.list_contacted_ids(organisation_ids)
     send_notice_to_newcomers(context, record, except_ids=waiting_ids)
     if not waiting_ids:
@@ -175,7 +175,7 @@ def list_guest_ids(context: Context, record: Record) -> set[int]:
     audience = type_of(context, record).messages.audience(context, record)
     guest_ids = set(audience.informed_ids)
     if audience.person_ids:
-        listed_ids = _list_listed_ids(context, audience.organisation_ids)
+        listed_ids = list_listed_ids(context, audience.organisation_ids)
         guest_ids |= set(audience.person_ids) - listed_ids
     return guest_ids
 

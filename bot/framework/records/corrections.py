@@ -9,7 +9,7 @@ from bot.framework.forms.text_keys import label_of
 from bot.framework.records.answered import ReadersAnswers
 from bot.framework.records.copies import fit_to_readers
 from bot.framework.records.declaration import type_of
-from bot.framework.records.history import describe_net_changes
+from bot.framework.records.history import describe_net_changes, select_edits
 from bot.framework.records.models import Change, Record, Subject
 from bot.framework.records.reminder_text import repeat_notice
 from bot.framework.request import Context, Request
@@ -103,7 +103,7 @@ def name_changes(context: Context, record: Record, changes: Sequence[Change]) ->
     record_type = type_of(context, record)
     names = []
     for question in record_type.editing.form.questions:
-        edits = [change for change in changes if change.field == question.key]
+        edits = select_edits(changes, question)
         if edits and describe_net_changes(context, record, edits):
             names.append(
                 Text.of(

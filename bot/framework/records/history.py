@@ -174,6 +174,11 @@ def display(question: Question, value: str) -> object:
     return question.display(value)
 
 
+def select_edits(changes: Sequence[Change], question: Question) -> list[Change]:
+    """Return the changes of the answer to this question."""
+    return [change for change in changes if change.field == question.key]
+
+
 def describe_net_changes(
     context: Context, record: Record, changes: Sequence[Change]
 ) -> tuple[Text, ...]:
@@ -185,7 +190,7 @@ def describe_net_changes(
     current = record_type.read_answers(context, record)
     lines = []
     for question in record_type.editing.form.questions:
-        edits = [change for change in changes if change.field == question.key]
+        edits = select_edits(changes, question)
         if not edits or question.key not in current:
             continue
         first = edits[0]

@@ -248,6 +248,11 @@ class Screen:
         return None
 
     @property
+    def option_blocks(self) -> list[Options]:
+        """The `Options` among the `blocks`, without those inside groups."""
+        return [block for block in self.blocks if isinstance(block, Options)]
+
+    @property
     def block_buttons(self) -> list[Button]:
         """The buttons of the blocks, without those of a table's rows."""
         buttons: list[Button] = []

@@ -17,6 +17,7 @@ from bot.framework.forms.engine import (
     QuestionNeededError,
     Tell,
     Widget,
+    format_answers,
 )
 from bot.framework.forms.questions import picked_ids, to_picked
 from bot.framework.request import Context
@@ -172,7 +173,7 @@ def project_to_answers(project: Project) -> Answers:
         "project_needs": project.needs,
         PRIORITY: project.priority,
     }
-    return {key: str(value or "") for key, value in values.items()}
+    return format_answers(values)
 
 
 def project_from_answers(answers: Answers, project_id: int = 0) -> Project:

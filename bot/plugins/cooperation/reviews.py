@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import picked_ids
-from bot.framework.forms.rehearsal import Rehearsal, commonest_notice
+from bot.framework.forms.rehearsal import Rehearsal, commonest_notice, list_notices
 from bot.framework.forms.reviews import Review
 from bot.framework.request import Request
 from bot.framework.screen import Screen, Text, lines
@@ -16,7 +16,7 @@ from bot.plugins.cooperation.models import ProjectStage
 
 def _choose_asking_notice(rehearsal: Rehearsal) -> list[Screen]:
     """Return the message of the side that can answer. The other side's has no such buttons."""
-    notices = [notification.screen for notification in rehearsal.notifications]
+    notices = list_notices(rehearsal)
     notices.sort(key=lambda notice: len(notice.actions), reverse=True)
     return notices[:1]
 

@@ -16,10 +16,7 @@ _INLINE_ERROR_PREFIX = "Can't parse inline keyboard button: "
 
 def parse_markup(params: Params) -> list[list[Json]] | None:
     """Return the inline button rows of `reply_markup`, or None; raises BotApiError if invalid."""
-    markup = _read_markup(params)
-    if "inline_keyboard" in markup:
-        return _parse_inline_keyboard(markup["inline_keyboard"])
-    return None
+    return _parse_inline_keyboard(_read_markup(params).get("inline_keyboard", []))
 
 
 def _read_markup(params: Params) -> Json:

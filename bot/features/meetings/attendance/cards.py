@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Meeting, MeetingStage, Rsvp, Seat
+from bot.features.assembly.models import Meeting, MeetingStage, Rsvp, Seat, select_ids_by_rsvp
 from bot.features.assembly.operations.roll import list_seats, list_voting_seats
 from bot.features.assembly.policies import runs_meeting
 from bot.features.meetings.attendance import guests, rules, views
@@ -170,7 +170,7 @@ def list_answers(context: Context, meeting: Meeting) -> list[tuple[Audience, Giv
     note = Text("rsvp-if-changed")
     answers = []
     for answer, receipt in RSVP_RECEIPTS.items():
-        if ids := [seat.organisation_id for seat in seats if seat.rsvp is answer]:
+        if ids := select_ids_by_rsvp(seats, answer):
             given = GivenAnswer(
                 receipt, RecordRsvp(meeting.id, answer), note, words=RSVP_LABELS[answer]
             )

@@ -7,7 +7,15 @@ from datetime import date
 
 from bot.features.people.models import Listing, ListingDetails, ListingRole, PowerOfAttorney
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Draft, Form, ParseContext, Question, Widget
+from bot.framework.forms.engine import (
+    Answers,
+    Draft,
+    Form,
+    ParseContext,
+    Question,
+    Widget,
+    format_answers,
+)
 from bot.framework.forms.phone_question import ContactFields, parse_address, phone_question
 from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.request import Context, Request
@@ -142,7 +150,7 @@ def to_answers(listing: Listing) -> Answers:
         POWER_UNTIL: power.valid_until,
         POWER_SCAN: power.scan,
     }
-    return {key: str(value or "") for key, value in values.items()}
+    return format_answers(values)
 
 
 def from_answers(answers: Answers) -> ListingDetails:

@@ -10,7 +10,12 @@ from bot.features.people import callbacks
 from bot.features.people.callbacks import Selection
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.listings.rules import has_anybody_joined
-from bot.features.people.models import Listing, Organisation, OrganisationStatus
+from bot.features.people.models import (
+    Listing,
+    Organisation,
+    OrganisationStatus,
+    select_participants,
+)
 from bot.features.people.organisations import directory_views, services, views
 from bot.features.people.organisations.handlers import (
     show_organisation,
@@ -95,7 +100,7 @@ def load_view(request: Request, selection: Selection) -> RegisterView:
     is_staff = request.actor.is_organiser
     people = request.store.listings.list_by_organisation()
     everybody = request.store.organisations.list_all()
-    participants = [organisation for organisation in everybody if organisation.is_participant]
+    participants = select_participants(everybody)
     selections = _select(everybody, people, is_staff=is_staff)
     if not selections[selection]:
         selection = Selection.ALL
@@ -199,7 +204,7 @@ def list_selected(request: Request, selection: Selection) -> list[Organisation]:
     """Return the participants whom staff now see in a part of the register."""
     people = request.store.listings.list_by_organisation()
     selections = _select(request.store.organisations.list_all(), people, is_staff=True)
-    return [each for each in selections[selection] if each.is_participant]
+    return select_participants(selections[selection])
 
 
 def _select(

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from bot.features.people.callbacks import FilterDirectory, Selection
-from bot.features.people.models import Organisation
+from bot.features.people.models import Organisation, select_participants
 from bot.framework.callbacks import Callback
 from bot.framework.i18n import Language
 from bot.framework.request import Request
@@ -175,7 +175,7 @@ class OwnColumns:
 
     def list_totals(self, organisations: Sequence[Organisation]) -> list[Value]:
         """Return each column's total for the participants among these, with how many it covers."""
-        participants = [each for each in organisations if each.is_participant]
+        participants = select_participants(organisations)
         cells: list[Value] = []
         for shown in self.shown:
             total = views.add_up(participants, shown)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from decimal import Decimal
 
 from bot.lib.parsing.decimals import to_typed
@@ -71,11 +71,16 @@ def is_empty(cell: OtherCell) -> bool:
     return words in UNKNOWN_WORDS or is_placeholder(cell.text) or is_formula_error(cell.text)
 
 
+def _select_words(cells: Sequence[OtherCell], words: Collection[str]) -> list[OtherCell]:
+    """Return the cells that hold one of these words. A number does not count as one."""
+    return [cell for cell in cells if _fold(cell) in words and not cell.text.isdecimal()]
+
+
 def judge_kind(heading: ColumnHeading, cells: Sequence[OtherCell]) -> ColumnKind:
     """Return the kind that most cells have. Codes, years and telephones are texts."""
     filled = [cell for cell in cells if not is_empty(cell)]
-    yes = [cell for cell in filled if _fold(cell) in YES_WORDS and not cell.text.isdecimal()]
-    no = [cell for cell in filled if _fold(cell) in NO_WORDS and not cell.text.isdecimal()]
+    yes = _select_words(filled, YES_WORDS)
+    no = _select_words(filled, NO_WORDS)
     if len(no) == len(filled) or (yes and 2 * (len(yes) + len(no)) > len(filled)):
         return ColumnKind.YES_NO
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from bot.features.people.models import Organisation
+from bot.features.people.models import Organisation, select_participants
 from bot.framework.request import Context, Request
 from bot.plugins.figures.columns import rules, services
 from bot.plugins.figures.columns.models import CellKey, CellValue
@@ -31,7 +31,7 @@ def make_plan(
     repository = context.store.use(RegisterColumnRepository)
     offers = list_offers(parsed, repository.list_all(), answers, context.local_now.year)
     stored = repository.load_cells_of_columns([each.column.id for each in offers if each.column])
-    participants = [organisation for organisation in known if organisation.is_participant]
+    participants = select_participants(known)
     return plan_values(offers, organisations, participants, stored, answers)
 
 
