@@ -11,6 +11,7 @@ The modules beside this one call, edit and cancel a meeting, and show its list, 
 
 * `rules`: a meeting's times, and which items an edit of its agenda keeps.
 * `forms`, `agenda_question`: the one form that calls, edits and copies a meeting.
+* `reading`, `keys`: what a sentence or a letter says about its questions, and their keys.
 * `views`: the messages and the calendar file.
 * `papers`: the downloads of the `invitation` in Word, alone or in a ZIP file with the `materials`.
 * `lists`: the tabs of the coming and the past meetings.

@@ -195,7 +195,9 @@ def _parse_end_time(tokens: Mapping[str, str], day: date, start: time) -> time |
 
 def _add_length(tokens: Mapping[str, str], day: date, start: time) -> time:
     """Return the end of "10 am for two hours"; raise Refusal unless it is on the same day."""
-    unit, minutes = parse_duration(tokens, prefix="length_")
+    unit, minutes = parse_duration(
+        {"unit": tokens["length_unit"], "count": tokens.get("length_count", "1")}
+    )
     end = datetime.combine(day, start) + timedelta(minutes=minutes)
     if unit is not DurationUnit.MINUTE or end.date() != day:
         raise HourNeededError(day, Refusal("date-end-early"))
@@ -465,12 +467,12 @@ def add_duration(start: datetime, unit: DurationUnit | None, amount: int) -> dat
     return datetime.combine(last_day.replace(day=min(start.day, last_day.day)), start.timetz())
 
 
-def parse_duration(tokens: Mapping[str, str], prefix: str = "") -> tuple[DurationUnit | None, int]:
+def parse_duration(tokens: Mapping[str, str]) -> tuple[DurationUnit | None, int]:
     """Return (unit, amount) of a phrase: (DAY, 14) for "in 2 weeks", (None, 0) without one."""
-    if f"{prefix}unit" not in tokens:
+    if "unit" not in tokens:
         return None, 0
-    unit, size = DURATION_UNITS[tokens[f"{prefix}unit"]]
-    typed_count = tokens.get(f"{prefix}count") or "1"
+    unit, size = DURATION_UNITS[tokens["unit"]]
+    typed_count = tokens.get("count") or "1"
     count = NUMBER_WORDS.get(typed_count) or int(typed_count)
     return unit, size * count
 

@@ -18,6 +18,9 @@ from bot.lib.vocabulary import dates as date_words
 from bot.lib.vocabulary import reading as words
 from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
 
+Regex = str
+"""The source of a regular expression, which is matched without regard to case."""
+
 CUT = "\N{BROKEN BAR}"
 """Stands in a sentence for words that have been taken out."""
 EDGES = " ,;:.!|—–-"
@@ -148,11 +151,11 @@ class Sentence:
         return match[1].strip(EDGES) if match else ""
 
 
-def search(pattern: str, text: str) -> re.Match[str] | None:
+def search(pattern: Regex, text: str) -> re.Match[str] | None:
     return re.search(pattern, text, re.IGNORECASE)
 
 
-def says(pattern: str, text: str) -> bool:
+def says(pattern: Regex, text: str) -> bool:
     return search(pattern, text) is not None
 
 

@@ -25,6 +25,7 @@ from bot.channels.telegram.decode import decode_update, parse_update
 from bot.features.assembly.models import BallotKind
 from bot.framework.callbacks import CallbackCodec, UnknownCallbackError
 from bot.framework.forms.engine import InputKind, ParseContext, Question, parse_answers
+from bot.lib.parsing.choices import ChoiceKeys
 from bot.lib.parsing.rich_text import RichText
 from bot.lib.parsing.text import utf16_length
 from bot.lib.refusal import Refusal
@@ -49,6 +50,9 @@ OTHER_ARGUMENTS = {
     "str": [""],
     "str | None": [None, ""],
     "int": [100],
+    "bool": [False, True],
+    "Regex": [r"\w"],
+    "ChoiceKeys": [ChoiceKeys("question", "options", "deadline")],
     "Ballot": [
         MOTION,
         *(
