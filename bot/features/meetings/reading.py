@@ -90,12 +90,21 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     starts = [start if " " in start else f"{start} {old:%H:%M}" for start in starts]
     reading.add(START, starts, is_sure=is_sure)
     _read_place(reading, sentences)
+    _offer_room_at_old_address(reading, context.answers.get(PLACE, ""))
     lacking_keys = {MeetingFormat.HALL: {LINK}, MeetingFormat.ONLINE: {PLACE}}
     if reading.list_keys() & lacking_keys.get(MeetingFormat(context.answers[FORMAT]), set()):
         _offer_format(reading, sentences, reading.values)
     reading.unused = list_unused(sentences)
     reading.is_plain = not (starts and reading.list_keys() - {START})
     return reading
+
+
+def _offer_room_at_old_address(reading: Reading, old_place: str) -> None:
+    """For "but in room 5", first offer the old address with that room in place of its own."""
+    room = ChainMap(*reading.offers).get(PLACE, "")
+    if says(rf"^(?:\w+ ){{,2}}(?:{words.INNER_ROOM})[^,]*$", room):
+        address = re.sub(rf"(?i),? ?[^,]*\b(?:{words.INNER_ROOM})[^,]*$", "", old_place)
+        reading.offers.insert(0, {PLACE: join_filled(", ", [address, room])})
 
 
 # The agenda
@@ -132,7 +141,7 @@ def _names_start(lines: Sequence[str]) -> bool:
 
 def _unmark_field(line: str) -> str:
     """Keep "1. Date: 5 July" and "• Place: …" from being taken for agenda items."""
-    line = re.sub(rf"(?i)\b(?:{words.WILL_DISCUSS}) (?=[^.:]+, )", "agenda: ", line)
+    line = re.sub(rf"(?i)\b({words.WILL_DISCUSS}) (?=[^:]+$)", r"\1: ", line)
     bare = "".join(strip_list_markers([line]))
     return bare if says(rf"{_FIELD_LABEL}|^(?:{AGENDA_NOUN}).*:$", bare) else line
 
@@ -152,7 +161,7 @@ def _cut_after_heading(lines: list[str], index: int) -> tuple[CutText, bool]:
         return cut, lines[index].endswith(":")
     sentence, *others = split_sentences(match[1])
     items = strip_list_markers(sentence.split("; "))
-    is_sure = len(items) > 1 or ", " not in sentence
+    is_sure = len(items) > 1 or not says(f", |^(?:{words.WILL_DISCUSS}):", match[0])
     if not is_sure:
         items = split_list(sentence, conjunction=AND_PATTERN)
     before = [*lines[:index], lines[index][: match.start()]]

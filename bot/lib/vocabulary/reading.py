@@ -114,7 +114,7 @@ AGENDA_HEADING = (
 
 PROGRAMME = "программа"
 """Alone on its line, this heads a whole paper and not its list."""
-WILL_DISCUSS = "обсудим|рассмотрим|to discuss|we will discuss"
+WILL_DISCUSS = "обсудим|рассмотрим|(?<=to )discuss|(?<=will )discuss|^discuss(?=:)"
 """The words after which a sentence may list the agenda without a colon."""
 
 EVENT = (
@@ -162,6 +162,9 @@ ROOM = (
     r"|lab|canteen"
 )
 """The nouns for rooms, buildings and streets."""
+
+INNER_ROOM = r"(?:конференц-)?зал|каб|ауд|переговорн|комн|room"
+"""The first letters of those that are inside a building."""
 
 AT_PLACE = "по адресу|на базе|во?|на|у|at|in"
 PLACE_TO_NOMINATIVE = (

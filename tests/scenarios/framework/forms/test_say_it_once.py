@@ -239,3 +239,15 @@ async def test_editing_a_message_mends_the_organisation_that_was_read_from_it(cl
     await start(cluster, text, ru("organisation-add-typed"))
     review = await edit_message(cluster, text, text.replace("Иванов", "Иванцов"))
     assert "Иванцов Сергей Петрович" in review
+
+
+async def test_another_room_is_offered_at_the_old_address(cluster: World):
+    await call_meeting(cluster, place="ул. Мира, 2, зал 3")
+    await open_meeting(cluster, ORGANISER, ru("record-move"))
+    await cluster.says(ORGANISER, "на 23 марта, время то же, но в зале 5")
+    assert cluster.labels(ORGANISER)[:2] == ["ул. Мира, 2, зал 5", "зал 5"]
+
+
+async def test_what_will_be_discussed_is_offered_as_the_agenda(cluster: World):
+    text = "Совет 19 марта в 11:00 в офисе. Обсудим сертификацию и выставку."
+    assert "2. Выставку" in await start(cluster, text, CALL, "Совет", "офис")
