@@ -336,9 +336,7 @@ async def test_account_with_an_invisible_name_can_apply(world: World) -> None:
 @pytest.mark.parametrize(
     ("number", "shown"), [("73830000011", "+7 383 000-00-11"), ("14155550123", "+1 415")]
 )
-async def test_own_contact_gives_the_phone(
-    world: World, number: str, shown: str
-) -> None:
+async def test_own_contact_gives_the_phone(world: World, number: str, shown: str) -> None:
     await fill_application_until(world, "phone")
 
     review = await world.shares_contact(APPLICANT, number)
