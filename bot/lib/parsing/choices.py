@@ -71,7 +71,7 @@ def read_date_poll(text: str, now: datetime, keys: ChoiceKeys) -> Reading:
     lines = split_lines(text)
     cut = _cut_list(lines)
     sentences = to_sentences(cut.before + cut.after)
-    is_list = says(r"^\S+(?: \S+){,5}$", "".join(cut.items[:1]))
+    is_list = says(r"^\S+(?: \S+){,7}$", "".join(cut.items[:1]))
     if is_list and not list_coming(to_sentences(cut.before), now):  # a line for each date
         read_closing(reading, keys.deadline, sentences, now)
         dates, is_sure = cut.items, True

@@ -44,7 +44,7 @@ They are never part of a title or a place, and need not be shown as left out.
 FIELD_WORDS = (
     "дата|время|начало|когда|место|адрес|где|тема|ссылка|ссылке|проведения|срок|собрани[ея]"
     "|заседание|встреч[ау]|опрос|голосование|варианты|кандидаты|дорожную|карту|то|прежнее|там"
-    "|подключени[ея]|подключиться|вход|онлайн|online"
+    "|подключени[ея]|подключиться|вход"
     "|date|time|when|where|venue|location|address|topic|subject|link|meeting|poll|vote|ballot"
     "|options|candidates|same|milestones?|road ?map|due|starts?|starting|back"
 )
