@@ -96,6 +96,8 @@ class FreeMessage:
     email: SourceEmail | None = None
     forwarded_from: str | None = None
     """The name of the original author of a forwarded message."""
+    written_at: datetime | None = None
+    """When its author wrote it in Telegram, which for a forwarded message may be days ago."""
     is_from_field: bool = False
     """Whether the text was typed into the web field of a `TextInput`, so its purpose is certain."""
 

@@ -55,8 +55,8 @@ record-move = Move
 form-use-new-text = Replace with the new message
 form-offer-number = Option { $number }
 form-offer-numbered = <b>Option { $number }:</b> { $offer }
-form-offer-yes = Yes
-form-offer = <b>Like this?</b>
+form-offer-yes = As in my message
+form-offer = Your message says:
     { $offer }
 form-files-left-out = <b>The files are left out:</b> none can be attached here.
 form-add-unused = Add these words

@@ -141,7 +141,7 @@ roadmap-rows-review = Add { $count } { $count ->
     }?
 roadmap-rows-added = Milestones added: { $count }.
 roadmap-rows-hint = Their phase is “{ phase-development }”. Each owner gets one message.
-roadmap-rows-left-out = <b>Left out, with no clear date:</b>
+roadmap-rows-left-out = <b>Left out, as the date is missing, unclear or past:</b>
     { $lines }
 roadmap-row = { $number }. { $row }
 roadmap-row-period = { $due } (“{ $words }”)

@@ -56,8 +56,8 @@ record-move = Перенести
 form-use-new-text = Заменить новым сообщением
 form-offer-number = Вариант { $number }
 form-offer-numbered = <b>Вариант { $number }:</b> { $offer }
-form-offer-yes = Да
-form-offer = <b>Так?</b>
+form-offer-yes = Как в сообщении
+form-offer = В вашем сообщении:
     { $offer }
 form-files-left-out = <b>Файлы не войдут:</b> сюда их приложить нельзя.
 form-add-unused = Добавить это в текст

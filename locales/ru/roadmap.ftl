@@ -143,7 +143,7 @@ roadmap-rows-review = Добавить { $count } { $count ->
     }?
 roadmap-rows-added = Добавлено пунктов: { $count }.
 roadmap-rows-hint = Этап — «{ phase-development }». Ответственные получат по одному сообщению.
-roadmap-rows-left-out = <b>Не вошло, не понят срок:</b>
+roadmap-rows-left-out = <b>Не вошло, срок не указан, неясен или прошёл:</b>
     { $lines }
 roadmap-row = { $number }. { $row }
 roadmap-row-period = { $due } («{ $words }»)

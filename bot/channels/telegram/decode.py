@@ -129,7 +129,7 @@ def reduce_update(fields: Json) -> Json:
         # A caption is never run as a command, and is offered to the organisers.
         kept["caption"] = words[:MAX_MESSAGE_UTF16_UNITS]
     if "forward_origin" in message:
-        origin = {"type": "hidden_user", "date": 0, "sender_user_name": UNKNOWN_AUTHOR}
+        origin = {"type": "hidden_user", "date": kept["date"], "sender_user_name": UNKNOWN_AUTHOR}
         kept["forward_origin"] = origin
     reduced = only_id | {"message": kept}
     with suppress(Exception):
@@ -339,13 +339,15 @@ def _message_event(message: Message) -> InboundEvent | None:
     """Return None for a service message, such as that of pinning: nobody wrote it."""
     replied_to = _replied_to(message)
     author = _forwarded_from(message)
+    written_at = (message.forward_origin or message).date
     if message.text is not None:
         text = _replace_surrogates(message.text)
         if text.startswith("/") and author is None:
             return replace(_parse_command(text), html=_html_after_command(message))
-        return TextMessage(text, message.date, _message_html(message), replied_to, author)
+        html = _message_html(message)
+        return TextMessage(text, message.date, html, replied_to, author, written_at=written_at)
     if event := _file_event(message) or _rich_event(message):
-        return replace(event, replied_to=replied_to, forwarded_from=author)
+        return replace(event, replied_to=replied_to, forwarded_from=author, written_at=written_at)
     fields = message.to_dict()
     if other_content.is_service_message(fields):
         return None

@@ -136,7 +136,7 @@ def find_earlier_parts(request: Request, message: FreeMessage) -> InboxItem | No
     if request.first_part_at is None:
         return None
     item = request.store.inbox.find_latest(request.actor.id)
-    if item is None or item.written_at < request.first_part_at:  # the start went elsewhere
+    if item is None or item.changed_at < request.first_part_at:  # the start went elsewhere
         return None
     if item.state is ItemState.CLOSED or item.email_ids:
         return None
@@ -165,9 +165,13 @@ def hold(request: Request, message: FreeMessage) -> InboxItem:
     limit = STRANGER_DAILY_HELD_MESSAGES if is_stranger(request) else DAILY_HELD_MESSAGES
     _use_quota(request, "held message", limit)
     item = find_earlier_parts(request, message) or new_item(request, request.actor.id)
-    # Staff word their own announcements, so a forward of theirs does not name its author.
-    content = message.content if request.actor.is_organiser else _content_of(request, message)
-    held = request.store.inbox.save(_with_content(request, item, content))
+    if request.actor.is_organiser:
+        # What staff forward becomes their own words, and its "tomorrow" keeps its meaning.
+        held = _with_content(request, item, message.content)
+        held = replace(held, written_at=message.written_at or request.now)
+    else:
+        held = _with_content(request, item, _content_of(request, message))
+    held = request.store.inbox.save(held)
     request.link_message(held, held.html.removeprefix(item.html).strip())
     return held
 

@@ -335,6 +335,11 @@ def _place_of_job(button: Button) -> tuple[bool, str]:
     return button.kind is not ButtonKind.PRIMARY, getattr(button.callback, "form_name", "~")
 
 
+def _as_job(button: Button) -> Button:
+    """Keep the jobs that have a row in view, none of them blue, and put the rest under "More"."""
+    return button.demoted() if button.row else button.as_rare()
+
+
 def offer(request: Request, held: InboxItem) -> Screen:
     """Ask whether to send a held item. What its words mean makes no difference.
 
@@ -343,10 +348,11 @@ def offer(request: Request, held: InboxItem) -> Screen:
     first with `Options` asks its question in place of any other, whose buttons follow its own.
     None is then blue: only the sender knows what the message is for.
     """
-    parts = page_parts(request, callbacks.SendToOrganisers(held.id))
+    source = callbacks.SendToOrganisers(held.id)
+    parts = page_parts(request, source)
     if parts.primary_button:
         blocks = list(parts.blocks)
-        buttons = sorted(parts.buttons, key=_place_of_job)
+        buttons = [_as_job(button) for button in sorted(parts.buttons, key=_place_of_job)]
         marker = Marker.ANNOUNCEMENT
     else:
         blocks = [Text("inbox-offer"), *parts.blocks]
@@ -367,7 +373,7 @@ def offer(request: Request, held: InboxItem) -> Screen:
         buttons.append(menu_button())
     if task_count and not parts.blocks:
         blocks.append(Text("inbox-offer-tasks"))
-    return screen(*blocks, buttons=buttons).marked(marker)
+    return screen(*blocks, buttons=buttons, source=source).marked(marker)
 
 
 def receipt(request: Request, item: InboxItem) -> Screen:

@@ -20,6 +20,7 @@ class NoteMessage(Callback, tag="mtgtypednote"):
 
 class ChangeAfterMessage(Callback, tag="mtgtypedmove"):
     inbox_item_id: int
+    is_cancelling: int = 0
 
 
 class SendAndChangeAnswer(Callback, tag="mtgtypedrsvp"):

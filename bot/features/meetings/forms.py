@@ -284,6 +284,8 @@ def _echo(request: Request, draft: Draft) -> Value:
         echoed.append(_echo_start(request, draft.answers))
     if FORMAT in answers:
         echoed.append(Text.of("meeting-echo", answer=_FORMAT_ECHOES[answers[FORMAT]]))
+    if agenda := draft.answers.get(AGENDA):
+        echoed.append(Text.of("meeting-echo-agenda", count=len(decode_agenda(agenda))))
     return lines(*echoed)
 
 

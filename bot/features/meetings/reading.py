@@ -87,7 +87,8 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     for sentence in sentences:  # a month's last day suits a deadline, but not a meeting
         sentence.dates = [each for each in sentence.dates if "period" not in each.tokens]
     starts, is_sure = spoken_dates.read_move(sentences, context.now, old)
-    starts = [start if " " in start else f"{start} {old:%H:%M}" for start in starts]
+    if not any(each.has_hour for each in list_dates(sentences)):  # as one in an unknown zone
+        starts = [start if " " in start else f"{start} {old:%H:%M}" for start in starts]
     reading.add(START, starts, is_sure=is_sure)
     _read_place(reading, sentences)
     _offer_room_at_old_address(reading, context.answers.get(PLACE, ""))
@@ -95,6 +96,8 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     if reading.list_keys() & lacking_keys.get(MeetingFormat(context.answers[FORMAT]), set()):
         _offer_format(reading, sentences, reading.values)
     reading.unused = list_unused(sentences)
+    if starts or not reading.list_keys():
+        reading.asked = [START]
     reading.is_plain = not (starts and reading.list_keys() - {START})
     return reading
 

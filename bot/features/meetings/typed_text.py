@@ -47,7 +47,6 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
-from bot.lib.parsing.spoken_dates import names_new_time
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.READ)
@@ -134,23 +133,29 @@ def _list_movable(request: Request) -> list[tuple[Meeting | ActionItem, date]]:
 
 
 @routes.page(ChangeAfterMessage, permission=Permission.MANAGE, authorise=check_own_message)
-def choose_what_moves(request: Request, inbox_item: InboxItem) -> Screen:
-    """Ask which meeting or milestone a message is about. If it names no new time, open the card."""
+def choose_what_moves(
+    request: Request, inbox_item: InboxItem, callback: ChangeAfterMessage
+) -> Screen:
+    """Ask which meeting or milestone a message moves. One that is cancelled opens its card."""
 
     def to_row(movable: tuple[Meeting | ActionItem, date]) -> Row:
         record, day = movable
         record_type = type_of(request, record)
-        link: Callback = record_type.show(record.id)
-        if has_time:
-            link = FillForm(inbox_item.id, record.id, record_type.edit_form_name)
+        link: Callback = FillForm(inbox_item.id, record.id, record_type.edit_form_name)
+        if callback.is_cancelling:
+            link = record_type.show(record.id)
         return Row(record_type.title(record), [short_day(request, day)], link=link)
 
-    has_time = names_new_time(html_to_text_with_urls(inbox_item.html))
+    heading = Text("typed-what-moves")
+    other = Button(Text("typed-cancel-instead"), ChangeAfterMessage(inbox_item.id, 1))
+    if callback.is_cancelling:
+        heading = Text("typed-what-is-cancelled")
+        other = Button(Text("form-back"), ChangeAfterMessage(inbox_item.id)).as_back()
     return screen(
-        Heading(Text("typed-what-moves")),
+        Heading(heading),
         Table(_list_movable(request), to_row),
-        buttons=[menu_button()],
-        source=ChangeAfterMessage(inbox_item.id),
+        buttons=[other, menu_button()],
+        source=callback,
     ).marked(Marker.MEETING)
 
 

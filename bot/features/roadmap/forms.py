@@ -267,7 +267,7 @@ def _read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     old = datetime.combine(date.fromisoformat(context.answers[DUE]), time(), context.now.tzinfo)
     sentences = to_sentences(split_lines(text))
     days, is_sure = spoken_dates.read_move(sentences, context.now, old)
-    reading = Reading(unused=list_unused(sentences), is_plain=True)
+    reading = Reading(unused=list_unused(sentences), asked=[DUE], is_plain=True)
     reading.add(DUE, [day.split()[0] for day in days], is_sure=is_sure)
     return reading
 

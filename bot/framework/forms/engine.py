@@ -36,7 +36,7 @@ ADDED_KEY = "added"
 """The entry of `Draft.answers` with what was last added to a formatted text at the review."""
 
 ASKED_KEY = "asked"
-"""The entry of `Draft.answers` that lists questions with an offer. A default does not skip them."""
+"""The entry of `Draft.answers` that lists `Reading.asked`. A default does not skip them."""
 
 WAITING_KEY = "waiting"
 """The entry of `Draft.answers` with those from a new message, as JSON, while she is asked whether

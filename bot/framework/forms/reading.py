@@ -138,31 +138,32 @@ def add_files(form: Form, draft: Draft, references: str, now: datetime) -> Draft
 
 def read_again(request: Request, form: Form, draft: Draft) -> Draft:
     """Read a draft's texts for its present answers, and advance it. A later text has priority."""
-    filled = _load(draft.answers).values
-    base = _take_back(draft, [key for key in filled if draft.answers.get(key) == filled[key]])
+    earlier = _load(draft.answers).values
+    untouched = [key for key in earlier if draft.answers.get(key) == earlier[key]]
+    base = _take_back(draft, untouched)
     draft = base
     total = Reading()
-    entries: dict[str, str | None] = {}
     for text in reversed(list_texts(draft.answers)):
         reading = _read(request, form, base, text)
         for key, value in reading.values.items():
-            updates = _parse(request, form, draft, key, value)
+            parsed = _parse(request, form, draft, key, value)
             is_open = not _is_answered(draft, key)
-            for each, answer in updates.items():
-                if not _is_answered(draft, each) and (is_open or each in filled):
+            for each, answer in parsed.items():  # a start may bring an end with it
+                if not _is_answered(draft, each) and (is_open or each in earlier):
                     total.values[each] = answer
                     draft = _with(draft, {each: answer})
-            if key in filled and not is_open:  # she has corrected it since
-                total.values.setdefault(key, filled[key])
-            elif key not in updates and key in form.questions_by_key.keys() - draft.answers.keys():
-                entries[f"{_REFUSED_PREFIX}{key}"] = value  # it will be asked
-            elif not updates or (not is_open and updates.get(key) != draft.answers[key]):
+            if key in earlier and not is_open:  # she has corrected it since
+                total.values.setdefault(key, earlier[key])
+            elif key not in parsed and key in form.questions_by_key.keys() - draft.answers.keys():
+                draft = _with(draft, {f"{_REFUSED_PREFIX}{key}": value})  # it will be asked
+            elif not parsed or (not is_open and parsed.get(key) != draft.answers[key]):
                 reading.unused += value.splitlines()
-        entries |= _add_offers(request, form, draft, reading, total)
+        draft = _with(draft, _add_offers(request, form, draft, reading, total))
         total.unused = [*reading.unused, *total.unused]
-    asked_keys = [key for key, *_others in total.offers if not _is_answered(draft, key)]
+        total.asked += reading.asked
+    asked_keys = [key for key in total.asked if not _is_answered(draft, key)]
     stored = {_READING_KEY: json.dumps(asdict(total)), engine.ASKED_KEY: " ".join(asked_keys)}
-    return engine.advance(form, _with(draft, {**entries, **stored}))
+    return engine.advance(form, _with(draft, stored))
 
 
 def _add_offers(
@@ -177,6 +178,7 @@ def _add_offers(
         elif offer not in total.offers:
             total.offers.append(offer)
             key, *_others = offer
+            total.asked.append(key)
             entries.setdefault(engine.first_offer_key(key), parsed[0].get(key))
     return entries
 

@@ -28,6 +28,11 @@ def _write_half_past(match: re.Match[str]) -> str:
     return f"{words.ORDINAL_STEMS[match['stem']] - 1 or 12}:30"
 
 
+def _write_from_utc(match: re.Match[str]) -> str:
+    """Turn «мск+4», as Russia's zones are named, into "utc+7"."""
+    return f"utc{words.MOSCOW_UTC_HOURS + int(match['hours']):+}"
+
+
 _REPLACEMENTS: tuple[tuple[str, str | Callable[[re.Match[str]], str]], ...] = (
     # Punctuation that means nothing, and the many kinds of hyphen.
     (r"[«»\"“”„()\[\]!?]| [–—-] ", " "),
@@ -36,6 +41,7 @@ _REPLACEMENTS: tuple[tuple[str, str | Callable[[re.Match[str]], str]], ...] = (
     # ISO 8601, with and without an offset: "2016-07-05t10:00+07:00".
     (r"(-[0-9]{2})t([0-9]{2}:[0-9:]{2,5})([+-][0-9]{2}:[0-9]{2}|z)$", r"\1 \2 utc\3"),
     (r"(?<=-[0-9]{2})t(?=[0-9]{2}:)", " "),
+    (rf"\b(?:{words.MOSCOW}) ?(?P<hours>[+-][0-9])\b(?![:.][0-9])", _write_from_utc),
     # Missing spaces: "10am", "5 July,10:00".
     (r"(?<=[0-9])(?=[ap]\.?m\b)", " "),
     (rf"([0-9] ?(?:{words.YEAR_IN_A_DATE})\.?|,)(?=[0-9]|{words.AT_AFTER_YEAR} )", r"\1 "),

@@ -64,6 +64,8 @@ class Reading:
     """Doubtful readings. Each is a button at the question of its first key."""
     unused: list[str] = field(default_factory=list)
     """The words that went nowhere."""
+    asked: list[str] = field(default_factory=list)
+    """The keys of questions to ask unless it fills them, although they have an earlier answer."""
     is_plain: bool = False
     """Whether the text may well be the answer to one question, and nothing more."""
 

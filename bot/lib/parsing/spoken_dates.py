@@ -167,12 +167,6 @@ def split_choice_of_dates(lines: Sequence[str]) -> list[Sentence]:
     return to_sentences(texts)
 
 
-def names_new_time(text: str) -> bool:
-    """Return whether a text may move something: it has a date or a shift, and cancels nothing."""
-    has_time = list_dates(to_sentences(text.splitlines())) or SHIFT.search(fold_case(text))
-    return bool(has_time) and not says(words.CANCELLED, text)
-
-
 def read_move(
     sentences: Sequence[Sentence], now: datetime, old: datetime
 ) -> tuple[list[str], bool]:

@@ -188,6 +188,8 @@ ZONES = _expand_synonyms(
     }
 )
 """The time zones that people name, by a city, its adjective or an abbreviation."""
+MOSCOW = "мск|msk"
+MOSCOW_UTC_HOURS = 3
 
 ONE_O_CLOCK = "час"
 """The word "hour". Without a number, «в час» means "at one o'clock"."""

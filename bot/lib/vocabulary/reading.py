@@ -87,7 +87,10 @@ NOT_AFTER_AT = "(?<!at )(?<!or )(?<! в )(?<!или )"
 AFTER_DATE = r"начале|середине|после|early|mid|after"
 """Words that make the following month or day another one: "early", "mid", "after"."""
 
-OTHER_ZONE = r"по \w+ времени|[\w ]{2,25} time\b|(?-i:[A-Z]{1,3}[SD]?T\b)|[+-]\d"
+OTHER_ZONE = (
+    r"по \w+ времени|по (?-i:[А-Я])\w+у\b|врем(?:я|ени) \w+ско|[\w ]{2,25} time\b"
+    r"|(?-i:[A-Z]{1,3}[SD]?T\b)|\w*[+]\d|-\d"
+)
 """What names a time zone after an hour, if the grammar of dates does not know it."""
 
 # Meetings
@@ -222,8 +225,6 @@ REPLY = (
 
 # Moves
 
-CANCELLED = r"отмен|cancel|is off"
-"""A text with these opens the card, which can cancel, and not the form that moves."""
 BROUGHT_FORWARD = r"раньше|earlier|sooner|bring\b.*\bforward|brought forward"
 PUT_OFF = r"по[зж]же|позднее|впер[её]д|later|отлож|отклад|postpone|delay|\bback\b"
 

@@ -77,6 +77,8 @@ class TextMessage:
     replied_to: RepliedTo | None = field(default=None, compare=False)
     forwarded_from: str | None = field(default=None, compare=False)
     """The name of the person or chat that wrote it, if it was forwarded."""
+    written_at: datetime | None = field(default=None, compare=False, kw_only=True)
+    """When its author wrote it in Telegram. A forwarded "tomorrow" counts from then."""
     is_rich: bool = field(default=False, compare=False, kw_only=True)
     """Whether it came as a rich message, which Telegram lets be longer than others."""
     files: tuple[FileMessage, ...] = field(default=(), compare=False, kw_only=True)
@@ -105,6 +107,7 @@ class FileMessage:
     """The locale key of the reason why a file from a web form is not accepted."""
     replied_to: RepliedTo | None = field(default=None, compare=False)
     forwarded_from: str | None = field(default=None, compare=False)
+    written_at: datetime | None = field(default=None, compare=False, kw_only=True)
 
 
 @dataclass(frozen=True)

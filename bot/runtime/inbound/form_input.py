@@ -177,7 +177,8 @@ def _read_whole_message(
         queue_download(request, file, owner_id=request.actor.id)
     references = " ".join(file.reference for file in files)
     draft = reading.add_files(form, draft, references, request.local_now)
-    return save_and_show_step(request, reading.add_text(request, form, draft, html, request.now))
+    draft = reading.add_text(request, form, draft, html, event.written_at or request.now)
+    return save_and_show_step(request, draft)
 
 
 def _apply_message(request: Request, event: InboundEvent, form: Form, draft: Draft) -> Screen:

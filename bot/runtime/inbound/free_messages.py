@@ -44,11 +44,17 @@ def to_free_message(event: TextMessage | FileMessage | EmailReceived) -> FreeMes
             return FreeMessage(content, quote=event.quote, email=event.source)
         case FileMessage():
             content = RichText(event.caption, event.reference)
-            return FreeMessage(content, event.name, forwarded_from=event.forwarded_from)
+            return FreeMessage(
+                content,
+                event.name,
+                forwarded_from=event.forwarded_from,
+                written_at=event.written_at,
+            )
         case TextMessage():
             return FreeMessage(
                 RichText(event.html),
                 forwarded_from=event.forwarded_from,
+                written_at=event.written_at,
                 is_from_field=bool(event.target),
             )
 

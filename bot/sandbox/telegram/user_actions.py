@@ -96,9 +96,12 @@ class UserActions(Membership):
             )
         return message
 
-    def say_forwarded(self, person_id: int, text: str, author: str) -> Message:
+    def say_forwarded(
+        self, person_id: int, text: str, author: str, age_seconds: int = 0
+    ) -> Message:
         """Forward the bot a text that somebody with this name has written."""
-        origin = {"type": "hidden_user", "sender_user_name": author, "date": self.timestamp()}
+        date = self.timestamp() - age_seconds
+        origin = {"type": "hidden_user", "sender_user_name": author, "date": date}
         return self._send_message(person_id, text, content={"forward_origin": origin})
 
     def send_rich(

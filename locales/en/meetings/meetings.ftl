@@ -53,6 +53,10 @@ meeting-invite = Invite { $count } { $count ->
     }
 meeting-record-past = Record the meeting
 meeting-echo = ✓ { $answer }
+meeting-echo-agenda = ✓ { $count } { $count ->
+        [one] item
+       *[other] items
+    } on the agenda
 meeting-echo-past = ✓ { $day } { $year }, { $time }
     ⚠️ That date is past: nobody will be invited
 label-meeting_body = Who meets
@@ -199,7 +203,9 @@ typed-note-offer = <b>Note this in the minutes?</b> “{ $title }” is under wa
 typed-change-meeting = Move or cancel
 meeting-ask-move = <b>When and where is it moving to?</b>
 meeting-other-place = Another place
-typed-what-moves = What is moved or cancelled?
+typed-what-moves = What is being moved?
+typed-cancel-instead = Cancel one instead
+typed-what-is-cancelled = What is being cancelled?
 typed-to-roadmap = Add to road map
 typed-to-vote = Poll or vote
 typed-rsvp-offer = <b>Send this to the organisers, and change your answer too?</b>

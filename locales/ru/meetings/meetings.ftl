@@ -55,6 +55,11 @@ meeting-invite = Пригласить { $count } { $count ->
     }
 meeting-record-past = Внести собрание
 meeting-echo = ✓ { $answer }
+meeting-echo-agenda = ✓ { $count } { $count ->
+        [one] вопрос
+        [few] вопроса
+       *[other] вопросов
+    } в повестке
 meeting-echo-past = ✓ { $day } { $year }, { $time }
     ⚠️ Эта дата прошла: приглашений не будет
 label-meeting_body = Кто собирается
@@ -208,7 +213,9 @@ typed-note-offer = <b>Записать это в протокол?</b> Идёт 
 typed-change-meeting = Перенести или отменить
 meeting-ask-move = <b>На когда и куда переносим?</b>
 meeting-other-place = Другое место
-typed-what-moves = Что переносим или отменяем?
+typed-what-moves = Что переносим?
+typed-cancel-instead = Не перенести, а отменить
+typed-what-is-cancelled = Что отменяем?
 typed-to-roadmap = В дорожную карту
 typed-to-vote = Опрос или голосование
 typed-rsvp-offer = <b>Отправить это организаторам и заодно изменить ответ?</b>

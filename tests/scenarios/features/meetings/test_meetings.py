@@ -584,7 +584,7 @@ async def test_changing_an_answer_does_not_lose_the_typed_words(cluster: World) 
 async def test_organisers_typed_text_leads_to_calling_or_changing_a_meeting(cluster: World) -> None:
     await cluster.says(ORGANISER, "Собираемся в четверг")
     assert ru("shortcut-meeting") in cluster.labels(ORGANISER)
-    assert ru("typed-change-meeting") not in cluster.labels(ORGANISER)
+    assert ru("typed-change-meeting") not in await cluster.all_labels(ORGANISER)
 
     await call_meeting(cluster)
     await cluster.says(ORGANISER, "Перенесём на час позже")
@@ -592,7 +592,7 @@ async def test_organisers_typed_text_leads_to_calling_or_changing_a_meeting(clus
     assert "Станет: 16 марта, 11:00" in await cluster.presses(ORGANISER, TITLE)
 
     await cluster.says(ORGANISER, "/menu", "Собрание 16 марта отменяется")
-    await cluster.presses(ORGANISER, ru("typed-change-meeting"), TITLE)
+    await cluster.presses(ORGANISER, ru("typed-change-meeting"), ru("typed-cancel-instead"), TITLE)
     assert ru("record-edit") in cluster.labels(ORGANISER)
 
 

@@ -22,6 +22,7 @@ MEMBER = VOTER_BASE + 2
 CALL = ru("shortcut-meeting")
 VOTE = ru("typed-to-vote")
 ROAD_MAP = ru("typed-to-roadmap")
+MOVE = ru("typed-change-meeting")
 YES = ru("form-offer-yes")
 SENTENCE = (
     "Общее собрание 19 марта в 11:00 в технопарке, конференц-зал. "
@@ -149,6 +150,7 @@ async def test_a_member_is_offered_no_job(cluster: World):
     [
         ("на час позже", "16 марта, 11:00"),
         ("23 марта", "23 марта, 10:00"),
+        ("23 марта в 11:00 мск+1", "23 марта, 14:00"),
         ("23 марта, в то же время", "23 марта, 10:00"),
         ("на пятницу 20-е на два часа дня, место то же", "20 марта, 14:00"),
     ],
@@ -230,7 +232,7 @@ async def test_a_table_is_pasted_on_the_website(cluster: World):
 
 async def test_a_milestone_is_moved_by_two_weeks(cluster: World):
     await start(cluster, "Форум — 15 мая\nОтчёт — 1 июня", ROAD_MAP, ru("form-send-action_item"))
-    review = await start(cluster, "на две недели позже", ru("typed-change-meeting"), "Форум")
+    review = await start(cluster, "на две недели позже", MOVE, "Форум")
     assert "29 мая" in review
 
 
@@ -251,3 +253,29 @@ async def test_another_room_is_offered_at_the_old_address(cluster: World):
 async def test_what_will_be_discussed_is_offered_as_the_agenda(cluster: World):
     text = "Совет 19 марта в 11:00 в офисе. Обсудим сертификацию и выставку."
     assert "2. Выставку" in await start(cluster, text, CALL, "Совет", "офис")
+
+
+@pytest.mark.parametrize("zone", ["по Иркутску", "по омскому времени", "время камчатское"])
+async def test_a_move_to_an_hour_in_an_unknown_zone_asks_the_hour(cluster: World, zone: str):
+    await call_meeting(cluster, title="Совет")
+    await start(cluster, f"Переносим на 23 марта в 11:00 {zone}", MOVE, "Совет")
+    assert "23 марта, 12:00" in await cluster.says(ORGANISER, "12")
+
+
+async def test_a_move_that_names_no_time_asks_for_it(cluster: World):
+    await call_meeting(cluster, title="Совет")
+    assert "На когда и куда" in await start(cluster, "Совет надо перенести", MOVE, "Совет")
+
+
+async def test_a_forwarded_tomorrow_counts_from_the_day_it_was_written(cluster: World):
+    today = cluster.clock.now().date()
+    cluster.telegram.say_forwarded(ORGANISER, "Совет послезавтра в 11:00", "Председатель", 86400)
+    await cluster.settle()
+    assert f" {today.day + 1} марта, 11:00" in await cluster.presses(ORGANISER, CALL, "Совет")
+
+
+async def test_the_offer_shows_four_jobs_and_more(cluster: World):
+    await call_meeting(cluster)
+    await cluster.says(ORGANISER, SENTENCE)
+    jobs = [ru("shortcut-announce"), CALL, VOTE, ROAD_MAP]
+    assert cluster.labels(ORGANISER) == [*jobs, ru("menu-button"), ru("more-button")]
