@@ -11,10 +11,6 @@ form-your-text = Your text:
 
     <pre>{ $text }</pre>
 form-back = Back
-form-may-skip = If you do not have one, press { $has_answer ->
-        [True] “{ form-remove }”
-       *[False] “{ form-skip }”
-    }.
 form-skip = Skip
 form-keep = Keep as is
 form-remove = Delete

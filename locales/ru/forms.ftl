@@ -11,10 +11,6 @@ form-your-text = Ваш текст:
 
     <pre>{ $text }</pre>
 form-back = Назад
-form-may-skip = Если номера нет, нажмите { $has_answer ->
-        [True] «{ form-remove }»
-       *[False] «{ form-skip }»
-    }.
 form-skip = Пропустить
 form-keep = Оставить как есть
 form-remove = Удалить

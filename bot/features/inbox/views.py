@@ -352,7 +352,7 @@ def offer(request: Request, held: InboxItem) -> Screen:
     parts = page_parts(request, source)
     if parts.primary_button:
         blocks = list(parts.blocks)
-        buttons = [_as_job(button) for button in sorted(parts.buttons, key=_place_of_job)]
+        buttons = list(map(_as_job, sorted(parts.buttons, key=_place_of_job)))
         marker = Marker.ANNOUNCEMENT
     else:
         blocks = [Text("inbox-offer"), *parts.blocks]
@@ -371,8 +371,6 @@ def offer(request: Request, held: InboxItem) -> Screen:
         buttons.append(Button(Text.of("inbox-tasks", count=task_count), ShowTasks()).as_fallback())
     else:
         buttons.append(menu_button())
-    if task_count and not parts.blocks:
-        blocks.append(Text("inbox-offer-tasks"))
     return screen(*blocks, buttons=buttons, source=source).marked(marker)
 
 

@@ -77,14 +77,6 @@ def _parse_title(text: str) -> str:
     return name_parser(MAX_TITLE_CHARS)(text)
 
 
-def _note_time_in_title(answers: Answers) -> list[Text]:
-    """Warn of a title such as "Assembly at 15:00", which a move would leave untrue."""
-    times = re.findall(r"\b\d{1,2}:\d\d\b", answers.get(TITLE, ""))
-    if not times:
-        return []
-    return [Text.of("meeting-time-in-title", time=times[0])]
-
-
 # Times are stored in UTC in ISO format.
 
 
@@ -321,7 +313,7 @@ MEETING_FORM = Form(
     "meeting",
     (
         ask_body(BODY, counts_voters=False),
-        replace(questions.text_question(TITLE, _parse_title), notes=_note_time_in_title),
+        questions.text_question(TITLE, _parse_title),
         Question(
             START,
             _parse_start,

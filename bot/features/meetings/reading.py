@@ -59,6 +59,28 @@ _EVENT = rf"(?<![\w-])(?:{words.EVENT})(?![\w-])"
 _REQUEST = rf"(?<![\w-])(?:{words.REQUEST_WORDS})(?![\w-])"
 _LENGTH = rf"(?:\d+ )?(?:{words.HOURS_OR_MINUTES})"
 _NAME = rf"(?-i:[«\"A-Z{CYRILLIC_UPPER}])"
+_AFTER_OR = f"^(?:{words.OR}|/)$"
+_DESCRIBING_WORDS = rf"(?:(?!{_EVENT}|{_REQUEST}|(?:{words.SMALL_WORDS})\b)[\w'’.-]+ ){{0,3}}"
+_NAMED_ROOM = rf"(?:{_DESCRIBING_WORDS}|(?-i:[A-Z]\w+ )){_ROOM}"
+"""Matches "small hall" and "Conference Room"."""
+_PLACE_START = (
+    # "in the small hall", "at 12 Mill Lane"
+    rf"\b(?:{words.AT_PLACE}):? (?:the |our )?(?:{_NAMED_ROOM}|(?:\d+ )?{_NAME})"
+    # A clause that begins with a room, also after a name in quotes: «, «Гармония», зал 2».
+    rf"|(?:^|(?<=[,(—])) ?(?:the )?(?:{_NAMED_ROOM}|«[^»]*», ?{_NAMED_ROOM})"
+    # A name right after the date: "at 10, Riverside"
+    rf"|^, {_NAME}"
+)
+_WORDS_AFTER_DATE = rf"^, (?!.*{_REQUEST})[^\W\d]{{4}}[^,]{{,30}}$"
+"""Matches the few words with which a sentence ends, as in "5 July at 10, upstairs"."""
+_PLACE_END = rf"(?i){_REQUEST}| (?:{words.OR}|to|for)\b| [—–|-] |[;!?]"
+_MAY_BE_TITLE = rf"^{CUT}, (?-i:[^\W\dA-Z{CYRILLIC_UPPER}])[^,]*$"
+"""Matches a sentence that has only a date and then one clause in lower case."""
+_PHRASE = (
+    rf"^(?!{words.GREETING}|(?:{words.PLACE_LABEL}|{words.WHEN_LABEL})$)"
+    rf"(?=.*[^\W\d]{{3}})[^@]{{,{_MAX_TITLE_CHARS}}}$"
+)
+"""Matches what may be a title: it has a word, and is no greeting, label or address."""
 _OUTSIDE_QUOTES = r"(?![^«“]{0,100}[»”])"
 
 
@@ -241,29 +263,31 @@ def _read_end(reading: Reading, sentences: Sequence[Sentence], ends: Sequence[Da
 
 
 def _choose_start(dates: Sequence[DateWords]) -> list[DateWords]:
-    """Return the words for the day and the hour: labelled ones, or else those that stand together.
-
-    An hour alone is not taken for today's. Nor is a day that a month or week beside it would
-    change, as in «в первый вторник марта».
-    """
-    hours = [each for each in dates if each.has_hour]
-    days = [each for each in dates if each.has_day]
-    labelled = [each for each in days if each.sentence.find_labelled(words.WHEN_LABEL)]
-    whole = [
-        each for each in days if each.has_hour and not says(f"^(?:{words.OR}|/)$", each.before)
-    ]
-    paired = [each for each in days if any(each.sentence is hour.sentence for hour in hours)]
-    days = labelled or whole or paired or days
-    if not days:
-        return []
-    beside = days[0].sentence.dates
-    is_vague = any(each.tokens.keys() & {"period", "week"} and not each.has_day for each in beside)
-    if is_vague and not days[0].tokens.keys() & {"day", "first"}:
+    """Return the words for the day and the hour. An hour alone is not taken for today's."""
+    days = _choose_days(dates)
+    if not days or _is_changed_by_period(days[0]):
         return []
     if days[-1].has_hour:
         return days
-    hours = [each for each in hours if not each.has_day]
-    return days + ([each for each in hours if each in beside] or hours)
+    hours = [each for each in dates if each.has_hour and not each.has_day]
+    hours_beside = [each for each in hours if each.sentence is days[0].sentence]
+    return days + (hours_beside or hours)
+
+
+def _choose_days(dates: Sequence[DateWords]) -> list[DateWords]:
+    """Prefer days after "Date:", then those with their own hour, then those beside an hour."""
+    days = [each for each in dates if each.has_day]
+    labelled = [each for each in days if each.sentence.find_labelled(words.WHEN_LABEL)]
+    whole = [each for each in days if each.has_hour and not says(_AFTER_OR, each.before)]
+    sentences_with_hours = [each.sentence for each in dates if each.has_hour]
+    beside_hour = [each for each in days if each.sentence in sentences_with_hours]
+    return labelled or whole or beside_hour or days
+
+
+def _is_changed_by_period(day: DateWords) -> bool:
+    """Return whether a month or a week makes a weekday another one: «в первый вторник марта»."""
+    periods = [each for each in day.sentence.dates if each.tokens.keys() & {"period", "week"}]
+    return not (day.tokens.keys() & {"day", "first"} or all(each.has_day for each in periods))
 
 
 # The place
@@ -286,25 +310,17 @@ def _read_place(reading: Reading, sentences: Sequence[Sentence]) -> None:
     places = [_reword(place, words.PLACE_TO_NOMINATIVE) for _sentence, place in found]
     reading.add(PLACE, places[:_MAX_OFFERS], is_sure=False)
     for sentence, place in found[:1]:
-        if not says(
-            rf"^{CUT}, (?-i:[^\W\dA-Z{CYRILLIC_UPPER}])[^,]*$", sentence.prose
-        ):  # the title
+        if not says(_MAY_BE_TITLE, sentence.prose):
             sentence.take(place)
 
 
 def _find_places(prose: str) -> list[str]:
     """Return each run of clauses that begins like a place, and goes on like an address."""
-    plain_words = rf"(?:(?!{_EVENT}|{_REQUEST}|(?:{words.SMALL_WORDS})\b)[\w'’.-]+ ){{0,3}}"
-    room = rf"(?:{plain_words}|(?-i:[A-Z]\w+ )){_ROOM}"
-    after_preposition = rf"\b(?:{words.AT_PLACE}):? (?:the |our )?(?:{room}|(?:\d+ )?{_NAME})"
-    opening_clause = rf"(?:^|(?<=[,(—])) ?(?:the )?(?:{room}|«[^»]*», ?{room})|^, {_NAME}"
-    end = rf"(?i){_REQUEST}| (?:{words.OR}|to|for)\b| [—–|-] |[;!?]"
-    last_words = rf"^, (?!.*{_REQUEST})[^\W\d]{{4}}[^,]{{,30}}$"  # right after the date
     places = []
     for part in prose.split(CUT):
-        match = search(f"{after_preposition}|{opening_clause}", part) or search(last_words, part)
+        match = search(_PLACE_START, part) or search(_WORDS_AFTER_DATE, part)
         if match:
-            whole = match[0].lstrip(",") + re.split(end, part[match.end() :])[0]
+            whole = match[0].lstrip(",") + re.split(_PLACE_END, part[match.end() :])[0]
             first, *clauses = whole.split(",")
             place = ",".join([first, *takewhile(_is_part_of_address, clauses)]).strip(EDGES)
             is_event = says(_EVENT, first) and not says(_ROOM, match[0])
@@ -371,10 +387,7 @@ def _list_phrases(prose: str) -> list[str]:
     phrases = []
     for piece in re.split(separator, prose):
         phrase = re.sub(trailing, "", re.sub(leading, "", piece.strip(EDGES)))
-        if says(
-            rf"^(?!{words.GREETING}|(?:{words.PLACE_LABEL}|{words.WHEN_LABEL})$)(?=.*[^\W\d]{{3}})[^@]{{,{_MAX_TITLE_CHARS}}}$",
-            phrase,
-        ):
+        if says(_PHRASE, phrase):
             phrases.append(phrase)
     return phrases
 

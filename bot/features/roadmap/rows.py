@@ -9,6 +9,7 @@ from datetime import date, datetime
 from itertools import chain
 
 from bot.lib.parsing.sentences import (
+    DAY_SPAN,
     MONTH,
     DateWords,
     Sentence,
@@ -131,7 +132,8 @@ def _join_details(lines: Sequence[str]) -> list[str]:
 
 def _read_row(line: str, now: datetime, *, is_day_first: bool) -> Row:
     row = Row(line)
-    sentence = _to_sentence("".join(strip_list_markers([_ROW_NUMBER.sub("", line)])))
+    line = DAY_SPAN.sub(r"\g<last>", _ROW_NUMBER.sub("", line))
+    sentence = _to_sentence("".join(strip_list_markers([line])))
     if due := _choose_due(sentence, now):
         readings, _is_sure = resolve(due.tokens.get("date", due.text), now)
         if len(readings) == 1 or (readings and is_day_first and "first" in due.tokens):

@@ -23,7 +23,7 @@ from bot.framework.screen import Block, Button, Closing, Screen, Text, Value, jo
 from bot.lib.parsing.datetimes import HourNeededError
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.sentences import Reading
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, require_target
 
 TEXTS_KEY = "read_texts"
 """The entry of `Draft.answers` with the texts, oldest first: JSON of [HTML, its time]."""
@@ -77,15 +77,13 @@ def is_more_than_answer(request: Request, form: Form, draft: Draft, html: str) -
     keeps it for later if the kind is still to be chosen. After that, the text must also answer the
     present question.
     """
-    question = engine.current_question(form, draft)
-    if form.read is None or question is None:
-        return False
+    question = form.questions_by_key[draft.step]
     text = html_to_text_with_urls(html)
     context = ParseContext(draft.answers, request.local_now)
     typed_keys = {each.key for each in form.questions if not (each.choices or each.is_picker)}
     changes = dict(draft.answers.items() - draft.initial_answers.items())
     is_blank = not (form.is_edit or any(map(changes.get, typed_keys)))
-    reading = form.read(request, text, context)
+    reading = _read(request, form, text, context)
     read_keys = reading.list_keys()
     # A field for several lines has its own way with lists.
     if not (is_blank or (question.key in read_keys and question.widget is not Widget.TEXTAREA)):
@@ -143,8 +141,10 @@ def read_again(request: Request, form: Form, draft: Draft) -> Draft:
     base = _take_back(draft, untouched)
     draft = base
     total = Reading()
-    for text in reversed(list_texts(draft.answers)):
-        reading = _read(request, form, base, text)
+    for html, written_at in reversed(list_texts(draft.answers)):
+        then = datetime.fromisoformat(written_at).astimezone(request.app.zone)
+        text = html_to_text_with_urls(html)
+        reading = _read(request, form, text, ParseContext(base.answers, then))
         for key, value in reading.values.items():
             parsed = _parse(request, form, draft, key, value)
             is_open = not _is_answered(draft, key)
@@ -183,12 +183,8 @@ def _add_offers(
     return entries
 
 
-def _read(request: Request, form: Form, draft: Draft, text: Sequence[str]) -> Reading:
-    html, written_at = text
-    now = datetime.fromisoformat(written_at).astimezone(request.app.zone)
-    if form.read is None:
-        return Reading()
-    return form.read(request, html_to_text_with_urls(html), ParseContext(draft.answers, now))
+def _read(request: Request, form: Form, text: str, context: ParseContext) -> Reading:
+    return require_target(form.read)(request, text, context)
 
 
 def _parse(request: Request, form: Form, draft: Draft, key: str, text: str) -> dict[str, str]:

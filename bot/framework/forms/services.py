@@ -102,8 +102,6 @@ def open_form_to_read(
     """
     route = authorise_form(request, draft.form, draft.subject)
     form = route.form
-    if form.read is None:
-        raise Refusal("button-expired")
     initial = _initial_answers(request, route, draft.subject)
     draft = engine.new_draft(form, subject_id=draft.subject, answers=draft.answers, initial=initial)
     draft = reading.add_files(form, replace(draft, step=""), message.file, request.local_now)
@@ -444,7 +442,7 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
         )
     except Refusal as refusal:
         step = show_step(request, draft, refusal=refusal)
-        return views.refused_answer_screen(step, draft, question, refusal) if question else step
+        return views.refused_answer_screen(step, question, refusal) if question else step
     if question and text in question.choices and reading.TEXTS_KEY in updated.answers:
         updated = reading.read_again(request, route.form, replace(updated, step=draft.step))
     # One text may answer several questions.

@@ -83,16 +83,11 @@ def _step_position(form: Form, draft: Draft) -> Text | None:
     return Text.of("form-step", form=name, number=steps_done + 1, total=len(steps))
 
 
-def refused_answer_screen(
-    step: Screen, draft: Draft, question: Question, refusal: Refusal
-) -> Screen:
+def refused_answer_screen(step: Screen, question: Question, refusal: Refusal) -> Screen:
     """Say what is wrong above the step's own buttons. The question is in the message before."""
     if question.is_file_list:  # its buttons are those of the listed files
         return step
-    blocks = [refusal_text(refusal)]
-    if question.optional and refusal.key in {"answers-number-absent", "answers-kpp-zeros"}:
-        blocks.append(Text.of("form-may-skip", has_answer=str(bool(draft.answers.get(draft.step)))))
-    return replace(step, blocks=tuple(blocks))
+    return replace(step, blocks=(refusal_text(refusal),))
 
 
 def back_button(draft: Draft) -> Button:

@@ -26,6 +26,8 @@ CUT = "\N{BROKEN BAR}"
 EDGES = " ,;:.!|—–-"
 """The punctuation that is trimmed from a piece."""
 MONTH = any_of(date_words.MONTHS)
+DAY_SPAN = re.compile(rf"(?i)(?<![\w:.])(?P<first>\d\d?)[–-](?P<last>\d\d?)(?= (?:{MONTH})\b)")
+"""Matches the days of "6–8 April"."""
 
 _MAX_DATE_STARTS = 250
 """How many words of a text are tried as the start of a date. It bounds the processor time."""
@@ -51,6 +53,10 @@ _NUMBERED = re.compile(
     rf"(?i)(?:{words.NUMBERED_THINGS})\.? \d(?!\d* (?:{MONTH}))|(?:{words.NAMED_AFTER_DAYS})\.? \d"
 )
 """Matches "room 2.14", and «ул. 8 Марта», which is a street."""
+_DAY_SPAN_IN_WORDS = re.compile(
+    rf"(?i)\b(?:{date_words.FROM}) (\d\d?) (?:{date_words.UNTIL}) (\d\d?)(?= (?:{MONTH})\b)"
+)
+"""Matches «с 6 по 8» before «апреля», where the numbers are days and not hours."""
 _FILLER = rf"(?:{words.SMALL_WORDS}|{words.REQUEST_WORDS}|{words.FIELD_WORDS})\b"
 
 
@@ -184,8 +190,10 @@ def split_lines(text: str) -> list[str]:
     """
     text = re.sub("([0-9])\ufe0f?\u20e3", r"\1. ", text)
     text = re.sub(rf"(?im)^(?:{words.ITEM_LABEL}) (?:№ ?)?(\d\d?)[.:)] ", r"\1. ", text)
-    text = re.sub(rf"(?im)^(\W*(?:{words.WHEN_LABEL}|{words.PLACE_LABEL}))\? ", r"\1: ", text)
+    labels = f"{words.WHEN_LABEL}|{words.PLACE_LABEL}"
+    text = re.sub(rf"(?im)^(?=\W*\w+\?)(\W*(?:{labels}))\? ", r"\1: ", text)  # "Where? Room 5"
     text = re.sub(rf"(?m)^((?i:{words.SHORT_LABEL}))\s(?={_CAPITAL})", r"\1: ", text)
+    text = _DAY_SPAN_IN_WORDS.sub(r"\1–\2", text)
     text = re.sub(r"(?m)^\((\d\d?)\) ", r"\1) ", text)
     if re.search(r"(?m)^A[.)] .*\nB[.)] ", text):
         text = re.sub("(?m)^[A-J][.)] ", "• ", text)

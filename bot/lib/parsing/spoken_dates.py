@@ -5,6 +5,7 @@ Each function fills a `Reading` only if the words have one meaning, and otherwis
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 from typing import cast
@@ -19,6 +20,7 @@ from bot.lib.parsing.datetimes import (
 )
 from bot.lib.parsing.sentences import (
     CUT,
+    DAY_SPAN,
     DateWords,
     Reading,
     Sentence,
@@ -35,6 +37,7 @@ from bot.lib.vocabulary import reading as words
 from bot.lib.vocabulary.dates import FROM
 
 _MAX_OFFERS = 3
+_MAX_SPANS = 3
 
 
 def resolve(text: str, now: datetime, day: date | None = None) -> tuple[list[str], bool]:
@@ -161,9 +164,16 @@ def read_choice_of_dates(sentences: Sequence[Sentence], now: datetime) -> tuple[
     return options, is_sure and len({" " in option for option in options}) == 1
 
 
+def _list_days(span: re.Match[str]) -> str:
+    """Turn "6–8" into "6, 7, 8"."""
+    days = range(int(span["first"]), int(span["last"]))
+    return ", ".join(map(str, [*days, span["last"]]))
+
+
 def split_choice_of_dates(lines: Sequence[str]) -> list[Sentence]:
     """Return the sentences of a text in which several days may share a month or a week."""
-    texts = [repeat_months(line, also_after_commas=True) for line in strip_list_markers(lines)]
+    text = DAY_SPAN.sub(_list_days, "\n".join(strip_list_markers(lines)), count=_MAX_SPANS)
+    texts = [repeat_months(line, also_after_commas=True) for line in text.splitlines()]
     return to_sentences(texts)
 
 

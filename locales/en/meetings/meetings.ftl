@@ -155,7 +155,6 @@ meeting-short-notice = ⚠️ The rules ask for { $required ->
        *[other] { $days } days away
     }.
 meeting-title-lines = The title must be one line, but you sent { $count }. Send the title only: the agenda is asked for later.
-meeting-time-in-title = ⚠️ <b>The title says { $time }: better remove that.</b> Moving the meeting does not change its title.
 meeting-link-shape = There is no link here. Send it in full, for example https://meet.example.org/assembly.
 meeting-ends-poll = The poll “{ $question }” will end, with no more reminders.
 meeting-edit-drops-rsvps = ⚠️ Replies that no longer fit will be erased and asked for again ({ $count }): { $names }

@@ -279,3 +279,22 @@ async def test_the_offer_shows_four_jobs_and_more(cluster: World):
     await cluster.says(ORGANISER, SENTENCE)
     jobs = [ru("shortcut-announce"), CALL, VOTE, ROAD_MAP]
     assert cluster.labels(ORGANISER) == [*jobs, ru("menu-button"), ru("more-button")]
+
+
+async def test_a_span_of_days_is_not_taken_for_hours(cluster: World):
+    review = await start(cluster, "Выставка — с 6 по 8 апреля\nОтчёт — 5 мая", ROAD_MAP)
+    assert "1. Выставка · 8 апреля" in review
+
+
+async def test_a_polls_question_keeps_its_question_mark(cluster: World):
+    question = "Когда удобно провести совет?"
+    kind = ru("ballot-kind-date_poll")
+    assert question in await start(cluster, f"{question} 2, 4 или 9 апреля", VOTE, kind)
+
+
+async def test_labels_before_the_day_and_the_hour_are_understood(cluster: World):
+    await cluster.says(ORGANISER, "/menu")
+    await cluster.presses(ORGANISER, CALL)
+    assert "21 мая, 10:00" in await cluster.says(
+        ORGANISER, "Совет", "Date: 21 May 2026. Time: 10:00"
+    )
