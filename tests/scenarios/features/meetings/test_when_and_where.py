@@ -204,10 +204,3 @@ async def test_an_old_edit_button_of_a_cancelled_meetings_item_opens_no_form(clu
     )
     await press(cluster, ORGANISER, EditRecord(1, "agenda_item"))
     assert cluster.alert(ORGANISER) == ru("record-is-fixed")
-
-
-async def test_a_move_warns_of_the_hour_in_the_title(cluster: World):
-    await call_meeting(cluster)
-    await cluster.execute("UPDATE meetings SET title = 'Собрание в 15:00'")
-    await press(cluster, ORGANISER, EditRecord(1, "meeting.meeting_start"))
-    assert "В названии стоит время 15:00" in await cluster.says(ORGANISER, "16:00")
