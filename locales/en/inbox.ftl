@@ -15,6 +15,7 @@ label-inbox_files = Files
 inbox-empty-message = Write a text or attach a file.
 inbox-offer = <b>Send this to the organisers?</b>
     So far nobody has received it.
+inbox-offer-tasks = To vote or to answer an invitation, use its buttons: they are in “My tasks”.
 inbox-offer-expired = Nobody has received that message, and it is no longer kept. Please write it again.
 inbox-unsent = This message has not gone to anybody yet.
 inbox-send = Send to the organisers

@@ -371,6 +371,8 @@ def offer(request: Request, held: InboxItem) -> Screen:
         buttons.append(Button(Text.of("inbox-tasks", count=task_count), ShowTasks()).as_fallback())
     else:
         buttons.append(menu_button())
+    if task_count and not parts.blocks:
+        blocks.append(Text("inbox-offer-tasks"))
     return screen(*blocks, buttons=buttons, source=source).marked(marker)
 
 
