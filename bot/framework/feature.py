@@ -406,8 +406,6 @@ PRIORITY_AT_RISK = 1
 PRIORITY_APPLICANT_WAITS = 2
 """That of an application, whose sender can do nothing in the cluster until it is decided."""
 PRIORITY_NORMAL = 3
-PRIORITY_LOW = 4
-"""That of a distant step, which must not hide the messages that await an answer."""
 
 
 @dataclass(frozen=True)

@@ -162,12 +162,12 @@ date-day-passed = { $offer ->
        *[other] That day has already passed: { $date }. If you meant { $offer }, confirm; if not, enter the day again.
     }
 date-date-passed = { $offer ->
-        [none] This year’s date has passed, and the next one is a long way off: { $date }. Enter the date with the year.
-       *[other] This year’s date has passed, and the next one is a long way off: { $date }. If you meant { $offer }, confirm; if not, enter another date.
+        [none] That date has passed this year. Write the date with its year.
+       *[other] That date has passed this year. Do you mean { $date }?
     }
 date-far = { $offer ->
-        [none] This date is more than six months ahead: { $date }. Enter the date with the year.
-       *[other] This date is more than six months ahead: { $date }. If you meant { $offer }, confirm; if not, enter another date.
+        [none] Is that { $date }? Write the date with its year.
+       *[other] { $date }, is that right?
     }
 
 date-time-skipped = { $offer ->

@@ -1,7 +1,7 @@
 # The road map: milestones, action items and the reports on them.
 
 roadmap-empty = There are no milestones yet
-roadmap-empty-for-staff = Start from the template: it has 14 typical milestones, from the decision to create the cluster to its entry in the register. Or add your own, one by one. If something is done already, add it first, then mark it as done.
+roadmap-empty-for-staff = Paste a ready plan, add milestones one by one, or start from the template of 14 usual ones.
 roadmap-empty-for-members = Once the organisers have made the plan, you will see here what is done and what lies ahead.
 roadmap-new = Add a milestone
 roadmap-add = Add
@@ -88,6 +88,7 @@ action-owner = Owner: { $who }.
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — by { $due }
 action-other-owner = Somebody else…
+action-name-owner = Name the owner
 action-done = Mark it done
 action-marked = <b>✓ Done on { $day }</b>
 action-correct = Correct the result or date
@@ -124,7 +125,7 @@ form-send-milestone_result = Yes, it is done
 action-done-review = Mark “{ $text }” as done?
 action-done-review-told = All participants will hear within ten minutes.
 roadmap-item-review = Add “{ $text }”?
-roadmap-item-review-told = Only those responsible get this message, at once.
+roadmap-item-review-told = Only its owners get this.
 action-tell-of-move = <b>Who should hear of the new date?</b> If you are only mending a slip, its owner is enough.
 action-move-and-tell = Move it and tell its owner
 action-tell-all = Tell all participants
@@ -139,8 +140,11 @@ roadmap-rows-review = Add { $count } { $count ->
         [one] milestone
        *[other] milestones
     }?
-roadmap-rows-added = Milestones added: { $count }.
-roadmap-rows-hint = Their phase is “{ phase-development }”. Each owner gets one message.
+roadmap-rows-added = { $count ->
+        [one] { $count } milestone has
+       *[other] { $count } milestones have
+    } been added.
+roadmap-rows-hint = The phase is “{ phase-development }”.
 roadmap-rows-left-out = <b>Left out, as the date is missing, unclear or past:</b>
     { $lines }
 roadmap-row = { $number }. { $row }
@@ -161,8 +165,7 @@ label-action_person = Person
 question-action_person = <b>Who exactly?</b>
 label-action_due = Due
 question-action_due = <b>By when?</b>
-
-    Type a date or, for example, “in 2 weeks”. Give a past date with its year.
+    For example: 15 May, Q2, in 2 weeks.
 field-action_due = <b>Due</b>
 label-action_done_on = Done on
 question-action_done_on = <b>On which day was it done?</b>
@@ -185,9 +188,7 @@ action-result-echo = { $title }
 action-was-expected = Expected: { $result }
 action-as-expected = As expected
 label-action_phase = Phase
-question-action_phase = <b>Which phase is the milestone in?</b>
-
-    All participants hear when a milestone is reached. An action item concerns only its owner.
+question-action_phase = <b>Which phase is it part of?</b>
 phase-none = None (an action item)
 phase-project = Project “{ $title }”
 phase-development = Developing the cluster

@@ -1,7 +1,7 @@
 # The road map: milestones, action items and the reports on them.
 
 roadmap-empty = В дорожной карте пока пусто
-roadmap-empty-for-staff = Начните с образца: в нём 14 типовых пунктов, от решения о создании кластера до включения в реестр. Или добавляйте свои по одному. Если что-то уже сделано, сначала добавьте такой пункт, а затем отметьте его выполнение.
+roadmap-empty-for-staff = Вставьте готовый план, добавьте пункты по одному или начните с образца из 14 типовых пунктов.
 roadmap-empty-for-members = Когда организаторы составят план, здесь будет видно, что уже сделано и что впереди.
 roadmap-new = Добавить пункт
 roadmap-add = Добавить
@@ -89,6 +89,7 @@ action-owner = Исполнитель — { $who }.
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — до { $due }
 action-other-owner = Кто-то другой…
+action-name-owner = Назначить ответственного
 action-done = Отметить выполнение
 action-marked = <b>✓ Выполнено { $day } года</b>
 action-correct = Исправить результат или дату
@@ -125,7 +126,7 @@ form-send-milestone_result = Да, выполнено
 action-done-review = Отметить выполнение пункта «{ $text }»?
 action-done-review-told = Все участники узнают в течение десяти минут.
 roadmap-item-review = Записать «{ $text }»?
-roadmap-item-review-told = Это сообщение сразу получат только те, кто отвечает.
+roadmap-item-review-told = Получат только ответственные.
 action-tell-of-move = <b>Кому сообщить о новом сроке?</b> Если вы просто исправляете описку, достаточно исполнителя.
 action-move-and-tell = Перенести и сообщить
 action-tell-all = Сообщить всем участникам
@@ -141,8 +142,12 @@ roadmap-rows-review = Добавить { $count } { $count ->
         [few] пункта
        *[many] пунктов
     }?
-roadmap-rows-added = Добавлено пунктов: { $count }.
-roadmap-rows-hint = Этап — «{ phase-development }». Ответственные получат по одному сообщению.
+roadmap-rows-added = { $count ->
+        [one] Добавлен { $count } пункт
+        [few] Добавлены { $count } пункта
+       *[other] Добавлено { $count } пунктов
+    }.
+roadmap-rows-hint = Этап — «{ phase-development }».
 roadmap-rows-left-out = <b>Не вошло, срок не указан, неясен или прошёл:</b>
     { $lines }
 roadmap-row = { $number }. { $row }
@@ -162,9 +167,8 @@ question-action_organisation = <b>Какая организация?</b>
 label-action_person = Ответственный
 question-action_person = <b>Кто именно?</b>
 label-action_due = Срок
-question-action_due = <b>До какого числа?</b>
-
-    Напишите дату или, например, «через 2 недели». Прошедшую дату пишите с годом.
+question-action_due = <b>К какому сроку?</b>
+    Например: 15 мая, II квартал, через 2 недели.
 field-action_due = <b>Срок</b>
 label-action_done_on = Выполнено
 question-action_done_on = <b>В какой день это выполнено?</b>
@@ -188,8 +192,6 @@ action-was-expected = Ожидали: { $result }
 action-as-expected = Как и ожидали
 label-action_phase = Этап
 question-action_phase = <b>К какому этапу относится пункт?</b>
-
-    О выполнении пункта дорожной карты узнают все участники. Поручение касается только ответственного.
 phase-none = Без этапа (поручение)
 phase-project = Проект «{ $title }»
 phase-development = Развитие кластера

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import timedelta
 from operator import attrgetter, itemgetter
 
 from bot.features.home import callbacks, dashboard_sections, my_tasks, standing, views
@@ -30,6 +31,8 @@ from bot.framework.screen import (
 
 MAX_PREVIEWS = 2
 """How many tasks or events the menu names."""
+DUE_SOON = timedelta(days=3)
+"""Under a meeting, the menu names only the tasks that are due within this time."""
 
 _TASKS_ROW = 1
 _SHORTCUTS_ROW = 2
@@ -72,7 +75,7 @@ def _heading(request: Request) -> Heading:
     return Heading(request.app.cluster_name, summary=standing.describe(request))
 
 
-def _find_running_meeting(request: Request) -> Screen | None:
+def _find_meeting_at_hand(request: Request) -> Screen | None:
     part = page_parts(request, callbacks.ShowMenu())
     return part.marked(Marker.MEETING) if part.blocks else None
 
@@ -82,7 +85,7 @@ def _outsider_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
     if standing.is_newcomer(request):
         menu = _newcomer_menu(request, entries)
     else:
-        opening = _find_running_meeting(request) or screen(_heading(request))
+        opening = _find_meeting_at_hand(request) or screen(_heading(request))
         menu = opening.append_buttons(*_list_outsider_buttons(entries))
     if draft := find_unfinished_draft(request):
         return menu.append(views.draft_callout(request, draft))
@@ -123,8 +126,10 @@ def _member_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
     tasks = my_tasks.sort_tasks(my_tasks.list_tasks(request))
     show_tasks = Button(Text("menu-tasks"), callbacks.ShowTasks(), count=len(tasks), row=_TASKS_ROW)
     others = _list_shortcuts(request) + _list_member_buttons(request, entries)
-    if meeting := _find_running_meeting(request):
-        return meeting.append_buttons(show_tasks, *others)
+    if meeting := _find_meeting_at_hand(request):
+        due_soon = [task for task in tasks if _is_due_soon(request, task)]
+        previews = _preview_tasks(request, due_soon[:MAX_PREVIEWS])
+        return meeting.append(*previews).append_buttons(show_tasks, *others)
     urgent = dashboard_sections.find_urgent(request)
     blocks: Sequence[Block | None]
     if urgent and urgent.primary_button:
@@ -139,6 +144,10 @@ def _member_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
         blocks = [Text("menu-no-tasks"), *_preview_events(request)]
         buttons = []
     return screen(_heading(request), *blocks, buttons=buttons + others)
+
+
+def _is_due_soon(request: Request, task: Task) -> bool:
+    return task.deadline is not None and request.now <= task.deadline <= request.now + DUE_SOON
 
 
 def _preview_tasks(request: Request, tasks: Sequence[Task]) -> list[Text | None]:

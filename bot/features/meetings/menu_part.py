@@ -1,8 +1,9 @@
-"""The running meeting, with which the chat's menu opens."""
+"""The meeting that is running or about to begin, with which the chat's menu opens."""
 
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import timedelta
 
 from bot.features.assembly.callbacks import NewAbsenteeVote, NewBallot, ShowBallots
 from bot.features.assembly.models import AgendaItem, Meeting, MeetingStage
@@ -15,12 +16,14 @@ from bot.features.meetings.attendance.quorum import short_quorum_sentence
 from bot.features.meetings.attendance.seats import count_quorum
 from bot.features.meetings.attendance.views import run_button
 from bot.features.meetings.callbacks import AskWhereToVote
-from bot.features.meetings.hall.tasks import list_vote_tasks
+from bot.features.meetings.hall.tasks import describe_start, list_vote_tasks
 from bot.framework.feature import Feature, MenuEntry
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Marker, Screen, Text, joined, lines, screen
+
+SHOWN_BEFORE_START = timedelta(hours=4)
 
 routes = Routes(Permission.MANAGE, section=ShowBallots, marker=Marker.BALLOT)
 
@@ -35,15 +38,22 @@ def find_running(request: Request) -> Meeting | None:
 
 
 @routes.part(ShowMenu)
-def show_running_meeting(request: Request) -> Screen:
-    meeting = find_running(request)
-    if meeting is None:
-        return screen()
-    quorum = short_quorum_sentence(count_quorum(request, meeting))
-    return _next_step(request, meeting).prepend(
-        Heading(Text("menu-meeting-running"), summary=meeting.title),
-        lines(_name_current_item(request, meeting), quorum),
-    )
+def show_meeting_at_hand(request: Request) -> Screen:
+    """Show the running meeting with its check-in, or else one that begins within hours."""
+    if meeting := find_running(request):
+        quorum = short_quorum_sentence(count_quorum(request, meeting))
+        return _next_step(request, meeting).prepend(
+            _heading(request, meeting), lines(_name_current_item(request, meeting), quorum)
+        )
+    for meeting in services.list_visible_upcoming(request):
+        if meeting.starts_at <= request.now + SHOWN_BEFORE_START:
+            button = views.open_button(meeting).as_primary()
+            return screen(_heading(request, meeting), buttons=[button])
+    return screen()
+
+
+def _heading(request: Request, meeting: Meeting) -> Heading:
+    return Heading(describe_start(request, meeting), summary=meeting.title)
 
 
 def _name_current_item(request: Request, meeting: Meeting) -> Text | None:

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from bot.features.roadmap import (
     callbacks,
+    forms,
     news,
     notices,
     policies,
@@ -65,6 +66,9 @@ def item_card(request: Request, item: ActionItem, receipt: Text | None = None) -
         if is_staff:
             [close] = views.state_buttons(item, Place.CARD)
             buttons.append(close.in_row(edit_row) if is_owner else close.as_primary())
+        if is_staff and item.is_unassigned:
+            name_owner = Button(Text("action-name-owner"), EditRecord.at(item, forms.ASSIGNEE))
+            buttons.append(name_owner.in_row(1))
     parts = page_parts(request, ShowActionItem(item.id))
     blocks += parts.blocks
     buttons += parts.buttons

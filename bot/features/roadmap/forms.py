@@ -26,6 +26,7 @@ from bot.framework.forms.engine import (
     Widget,
 )
 from bot.framework.forms.questions import in_user_language, to_picked_id
+from bot.framework.forms.reading import TEXTS_KEY
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text, Value
 from bot.lib.parsing import spoken_dates
@@ -71,7 +72,7 @@ _MEETING_DAYS = "general_meeting_days"
 """An entry of the template's draft, not a question: the days of the first general meetings."""
 
 DEFAULT_PHASE = Phase.DEVELOPMENT
-"""The phase of a milestone that was read from a message."""
+"""The phase of a new milestone, unless staff choose another."""
 
 _PHASES = (None, *Phase)
 """The options of the picker of phases, whose answer is an index into this tuple."""
@@ -257,9 +258,14 @@ def _read_item(request: Request, text: str, context: ParseContext) -> Reading:
     if len(rows) != 1 or not is_milestone(rows[0]):
         return Reading({TEXT: text}, is_plain=True)
     item, unused = to_item(rows[0], Assignees(request))
-    answers = to_answers(replace(item, published_on=context.today))
-    keys = [TEXT, DUE, PHASE] if item.is_unassigned else list(answers)
-    return Reading({key: answers[key] for key in keys if answers[key]}, unused=unused)
+    values = {key: answer for key, answer in to_answers(item).items() if answer}
+    return Reading(values, unused=unused)
+
+
+def _needs_review(_request: Request, draft: Draft) -> bool:
+    """Return whether somebody will be told, or a text was read (product rule 10)."""
+    has_owner = draft.answers.get(ASSIGNEE) != AssigneeKind.NOBODY
+    return has_owner or is_list(draft.answers) or TEXTS_KEY in draft.answers
 
 
 def _read_move(_request: Request, text: str, context: ParseContext) -> Reading:
@@ -296,6 +302,8 @@ _DETAIL_QUESTIONS = (
         default="",
     ),
 )
+_OWNER_QUESTION = _ask_for_assignee((*_OWNER_KINDS, AssigneeKind.NOBODY.value))
+_PHASE_QUESTION = questions.pick(PHASE, options=_list_phases)
 BASIC_QUESTIONS = (
     _TEXT_QUESTION,
     _ask_for_assignee(_OWNER_KINDS),
@@ -306,9 +314,9 @@ EDITED_FORM = Form(
     "action_item",
     (
         _TEXT_QUESTION,
-        _ask_for_assignee((*_OWNER_KINDS, AssigneeKind.NOBODY.value)),
+        _OWNER_QUESTION,
         *_DETAIL_QUESTIONS,
-        questions.pick(PHASE, options=_list_phases),
+        _PHASE_QUESTION,
         DONE_ON_QUESTION,
         replace(
             questions.optional_text(
@@ -327,8 +335,12 @@ ITEM_FORM = Form(
         Question(
             TEXT, _parse_text_or_rows, widget=Widget.TEXTAREA, prompt_key=lambda _: "action_rows"
         ),
-        *map(_unless_list, EDITED_FORM.questions[1:]),
+        _unless_list(replace(_OWNER_QUESTION, default=AssigneeKind.NOBODY.value)),
+        *map(_unless_list, _DETAIL_QUESTIONS),
+        _unless_list(replace(_PHASE_QUESTION, default=str(_PHASES.index(DEFAULT_PHASE)))),
     ),
+    is_sent_at_once=True,
+    is_reviewed_if=_needs_review,
     read=_read_item,
 )
 """The form that adds to the road map: one item, or all the rows of a pasted list."""

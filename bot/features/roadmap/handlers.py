@@ -371,8 +371,8 @@ def submit_template(request: Request, answers: Answers) -> Screen:
     callbacks.NewRoadmapItem,
     forms.ITEM_FORM,
     refresh=show_roadmap,
-    initial=lambda _request: {HIDDEN_KEY: f"{forms.DONE_ON} {forms.ACHIEVED_RESULT}"},
     preview=services.review_item,
+    is_reviewed_on_page=False,
     sending_jobs=[news.JOB],
 )
 def submit_item(request: Request, answers: Answers) -> Screen:

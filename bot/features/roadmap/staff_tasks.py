@@ -7,14 +7,17 @@ from dataclasses import replace
 from bot.features.roadmap import callbacks, lifecycle, views
 from bot.features.roadmap.models import ActionItem, ActionItemStage
 from bot.framework.dates import was_due
-from bot.framework.feature import PRIORITY_LOW, Task
+from bot.framework.feature import NEAR_FUTURE, Task
 from bot.framework.records import responses
 from bot.framework.request import Request
 from bot.framework.screen import Button, Icon, Row, Text
 
 
 def list_tasks(request: Request) -> list[Task]:
-    """Return the staff's and observers' items, late ones, and those to close or reassign."""
+    """Return the staff's and observers' items, late ones, and those to close or reassign.
+
+    A distant milestone is on the road map, and becomes a task when it is near.
+    """
     if not request.actor.is_organiser:
         return []
     tasks = []
@@ -37,12 +40,12 @@ def _find_task(request: Request, item: ActionItem) -> Task | None:
     task = replace(task, deadline=lifecycle.deadline(request, item))
     if item.stage(request.today) is ActionItemStage.OVERDUE:
         return _as_late(request, item, task)
+    if item.due > request.today + NEAR_FUTURE and (item.is_milestone or item.is_for_observer):
+        return None
     if item.is_for_observer:
-        detail = Text.of("task-ask-observer", name=item.organisation)
-        return replace(task, detail=detail, priority=PRIORITY_LOW)
-    if item.is_for_staff and not item.is_unassigned and item.person_id in {None, request.actor.id}:
-        return task
-    return None
+        return replace(task, detail=Text.of("task-ask-observer", name=item.organisation))
+    is_for_user = item.is_for_staff and item.person_id in {None, request.actor.id}
+    return task if is_for_user and not item.is_unassigned else None
 
 
 def _as_late(request: Request, item: ActionItem, task: Task) -> Task | None:

@@ -428,9 +428,9 @@ def _to_tasks(context: Context, awaited: Sequence[Response]) -> dict[Subject, Ta
 
 
 def _describe_duty(context: Context, subject: Subject, due_at: datetime) -> Text:
-    """Return "Vote by 11 January, 18:00", or say that the deadline has passed."""
+    """Return "Vote by 11 January, 18:00", or say that a late answer is still awaited."""
     if due_at < context.now:
-        return was_due(context, due_at)
+        return joined(Text.of("response-task", type=subject.type), was_due(context, due_at))
     return Text.of("response-task-due", type=subject.type, deadline=by_deadline(context, due_at))
 
 

@@ -52,7 +52,7 @@ overview-all-decisions = All
 
 # Tasks during a meeting
 
-task-check-in = The meeting has begun. Check in if you are there
+task-check-in = check in if you are there
 task-check-in-button = Check in
 task-hall-vote = Please vote: the ballot is open in the hall
 task-hall-vote-button = Vote

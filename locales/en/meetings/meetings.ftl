@@ -246,6 +246,7 @@ meeting-cancelled-by = Cancelled { $at }, { $name }
 # The menu during a meeting.
 
 menu-meeting-running = A meeting is running
+menu-meeting-soon = The meeting begins at { $time }
 vote-where = In the hall, or remotely?
 vote-where-item = Now in the hall: { $title }
 vote-where-hall = In the hall

@@ -64,7 +64,7 @@ overview-all-decisions = Все
 
 # Tasks during a meeting
 
-task-check-in = Собрание началось. Отметьтесь, если вы на нём
+task-check-in = отметьтесь, если вы на месте
 task-check-in-button = Отметиться
 task-hall-vote = Голосование идёт в зале, ждём вашего голоса
 task-hall-vote-button = Проголосовать

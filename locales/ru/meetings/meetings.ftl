@@ -256,6 +256,7 @@ meeting-cancelled-by = Отменено { $at }, { $name }
 # The menu during a meeting.
 
 menu-meeting-running = Идёт собрание
+menu-meeting-soon = Собрание начнётся в { $time }
 vote-where = Голосуем в зале или заочно?
 vote-where-item = Сейчас в зале: { $title }
 vote-where-hall = В зале

@@ -36,7 +36,7 @@ async def _start_action_item(world: World) -> None:
 
 
 async def _finish_action_item(world: World) -> None:
-    await world.presses(ORGANISER, ru("phase-none"), ru("form-send-action_item"))
+    await world.presses(ORGANISER, ru("form-send-action_item"))
 
 
 async def _start_announcement(world: World) -> None:

@@ -104,8 +104,8 @@ FORM_CASES = (
     FormCase(
         "a milestone",
         ("/roadmap", ru("roadmap-add")),
-        (("text", "Выставка кластера"), ("choice", ru("action-for-staff")), ("text", "15.08.2026")),
-        "К какому этапу",
+        (("text", "Выставка кластера"), ("text", "15.08.2026")),
+        "15 августа",
     ),
     FormCase(
         "a report",
@@ -194,15 +194,15 @@ async def test_report_accepts_a_photo_and_rejects_bad_files(cluster: World) -> N
 
 
 async def test_button_of_one_form_does_not_answer_another(cluster: World) -> None:
-    await _navigate(cluster, ORGANISER, "/roadmap", ru("roadmap-add"))
-    prompt = await cluster.says(ORGANISER, "Выставка")
-    old_button = await cluster._find_button(ORGANISER, ru("action-for-staff"))
+    await _navigate(cluster, ORGANISER, "/menu", ru("shortcut-meeting"))
+    prompt = await cluster.says(ORGANISER, "Выставка", "20 марта в 11:00")
+    old_button = await cluster._find_button(ORGANISER, ru("meeting-mode-hall"))
     cluster.clock.tick(seconds=1)
     await _navigate(cluster, ORGANISER, "/ballots", ru("absentee-new"))
     cluster.telegram.press(ORGANISER, *old_button)
     await cluster.settle()
     next_prompt = cluster.screen(ORGANISER)
-    assert "До какого числа" in next_prompt, "the milestone form continues"
+    assert ru("meeting-say-later") in cluster.labels(ORGANISER), "the meeting's form continues"
     cluster.clock.tick(seconds=3)  # any sooner, it would be a double tap
     for _ in range(2):
         cluster.telegram.press(ORGANISER, *old_button)
@@ -211,5 +211,5 @@ async def test_button_of_one_form_does_not_answer_another(cluster: World) -> Non
     review = await absentee.compose_vote(cluster)
     assert absentee.QUESTION in review
     assert prompt not in review
-    await _navigate(cluster, ORGANISER, "/roadmap", ru("roadmap-add"), ru("form-resume"))
+    await _navigate(cluster, ORGANISER, "/menu", ru("shortcut-meeting"), ru("form-resume"))
     assert cluster.screen(ORGANISER).endswith(next_prompt.rpartition("\n\n")[2])

@@ -70,7 +70,6 @@ async def _fill_milestone(world: World) -> None:
     await start_item(
         world, "Каталог участников", users.participant(MANUFACTURER).short_name, "01.08.2026"
     )
-    await world.presses(ORGANISER, ru("phase-initiation"))
 
 
 async def _start_announcement(world: World) -> None:

@@ -4,11 +4,17 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
+from bot.features.roadmap import forms
+from bot.features.roadmap.models import Phase
 from bot.features.roadmap.rules import TEMPLATE
+from bot.framework.forms.pickers import find_options
+from bot.framework.forms.questions import list_participants
+from bot.framework.forms.services import open_form_with_defaults
+from bot.framework.request import Request
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
-from tests.support.steps.people import admit_organisation, register_organisers
+from tests.support.steps.people import admit_organisation, as_organiser, register_organisers
 from tests.support.steps.records import wait
 from tests.support.steps.voters import VOTER_BASE
 from tests.support.world import World
@@ -54,28 +60,39 @@ async def create_roadmap(world: World) -> str:
     return await world.presses(users.ORGANISER, ru("form-send-roadmap_template"))
 
 
-async def start_item(world: World, text: str, owner: str, due: str) -> str:
-    """Fill in the form of a new item as the organiser, up to the question about its phase.
+async def start_item(
+    world: World, text: str, owner: str, due: str, phase: str = ru("phase-none")
+) -> str:
+    """Open the form of a new item with its owner and phase, type the rest, and return the review.
 
-    `owner` is a part of an organisation's name, EVERYBODY, STAFF or NOBODY.
+    `owner` is a part of an organisation's name, EVERYBODY, STAFF or NOBODY. An item for NOBODY has
+    no review, so its card is returned.
     """
-    await world.says(users.ORGANISER, "/roadmap")
-    await world.presses(users.ORGANISER, ru("roadmap-add"))
-    await world.says(users.ORGANISER, text)
-    if owner in {EVERYBODY, STAFF, NOBODY}:
-        await world.presses(users.ORGANISER, owner)
-    else:
-        await world.presses(users.ORGANISER, ru("action-for-organisation"))
-        await world.says(users.ORGANISER, owner)
-    return await world.says(users.ORGANISER, due)
+
+    def open_form(request: Request) -> None:
+        kinds = {EVERYBODY: "everybody", STAFF: "staff", NOBODY: "nobody"}
+        phases = [ru("phase-none"), *(ru(f"phase-{each}") for each in Phase)]
+        answers = {
+            forms.ASSIGNEE: kinds.get(owner, "organisation"),
+            forms.PHASE: str(phases.index(phase)),
+        }
+        if owner not in kinds:
+            [owner_id] = find_options(list_participants(request), owner)
+            answers[forms.ORGANISATION] = str(owner_id)
+        open_form_with_defaults(request, forms.ITEM_FORM, answers=answers)
+
+    await as_organiser(world, open_form)
+    return await world.says(users.ORGANISER, text, due)
 
 
 async def add_item(
     world: World, text: str, owner: str, due: str, phase: str = ru("phase-none")
 ) -> str:
     """Add an action item or, with a phase, a milestone, and return its card."""
-    await start_item(world, text, owner, due)
-    return await world.presses(users.ORGANISER, phase, ru("form-send-action_item"))
+    shown = await start_item(world, text, owner, due, phase)
+    if owner == NOBODY:
+        return shown
+    return await world.presses(users.ORGANISER, ru("form-send-action_item"))
 
 
 async def open_item(world: World, person: int, title: str) -> str:

@@ -1,9 +1,11 @@
-"""A representative's tasks during a meeting: to check in, and then to vote.
+"""The tasks during a meeting: to run it, or to check in and then to vote.
 
 They are not requests of `bot.framework.records.responses`, because nobody is reminded of them.
 """
 
 from __future__ import annotations
+
+from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
@@ -11,15 +13,19 @@ from bot.features.assembly.models import Ballot, Meeting, MeetingStage, Rsvp, Se
 from bot.features.assembly.operations import votes
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.operations.roll import list_in_hall_ids, list_seats
+from bot.features.assembly.policies import runs_meeting
 from bot.features.ballots.voters import list_own_voters
+from bot.features.meetings.attendance.cards import who_came_button
+from bot.features.meetings.attendance.views import run_button
+from bot.framework.dates import clock_time
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, Task
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
-from bot.framework.screen import Button, Icon, Text
+from bot.framework.screen import Button, Icon, Text, joined
 
 
 def list_tasks(request: Request) -> list[Task]:
-    if not request.has_permission(Permission.REPRESENT):
+    if not request.has_permission(Permission.SEE_MEETINGS):
         return []
     tasks = []
     for meeting in request.store.meetings.list_unclosed():
@@ -29,12 +35,13 @@ def list_tasks(request: Request) -> list[Task]:
 
 
 def _list_meeting_tasks(request: Request, meeting: Meeting) -> list[Task]:
-    """Ask to check in from the start on. Only those in the hall are asked to vote."""
+    """Ask to run the meeting, or to check in. Only those in the hall are asked to vote."""
     seats = list_seats(request, meeting, request.list_acting_ids())
     tasks = []
-    has_started = meeting.starts_at <= request.now
-    if has_started and any(_is_expected(request, seat) for seat in seats):
-        tasks.append(_check_in_task(meeting))
+    if runs_meeting(request, meeting):
+        tasks.append(_running_task(request, meeting))
+    elif any(_is_expected(request, seat) for seat in seats):
+        tasks.append(_check_in_task(request, meeting))
     return tasks + list_vote_tasks(request, meeting)
 
 
@@ -66,13 +73,29 @@ def _awaits_vote(request: Request, ballot: Ballot, organisation_ids: set[int]) -
     return any(voter.may_vote and not voter.has_voted for voter in voters)
 
 
-def _check_in_task(meeting: Meeting) -> Task:
+def _running_task(request: Request, meeting: Meeting) -> Task:
+    """Lead to the check-in until business begins, and then to the present item."""
+    button = who_came_button(meeting)
+    if meeting.last_business_at:
+        button = run_button(request, meeting)
+    detail = describe_start(request, meeting)
+    return replace(_check_in_task(request, meeting), button=button, detail=detail, is_optional=True)
+
+
+def describe_start(request: Request, meeting: Meeting) -> Text:
+    """Return "The meeting begins at 11:00", or say that it is running."""
+    if request.now < meeting.starts_at:
+        return Text.of("menu-meeting-soon", time=clock_time(request, meeting.starts_at))
+    return Text("menu-meeting-running")
+
+
+def _check_in_task(request: Request, meeting: Meeting) -> Task:
     return Task(
         None,
         Text.of("as-is", text=meeting.title),
         Button(Text("task-check-in-button"), callbacks.ShowMeeting(meeting.id)),
         priority=PRIORITY_AT_RISK,
-        detail=Text("task-check-in"),
+        detail=joined(describe_start(request, meeting), Text("task-check-in")),
         icon=Icon.CALENDAR,
     )
 

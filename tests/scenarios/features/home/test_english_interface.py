@@ -134,8 +134,8 @@ async def add_milestone(world: World, title: str, due: str) -> None:
     await world.says(ORGANISER, "/roadmap")
     await world.presses(ORGANISER, en("roadmap-add"))
     owner = users.participant(MANUFACTURER).short_name
-    await world.says(ORGANISER, title, en("action-for-organisation"), owner, due)
-    await world.presses(ORGANISER, en("phase-initiation"), en("form-send-action_item"))
+    await world.says(ORGANISER, f"{title} — {due} — {owner}")
+    await world.presses(ORGANISER, en("form-send-action_item"))
 
 
 @pytest.mark.essential

@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 import pytest
 
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.labels import ru
 from tests.support.steps import absentee, meetings
+from tests.support.steps.records import wait
+from tests.support.steps.roadmap import STAFF, add_item
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER, STRANGER
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 MEMBER = VOTER_BASE + 2
@@ -87,3 +92,37 @@ async def test_a_tried_command_shows_an_outsider_only_how_to_join(cluster: World
         menu = await cluster.says(STRANGER, command)
         assert menu.startswith(ru("menu-newcomer"))
         assert ru("newcomer-ask-for-invitation") in menu, "this cluster has no mail"
+
+
+async def test_two_hours_before_a_meeting_the_menu_opens_with_it(cluster: World) -> None:
+    await add_item(cluster, "Каталог", STAFF, "17.03.2026", ru("phase-initiation"))
+    await wait_until(cluster, "2026-03-16 08:00")
+
+    for person in (MEMBER, ORGANISER):
+        menu = await cluster.says(person, "/menu")
+        assert f"Собрание начнётся в 10:00\n{meetings.TITLE}" in menu
+    assert "Каталог" in menu
+    await cluster.presses(MEMBER, cluster.labels(MEMBER)[0])
+    assert "Вы придёте?" in cluster.screen(MEMBER)
+
+
+async def test_just_before_her_meeting_the_secretary_is_led_to_the_check_in(cluster: World) -> None:
+    await wait_until(cluster, "2026-03-16 09:55")
+
+    page = await telegram_user_browser(cluster, ORGANISER)
+    start_page = await page.opens("/")
+    assert "Собрание начнётся в 10:00" in start_page
+    assert ru("attendance-who-came-question") in start_page
+    assert "отметьтесь" in await cluster.says(MEMBER, "/tasks")
+
+
+async def test_a_distant_milestone_is_no_task_yet(cluster: World) -> None:
+    await add_item(cluster, "Каталог", STAFF, "01.06.2026", ru("phase-initiation"))
+    assert "Каталог" not in await cluster.says(ORGANISER, "/tasks")
+    await wait_until(cluster, "2026-05-25 10:00")
+    assert "Каталог" in await cluster.says(ORGANISER, "/tasks")
+
+
+async def wait_until(world: World, local_time: str) -> None:
+    at = datetime.fromisoformat(local_time).replace(tzinfo=world.app.context.zone)
+    await wait(world, seconds=(at - world.clock.now()).total_seconds())

@@ -244,15 +244,20 @@ async def test_merging_moves_an_open_item_with_its_request(cluster: World) -> No
     assert await cluster.rows(STATES) == [("done",)]
 
 
+async def ask_for_owner(world: World) -> None:
+    """Add a milestone, and press "Name the owner" on its card."""
+    await press(world, ORGANISER, NewRoadmapItem())
+    await world.says(ORGANISER, "Каталог", "06.03.2026")
+    await world.presses(ORGANISER, ru("action-name-owner"))
+
+
 async def test_erased_person_is_named_nowhere_and_the_organisation_keeps_the_item(
     cluster: World,
 ) -> None:
     await cluster.execute("UPDATE people SET name = 'Борис Заречный' WHERE ref = 'ref-502'")
-    await press(cluster, ORGANISER, NewRoadmapItem())
-    await cluster.says(ORGANISER, "Каталог", ru("action-for-person"), "Заречный", "06.03.2026")
-    assert "Заречный" in await cluster.presses(
-        ORGANISER, ru("phase-initiation"), ru("form-send-action_item")
-    )
+    await ask_for_owner(cluster)
+    await cluster.says(ORGANISER, ru("action-for-person"), "Заречный")
+    assert "Заречный" in await cluster.presses(ORGANISER, ru("record-save"))
     await list_messages_of_days(cluster, 7)
     assert "Срок прошёл 6 марта" in str(await list_messages_of_days(cluster, 2, OWNER))
 
@@ -312,11 +317,9 @@ async def test_name_typed_at_who_is_responsible_is_offered(
     cluster: World, name: str, *, is_person: bool
 ) -> None:
     await cluster.execute("UPDATE people SET name = 'Борис Заречный' WHERE ref = 'ref-502'")
-    await press(cluster, ORGANISER, NewRoadmapItem())
-    await cluster.says(ORGANISER, "Каталог", name)
-    await cluster.presses(ORGANISER, name)
-    await cluster.says(ORGANISER, "06.03.2026")
-    card = await cluster.presses_keys(ORGANISER, "phase-initiation", "form-send-action_item")
+    await ask_for_owner(cluster)
+    await cluster.says(ORGANISER, name)
+    card = await cluster.presses(ORGANISER, name, ru("record-save"))
 
     assert name in card
     assert ("Заречный" in card) == is_person
@@ -324,14 +327,23 @@ async def test_name_typed_at_who_is_responsible_is_offered(
 
 async def test_organisations_name_finds_its_person(cluster: World) -> None:
     await cluster.execute("UPDATE people SET name = 'Борис Заречный' WHERE ref = 'ref-502'")
-    await press(cluster, ORGANISER, NewRoadmapItem())
-    await cluster.says(ORGANISER, "Каталог", ru("action-for-person"), OWNER_NAME, "06.03.2026")
+    await ask_for_owner(cluster)
 
-    assert "Заречный" in await cluster.presses(ORGANISER, ru("phase-initiation"))
+    assert "Заречный" in await cluster.says(ORGANISER, ru("action-for-person"), OWNER_NAME)
 
 
-async def test_empty_road_map_says_how_to_record_what_is_done(cluster: World) -> None:
-    assert "сначала добавьте такой пункт" in await cluster.says(ORGANISER, "/roadmap")
+@pytest.mark.essential
+async def test_a_milestone_takes_four_actions_and_is_sent_to_nobody(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/menu")
+    before = texts(cluster, OWNER)
+    await cluster.presses(ORGANISER, ru("menu-roadmap"), ru("roadmap-add"))
+    card = await cluster.says(ORGANISER, "Каталог", "20 апреля")
+    await wait(cluster, minutes=15)
+
+    assert "20 апреля" in card
+    assert ru("action-name-owner") in cluster.labels(ORGANISER)
+    assert "Каталог" in await cluster.says(OTHER, "/roadmap")
+    assert texts(cluster, OWNER) == before
 
 
 @pytest.mark.parametrize(

@@ -210,7 +210,6 @@ async def test_spreadsheet_calls_only_a_voter_late(cluster: World, is_observer: 
 
 
 async def test_review_in_the_chat_gives_a_deadline_no_weekday(cluster: World) -> None:
-    await start_item(cluster, "Каталог", OWNER_NAME, "05.03.2026")
-    review = await cluster.presses(ORGANISER, ru("phase-initiation"))
+    review = await start_item(cluster, "Каталог", OWNER_NAME, "05.03.2026", ru("phase-initiation"))
     assert "5 марта" in review
     assert "четверг" not in review

@@ -281,8 +281,7 @@ async def test_moved_milestone_without_an_owner_is_announced_in_its_week(
 async def test_new_date_goes_to_the_owner_and_to_everybody_if_staff_say_so(
     cluster: World, key: str
 ) -> None:
-    await start_item(cluster, "Каталог", OWNER_NAME, "20.04.2026")
-    review = await cluster.presses(ORGANISER, PHASE)
+    review = await start_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", PHASE)
     await cluster.presses(ORGANISER, ru("form-send-action_item"))
     await wait(cluster)
     assert cluster.screen(OWNER) in review

@@ -127,8 +127,8 @@ def test_a_day_without_a_time_asks_for_the_time(text, fragment, suggestion):
 @pytest.mark.parametrize(
     ("text", "fragment", "suggestion"),
     [
-        ("30 июня 10:00", "уже прошла, а следующая не скоро: 30 июня 2017 г.", "30.06.2017 10:00"),
-        ("5 января 10:00", "уже прошла, а следующая не скоро", "05.01.2017 10:00"),
+        ("30 июня 10:00", "уже прошла. Это 30 июня 2017 г.?", "30.06.2017 10:00"),
+        ("5 января 10:00", "уже прошла", "05.01.2017 10:00"),
     ],
 )
 def test_a_date_without_a_year_that_is_far_off_is_refused(text, fragment, suggestion):
@@ -142,7 +142,7 @@ def test_a_date_without_a_year_late_in_this_year_is_refused_in_spring():
     message, actual_suggestion = message_and_suggestion(
         partial(parse_future_date, now=march, zone=NSK), "20 декабря"
     )
-    assert message.startswith("До этой даты больше полугода: 20 декабря 2016 г. Если вы имели")
+    assert message == "20 декабря 2016 г., верно?"
     assert actual_suggestion == "20.12.2016"
 
 
