@@ -125,7 +125,6 @@ form-send-milestone_result = Yes, it is done
 action-done-review = Mark “{ $text }” as done?
 action-done-review-told = All participants will hear within ten minutes.
 roadmap-item-review = Add “{ $text }”?
-roadmap-item-review-told = Only its owners get this.
 action-tell-of-move = <b>Who should hear of the new date?</b> If you are only mending a slip, its owner is enough.
 action-move-and-tell = Move it and tell its owner
 action-tell-all = Tell all participants
@@ -159,7 +158,7 @@ action-for-everybody = All participants with a vote
 action-corrected-due = It is due on { $due }.
 action-for-staff = The organisers
 action-for-nobody = Nobody yet
-label-action_organisation = Organisation
+label-action_organisation = Owner
 question-action_organisation = <b>Which organisation?</b>
 label-action_person = Person
 question-action_person = <b>Who exactly?</b>
@@ -169,7 +168,7 @@ question-action_due = <b>By when?</b>
 field-action_due = <b>Due</b>
 label-action_done_on = Done on
 question-action_done_on = <b>On which day was it done?</b>
-
+    
     If it was earlier, type it: for example, 15 December.
 action-today = Today
 action-yesterday = Yesterday
@@ -181,8 +180,7 @@ question-action_result = <b>What should it produce?</b>
     For example: minutes, a list of projects.
 label-action_achieved_result = Achieved result
 question-action_achieved_result = <b>What was the result?</b>
-
-    Type it in your own words. Participants see the result.
+    The participants will read it.
 action-result-echo = { $title }
     <blockquote>{ $result }</blockquote>
 action-was-expected = Expected: { $result }
@@ -357,10 +355,9 @@ news-milestone-deleted = This milestone, which was due on { $due }, has been del
 form-name-roadmap_template = road map from the template
 form-send-roadmap_template = Create the road map
 label-template_date = Assembly date
-question-template_date = <b>When is the general assembly?</b>
-
-    Due dates are counted from that day. Give a past day with its year: the assembly’s milestone is then marked as done at once. Otherwise that happens when it is held.
-field-template_date = <b>The date of the general assembly</b> The due dates are counted from it. It may be in the past. The assembly’s milestone is marked as done once that day’s general meeting is held, or at once if the day is past.
+question-template_date = <b>When was the general assembly, or when will it be?</b>
+    The dates are counted from that day. Give a past one with its year.
+field-template_date = <b>The day of the general assembly</b> The dates are counted from it. It may be in the past.
 template-meeting-day = The meeting of { $day }
 template-ballot = { $day }: { $question }
 label-template_ballot = Legal form ballot
@@ -368,9 +365,9 @@ question-template_ballot = <b>Which ballot settles the legal form?</b>
 
     Its final decision completes that milestone.
 label-template_host = Anchor organisation
-question-template_host = <b>Who is responsible for the assembly, choosing projects and the founding?</b>
-
-    Usually the anchor organisation. If you choose nobody, you can name an owner later.
+question-template_host = <b>Who is responsible for the assembly, the choice of projects and the founding?</b>
+    
+    Usually the anchor organisation.
 label-template_centre = Development centre
 question-template_centre = <b>Who is responsible for the register, cluster map, programme and agreement?</b>
 

@@ -126,7 +126,6 @@ form-send-milestone_result = Да, выполнено
 action-done-review = Отметить выполнение пункта «{ $text }»?
 action-done-review-told = Все участники узнают в течение десяти минут.
 roadmap-item-review = Записать «{ $text }»?
-roadmap-item-review-told = Получат только ответственные.
 action-tell-of-move = <b>Кому сообщить о новом сроке?</b> Если вы просто исправляете описку, достаточно исполнителя.
 action-move-and-tell = Перенести и сообщить
 action-tell-all = Сообщить всем участникам
@@ -162,7 +161,7 @@ action-for-everybody = Все участники с правом голоса
 action-corrected-due = Срок выполнения — { $due }
 action-for-staff = Организаторы
 action-for-nobody = Пока никто
-label-action_organisation = Организация
+label-action_organisation = Исполнитель
 question-action_organisation = <b>Какая организация?</b>
 label-action_person = Ответственный
 question-action_person = <b>Кто именно?</b>
@@ -172,7 +171,7 @@ question-action_due = <b>К какому сроку?</b>
 field-action_due = <b>Срок</b>
 label-action_done_on = Выполнено
 question-action_done_on = <b>В какой день это выполнено?</b>
-
+    
     Если раньше, напишите дату: например, 15 декабря.
 action-today = Сегодня
 action-yesterday = Вчера
@@ -184,8 +183,7 @@ question-action_result = <b>Какой нужен результат?</b>
     Например: протокол, перечень проектов.
 label-action_achieved_result = Достигнутый результат
 question-action_achieved_result = <b>Что получилось в итоге?</b>
-
-    Напишите своими словами. Результат увидят участники.
+    Это прочтут участники.
 action-result-echo = { $title }
     <blockquote>{ $result }</blockquote>
 action-was-expected = Ожидали: { $result }
@@ -361,10 +359,9 @@ news-milestone-deleted = Пункт дорожной карты со сроко�
 form-name-roadmap_template = дорожная карта по образцу
 form-send-roadmap_template = Составить
 label-template_date = День собрания
-question-template_date = <b>Когда общее собрание?</b>
-
-    От этого дня отсчитываются сроки. Прошедший день пишите с годом: пункт о собрании сразу будет отмечен выполненным. Иначе — когда собрание состоится.
-field-template_date = <b>День общего собрания</b> От него отсчитываются сроки. Он может быть и в прошлом. Пункт о собрании будет отмечен выполненным, когда общее собрание этого дня состоится, а если день уже позади — сразу.
+question-template_date = <b>Когда было или будет общее собрание?</b>
+    От этого дня отсчитаем сроки. Прошедший день пишите с годом.
+field-template_date = <b>День общего собрания</b> От него отсчитаем сроки. Он может быть и в прошлом.
 template-meeting-day = Собрание { $day }
 template-ballot = { $day }: { $question }
 label-template_ballot = Выбор формы
@@ -373,8 +370,8 @@ question-template_ballot = <b>Какое голосование завершае
     Его окончательное решение закроет этот пункт.
 label-template_host = Якорная организация
 question-template_host = <b>Кто отвечает за собрание, отбор проектов и учреждение?</b>
-
-    Обычно якорная организация. Если никого не выбрать, ответственного можно назначить позже.
+    
+    Обычно якорная организация.
 label-template_centre = Центр развития
 question-template_centre = <b>Кто отвечает за реестр, карту кластера, программу и соглашение?</b>
 

@@ -29,11 +29,13 @@ def review_item(request: Request, answers: Answers) -> Review:
         return _review_rows(request, answers[forms.TEXT])
     item = forms.from_answers(request, answers)
     owner_ids = [item.organisation_id] if item.organisation_id else []
+    quoted_keys = [forms.TEXT, forms.DUE, forms.RESULT]
+    if item.organisation_id:  # the name says that the owner is an organisation or a person
+        quoted_keys.append(forms.ASSIGNEE)
     return Review(
         Text.of("roadmap-item-review", text=item.text),
         cards=commonest_notice,
-        under_answers=Text("roadmap-item-review-told"),
-        quoted_keys=(forms.TEXT, forms.DUE, forms.RESULT),
+        quoted_keys=quoted_keys,
         warnings=warn_of_unreached(request, owner_ids),
     )
 
