@@ -109,10 +109,10 @@ email-signed-by =
 
 ## Subjects and titles that only an email has
 
-email-subject-vote = Vote by { $day }: { $questions }
+email-subject-vote = Please vote by { $day }: { $questions }
 email-subject-vote-is-over = Voting has closed: { $questions }
-email-subject-results = Results of the vote: { $questions }
-email-subject-poll = Poll until { $day }: { $question }
+email-subject-results = Ballot results: { $questions }
+email-subject-poll = Please answer our poll by { $day }: { $question }
 email-title-questions = { $count } questions are put to the vote
 email-title-code = Confirmation code
 email-title-body-members = Change of members: { $name }

@@ -143,7 +143,7 @@ card-minutes-signed = <b>This message is out of date: the latest edition of the 
 
 record-placeholder = This message has been recalled.
 record-placeholder-replaced = This message has been replaced with a corrected one.
-record-recalled-title = Recalled: { $title }
+record-recalled-title = Please disregard our message “{ $title }”
 record-recalled-news = Recalled
 record-recalled-untitled = { $kind } recalled
 record-was-sent = We sent you a message on { $at }. { $explanation }
@@ -206,7 +206,14 @@ response-answer = Answer
 response-recorded = Your answer is recorded
 response-own-restored = The entry is taken back: your earlier answer stands
 response-entry-undone = The entry is taken back: please reply
-reminder-title = Reminder: { $title }
+reminder-title = { $type ->
+        [absentee_vote] A reminder to vote
+        [action_item] A reminder to report
+        [announcement] A reminder of our announcement
+        [meeting] Please reply to our invitation
+        [poll] A reminder to answer our poll
+       *[other] A reminder to reply
+    }: { $title }
 reminder-news = Please reply { $by }
 reminder-late-news = Please reply: it was due on { $day }
 reminder-late = The deadline passed on { $day }.

@@ -110,10 +110,10 @@ email-signed-by =
 
 ## Subjects and titles that only an email has
 
-email-subject-vote = Голосование до { $day }: { $questions }
+email-subject-vote = Просим проголосовать до { $day }: { $questions }
 email-subject-vote-is-over = Голосование завершено: { $questions }
 email-subject-results = Итоги голосования: { $questions }
-email-subject-poll = Опрос до { $day }: { $question }
+email-subject-poll = Просим ответить на опрос до { $day }: { $question }
 email-title-questions = { $count ->
         [one] На голосование вынесен { $count } вопрос
         [few] На голосование вынесены { $count } вопроса

@@ -145,7 +145,7 @@ card-minutes-signed = <b>Сообщение устарело: последняя
 
 record-placeholder = Сообщение отозвано.
 record-placeholder-replaced = Сообщение заменено исправленным.
-record-recalled-title = Отозвано: { $title }
+record-recalled-title = Отзываем сообщение «{ $title }»
 record-recalled-news = Отозвано
 record-recalled-untitled = { $kind }: сообщение отозвано
 record-was-sent = Мы направили вам сообщение { $at }. { $explanation }
@@ -207,7 +207,14 @@ response-answer = Ответ
 response-recorded = Ваш ответ записан
 response-own-restored = Внесённый ответ отменён, действует ваш прежний
 response-entry-undone = Внесённый ответ отменён, ждём вашего
-reminder-title = Напоминание: { $title }
+reminder-title = { $type ->
+        [absentee_vote] Напоминаем о голосовании
+        [action_item] Напоминаем об отчёте
+        [announcement] Напоминаем об объявлении
+        [meeting] Просим ответить на приглашение
+        [poll] Напоминаем об опросе
+       *[other] Напоминаем, что ждём ответа
+    }: { $title }
 reminder-news = Ждём ответа { $by }
 reminder-late-news = Ждём ответа: срок прошёл { $day }
 reminder-late = Срок прошёл { $day }.

@@ -351,10 +351,12 @@ def reminder(context: Context, meeting: Meeting) -> Screen:
     heading = _message_heading(context, meeting, time_in_chat=None)
     buttons = [*invitation_buttons(meeting), open_button(meeting).not_in_chat()]
     message = screen(news, heading, chat_fold(context, meeting), buttons=buttons)
+    day = short_day(context, local_day(context, meeting.starts_at))
+    time = clock_time(context, meeting.starts_at)
     return message.marked(Marker.MEETING).reworded_for_email(
         replace(heading, eyebrow=joined(Text("email-kind-reminder"), heading.eyebrow)),
         Text("meeting-reminder"),
-        subject=Text.of("reminder-title", title=meeting.title),
+        subject=Text.of("meeting-reminder-title", title=meeting.title, day=day, time=time),
     )
 
 

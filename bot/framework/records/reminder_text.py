@@ -57,7 +57,7 @@ def build_reminder(
         _email_heading(context, record, notice, due_at, kind=kind, opening=opening),
         *facts[:1],
         *(addition.email.body or addition.blocks),
-        subject=Text.of("reminder-title", title=record_type.title(record)),
+        subject=Text.of("reminder-title", type=record_type.name, title=record_type.title(record)),
     )
 
 

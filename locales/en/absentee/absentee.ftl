@@ -125,7 +125,7 @@ absentee-add-question = Add a question
 absentee-is-sent = This vote has already been sent or cancelled. For another question, start a new ballot.
 absentee-not-opened-title = The ballot was not sent: “{ $title }”
 absentee-not-opened = Open it, correct it and send it.
-absentee-withdrawal-title = Question withdrawn from the vote that ends on { $day }
+absentee-withdrawal-title = A question is withdrawn from the ballot that closes on { $day }
 absentee-question-deleted = One of the questions was in our notice by mistake, and has been deleted. There is no need to vote on it.
 absentee-question-cancelled =
     The ballot on this question was cancelled: “{ $question }”. Votes cast on it do not count.
@@ -136,11 +136,11 @@ absentee-questions-left = { $count ->
     }
 absentee-other-votes-stand = If your organisation has voted already, it need not vote again.
 absentee-withdrawal-is-told = Those who got the notice of the vote will be told.
-absentee-cancelled-title = The ballot was cancelled: “{ $title }”
+absentee-cancelled-title = Ballot cancelled: { $title }
 absentee-was-announced = This remote ballot was announced on { $at }. There is no need to vote any more.
 absentee-votes-stand = If your organisation has voted already, its vote stands.
 absentee-cancelled-notice = Votes already cast do not count. Reason: { $reason }
-absentee-extended-title = Voting has been extended: “{ $title }”
+absentee-extended-title = Voting extended: { $title }
 absentee-extended = Because of a technical fault on the last day, you can now vote { $until }. Votes already cast stand.
 absentee-how-it-closes = The ballot closes by itself at the deadline. You can close it sooner only once every organisation has voted itself.
 absentee-close = Count now

@@ -182,12 +182,13 @@ meeting-agenda-not-a-correction = The agenda is unchanged. To correct it, send �
 meeting-agenda-is-numbered = The minutes are issued, and decisions are cited by the numbers of their items. Keep the items in their order, and add a new one at the end.
 meeting-agenda-item-in-use = The item “{ $title }” has notes, files, ballots or action items. Put it back on the agenda. If nothing rests on it, its own page has “Delete”.
 
-meeting-notice-title = Invitation for { $day }: { $title }
+meeting-notice-title = Invitation to “{ $title }” on { $day }
 meeting-agenda-count = <b>{ $count } { $count ->
         [one] item
        *[other] items
     } on the agenda</b>
 meeting-reminder = We look forward to seeing you. If your plans have changed, please let us know.
+meeting-reminder-title = A reminder that “{ $title }” is on { $day } at { $time }
 meeting-see-you = See you { $on }
 meeting-on-time = on { $weekday ->
         [1] Monday

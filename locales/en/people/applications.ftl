@@ -183,7 +183,7 @@ application-colleague-listed = { $organisation } has a new { $role ->
        *[other] representative
     }: { $name }
 application-colleague-listed-body = The organisers have accepted their application. If this is a mistake, write to them.
-application-refused = Your application has been declined
+application-refused = Your application to join has been declined
 application-refused-body = Reason: { $reason }
 
     You can correct the application and send it again.

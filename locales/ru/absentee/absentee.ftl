@@ -127,7 +127,7 @@ absentee-add-question = Добавить вопрос
 absentee-is-sent = Голосование уже разослано или отменено. Для нового вопроса создайте новое голосование.
 absentee-not-opened-title = Голосование не разослано: «{ $title }»
 absentee-not-opened = Откройте его, исправьте и разошлите.
-absentee-withdrawal-title = Снят вопрос с голосования до { $day }
+absentee-withdrawal-title = Снят вопрос с голосования, которое идёт до { $day }
 absentee-question-deleted = Один из вопросов попал в наше извещение по ошибке и удалён. Голосовать по нему не нужно.
 absentee-question-cancelled =
     Отменено голосование по вопросу: «{ $question }». Поданные по нему голоса не учитываются.
@@ -138,11 +138,11 @@ absentee-questions-left = { $count ->
     }
 absentee-other-votes-stand = Если ваша организация уже проголосовала, заново голосовать не нужно.
 absentee-withdrawal-is-told = Тем, кто получил извещение о голосовании, придёт уведомление.
-absentee-cancelled-title = Голосование отменено: «{ $title }»
+absentee-cancelled-title = Голосование отменено: { $title }
 absentee-was-announced = Это заочное голосование было объявлено { $at }. Голосовать больше не нужно.
 absentee-votes-stand = Если ваша организация уже проголосовала, её голос остаётся в силе.
 absentee-cancelled-notice = Поданные голоса не учитываются. Причина: { $reason }
-absentee-extended-title = Голосование продлено: «{ $title }»
+absentee-extended-title = Голосование продлено: { $title }
 absentee-extended = Из-за технического сбоя в последний день срок продлён: голосовать можно { $until }. Поданные голоса сохранены.
 absentee-how-it-closes = В срок голосование закроется само. Раньше его можно закрыть, только когда каждая организация проголосует сама.
 absentee-close = Подвести итог

@@ -191,13 +191,14 @@ meeting-agenda-not-a-correction = Повестка осталась прежне
 meeting-agenda-is-numbered = Протокол уже оформлен, и на решения ссылаются по номерам вопросов. Оставьте вопросы в прежнем порядке, а новый допишите в конец.
 meeting-agenda-item-in-use = У вопроса «{ $title }» есть записи, файлы, голосования или поручения. Верните его в повестку. Если от него ничего не зависит, на его странице есть «Удалить».
 
-meeting-notice-title = Приглашение на { $day }: { $title }
+meeting-notice-title = { $title } состоится { $day }
 meeting-agenda-count = <b>В повестке { $count } { $count ->
         [one] вопрос
         [few] вопроса
        *[other] вопросов
     }</b>
 meeting-reminder = Ждём вас на собрании. Если планы изменились, сообщите об этом, пожалуйста.
+meeting-reminder-title = { $title } начнётся { $day } в { $time }
 meeting-see-you = Ждём вас { $on }
 meeting-on-time = { $weekday ->
         [1] в понедельник

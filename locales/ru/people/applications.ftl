@@ -183,7 +183,7 @@ application-colleague-listed = { $organisation }: { $role ->
        *[other] новый представитель
     } — { $name }
 application-colleague-listed-body = Организаторы приняли заявку этого человека. Если это ошибка, напишите им.
-application-refused = Заявка отклонена
+application-refused = Заявка на вступление отклонена
 application-refused-body = Причина: { $reason }
 
     Заявку можно исправить и подать снова.

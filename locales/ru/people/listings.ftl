@@ -113,7 +113,7 @@ power-number = {" "}№ { $value }
 power-issued = {" "}от { $value }
 power-until = , действует по { $value }
 power-expired = { $power } — срок истёк
-power-ends = Доверенность действует по { $day }: { $name }
+power-ends = { $day } истекает доверенность, по которой действует { $name }
 power-ends-body = Внесите новую в карточку ({ $organisation }). Иначе голоса этого представителя будут учтены с пометкой, что её срок истёк.
 merge-person = { $name }, { $email }
 merge-people-body = <b>Уйдёт из списков:</b> { $duplicate }
@@ -150,7 +150,7 @@ welcome-sent = Приветствие отправлено на { $count } { $co
         [few] адреса
        *[many] адресов
     }.
-welcome-title = Добро пожаловать: { $cluster }
+welcome-title = { $cluster } приветствует вас
 welcome-place = { $organisation }: вы { $role ->
         [main] основной представитель
         [representative] представитель

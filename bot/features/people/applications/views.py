@@ -454,4 +454,5 @@ def refusal_notice(application: Application, reason: str) -> Screen:
         Text.of("application-refused-body", reason=Linkified(reason)),
         buttons=[edit, ask_button(application)],
     )
-    return notice.introduced_for_email(Text("email-application-refused"))
+    notice = notice.introduced_for_email(Text("email-application-refused"))
+    return notice.amend_email(subject=Text("application-refused"))
