@@ -138,8 +138,8 @@ body-cancel-yes = Yes, dissolve
 body-cancelled = It is dissolved.
 body-cancelled-by = Dissolved { $at }, { $name }
 
-body-joined = { $organisation } is now a member of “{ $name }”. You will get its invitations and ballots.
-body-left = { $organisation } is no longer a member of “{ $name }”.
+body-joined = { $organisation } is now a member, so you will get the invitations and ballots.
+body-left = { $organisation } is no longer a member.
 body-deleted-notice = The organisers have deleted a council or group that included your organisation ({ $organisation }). It had never met.
 
 activity-body_added = New council or group: { $value }

@@ -56,7 +56,7 @@ email-signer = Signed by
 email-vote = Vote
 email-vote-code = Vote code
 email-was-announced = Announced on
-email-was-planned = It was planned for
+email-was-planned = Planned date
 email-you-wrote = You wrote
 email-answer-can-change = You can change the answer until the poll closes
 email-one-vote = Each organisation has one vote
@@ -113,7 +113,7 @@ email-subject-vote = Please vote by { $day }: { $questions }
 email-subject-vote-is-over = Voting has closed: { $questions }
 email-subject-results = Ballot results: { $questions }
 email-subject-poll = Please answer our poll by { $day }: { $question }
-email-title-questions = { $count } questions are put to the vote
+email-title-questions = A ballot on { $count } questions
 email-title-code = Confirmation code
 email-title-body-members = Change of members: { $name }
 email-title-body-dissolved = Dissolved: { $name }
@@ -132,45 +132,45 @@ email-code-opening = Here is the code to confirm that this address is yours.
 email-application = An application to join the cluster has arrived. We ask you to consider it.
 email-application-refused = Thank you for your interest in the cluster. We regret that we cannot accept your application.
 email-appointed = You have been made an organiser of the cluster.
-email-body-dissolved = This council or group, of which your organisation was a member, has ended its work.
-email-colleague-listed = Your organisation has another representative in the cluster.
-email-dismissed = You are no longer an organiser of the cluster.
+email-body-dissolved = The council or group to which your organisation belonged has finished its work.
+email-colleague-listed = Another person is now listed for your organisation in the cluster’s register.
+email-dismissed = Your role as an organiser of the cluster has ended.
 email-dissent = A dissent has been recorded on this question.
 email-entry-undone = The organisers have withdrawn the answer that they had entered for your organisation. Please send your own answer.
 email-file = Here is the file that you asked for.
 email-group-connected = A Telegram group has been connected to the cluster.
 email-group-failed = The cluster’s messages no longer reach this group.
-email-hall-ballot = Voting has opened at the meeting “{ $meeting }”. We ask your organisation to vote while it lasts.
+email-hall-ballot = Voting has opened at the meeting “{ $meeting }”. Please cast your organisation’s vote before it closes.
 email-inbox-item = The organisers have received this message.
 email-inbox-receipt = Thank you for your email. It has been passed to the cluster’s organisers.
-email-listing-ended = The cluster’s register no longer lists you for this organisation. You will not get the emails that are meant for it.
-email-meeting-cancelled = The meeting to which we invited you will not take place.
+email-listing-ended = The cluster’s register no longer lists you for this organisation. You will no longer receive emails addressed to it.
+email-meeting-cancelled = We regret that the meeting to which we invited you will not take place.
 email-merged = Your organisation was in the cluster’s register twice, and we have merged the two records.
 email-minutes-scan = Here is the scan of the signed minutes.
 email-minutes-signed = The minutes have been signed.
 email-own-restored = The organisers have withdrawn the answer that they had entered for your organisation. Your earlier answer stands again.
-email-poll-closed = The poll has closed. We thank everybody who answered.
-email-power-ends = The power of attorney of a representative of your organisation is about to end.
+email-poll-closed = The poll has closed. Thank you to everyone who answered.
+email-power-ends = One of your organisation’s representatives holds a power of attorney that is about to expire.
 email-problem = The cluster has a technical problem.
 email-reminder = { $type ->
         [absentee_vote] This is a reminder that your organisation has not voted yet.
         [action_item] This is a reminder that your organisation has not reported on this yet.
-        [announcement] This is a reminder of our announcement. We ask you to confirm that you have read it.
-        [meeting] This is a reminder of our invitation. We ask you to tell us whether your organisation will take part.
-       *[other] This is a reminder that we await your organisation’s answer.
+        [announcement] This is a reminder of our announcement. Please confirm that you have read it.
+        [meeting] This is a reminder of our invitation. Please let us know whether your organisation will attend.
+       *[other] This is a reminder that we have not yet had your organisation’s answer.
     }
-email-response-entered = The organisers have entered an answer for your organisation. If it is wrong, please send your own answer or tell us.
+email-response-entered = The organisers have entered an answer on your organisation’s behalf. If it is wrong, please send your own answer or let us know.
 email-status-changed = Your organisation’s status in the cluster has changed.
 email-vote-cancelled = The remote ballot has been cancelled. There is no need to vote, and the votes already cast do not count.
-email-vote-counted = We confirm that the vote has been counted. The vote code finds it in the results.
+email-vote-counted = We confirm that the vote has been counted. You can use the vote code to find it in the results.
 email-vote-entered = The organisers have entered { $count ->
         [1] a vote
        *[other] votes
-    } for your organisation.
-email-vote-is-over = The questions below were put to a remote ballot. Votes are no longer taken.
+    } on your organisation’s behalf.
+email-vote-is-over = The questions below were put to a remote ballot. Votes are no longer being accepted.
 email-vote-replaced = Your vote on this question has been replaced by another representative, { $person }.
-email-vote-taken-back = The organisers have taken back the vote on this question that they had entered for your organisation. It no longer counts.
-email-poll-opening = We ask your organisation to answer this question.
+email-vote-taken-back = The organisers have withdrawn the vote that they entered on your organisation’s behalf on this question. It no longer counts.
+email-poll-opening = We would be grateful for your organisation’s answer to this question.
 
 ## The footer, and stopping the mail
 

@@ -70,8 +70,8 @@ group-milestone-due = Due on { $due }.
 
 ## Pop-ups, and the private chat after a link
 
-group-answer-saved = Answer saved: { $name }, “{ $answer }”.
-group-answer-removed = Answer taken back: { $name }.
+group-answer-saved = The answer “{ $answer }” is recorded for { $name }.
+group-answer-removed = The answer of { $name } is withdrawn.
 group-button-expired = This button no longer works. Open the private chat with the bot.
 group-members-only = This is only for the cluster’s participants. If you are one, confirm your email or ask the organisers for an invitation.
 group-not-for-you = This record was deleted, or is not addressed to your organisation.

@@ -86,7 +86,7 @@ poll-state-closed = Poll closed
 poll-state-cancelled = Poll withdrawn
 poll-why-cancelled = Why the poll was withdrawn
 poll-is-by-name = Answers are shown by name
-poll-is-anonymous = Anonymous: organisers see who has answered, but not how
+poll-is-anonymous = The poll is anonymous: organisers see who has answered, but not how
 poll-totals-follow = The totals are shown after the close, if at least three organisations answer.
 poll-too-few-answers = There are fewer than three answers, so the totals are not shown.
 poll-given-by-another = <b>Somebody else has answered for your organisation.</b> If you choose now, your answer replaces that one.
@@ -95,22 +95,22 @@ poll-not-shown-by-link = An email can be forwarded, so you see your marks only a
 poll-date = { $weekday } { $day }, { $time }
 poll-none-suits = None of these
 poll-terms = { $several ->
-        [1] Several options can be chosen.
-       *[0] One option can be chosen.
+        [1] You can choose several options.
+       *[0] You can choose one option.
     } { $anonymous ->
         [1] The poll is anonymous.
        *[0] All participants see the answers by name.
-    } The poll closes on { $at }.
+    } The poll is open until { $at }.
 
 poll-prompt-dates = Mark every date that suits you
 poll-prompt-several = Mark all that apply
 poll-prompt-one = Choose one option
-poll-awaits-answer = We await your answer. It is saved as soon as you press.
+poll-awaits-answer = Please answer. Your choice is saved as soon as you press it.
 poll-receipt = <b>The answer is saved.</b> You can change it until the poll closes.
 poll-open-until = Poll open { $until }
 poll-prompt-sentence = { $prompt }.
 poll-seen-by-name = Participants see the answers by name.
-poll-suits-you = Suits you: { $dates }
+poll-suits-you = You can make { $dates }
 poll-your-answer = Your answer: { $answer }
 poll-your-answer-for = Your answer for { $name }: { $answer }
 poll-answer-named = { $name }: { $answer }
@@ -151,8 +151,8 @@ poll-names = { $more ->
        *[other] { $names } and { $more } more
     }
 
-poll-best-date = { $day } suits most
-poll-best-date-so-far = So far { $day } suits most
+poll-best-date = The best date is { $day }
+poll-best-date-so-far = The best date so far is { $day }
 poll-no-best-date = No date suits those who answered
 # $weekday is the ISO number, from 1 for Monday.
 poll-on-weekday = on { $weekday ->
@@ -212,5 +212,5 @@ poll-is-closed = The poll is closed.
 poll-closed = The poll “{ $title }” is closed. { $outcome }
 poll-outcome = The outcome
 poll-nothing-chosen = No option was chosen.
-poll-leader = The option with the most votes ({ $count }): { $option }.
-poll-leaders = The options with the most votes ({ $count } each): { $options }.
+poll-leader = “{ $option }” got the most votes ({ $count }).
+poll-leaders = These options got the most votes ({ $count } each): { $options }.

@@ -204,8 +204,8 @@ response-task-button = { $type ->
 response-entered = The organisers entered your answer
 response-answer = Answer
 response-recorded = Your answer is recorded
-response-own-restored = The entry is taken back: your earlier answer stands
-response-entry-undone = The entry is taken back: please reply
+response-own-restored = The entered answer is withdrawn, and your earlier one stands
+response-entry-undone = The entered answer is withdrawn, so please reply
 reminder-title = { $type ->
         [absentee_vote] A reminder to vote
         [action_item] A reminder to report

@@ -84,7 +84,7 @@ action-nobody = No owner
 action-everybody-in-sentence = all participants
 action-staff-in-sentence = the organisers
 action-in-charge = Assigned to { $who }
-action-owner = Owner: { $who }.
+action-owner = Assigned to { $who }.
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — by { $due }
 action-other-owner = Somebody else…
@@ -230,7 +230,7 @@ field-report_files = <b>Files</b> Documents or photos, up to 20 MB each.
 
 news-paragraph = <b>{ $heading }</b>
     { $lines }
-news-several = News of the road map
+news-several = Road map news
 news-reached = Done: { $title }
 news-due-soon = Due soon: { $day }
 news-due-reminder = Reminder: due on { $day }
@@ -254,8 +254,8 @@ news-details = { $event ->
 news-moved = Now due on { $due } instead of { $old }
 news-result = Result: { $result }
 news-decided = { $words } Source: { $citation }.
-news-assembly-held = The assembly was held. { $count ->
-        [one] One organisation
+news-assembly-held = The assembly was held, and { $count ->
+        [one] one organisation
        *[other] { $count } organisations
     } took part.
 news-next = <b>Next, by { $due }</b>
@@ -268,28 +268,28 @@ news-fact-new-due = New due date
 news-fact-old-due = Previous due date
 news-fact-project = Project
 news-fact-owner = Responsible
-news-says-several = Here is what has changed in the cluster’s plan, and which dates are ahead.
+news-says-several = Here is what has changed in the cluster’s plan, and what is due next.
 news-says-assigned = Please complete the work by the due date, and tell us the result.
 news-says-done = { $count ->
-        [1] We are glad to say that another step of the cluster’s road map is complete.
-       *[other] We are glad to say that more steps of the cluster’s road map are complete.
+        [1] We are pleased to report that the cluster has reached another milestone on its road map.
+       *[other] We are pleased to report that the cluster has reached further milestones on its road map.
     }
-news-says-action-done = Those responsible have reported, or the organisers have marked the work as done.
-news-says-reopened = The work is not finished yet, and continues.
+news-says-action-done = The work has been completed.
+news-says-reopened = Please note that the work is not yet finished.
 news-says-cancelled = Nothing needs to be done, and we expect no report.
 news-says-moved = { $count ->
         [1] Please note the new date.
        *[other] Please note the new dates.
     }
-news-says-overdue = The work is not marked as done yet. It needs a report or a new date, which the organisers set. We do not tell other members of this.
+news-says-overdue = The work has not yet been marked as done. It needs either a report or a new date, which the organisers can set. Other participants are not told of the delay.
 news-says-soon = { $count ->
-        [1] This step of the cluster’s road map is coming up.
-       *[other] These steps of the cluster’s road map are coming up.
+        [1] This milestone on the cluster’s road map is coming up.
+       *[other] These milestones on the cluster’s road map are coming up.
     }
 news-says-reminder = The due date is close. If the work is done, please report it.
 news-milestone-reminder = { $count ->
-        [1] Reminder of a milestone
-       *[other] Reminder of milestones
+        [1] Milestone reminder
+       *[other] Milestone reminders
     }
 news-milestone-assigned = { $count ->
         [1] You are responsible for a milestone
@@ -329,8 +329,8 @@ news-action-done = { $count ->
        *[other] Action items done
     }
 news-action-closed = { $count ->
-        [1] Action item closed: no report is needed any more
-       *[other] Action items closed: no reports are needed any more
+        [1] Action item closed; no report is needed
+       *[other] Action items closed; no reports are needed
     }
 news-action-reopened = { $count ->
         [1] Action item reopened
@@ -345,8 +345,7 @@ news-action-moved = { $count ->
        *[other] Action items moved
     }
 news-reassigned-title = Somebody else is now responsible
-news-reassigned = No report is needed from you any more.
-news-deleted-title = Recalled: { $text }
+news-reassigned = You no longer need to report on it.
 news-deleted = This action item, which was due on { $due }, has been deleted. Nothing needs to be done or reported.
 news-milestone-deleted = This milestone, which was due on { $due }, has been deleted. Nothing needs to be done or reported.
 

@@ -140,8 +140,8 @@ body-cancel-yes = Да, распустить
 body-cancelled = Состав распущен.
 body-cancelled-by = Распущен { $at }, { $name }
 
-body-joined = { $name }: { $organisation } теперь входит в состав. Вам будут приходить приглашения и голосования.
-body-left = { $name }: { $organisation } больше не входит в состав.
+body-joined = { $organisation } теперь входит в состав. Вам будут приходить приглашения и голосования.
+body-left = { $organisation } больше не входит в состав.
 body-deleted-notice = Организаторы удалили совет или группу, куда входила ваша организация ({ $organisation }). Собраний там не было.
 
 activity-body_added = Новый совет или группа: { $value }

@@ -73,7 +73,7 @@ group-milestone-due = Срок — { $due }
 ## Pop-ups, and the private chat after a link
 
 group-answer-saved = Ответ записан: { $name } — «{ $answer }».
-group-answer-removed = Ответ снят: { $name }.
+group-answer-removed = Ответ организации { $name } снят.
 group-button-expired = Эта кнопка больше не действует. Откройте личный чат с ботом.
 group-members-only = Это доступно только участникам кластера. Если вы участник, подтвердите свою почту или попросите приглашение у организаторов.
 group-not-for-you = Эта запись удалена или адресована не вашей организации.

@@ -86,7 +86,7 @@ poll-state-closed = Опрос закрыт
 poll-state-cancelled = Опрос отозван
 poll-why-cancelled = Почему опрос отозван
 poll-is-by-name = Ответы видны поимённо
-poll-is-anonymous = Анонимный: организаторы видят, кто ответил, но не видят как
+poll-is-anonymous = Опрос анонимный: организаторы видят, кто ответил, но не видят ответов
 poll-totals-follow = Общий итог покажем после закрытия, если ответят хотя бы три организации.
 poll-too-few-answers = Ответов меньше трёх, поэтому итог не показываем.
 poll-given-by-another = <b>За вашу организацию уже ответил другой человек.</b> Если выберете вариант, ваш ответ заменит прежний.
@@ -100,7 +100,7 @@ poll-terms = { $several ->
     } { $anonymous ->
         [1] Опрос анонимный.
        *[0] Ответы видны всем участникам поимённо.
-    } Опрос закроется { $at }.
+    } Опрос идёт до { $at }.
 
 poll-prompt-dates = Отметьте все удобные даты
 poll-prompt-several = Отметьте все подходящие варианты
@@ -135,8 +135,14 @@ poll-no-answers-yet = Пока никто не ответил
 poll-results-follow = Итоги появятся здесь с первым ответом.
 poll-no-answers = На опрос никто не ответил
 poll-answered = Ответили
-poll-turnout = Ответили { $count } из { $total }.
-poll-turnout-so-far = Ответили { $count } из { $total }.
+poll-turnout = { $count ->
+        [one] Ответила
+       *[other] Ответили
+    } { $count } из { $total }.
+poll-turnout-so-far = { $count ->
+        [one] Ответила
+       *[other] Ответили
+    } { $count } из { $total }.
 poll-unmarked = Без голосов: { $options }
 poll-numbered = <b>{ $number }.</b> { $option }
 poll-of-organisations = из { $total } { $total ->
@@ -212,5 +218,5 @@ poll-is-closed = Опрос закрыт.
 poll-closed = Опрос «{ $title }» закрыт. { $outcome }
 poll-outcome = Итог опроса
 poll-nothing-chosen = Ни один вариант не выбран.
-poll-leader = Больше всего голосов ({ $count }) — за вариант: { $option }.
-poll-leaders = Больше всего голосов (по { $count }) — за варианты: { $options }.
+poll-leader = Больше всего голосов ({ $count }) набрал вариант «{ $option }».
+poll-leaders = Больше всего голосов (по { $count }) набрали варианты: { $options }.

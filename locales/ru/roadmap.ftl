@@ -81,11 +81,11 @@ action-stage-done = выполнено
 action-stage-cancelled = отменено
 action-everybody = Все участники
 action-staff = Организаторы
-action-nobody = Без исполнителя
+action-nobody = Без ответственного
 action-everybody-in-sentence = все участники
 action-staff-in-sentence = организаторы
-action-in-charge = Исполнитель — { $who }
-action-owner = Исполнитель — { $who }.
+action-in-charge = Ответственный — { $who }
+action-owner = Ответственный — { $who }.
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — до { $due }
 action-other-owner = Кто-то другой…
@@ -161,7 +161,7 @@ action-for-everybody = Все участники с правом голоса
 action-corrected-due = Срок выполнения — { $due }
 action-for-staff = Организаторы
 action-for-nobody = Пока никто
-label-action_organisation = Исполнитель
+label-action_organisation = Ответственный
 question-action_organisation = <b>Какая организация?</b>
 label-action_person = Ответственный
 question-action_person = <b>Кто именно?</b>
@@ -210,7 +210,7 @@ report-title = Отчёт { $name }
 report-hint = Когда закончите, нажмите «{ report-new }» и расскажите в двух словах, что сделано. Можно приложить файлы.
 report-hint-public = Когда закончите, нажмите «{ report-new }» и расскажите в двух словах, что сделано. Отчёт и его файлы увидят все участники, а его начало войдёт в сообщение о выполнении.
 report-is-public = Отчёт и его файлы увидят все участники.
-report-will-be-quoted = В сообщение войдёт начало отчёта исполнителя. До тех пор отчёт можно исправить.
+report-will-be-quoted = В сообщение войдёт начало отчёта. До тех пор отчёт можно исправить.
 report-new = Сообщить о выполнении
 report-enter = Внести отчёт
 report-file-as = Отчёт о выполнении
@@ -249,10 +249,10 @@ news-details-no-owner = { $event ->
 news-details = { $event ->
         [assigned] Срок — { $due }
         [moved] Новый срок — { $due }
-        [done] Выполнено { $due }, исполнитель — { $who }
+        [done] Выполнено { $due }, ответственный — { $who }
         [closed] Срок был назначен на { $due }
         [cancelled] Срок был назначен на { $due }
-       *[other] Срок — { $due }, исполнитель — { $who }
+       *[other] Срок — { $due }, ответственный — { $who }
     }
 news-moved = Новый срок — { $due } вместо { $old }
 news-result = Результат: { $result }
@@ -267,28 +267,28 @@ news-next = <b>Дальше, до { $due }</b>
 news-next-undated = <b>Дальше</b>
     { $text }
 news-fact-result = Результат
-news-fact-report = Из отчёта исполнителя
+news-fact-report = Из отчёта
 news-fact-new-due = Новый срок
 news-fact-old-due = Прежний срок
 news-fact-project = Проект
-news-fact-owner = Исполнитель
+news-fact-owner = Ответственный
 news-says-several = Сообщаем, что изменилось в плане кластера и какие сроки впереди.
 news-says-assigned = Просим выполнить в указанный срок и сообщить о результате.
 news-says-done = { $count ->
-        [1] Рады сообщить, что сделан ещё один шаг дорожной карты кластера.
-       *[other] Рады сообщить, что сделаны новые шаги дорожной карты кластера.
+        [1] Рады сообщить, что выполнен ещё один пункт дорожной карты кластера.
+       *[other] Рады сообщить, что выполнено ещё несколько пунктов дорожной карты кластера.
     }
-news-says-action-done = Исполнители сообщили о выполнении, или его отметили организаторы.
-news-says-reopened = Работа ещё не закончена и продолжается.
+news-says-action-done = Сообщаем, что работа выполнена.
+news-says-reopened = Сообщаем, что работа ещё не закончена.
 news-says-cancelled = Делать ничего не нужно, отчёта мы не ждём.
 news-says-moved = { $count ->
         [1] Просим учесть новый срок.
        *[other] Просим учесть новые сроки.
     }
-news-says-overdue = Отметки о выполнении пока нет. Нужен отчёт о сделанном или новый срок, который назначают организаторы. Другим участникам мы об этом не пишем.
+news-says-overdue = Отметки о выполнении пока нет. Нужен отчёт о сделанном или новый срок, который назначают организаторы. Другим участникам о задержке не сообщаем.
 news-says-soon = { $count ->
-        [1] Сообщаем о ближайшем шаге дорожной карты кластера.
-       *[other] Сообщаем о ближайших шагах дорожной карты кластера.
+        [1] Сообщаем о ближайшем пункте дорожной карты кластера.
+       *[other] Сообщаем о ближайших пунктах дорожной карты кластера.
     }
 news-says-reminder = Срок уже близко. Если всё готово, просим сообщить о выполнении.
 news-milestone-reminder = { $count ->
@@ -317,12 +317,12 @@ news-milestone-moved = { $count ->
        *[other] Сроки в дорожной карте перенесены
     }
 news-milestone-overdue = { $count ->
-        [1] Срок в дорожной карте прошёл
-       *[other] Сроки в дорожной карте прошли
+        [1] Прошёл срок по дорожной карте
+       *[other] Прошли сроки по дорожной карте
     }
 news-milestone-soon = { $count ->
-        [1] Скоро срок в дорожной карте
-       *[other] Скоро сроки в дорожной карте
+        [1] Приближается срок по дорожной карте
+       *[other] Приближаются сроки по дорожной карте
     }
 news-action-assigned = { $count ->
         [1] Вам дано поручение
@@ -350,7 +350,6 @@ news-action-moved = { $count ->
     }
 news-reassigned-title = Ответственный сменился
 news-reassigned = Отчёт от вас больше не нужен.
-news-deleted-title = Отозвано: { $text }
 news-deleted = Поручение со сроком { $due } удалено. Выполнять его и отчитываться не нужно.
 news-milestone-deleted = Пункт дорожной карты со сроком { $due } удалён. Выполнять его и отчитываться не нужно.
 

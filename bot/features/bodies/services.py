@@ -132,7 +132,7 @@ def change_members(context: Context, body: Body, ids: Collection[int], joining: 
     def announce(organisation_ids: set[int], act: Act, key: str) -> None:
         def notice(name: str) -> Screen:
             heading = Heading(Text.of("email-title-body-members", name=body.name))
-            return screen(heading, Text.of(key, organisation=name, name=body.name), buttons=[show])
+            return screen(heading, Text.of(key, organisation=name), buttons=[show])
 
         if organisation_ids:
             _log(context, act, body, organisation_ids)

@@ -122,8 +122,7 @@ def _list_place_meta(context: Context, meeting: Meeting) -> list[Meta]:
         )
         meta.append(Meta(Icon.VIDEO, join, Text("meeting-format-online")))
     if meeting.lacks_link:
-        join = Text.of("meeting-online-at", link=Text("meeting-link-later"))
-        meta.append(Meta(Icon.VIDEO, join, Text("meeting-format-online")))
+        meta.append(Meta(Icon.VIDEO, Text("meeting-link-later"), Text("meeting-format-online")))
     return meta
 
 

@@ -437,21 +437,20 @@ def tell_withdrawn(context: Context, item: ActionItem, *, is_deleted: bool) -> N
     if not (item.is_open and item.is_assignee_notified):
         return
     if is_deleted:
-        first_line = None
-        heading = Heading(Text.of("news-deleted-title", text=item.text))
+        first_line = Text("record-recalled-news")
         text = Text.of("news-deleted", due=item.notified_due)
         if item.is_milestone:
             text = Text.of("news-milestone-deleted", due=item.notified_due)
     else:
         first_line = Text("news-reassigned-title")
-        heading = Heading(Capitalised(item.text), eyebrow=first_line)
         text = Text("news-reassigned")
+    heading = Heading(Capitalised(item.text), eyebrow=first_line)
     notice = screen(ChatOnly(first_line), heading, text).marked(Marker.MILESTONE)
     about = ROADMAP if is_deleted else item
     assignees = Audience(person_ids=_list_assignee_ids(context, item))
     context.notify_all(
         context.store.copies.list_addressees(assignees),
-        notice.introduced_for_email(kind=heading.eyebrow or Text("menu-roadmap")),
+        notice,
         kind=WITHDRAWN,
         key=context.app.new_ref(),
         about=about,

@@ -209,6 +209,8 @@ def news_notice(
     if not buttons:
         buttons.append(Button(Text("menu-roadmap"), callbacks.ShowRoadmap()))
     notice = screen(*blocks, buttons=[button.chat_only() for button in buttons])
+    if len(news) > 1:
+        notice = notice.introduced_for_email(kind=Text("menu-roadmap"))
     return notice.append_buttons(link.as_primary().not_in_chat()).marked(Marker.MILESTONE)
 
 
@@ -292,14 +294,13 @@ def _describe_in_letter(context: Context, event: Event, item: ActionItem) -> lis
 def _describe_several(context: Context, news: News) -> list[Block]:
     """Return a list for each kind of event. If there is only one kind, it is the title."""
     items_by_event = group_by_event(news)
-    kind = Text("menu-roadmap")
     if len(items_by_event) == 1:
         event, items = items_by_event.popitem()
         table = Table(items, partial(_to_row, context, event))
         sentence: Block = NotInChat(_sentence(event, items))
         if event is Event.OVERDUE:
             sentence = Closing(_sentence(event, items))
-        return [Heading(caption(event, items), eyebrow=kind), sentence, table]
+        return [Heading(caption(event, items)), sentence, table]
     blocks: list[Block] = [Heading(Text("news-several")), NotInChat(Text("news-says-several"))]
     for event, items in items_by_event.items():
         to_row = partial(_to_row, context, event)

@@ -82,7 +82,7 @@ label-absentee_covering_text = Covering text
 question-absentee_covering_text = <b>Covering text</b>
 
     The notice opens with it. It is not voted on, and stays out of the minutes. Without one it says “We ask your organisation to vote”.
-absentee-covering-text = We ask your organisation to vote.
+absentee-covering-text = Your organisation is invited to vote.
 absentee-review = { $kind ->
         [motion] Start a vote for or against?
         [legal_form] Start the ballot on the legal form?
@@ -126,9 +126,9 @@ absentee-is-sent = This vote has already been sent or cancelled. For another que
 absentee-not-opened-title = The ballot was not sent: “{ $title }”
 absentee-not-opened = Open it, correct it and send it.
 absentee-withdrawal-title = A question is withdrawn from the ballot that closes on { $day }
-absentee-question-deleted = One of the questions was in our notice by mistake, and has been deleted. There is no need to vote on it.
+absentee-question-deleted = One of the questions was included in our notice by mistake and has been deleted. There is no need to vote on it.
 absentee-question-cancelled =
-    The ballot on this question was cancelled: “{ $question }”. Votes cast on it do not count.
+    The ballot on “{ $question }” has been cancelled. Votes cast on it do not count.
     Reason: { $reason }
 absentee-questions-left = { $count ->
         [1] This question remains:

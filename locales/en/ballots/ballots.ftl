@@ -91,7 +91,7 @@ ballot-seat-count = { $seats } { $seats ->
 ballot-closed-on = Voting closed on { $day }
 ballot-turnout = { $voted } of { $total } have voted
 ballot-meta-open = Votes will be published by name
-ballot-meta-secret = Secret ballot: it shows only who took part
+ballot-meta-secret = The ballot is secret, and shows only who took part
 ballot-meta-paper = Secret ballot on paper
 ballot-meta-own-vote = Your vote was “{ $choice }”
 ballot-cancelled-title = This ballot was cancelled
@@ -120,7 +120,7 @@ ballot-quorum-missing = { $count ->
     }
 ballot-materials = Papers
 ballot-voter-pending = { $name } has not voted yet.
-ballot-voter-contact = { $name } has not voted yet. Its representative votes; as a contact, you are only informed.
+ballot-voter-contact = { $name } has not voted yet. Its representative votes; as a contact, you get this for information.
 ballot-voter-voted = { $name } has voted.
 ballot-voter-chose = { $name }: <b>{ $choice }</b>{ $source ->
         [entered] { " " }(entered by an organiser)
@@ -152,9 +152,9 @@ ballot-next-organisation = For another organisation
 ballot-prompt-motion = How do you vote?
 ballot-prompt-choice = Choose one.
 ballot-prompt-mark = Mark up to { $most }, then confirm.
-ballot-prompt-rank = Press them in order, the best first, then confirm.
-ballot-can-change = You can change it until the deadline.
-ballot-can-change-in-hall = You can change it until the count.
+ballot-prompt-rank = Press the options in order, best first, then confirm.
+ballot-can-change = You can change your vote until the deadline.
+ballot-can-change-in-hall = You can change your vote until the count.
 ballot-published-by-name = Votes are published by name.
 ballot-marked = <b>{ $count } of { $most } marked:</b> { $choice }
 ballot-marked-in-list = <b>{ $count } of { $most } marked.</b>
@@ -179,8 +179,8 @@ ballot-secret-cast-by = <b>A colleague has already voted: { $person }</b>
 ballot-keep-code = Keep the code of your secret vote
 ballot-secret-code = <code>{ $code }</code>
 
-    It finds your vote in the result. We cannot show it a second time.
-ballot-how-to-vote = A vote counts at once, and can be changed until the close.
+    Use it to find your vote in the results. We cannot show it a second time.
+ballot-how-to-vote = A vote counts at once, and can be changed until voting closes.
 ballot-how-to-vote-secret = Choose and confirm. A secret vote cannot be changed.
 ballot-how-to-mark = Mark up to { $most } and confirm. A second press removes a mark.
 ballot-how-to-rank = Press the options in order, the best first, and confirm. A second press removes an option. Those that you leave out share the last place.
@@ -199,7 +199,7 @@ ballot-receipt = Vote recorded: { $name } — <b>{ $choice }</b>.
 ballot-receipt-entered = Vote entered: { $name } — <b>{ $choice }</b>.
     “{ $question }”, vote code <code>{ $code }</code>
 ballot-receipt-secret = Vote recorded: { $name }, “{ $question }”.
-    The vote code <code>{ $code }</code> is shown only once: it finds your vote in the result.
+    The vote code <code>{ $code }</code> is shown only once. Use it to find your vote in the results.
 ballot-secret-counted = The ballot is secret: your vote counts, but its code cannot be shown again.
 ballot-not-own-listed_late = Your vote counts, with a note that you became a representative after voting began.
 ballot-not-own-expired_power = Your vote counts, with a note that your power of attorney has expired. Please give the organisers a new one.
@@ -209,10 +209,10 @@ ballot-questions-remain = { $count ->
         [one] { $count } question remains
        *[other] { $count } questions remain
     }
-ballot-all-answered = Every question has an answer. An open vote can be changed until the close.
+ballot-all-answered = Every question has an answer. An open vote can be changed until voting closes.
 ballot-replaced-title = Your vote was replaced
 ballot-vote-replaced = It was replaced by a colleague, { $person }.
-ballot-vote-now = The vote is now <b>{ $choice }</b>.
+ballot-vote-now = Your organisation’s vote is now <b>“{ $choice }”</b>.
 
 # Votes that staff enter.
 
@@ -222,14 +222,14 @@ ballot-entering = You are entering a vote for the organisation. It will be marke
 ballot-take-back = Remove the entered vote
 ballot-taken-back = The vote entered for { $name } is removed.
 ballot-entered-title = Your vote was entered
-ballot-vote-entered = An organiser has entered { $count ->
+ballot-vote-entered = The organisers have entered { $count ->
         [1] a vote
        *[other] votes
-    } for your organisation: { $name }.
+    } on behalf of { $name }.
 ballot-entered-answer = “{ $question }” — <b>{ $choice }</b>
-ballot-entered-if-wrong = If that is wrong, vote yourself or, after the close, add a dissent.
-ballot-taken-back-title = The entered vote was removed
-ballot-vote-taken-back = An organiser has removed the vote that was entered for your organisation, { $name }.
+ballot-entered-if-wrong = If this is wrong, please cast the vote yourself or, once voting has closed, add a dissent.
+ballot-taken-back-title = Entered vote withdrawn
+ballot-vote-taken-back = The organisers have withdrawn the vote that they entered on behalf of { $name }.
 
 # Typed votes and codes.
 

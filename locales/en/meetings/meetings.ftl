@@ -87,7 +87,7 @@ meeting-hall-and-online = In a hall and online
 meeting-say-later = I will say later
 meeting-as-before = As before
 meeting-place-later = The place will be announced later
-meeting-link-later = the link will follow
+meeting-link-later = The link for joining will follow
 task-meeting-place = Announce the meeting’s place
 task-meeting-link = Send the meeting’s link
 task-meeting-say = Add it
@@ -125,7 +125,7 @@ label-meeting_covering_text = Covering text
 question-meeting_covering_text = <b>Covering text</b>
 
     The invitation opens with it; an email gets its greeting and signature automatically. Without one it says “We invite you to take part”.
-meeting-covering-text = We invite you to take part.
+meeting-covering-text = You are invited to attend.
 label-meeting_reply_by = Reply date
 question-meeting_reply_by = <b>By when should people reply?</b>
 
@@ -227,12 +227,12 @@ meeting-new-place = <b>New place:</b> { $place }
 meeting-time-and-place = { $when }; { $place }
 meeting-was-at = It was: <s>{ $when }</s>
 meeting-cancelled-title = Meeting cancelled: { $title }
-meeting-cancelled-news = The meeting of { $day } is cancelled
-meeting-was-planned = The meeting will not take place. It was planned for { $at }.
+meeting-cancelled-news = The meeting on { $day } is cancelled
+meeting-was-planned = It was to be held on { $at }.
 meeting-was-announced = It had been announced for { $at }.
 item-on-agenda = Item { $number } of the agenda. { $title }, { $at }
-meeting-cancelled-advice = There is no need to come. If the meeting is still in your calendar, remove it.
-meeting-recalled = You were invited to a meeting on { $at }. If it is still in your calendar, remove it.
+meeting-cancelled-advice = There is no need to come. If the meeting is still in your calendar, please remove it.
+meeting-recalled = You were invited to a meeting on { $at }. If it is still in your calendar, please remove it.
 
 meeting-cancel = Cancel meeting
 meeting-cancelling = Cancelling a meeting

@@ -78,7 +78,7 @@ code-email-subject = Your confirmation code for { $cluster }
 code-email-code = One-time code: <b>{ $code }</b>
 code-email-to-sign-in = Enter it on the page of the website where you asked for it.
 code-email-to-add = It was requested from { $requester }, to add this address to that account. If that is you, enter the code where you asked for it.
-code-email-warning = The code is valid for { $minutes } min. <b>Tell it to nobody, not even the organisers:</b> whoever enters it can vote as you. If you asked for nothing, just delete this email.
+code-email-warning = The code is valid for { $minutes } min. <b>Do not share it with anyone, even the organisers:</b> whoever enters it can vote as you. If you did not ask for it, just delete this email.
 
 # The chat's link to the website.
 menu-website = Open the website
@@ -104,6 +104,6 @@ long-job-continue = Continue here
 notice-new-session = A new sign-in to your account
 notice-new-session-body = Somebody signed in to the website through { $address }. If it was not you, open your account, remove that way to sign in, and write to the organisers.
 notice-address-added = An address was added to your account
-notice-address-added-body = The code sent to { $email } was entered from { $requester }, so the two are now one person. If it was not you, open your account, remove the address that is not yours, and write to the organisers.
+notice-address-added-body = The code sent to { $email } was entered from { $requester }, so the two now belong to one account. If it was not you, open your account, remove the address that is not yours, and write to the organisers.
 notice-address-removed = This address was removed from the account
 notice-address-removed-body = { $address } can no longer sign in or get messages. If you did not do this, write to the organisers.

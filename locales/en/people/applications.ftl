@@ -56,7 +56,7 @@ application-review = Send the application?
 application-review-who = The organisers will consider it.
 application-edit-company = Company
 application-edit-name = My name
-application-waits = Your application is sent
+application-waits = Your application has been sent
 application-waits-body = You will get a message with their decision.
 application-answer-comes = The organisers’ answer will come here. { $advice }
 application-add-email-why = Add an email address to get messages even when Telegram is unavailable.
@@ -173,16 +173,16 @@ form-send-application_message = Send
 
 # Notices.
 
-application-accepted-voter = { $name } is a member of the cluster, with a vote.
+application-accepted-voter = { $name } is a participant in the cluster, with a vote.
 application-accepted-observer = { $name } takes part in the cluster as an observer.
 application-accepted = Application accepted. Welcome!
-application-no-news = Your organisation has no meeting or ballot at the moment. We will write when there is one.
+application-no-news = Your organisation has no meetings or ballots at the moment. We will let you know when it does.
 application-describe = Describe your organisation
 application-colleague-listed = { $organisation } has a new { $role ->
         [contact] contact
        *[other] representative
     }: { $name }
-application-colleague-listed-body = The organisers have accepted their application. If this is a mistake, write to them.
+application-colleague-listed-body = The organisers have accepted this person’s application. If this is a mistake, write to them.
 application-refused = Your application to join has been declined
 application-refused-body = Reason: { $reason }
 

@@ -101,10 +101,10 @@ listing-role-notice = { $name } is now { $role ->
 listing-ended = You are no longer listed for { $name }
 listing-ended-by = The change was made by { $name }. If it is a mistake, contact the organisers.
 listing-ended-erased = The organisers have erased your personal data, so you can no longer vote or sign in.
-listing-no-longer-main = Somebody else is now the main representative of { $organisation }
-listing-no-longer-main-body = You remain a representative and can vote, but no longer add or remove colleagues.
+listing-no-longer-main = { $organisation } has a new main representative
+listing-no-longer-main-body = You remain a representative and can vote, but can no longer add or remove colleagues.
 listing-now-contact = You are now a contact of { $organisation }
-listing-now-contact-body = You get the messages, but can no longer vote.
+listing-now-contact-body = You will still get the messages, but can no longer vote.
 listing-power-now-expired = Your power of attorney for { $organisation } is now recorded as expired
 listing-power-now-expired-body = Your vote still counts, with a note that the power of attorney has expired.
 listing-ended-add-email = If you were listed again under your email, press “Enter my email” to get your access back.
@@ -114,7 +114,7 @@ power-issued = {" "}of { $value }
 power-until = , valid until { $value }
 power-expired = { $power } (expired)
 power-ends = The power of attorney of { $name } ends on { $day }
-power-ends-body = Enter the new one on the card ({ $organisation }). Otherwise this representative’s votes will count with a note that it has expired.
+power-ends-body = Please enter the new one on the representative’s card. Otherwise their votes on behalf of { $organisation } will count with a note that it has expired.
 merge-person = { $name }, { $email }
 merge-people-body = <b>Leaves the lists:</b> { $duplicate }
     <b>Remains:</b> { $survivor }
@@ -149,12 +149,12 @@ welcome-sent = The welcome was sent to { $count } { $count ->
        *[other] addresses
     }.
 welcome-title = Welcome to { $cluster }
-welcome-place = { $organisation }: you are listed as { $role ->
+welcome-place = You are listed as { $role ->
         [main] the main representative
         [representative] a representative
        *[contact] a contact
-    }.
-welcome-body = Meeting notices, ballots and announcements will come to this address. You can RSVP straight from the email. To vote and see everything else, sign in on the website or in Telegram: there is no password, we send a code to this address.
+    } of { $organisation }.
+welcome-body = Meeting notices, ballots and announcements will come to this address. You can reply to an invitation straight from the email. To vote and see everything else, sign in on the website or in Telegram. You need no password: we will send a code to this address.
 welcome-on-website = Sign in on the website
 welcome-in-telegram = Open in Telegram
 invitation-button = Invite
@@ -180,7 +180,7 @@ listing-keeps-own-address = The shared mailbox { $email } cannot go on the card 
 listing-same-mailbox = { $email } and { $listed } are the same mailbox, so the address stays as it is. Save again to keep your other changes.
 record-replaced-listing = Saved. The place in the organisation has passed to the new address. The earlier sign-in, in Telegram too, no longer gives access to it.
 listing-ended-moved = The place has moved to another record: { $name }. If that is you too, add your email in that account, and the two become one.
-welcome-body-shared = This is a shared mailbox: meeting notices, ballots and announcements will come here, and you can RSVP straight from the email. It cannot sign in or vote. Representatives need personal invitations: ask the organisers for them.
+welcome-body-shared = This is a shared mailbox: meeting notices, ballots and announcements will come here, and you can reply to an invitation straight from the email. It cannot be used to sign in or vote. Representatives need personal invitations: ask the organisers for them.
 listing-name-required = Give a name.
 listing-address-of = The cluster knows this address under the name { $name }.
 merge-is-other-person = This email belongs to somebody else: { $name }. Correct the address on the card, or delete it.

@@ -15,7 +15,7 @@ ballots-kind-poll = Опрос
 ballots-poll-open = Идёт опрос
 ballots-poll-closed = Опрос закрыт
 ballots-poll-cancelled = Опрос отозван
-ballots-awaits-vote = Ждём ваш голос
+ballots-awaits-vote = Ждём вашего голоса
 ballots-has-voted = Голос подан
 ballots-awaits-answer = Ждём вашего ответа
 ballots-has-answered = Вы ответили
@@ -130,7 +130,7 @@ absentee-not-opened = Откройте его, исправьте и разош�
 absentee-withdrawal-title = Снят вопрос с голосования, которое идёт до { $day }
 absentee-question-deleted = Один из вопросов попал в наше извещение по ошибке и удалён. Голосовать по нему не нужно.
 absentee-question-cancelled =
-    Отменено голосование по вопросу: «{ $question }». Поданные по нему голоса не учитываются.
+    Голосование по вопросу «{ $question }» отменено. Поданные по нему голоса не учитываются.
     Причина: { $reason }
 absentee-questions-left = { $count ->
         [1] На голосовании остаётся вопрос:

@@ -94,7 +94,7 @@ ballot-seat-count = { $seats } { $seats ->
 ballot-closed-on = Голосование завершено { $day }
 ballot-turnout = Проголосовали { $voted } из { $total }
 ballot-meta-open = Итоги опубликуем поимённо
-ballot-meta-secret = Тайное голосование: видно только, кто участвовал
+ballot-meta-secret = Голосование тайное, видно только, кто участвовал
 ballot-meta-paper = Тайное голосование бумажными бюллетенями
 ballot-meta-own-vote = Ваш голос — «{ $choice }»
 ballot-cancelled-title = Голосование отменено
@@ -106,7 +106,7 @@ ballot-publicity-secret = В тайном голосовании видно то
 ballot-publicity-paper = Тайное голосование бумажными бюллетенями, в зале.
 ballot-hand-totals = Голосовали поднятием рук, без поимённого учёта.
 ballot-on-paper = Бюллетени выдают в зале
-ballot-awaits-votes = Ждём голоса представителей
+ballot-awaits-votes = Ждём голосов представителей
 ballot-awaits-count = Голоса больше не принимаются, итог ещё не подведён
 ballot-progress = Ход голосования
 ballot-voted = Проголосовали
@@ -220,7 +220,7 @@ ballot-questions-remain = { $count ->
 ballot-all-answered = На все вопросы есть ответ. Открытый голос можно изменить до закрытия.
 ballot-replaced-title = Ваш голос заменён
 ballot-vote-replaced = Его заменил другой представитель, { $person }.
-ballot-vote-now = Теперь голос организации — <b>{ $choice }</b>.
+ballot-vote-now = Теперь голос организации — <b>«{ $choice }»</b>.
 
 # Votes that staff enter.
 
@@ -230,14 +230,14 @@ ballot-entering = Вы вносите голос за организацию. О
 ballot-take-back = Убрать внесённый голос
 ballot-taken-back = { $name }: внесённый голос убран.
 ballot-entered-title = Внесён ваш голос
-ballot-vote-entered = Организатор внёс { $count ->
+ballot-vote-entered = Организаторы внесли { $count ->
         [1] голос
        *[other] голоса
-    } за вашу организацию: { $name }.
+    } от имени вашей организации ({ $name }).
 ballot-entered-answer = «{ $question }» — <b>{ $choice }</b>
 ballot-entered-if-wrong = Если это ошибка, проголосуйте сами, а после закрытия добавьте особое мнение.
-ballot-taken-back-title = Внесённый голос убран
-ballot-vote-taken-back = Организатор убрал голос, внесённый за вашу организацию, { $name }.
+ballot-taken-back-title = Внесённый голос отменён
+ballot-vote-taken-back = Организаторы отменили голос, который внесли от имени вашей организации ({ $name }).
 
 # Typed votes and codes.
 

@@ -178,7 +178,7 @@ application-accepted-observer = { $name } участвует в кластере
 application-accepted = Заявка принята. Добро пожаловать!
 application-no-news = Собраний и голосований для вашей организации сейчас нет. Когда они появятся, мы напишем.
 application-describe = Рассказать об организации
-application-colleague-listed = { $organisation }: { $role ->
+application-colleague-listed = У организации { $organisation } { $role ->
         [contact] новое контактное лицо
        *[other] новый представитель
     } — { $name }

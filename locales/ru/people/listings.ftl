@@ -93,19 +93,19 @@ listing-joined-email = Пользуется сайтом и почтой
 listing-not-joined = Входа ещё не было
 listing-no-address = Нет адреса: передайте приглашение
 listing-unreachable = Сообщения не доходят
-listing-role-notice = { $organisation }: { $name } теперь { $role ->
+listing-role-notice = { $name } теперь { $role ->
         [main] основной представитель
         [representative] представитель
        *[contact] контактное лицо
-    }
+    } организации { $organisation }
 listing-ended = Вы больше не в списке организации { $name }
 listing-ended-by = Автор изменения — { $name }. Если это ошибка, свяжитесь с организаторами.
 listing-ended-erased = Организаторы стёрли ваши персональные данные, поэтому войти и голосовать вы больше не можете.
-listing-no-longer-main = { $organisation }: теперь основной представитель — другой человек
+listing-no-longer-main = У организации { $organisation } новый основной представитель
 listing-no-longer-main-body = Вы остаётесь представителем и можете голосовать, но добавлять и убирать коллег больше не можете.
-listing-now-contact = { $organisation }: вы теперь контактное лицо
+listing-now-contact = Теперь вы контактное лицо организации { $organisation }
 listing-now-contact-body = Сообщения будут приходить, но голосовать вы больше не можете.
-listing-power-now-expired = { $organisation }: ваша доверенность теперь записана как истёкшая
+listing-power-now-expired = Ваша доверенность от организации { $organisation } отмечена как истёкшая
 listing-power-now-expired-body = Ваш голос учитывается, но с пометкой, что срок доверенности истёк.
 listing-ended-add-email = Если вместо этого указали вашу почту, нажмите «Указать свою почту», и доступ вернётся.
 power-of-attorney = доверенность{ $number }{ $issued }{ $until }
@@ -114,7 +114,7 @@ power-issued = {" "}от { $value }
 power-until = , действует по { $value }
 power-expired = { $power } — срок истёк
 power-ends = { $day } истекает доверенность, по которой действует { $name }
-power-ends-body = Внесите новую в карточку ({ $organisation }). Иначе голоса этого представителя будут учтены с пометкой, что её срок истёк.
+power-ends-body = Внесите новую в карточку представителя. Иначе голоса, поданные им от имени организации { $organisation }, будут учтены с пометкой, что срок доверенности истёк.
 merge-person = { $name }, { $email }
 merge-people-body = <b>Уйдёт из списков:</b> { $duplicate }
     <b>Останется:</b> { $survivor }
@@ -151,11 +151,11 @@ welcome-sent = Приветствие отправлено на { $count } { $co
        *[many] адресов
     }.
 welcome-title = { $cluster } приветствует вас
-welcome-place = { $organisation }: вы { $role ->
+welcome-place = Вы — { $role ->
         [main] основной представитель
         [representative] представитель
        *[contact] контактное лицо
-    }.
+    } организации { $organisation }.
 welcome-body = Сюда будут приходить приглашения на собрания, голосования и объявления. На приглашение можно ответить прямо из письма. Чтобы голосовать и видеть всё остальное, войдите на сайт или в Telegram: пароль не нужен, мы пришлём код на эту почту.
 welcome-on-website = Войти на сайт
 welcome-in-telegram = Открыть в Telegram

@@ -70,7 +70,7 @@ async def test_meeting_invitation_links_materials_and_attaches_a_calendar_event(
     await cluster.sends_file(ORGANISER, "Устав.pdf", PDF, mime="application/pdf")
     await cluster.presses(ORGANISER, ru("form-send-meeting"))
     invitation = cluster.mail.emails_to(ANNA_EMAIL)[-1]
-    assert invitation["Subject"].startswith("Приглашение на 16 марта: Общее собрание")
+    assert invitation["Subject"].startswith(f"{meetings.TITLE} состоится 16 марта")
     assert "О создании кластера\r\n  Докладчик: ЦКР" in email_text(invitation)
     assert f"{ru('email-answer-by')}: до " in email_text(invitation)
     assert list(email_attachments(invitation)) == ["meeting.ics"]

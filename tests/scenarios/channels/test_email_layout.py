@@ -135,7 +135,7 @@ async def test_ballot_favours_no_option_and_says_until_when_and_for_whom(
 ) -> None:
     await absentee.send_vote(cluster)
     email = cluster.mail.emails_to(ANNA_EMAIL)[-1]
-    assert re.match(r"Голосование до \d+ марта: \w", email["Subject"])
+    assert re.match(r"Просим проголосовать до \d+ марта: \w", email["Subject"])
     assert next(iter(email_links(email))) == ru("email-vote-button", type="absentee_vote")
     assert re.search(r"\d+ марта 2026 г\., \d\d:\d\d \(\w+", latest_text(cluster))
     assert f" · {ru('body-assembly')}\n" in latest_text(cluster)

@@ -85,7 +85,7 @@ async def erase_owner(world: EmailWorld) -> None:
 async def test_footer_names_who_listed_the_address_until_consent(cluster: EmailWorld) -> None:
     text = email_text(last_email(cluster))
     assert f"Автор записи — {users.NAMES[ORGANISER][0]}" in text
-    assert "в реестре кластера: Лад" in text
+    assert "для связи с организацией Лад" in text
     browser = await WebSite(cluster).new_client().logs_in(ANNA_EMAIL)
     await browser.presses(ru("consent-agree"))
     await send_announcement(cluster)

@@ -69,7 +69,7 @@ async def test_after_a_week_of_downtime_only_relevant_notices_are_sent_once(
     await wait(restarted_again, days=1)  # that Monday is a holiday
     [extension] = texts(restarted_again, VERA, "Голосование продлено")
     assert "11 марта" in extension
-    [overdue] = texts(restarted_again, ORGANISER, "Сроки в дорожной карте прошли")
+    [overdue] = texts(restarted_again, ORGANISER, "Прошли сроки по дорожной карте")
     assert "Сайт" in overdue
     await restarted_again.app.close()
 

@@ -71,7 +71,7 @@ async def test_recall_has_the_subject_that_each_reader_has(cluster: EmailWorld) 
     await change_subject(cluster, "Совет в пятницу")
     await delete(cluster)
     _first, recall = cluster.mail.emails_to(ANNA_EMAIL)
-    assert f"Отозвано: {SUBJECT}" in recall["Subject"]
+    assert f"Отзываем сообщение «{SUBJECT}»" in recall["Subject"]
     assert "пятницу" not in email_text(recall)
     assert cluster.screen(BORIS).startswith("Отозвано\nСовет в пятницу")
 

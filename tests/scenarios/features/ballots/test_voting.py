@@ -244,7 +244,7 @@ async def test_a_phoned_vote_is_told_at_once_and_can_be_taken_back(cluster):
         cluster, ballot, FIRST_NAME, ru("ballot-choice-for")
     )
     for account in (FIRST, COLLEAGUE):
-        assert f"внёс голос за вашу организацию: {FIRST_NAME}" in cluster.screen(account)
+        assert f"от имени вашей организации ({FIRST_NAME})" in cluster.screen(account)
         assert "«Утвердить план» — За" in cluster.screen(account)
     assert "внесён организатором" in await cluster.presses(FIRST, ru("ballot-to-card"))
 

@@ -147,7 +147,7 @@ async def test_a_poll_is_answered_and_its_result_is_a_post(cluster: World, group
     await send_date_poll(cluster)
     await wait(cluster)
     assert "Ответ записан" in await press_in_group(cluster, group, ANNA, "11 марта")
-    assert "Ответ снят" in await press_in_group(cluster, group, ANNA, "11 марта")
+    assert "снят" in await press_in_group(cluster, group, ANNA, "11 марта")
     await press_in_group(cluster, group, BORIS, "10 марта")
     await press(cluster, ORGANISER, ClosePoll(1))
     assert "закрыт" in await press_in_group(cluster, group, ANNA, "11 марта")
@@ -246,7 +246,7 @@ async def test_milestones_of_one_week_make_one_post_and_their_lateness_none(
         await roadmap.add_item(cluster, title, roadmap.NOBODY, "12.03.2026", ru("phase-initiation"))
     await roadmap.list_messages_of_days(cluster, 14)
     [post] = list_posts(cluster, group)
-    assert post.startswith("Скоро сроки в дорожной карте")
+    assert post.startswith("Приближаются сроки по дорожной карте")
     assert "• Каталог\nСрок — 12 марта" in post
     assert "example" not in post
     assert "Каталог" in await press_in_group(cluster, group, BORIS, ru("roadmap-show"))

@@ -61,7 +61,7 @@ async def test_guest_is_reminded_the_day_before(cluster: EmailWorld) -> None:
     for _ in range(14 * 4 - 1):
         await wait(cluster, hours=6)
     _notice, reminder = cluster.mail.emails_to(GUEST_EMAIL)
-    assert "Напоминание" in reminder["Subject"]
+    assert "начнётся" in reminder["Subject"]
     assert meetings.PLACE in email_text(reminder)
 
 

@@ -119,7 +119,7 @@ async def test_who_signed_in_on_the_website_is_the_same_person_in_telegram(world
     vera = await sign_in(world)
     await vera.presses(ru("consent-agree"))
     assert ORGANISATION in await join_in_telegram(world)
-    assert "теперь это один человек" in mailbox(world, EMAIL)[-1]
+    assert "у этих адресов одна учётная запись" in mailbox(world, EMAIL)[-1]
     assert f"ID {VERA}" in await vera.opens("/account")
 
 

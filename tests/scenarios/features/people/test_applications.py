@@ -134,7 +134,7 @@ async def test_known_organisation_keeps_its_details_and_is_told(cluster: World) 
     await cluster.presses(ORGANISER, ru("form-back"), ru("application-accept-representative"))
 
     assert await cluster.rows("SELECT * FROM organisations") == before
-    assert "ООО «Обь-Имплант»: новый представитель — Анна Новая" in cluster.screen(COLLEAGUE)
+    assert "ООО «Обь-Имплант» новый представитель — Анна Новая" in cluster.screen(COLLEAGUE)
 
 
 async def test_applicant_becomes_main_if_there_is_none_and_a_former_participant_returns(

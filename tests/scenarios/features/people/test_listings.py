@@ -549,7 +549,7 @@ async def test_everybody_is_welcomed_once_and_the_email_proves_nothing(cluster: 
     assert IMPLANT.name not in waiting
     await cluster.presses(ORGANISER, ru("welcome-everybody", count=1))
     [welcome] = emails_to(cluster, ORLOVAS_EMAIL)
-    assert f"{LAD}: вы основной представитель" in welcome
+    assert f"Вы — основной представитель организации {LAD}" in welcome
     assert LUCH in welcome
     assert "/login?email=orlova%40example.org" in welcome
     assert re.findall(r"start[=/]([\w-]+)", welcome) == ["email"]
@@ -630,7 +630,7 @@ async def test_the_end_of_a_power_of_attorney_is_warned_of_once(cluster: EmailWo
         cluster.clock.tick(days=days)
         await cluster.settle()
         for person in (ANNA, COLLEAGUE):
-            assert str(cluster.messages(person)).count("Доверенность действует по") == warnings
+            assert str(cluster.messages(person)).count("истекает доверенность") == warnings
     assert "срок истёк" in await cluster.says(ANNA, "/organisation")
 
 

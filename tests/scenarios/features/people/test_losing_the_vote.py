@@ -124,4 +124,4 @@ async def test_a_director_is_told_that_another_has_become_main(cluster: EmailWor
         await press(cluster, ORGANISER, callbacks.MakeMain(listing_id, callbacks.Place.CARD))
     await cluster.settle()
     [message] = cluster.messages(DIRECTOR)[seen:]
-    assert "теперь основной представитель" in message["text"]
+    assert "новый основной представитель" in message["text"]

@@ -427,7 +427,7 @@ async def test_poll_closes_after_five_working_days_and_leaves_no_formal_trace(cl
     await cluster.presses(FIRST, "В зале")
     world = await cluster.restart()
     await advance_time(world, days=8, hours=8, minutes=1)  # one of them is a holiday
-    assert "Больше всего голосов (1) — за вариант: В зале." in world.screen(SECOND)
+    assert "Больше всего голосов (1) набрал вариант «В зале»." in world.screen(SECOND)
     assert not await is_awaited(world, SECOND)
     [(alert, _)] = await dispatch_callbacks(world, SECOND, ["pollans:1:2:1:1"])
     assert alert == "Опрос закрыт."

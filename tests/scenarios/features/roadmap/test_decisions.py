@@ -52,7 +52,7 @@ async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -
     [news] = [text for text in messages if "Голосование об орг" in text]
     assert "Выполнено: " in news
     assert "в форме автономной некоммерческой организации" in news
-    assert "Исполнитель" not in news
+    assert "Ответственный" not in news
     assert "\nМатрица" in news.partition("Дальше, до ")[2]
 
 

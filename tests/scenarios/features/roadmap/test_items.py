@@ -148,7 +148,7 @@ async def test_milestone_is_renamed_and_deleted(cluster: World) -> None:
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     await wait(cluster)
     [recall] = texts(cluster, OWNER, "Каталог")
-    assert recall.startswith("Отозвано: Каталог")
+    assert recall.startswith("Отозвано\nКаталог")
     assert "Выполнять его и отчитываться не нужно" in cluster.screen(OWNER)
     assert "В дорожной карте пока пусто" in await cluster.says(OWNER, "/roadmap")
     assert await list_messages_of_days(cluster, 55, OWNER, OTHER) == [[], []]

@@ -118,7 +118,7 @@ async def test_step_without_an_owner_is_no_task_even_after_an_edit(cluster: Worl
 
     card = await edit_fields(cluster, ORGANISER, {ru("label-action_due"): "05.03.2026"})
 
-    assert "Исполнитель" not in card
+    assert "Ответственный" not in card
     assert ru("template-founding_decision") not in await cluster.says(ORGANISER, "/desk")
 
 

@@ -58,7 +58,7 @@ async def test_only_the_owner_and_staff_are_told_or_shown_that_an_item_is_late(l
     paths = ["/roadmap", "/action-items/1", "/action-items/2"]
     for person, is_shown in ((OWNER, True), (ORGANISER, True), (OTHER, False)):
         texts = str([message["text"] for message in late.messages(person)])
-        assert ("Сроки в дорожной карте прошли" in texts) is is_shown
+        assert ("Прошли сроки по дорожной карте" in texts) is is_shown
         assert bool(LATE.search(await late.says(person, "/roadmap"))) is is_shown
 
         page = await telegram_user_browser(late, person)

@@ -63,12 +63,12 @@ async def test_milestones_of_one_day_share_their_messages_and_then_there_is_sile
 
     assert messages == []
     assert all(title in text for text in owner for title in ("Каталог", "Сайт", "Выставка"))
-    assert headings(staff) == ["Сроки в дорожной карте прошли"]
+    assert headings(staff) == ["Прошли сроки по дорожной карте"]
     assert headings(owner) == [
-        "Скоро сроки в дорожной карте",
+        "Приближаются сроки по дорожной карте",
         "Напоминание о пунктах дорожной карты",
         "Напоминание о пунктах дорожной карты",
-        "Сроки в дорожной карте прошли",
+        "Прошли сроки по дорожной карте",
     ]
     states = await cluster.rows(f"SELECT DISTINCT state FROM jobs WHERE kind = '{REMIND_JOB}'")
     assert ("waiting",) not in states

@@ -117,7 +117,7 @@ async def test_an_organiser_without_an_organisation_can_be_an_assignee(cluster: 
     shown = await press(cluster, ORGANISER, ShowActionItems(1))
     assert "Выполнено 2 марта · Организаторы" in shown
     card = await cluster.presses(ORGANISER, "Разослать протокол")
-    assert "Исполнитель — организаторы" in card
+    assert "Ответственный — организаторы" in card
 
 
 async def test_everybody_means_the_members_of_the_meetings_body(cluster: World) -> None:

@@ -102,7 +102,7 @@ async def test_recall_names_the_notice_by_its_title_and_only_to_its_readers(
     assert recalls.keys() == notices.keys() != set()
     for person_id, recall in recalls.items():
         notice = notices[person_id]
-        assert recall.title == f"Отозвано: {notice.email_subject or notice.title}"
+        assert recall.title == f"Отзываем сообщение «{notice.email_subject or notice.title}»"
         assert recall.heading.eyebrow == ru(f"record-name-{record_type.name}")
         assert "Мы направили вам сообщение " in plain_spaces(recall.html)
         assert ru("record-recalled") in plain_spaces(recall.html)
