@@ -43,7 +43,6 @@ group-code-refused = This link is incomplete, used or expired. Copy all of it, o
 
 ## Posts
 
-group-online = Online
 group-new-meeting-date = New time: { $when }
 group-new-poll-deadline = New deadline of the poll: { $at }
 group-new-vote-deadline = New deadline of the vote: { $at }
@@ -64,7 +63,6 @@ group-voted = { $count ->
 group-vote = Vote
 group-open = Details
 group-meeting-results = Results of the meeting
-group-vote-results = Results of the remote ballot
 group-milestone-line = • { $text }
 group-milestone-due = Due on { $due }.
 

@@ -43,7 +43,6 @@ group-code-refused = Ссылка неполная, уже использова�
 
 ## Posts
 
-group-online = Онлайн
 group-new-meeting-date = Новое время: { $when }
 group-new-poll-deadline = Новый срок опроса: { $at }
 group-new-vote-deadline = Новый срок голосования: { $at }
@@ -66,7 +65,6 @@ group-voted = { $count ->
 group-vote = Голосовать
 group-open = Подробнее
 group-meeting-results = Итоги собрания
-group-vote-results = Итоги заочного голосования
 group-milestone-line = • { $text }
 group-milestone-due = Срок — { $due }
 

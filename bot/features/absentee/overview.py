@@ -211,9 +211,9 @@ def show_closed_ballots(request: Request) -> Screen:
 
 def _closed_row(item: ClosedBallot | Poll) -> Row:
     if isinstance(item, Poll):
-        state = Text("ballots-poll-closed")
+        state = Text("poll-state-closed")
         if item.cancel_reason:
-            state = Text("ballots-poll-cancelled")
+            state = Text("poll-state-cancelled")
         return Row(item.question, link=callbacks.ShowPoll(item.id), status=Status(state))
 
     ballot = item.to_ballot()

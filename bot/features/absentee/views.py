@@ -387,7 +387,7 @@ def _tell_results(vote: AbsenteeVote, outcomes: Mapping[int, Outcome]) -> list[B
 def withdrawn_row(ballot: Ballot) -> Row:
     """Return a cancelled question. Unless it was counted, its words may have been the mistake."""
     news = Text("absentee-question-withdrawn")
-    reason = Text.of("ballot-reason", reason=ballot.cancel_reason)
+    reason = Text.of("record-reason", reason=ballot.cancel_reason)
     link = callbacks.ShowBallot(ballot.id)
     if ballot.verdict:
         return Row(show_wording(ballot), [news, reason], link=link)

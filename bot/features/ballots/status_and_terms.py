@@ -140,7 +140,7 @@ def unsent_status(context: Context, vote: Meeting) -> Status:
 
 def cancelled_callout(reason: str) -> Callout:
     return Callout(
-        "neutral", Text("ballot-cancelled-title"), text=Text.of("ballot-reason", reason=reason)
+        "neutral", Text("ballot-cancelled-title"), text=Text.of("record-reason", reason=reason)
     )
 
 

@@ -34,7 +34,7 @@ def reword_entries(
             label = question_heading.title(ballot)
         facts.append((label, status_and_terms.choice_text(ballot, vote.choice)))
     return notice.reworded_for_email(
-        Heading(show_question(meeting.title), eyebrow=Text("email-kind-vote-entered")),
+        Heading(show_question(meeting.title), eyebrow=Text("ballot-entered-title")),
         Text.of("email-vote-entered", count=len(entries)),
         Facts(facts),
         Text("ballot-entered-if-wrong"),
@@ -43,7 +43,7 @@ def reword_entries(
 
 def reword_taken_back(notice: Screen, ballot: Ballot, organisation: str) -> Screen:
     return notice.reworded_for_email(
-        Heading(question_heading.title(ballot), eyebrow=Text("email-kind-vote-taken-back")),
+        Heading(question_heading.title(ballot), eyebrow=Text("ballot-taken-back-title")),
         Text("email-vote-taken-back"),
         Facts({"email-organisation": organisation}),
     )
@@ -53,7 +53,7 @@ def reword_replaced(
     notice: Screen, ballot: Ballot, person: str | None, new_choice: Text | None
 ) -> Screen:
     return notice.reworded_for_email(
-        Heading(question_heading.title(ballot), eyebrow=Text("email-kind-vote-replaced")),
+        Heading(question_heading.title(ballot), eyebrow=Text("ballot-replaced-title")),
         Text.of("email-vote-replaced", person=person),
         new_choice,
     )

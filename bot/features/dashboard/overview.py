@@ -143,7 +143,7 @@ def _with_quorum(figure: Figure, needed: int) -> Figure:
     """Mark the quorum on a figure, and say how many are missing. A body may need no quorum."""
     if not needed:
         return figure
-    figure = replace(figure, mark=Mark(needed, Text.of("overview-quorum-mark", needed=needed)))
+    figure = replace(figure, mark=Mark(needed, Text.of("attendance-quorum-mark", needed=needed)))
     if figure.done >= needed:
         return replace(figure, note=Text("overview-quorum-reached"))
     note = Text.of("overview-quorum-missing", count=needed - figure.done)
@@ -223,7 +223,7 @@ def _poll_figure(request: Request, poll: Poll) -> Figure:
     figure = _with_quorum(figure, quorum_needed(rule, len(voter_ids)))
     return replace(
         figure,
-        note=Text.of("overview-best-day", day=short_day(request, dates[best_key])),
+        note=Text.of("poll-best-date", day=short_day(request, dates[best_key])),
         without_total=Text.of("overview-can-come-count", count=counts[best_key]),
     )
 

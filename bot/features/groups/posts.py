@@ -150,7 +150,7 @@ def _meeting_card(context: Context, meeting: Meeting) -> Screen:
         was_planned = Text.of("meeting-was-planned", at=meeting.starts_at)
         move = describe_untold_move(context, meeting)
         return screen(Heading(Text.of("meeting-cancelled-title", title=title)), was_planned, move)
-    place: Value = _public(meeting.place) if meeting.place else Text("group-online")
+    place: Value = _public(meeting.place) if meeting.place else Text("meeting-format-online")
     if meeting.lacks_place:
         place = Text("meeting-place-later")
     meta = [Meta(Icon.CLOCK, Capitalised(period(context, meeting))), Meta(Icon.PLACE, place)]
@@ -238,7 +238,7 @@ def _results(context: Context, meeting: Meeting) -> Screen | None:
         return None
 
     if meeting.is_remote:
-        heading = Heading(Text("group-vote-results"))
+        heading = Heading(Text("absentee-results-title"))
     else:
         heading = Heading(Text("group-meeting-results"), summary=_public(meeting.title))
     blocks: list[Block | None] = [heading]

@@ -95,7 +95,6 @@ ballot-meta-secret = The ballot is secret, and shows only who took part
 ballot-meta-paper = Secret ballot on paper
 ballot-meta-own-vote = Your vote was “{ $choice }”
 ballot-cancelled-title = This ballot was cancelled
-ballot-reason = Reason: { $reason }
 ballot-altered-title = The result cannot be trusted
 ballot-altered = This ballot’s records are damaged, or were changed outside the bot. Please tell the organisers.
 ballot-publicity-open = Until the close a vote can be changed, and nobody sees the others’ votes. They are then published by name.

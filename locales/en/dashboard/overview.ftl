@@ -35,7 +35,6 @@ overview-can-come = of { $total } { $count ->
         [one] is able to come
        *[other] are able to come
     }
-overview-quorum-mark = quorum of { $needed }
 overview-quorum-reached = There is a quorum
 overview-quorum-expected = Enough for a quorum
 overview-quorum-missing = { $count ->
@@ -43,7 +42,6 @@ overview-quorum-missing = { $count ->
        *[other] { $count } more organisations are
     } needed
 overview-in-hall = The ballot is open in the hall
-overview-best-day = { $day } suits most
 
 overview-vote-closes = A ballot closes
 overview-poll-closes = A poll closes

@@ -98,7 +98,6 @@ ballot-meta-secret = Голосование тайное, видно тольк�
 ballot-meta-paper = Тайное голосование бумажными бюллетенями
 ballot-meta-own-vote = Ваш голос — «{ $choice }»
 ballot-cancelled-title = Голосование отменено
-ballot-reason = Причина: { $reason }
 ballot-altered-title = Итогу нельзя верить
 ballot-altered = Данные этого голосования повреждены или изменены в обход бота. Сообщите организаторам.
 ballot-publicity-open = До закрытия голос можно изменить, и чужих голосов никто не видит. Затем их опубликуем поимённо.

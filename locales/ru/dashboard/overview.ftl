@@ -46,7 +46,6 @@ overview-can-come = { $count ->
         [few] из { $total } смогут прийти
        *[other] из { $total } смогут прийти
     }
-overview-quorum-mark = кворум — { $needed }
 overview-quorum-reached = Кворум есть
 overview-quorum-expected = Для кворума достаточно
 overview-quorum-missing = { $count ->
@@ -55,7 +54,6 @@ overview-quorum-missing = { $count ->
        *[other] Нужно ещё { $count } организаций
     }
 overview-in-hall = Голосование идёт в зале
-overview-best-day = Удобнее всего { $day }
 
 overview-vote-closes = Закроется голосование
 overview-poll-closes = Закроется опрос
