@@ -119,7 +119,7 @@ async def test_an_announcement_is_emailed_at_night_and_a_reminder_in_the_morning
         await cluster.settle()
     assert [email["Subject"] for email in cluster.mail.emails_to(ANNA_EMAIL)[before:]] == [
         ANNOUNCEMENT_SUBJECT,
-        f"Напоминание: {meetings.TITLE}",
+        f"Просим ответить на приглашение: {meetings.TITLE}",
     ]
 
 

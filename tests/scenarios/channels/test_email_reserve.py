@@ -75,7 +75,7 @@ async def test_after_a_day_without_telegram_everybody_has_each_notice_once_and_h
     for address in (ANNA_EMAIL, LISTED_EMAIL):
         emails = cluster.mail.emails_to(address)
         subjects = [str(email["Subject"]) for email in emails]
-        [notice] = [email for email in emails if email["Subject"].startswith("Приглашение")]
+        [notice] = [email for email in emails if "состоится" in email["Subject"]]
         assert list(email_attachments(notice)) == ["meeting.ics"]
         assert subjects.count(ANNOUNCEMENT_SUBJECT) == 1
         assert sum("протокол № 1" in subject.lower() for subject in subjects) == 1

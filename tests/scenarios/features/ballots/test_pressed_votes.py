@@ -100,7 +100,7 @@ async def test_an_edit_of_a_power_of_attorney_is_logged_without_its_details(clus
     log = await press(cluster, THIRD, ShowActivity())
     assert f"изменены сведения о доверенности — Человек {SECOND}" in log
     assert "секрет" not in log + str(await cluster.rows("SELECT entry FROM journal"))
-    assert len(texts(cluster, SECOND, "записана как истёкшая")) == 1
+    assert len(texts(cluster, SECOND, "отмечена как истёкшая")) == 1
 
 
 @pytest.mark.parametrize("steps_down", [False, True])

@@ -135,7 +135,7 @@ async def test_only_a_colleague_whose_vote_is_replaced_is_told(cluster):
     assert f"✓ Голос {FIRST_NAME}: за" in await open_card(cluster, COLLEAGUE, ballot)
     await cluster.presses(COLLEAGUE, ru("ballot-choice-against"))
     assert "Человек 592" in cluster.screen(FIRST)
-    assert "Теперь голос организации — Против" in cluster.screen(FIRST)
+    assert "Теперь голос организации — «Против»" in cluster.screen(FIRST)
     assert await list_votes(cluster) == [(1, "against", "own")]
 
 
@@ -249,7 +249,7 @@ async def test_a_phoned_vote_is_told_at_once_and_can_be_taken_back(cluster):
     assert "внесён организатором" in await cluster.presses(FIRST, ru("ballot-to-card"))
 
     await cluster.presses(ORGANISER, ru("ballot-take-back"))
-    assert "убрал голос" in cluster.screen(FIRST)
+    assert "отменили голос" in cluster.screen(FIRST)
     assert await list_votes(cluster) == []
 
 

@@ -155,7 +155,7 @@ async def test_a_poll_is_answered_and_its_result_is_a_post(cluster: World, group
     await wait(cluster)
     card, result = list_posts(cluster, group)
     assert "Ответила 1 организация из 2" in card
-    assert "за вариант: вт, 10 марта" in result
+    assert "набрал вариант «вт, 10 марта" in result
 
 
 async def test_a_vote_is_cast_in_private_and_its_result_is_a_post(
@@ -288,7 +288,7 @@ async def test_typed_contacts_and_codes_are_left_out(
     await press(cluster, ORGANISER, ClosePoll(1))
     await wait(cluster)
     await wait(cluster)
-    assert list_posts(cluster, group, f"за вариант: {posted}")
+    assert list_posts(cluster, group, f"набрал вариант «{posted}»")
 
 
 async def test_questions_keep_their_numbers_when_one_is_withdrawn(

@@ -640,7 +640,7 @@ async def test_a_renewed_power_of_attorney_is_not_warned_of(cluster: EmailWorld)
     await enter_power(cluster, "2027-03-31")
     cluster.clock.tick(days=20)
     await cluster.settle()
-    assert "Доверенность действует" not in str(cluster.messages(COLLEAGUE))
+    assert "истекает доверенность" not in str(cluster.messages(COLLEAGUE))
 
 
 @pytest.mark.parametrize("is_still_listed", [True, False])

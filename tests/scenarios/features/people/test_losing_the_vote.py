@@ -69,7 +69,7 @@ ACTS = {
     make_contact: "голосовать вы больше не можете",
     erase: "стёрли ваши персональные данные",
     merge: "Вы больше не в списке",
-    expire_power: "записана как истёкшая",
+    expire_power: "отмечена как истёкшая",
 }
 
 
@@ -124,4 +124,4 @@ async def test_a_director_is_told_that_another_has_become_main(cluster: EmailWor
         await press(cluster, ORGANISER, callbacks.MakeMain(listing_id, callbacks.Place.CARD))
     await cluster.settle()
     [message] = cluster.messages(DIRECTOR)[seen:]
-    assert "новый основной представитель" in message["text"]
+    assert "основной представитель" in message["text"]

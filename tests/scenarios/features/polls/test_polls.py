@@ -373,8 +373,8 @@ async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
     assert "Какой день" not in cluster.screen(THIRD)
     card = await cluster.presses(FIRST, "11 марта")
     assert "Кворум соберётся 11 марта." in card
-    assert "Ответили 1 из 2" in card
-    assert card.count("Ответили") == 1
+    assert "Ответила 1 из 2" in card
+    assert card.count("Ответила") == 1
     await cluster.says(THIRD, "/ballots")
     assert "\nСовет\n" in await cluster.presses(THIRD, "Какой день")
     assert "11 марта" not in str(cluster.labels(THIRD))
@@ -419,7 +419,7 @@ async def test_answer_follows_a_merge(cluster: World):
     card = await cluster.presses(SECOND, "Где встретимся")
     assert "В зале — 1" in card
     assert f"{SECOND_NAME}\nВ зале" in await read_grid(cluster, THIRD)
-    assert "Ответили 1 из 3" in card
+    assert "Ответила 1 из 3" in card
 
 
 async def test_poll_closes_after_five_working_days_and_leaves_no_formal_trace(cluster: World):

@@ -176,7 +176,8 @@ async def test_an_email_links_to_its_files_and_the_links_close(tmp_path: Path) -
         history = await delete(world)
         assert "письмо не удалить" in history.partition(ANNAS_ORGANISATION)[2]
         assert (await page.client.get(link)).status_code == httpx.codes.NOT_FOUND
-        assert RECALLED.replace("\n", ": ") in email_text(world.mail.emails_to(ANNA_EMAIL)[-1])
+        recall = email_text(world.mail.emails_to(ANNA_EMAIL)[-1])
+        assert "Отзываем сообщение «Собрание переносится на пятницу»" in recall
 
 
 # A copy that is on its way
