@@ -166,7 +166,7 @@ email-vote-entered = The organisers have entered { $count ->
     } on your organisation’s behalf.
 email-vote-is-over = The questions below were put to a remote ballot. Votes are no longer being accepted.
 email-vote-replaced = Your vote on this question has been replaced by another representative, { $person }.
-email-vote-taken-back = The organisers have withdrawn the vote that they entered on your organisation’s behalf on this question. It no longer counts.
+email-vote-taken-back = The organisers have withdrawn the vote on this question that they had entered on your organisation’s behalf. It no longer counts.
 email-poll-opening = We would be grateful for your organisation’s answer to this question.
 
 ## The footer, and stopping the mail
