@@ -154,7 +154,7 @@ welcome-place = You are listed as { $role ->
         [representative] a representative
        *[contact] a contact
     } of { $organisation }.
-welcome-body = Meeting notices, ballots and announcements will come to this address. You can reply to an invitation straight from the email. To vote and see everything else, sign in on the website or in Telegram. You need no password: we will send a code to this address.
+welcome-body = Meeting notices, ballots and announcements will come to this address. You can RSVP straight from the email. To vote and see everything else, sign in on the website or in Telegram: there is no password, we send a code to this address.
 welcome-on-website = Sign in on the website
 welcome-in-telegram = Open in Telegram
 invitation-button = Invite

@@ -258,7 +258,7 @@ async def test_tabs_list_polls_too_and_show_outcomes(cluster: World):
     assert ru("ballots-none") in await cluster.says(ANNA, "/ballots")
     shown = await cluster.presses(ANNA, ru("ballots-tab-closed"))
     assert "Где провести форум?\nРешение принято · Омск" in shown
-    assert f"Когда обедаем?\n{ru('ballots-poll-closed')}" in shown
+    assert f"Когда обедаем?\n{ru('poll-state-closed')}" in shown
 
 
 @pytest.mark.essential
