@@ -129,7 +129,7 @@ def _member_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
     if meeting := _find_meeting_at_hand(request):
         due_soon = [task for task in tasks if _is_due_soon(request, task)]
         previews = _preview_tasks(request, due_soon[:MAX_PREVIEWS])
-        return meeting.append(*previews).append_buttons(show_tasks, *others)
+        return meeting.append(*filter(None, previews)).append_buttons(show_tasks, *others)
     urgent = dashboard_sections.find_urgent(request)
     blocks: Sequence[Block | None]
     if urgent and urgent.primary_button:

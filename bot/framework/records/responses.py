@@ -427,7 +427,7 @@ def _to_tasks(context: Context, awaited: Sequence[Response]) -> dict[Subject, Ta
     return tasks
 
 
-def _describe_duty(context: Context, subject: Subject, due_at: datetime) -> Text:
+def _describe_duty(context: Context, subject: Subject, due_at: datetime) -> Text | None:
     """Return "Vote by 11 January, 18:00", or say that a late answer is still awaited."""
     if due_at < context.now:
         return joined(Text.of("response-task", type=subject.type), was_due(context, due_at))

@@ -4,9 +4,9 @@ note-title = Неделя в кластере
 note-placeholder = Посмотрите, какие дела ждут вас на этой неделе.
 note-eyebrow = Неделя в кластере · { $day }
 note-task-count = { $count ->
-        [one] вас ждёт { $count } дело
-        [few] вас ждут { $count } дела
-       *[other] вас ждут { $count } дел
+        [one] вас ждёт { $count } задача
+        [few] вас ждут { $count } задачи
+       *[other] вас ждут { $count } задач
     }
 note-event-count = { $count ->
         [one] впереди { $count } событие
@@ -14,12 +14,12 @@ note-event-count = { $count ->
        *[other] впереди { $count } событий
     }
 note-start-with-task = Начните с самого срочного.
-note-start-with-event = Срочных дел нет. Вот ближайшее событие.
-note-other-tasks = Другие дела
+note-start-with-event = Срочных задач нет. Вот ближайшее событие.
+note-other-tasks = Другие задачи
 note-more-tasks = И ещё { $count ->
-        [one] { $count } дело
-        [few] { $count } дела
-       *[other] { $count } дел
+        [one] { $count } задача
+        [few] { $count } задачи
+       *[other] { $count } задач
     }
 note-more-events = И ещё { $count ->
         [one] { $count } событие

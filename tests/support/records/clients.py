@@ -10,6 +10,7 @@ from typing import Self, TypeVar
 from urllib.parse import unquote, urlsplit
 
 from bot.channels.web import urls
+from bot.features.roadmap import forms as roadmap
 from bot.framework import acting
 from bot.framework.callbacks import Callback, StartLongJob
 from bot.framework.confirmation import Confirm
@@ -24,6 +25,7 @@ from bot.framework.forms.engine import (
 )
 from bot.framework.forms.fields import as_typed, is_asked_apart
 from bot.framework.forms.questions import picked_ids
+from bot.framework.forms.reading import TEXTS_KEY
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.records.declaration import RecordType
 from bot.framework.request import Request, Sender
@@ -112,7 +114,11 @@ class Client(ABC):
             )
         )
         draft = await self.find_draft()
-        hidden = draft.answers.get(HIDDEN_KEY, "").split() if draft else ()
+        hidden = set()
+        if draft:
+            form = self.world.app.context.forms[draft.form].form
+            only_edited = plan.keys() - form.questions_by_key.keys()
+            hidden = {*draft.answers.get(HIDDEN_KEY, "").split(), *only_edited}
         await self.fill({key: sample for key, sample in plan.items() if key not in hidden})
         await self.submit()
         found = self.find(EditRecord, record_type=record_type.name)
@@ -213,7 +219,14 @@ class ChatClient(Client):
                 return
             form = self.world.app.context.forms[draft.form].form
             question = current_question(form, draft)
-            if form.is_sent_at_once and not form.questions[-1].accepts_files:
+            if form is roadmap.ITEM_FORM and roadmap.DUE in pending:
+                # A milestone in one line gets a review, on which its owner can be named.
+                text, due = pending.pop(roadmap.TEXT), pending.pop(roadmap.DUE)
+                await self.world.says(self.account, f"{text.entered} — {due.entered}")
+                await self._read_chat()
+                continue
+            has_review = not form.is_sent_at_once or TEXTS_KEY in draft.answers
+            if not has_review and not form.questions[-1].accepts_files:
                 # Without a review, a chat can change a default only by editing afterwards.
                 pending = {key: each for key, each in pending.items() if key not in form.defaults}
             if form.is_sent_at_once and form.questions[-1].accepts_files and len(pending) > 1:
