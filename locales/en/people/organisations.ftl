@@ -172,8 +172,8 @@ status-review-effect = { $new ->
         [True] {" "}We will tell it at once.
        *[False] {""}
     }
-status-keep-vote = Keep its vote
-status-remove-vote = Remove its vote
+status-keep-vote = Leave it
+status-remove-vote = Change status
 status-changed = { $name } { $status ->
         [votes] now has a vote
         [observes] is now an observer

@@ -172,8 +172,8 @@ status-review-effect = { $new ->
         [True] {" "}Мы сразу сообщим ей об этом.
        *[False] {""}
     }
-status-keep-vote = Оставить голос
-status-remove-vote = Снять голос
+status-keep-vote = Не менять
+status-remove-vote = Изменить статус
 status-changed = { $name } { $status ->
         [votes] получает право голоса
         [observes] теперь наблюдатель
