@@ -295,7 +295,7 @@ def _send_minutes_again(request: Request) -> None:
     buttons = minutes_messages.notice_buttons(
         unsigned, content, language=request.language, is_asked=True, may_dissent=False
     )
-    reminder = minutes_messages.reminder(request, unsigned, content).append_buttons(*buttons)
+    reminder = minutes_messages.reminder(unsigned, content).append_buttons(*buttons)
     queue_message(request, reminder, minutes.REMINDER, Subject("minutes", edition.meeting_id))
 
 

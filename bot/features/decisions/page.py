@@ -105,7 +105,6 @@ def _adoption_callout(request: Request, decision: Decision) -> Callout:
         buttons.append(extract.as_primary())
     buttons.append(Button(Text("decision-minutes"), callbacks.ShowMinutes(decision.meeting_id)))
 
-    text: Text | None
     if ballot := decision.ballot:
         title = Text("decision-adopted")
         text = _LEGAL_FORCE_SENTENCES[ballot.terms.legal_force]
@@ -113,7 +112,7 @@ def _adoption_callout(request: Request, decision: Decision) -> Callout:
         title = Text("decision-adopted-without-vote")
         minutes = request.store.minutes
         content = minutes.load_content(minutes.get_latest(decision.meeting_id))
-        text = lines(_LEGAL_FORCE_SENTENCES[content.legal_force], Text("decision-typed-is-signed"))
+        text = _LEGAL_FORCE_SENTENCES[content.legal_force]
     if decision.repealed_by_id:
         return Callout("neutral", title, text=text, buttons=buttons)
     return Callout("good", title, text=text, buttons=buttons)

@@ -155,7 +155,7 @@ class MinutesDocument:
         subtitles = []
         if content.is_remote:
             subtitles.append(self._translate("minutes-doc-of-absentee-vote"))
-        elif content.title != body:
+        elif content.title.casefold() not in body.casefold():  # or it would only repeat that line
             subtitles.append(content.title)
         if edition is None:
             subtitles.append(self._translate("minutes-doc-draft"))

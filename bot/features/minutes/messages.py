@@ -23,7 +23,6 @@ from bot.features.minutes.views import (
     title,
 )
 from bot.framework.i18n import Language
-from bot.framework.request import Context
 from bot.framework.screen import (
     Attachments,
     Button,
@@ -65,7 +64,7 @@ def notice(edition: Edition, content: Content) -> Screen:
     return message
 
 
-def ask_to_sign(context: Context, message: Screen, edition: Edition, content: Content) -> Screen:
+def ask_to_sign(message: Screen, edition: Edition, content: Content) -> Screen:
     """Add the request for a signature to a notice, and to the subject of its email."""
     subject = Text.of(
         "email-subject-minutes-to-sign",
@@ -73,15 +72,15 @@ def ask_to_sign(context: Context, message: Screen, edition: Edition, content: Co
         title=show_question(content.title),
     )
     request = Callout("warning", Text("minutes-you-are-asked"))
-    prompt = Closing(sign_prompt(context, edition, content))
+    prompt = Closing(sign_prompt(edition, content))
     message = message.amend_heading(text=chat_heading(edition, content, is_asked=True).text)
     return message.append(NotInChat(request), ChatOnly(prompt)).amend_email(subject=subject)
 
 
-def reminder(context: Context, edition: Edition, content: Content) -> Screen:
+def reminder(edition: Edition, content: Content) -> Screen:
     """Return the minutes again, for the person who has yet to sign them."""
     message = notice(edition, content).prepend(Text("minutes-reminder"))
-    message = message.append(ChatOnly(Closing(sign_prompt(context, edition, content))))
+    message = message.append(ChatOnly(Closing(sign_prompt(edition, content))))
     subject = Text.of("email-subject-minutes-reminder", title=show_question(content.title))
     heading = Heading(
         _email_subject(title(edition, content.day), content),

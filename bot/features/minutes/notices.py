@@ -140,7 +140,7 @@ def _prepare_notices(
             paragraphs.append(Closing(assigned[person_id]))
         message = notice.append(*paragraphs)
         if is_asked:
-            message = messages.ask_to_sign(context, message, edition, content)
+            message = messages.ask_to_sign(message, edition, content)
         buttons = list_buttons(
             language=Language(language), is_asked=is_asked, may_dissent=may_dissent
         )

@@ -83,19 +83,15 @@ def _draft_screen(request: Request, state: MinutesState) -> Screen:
     meeting = state.meeting
     content = collect(request, meeting)
     title = Text("minutes-open")
-    explanation = Text("minutes-come-later")
     buttons = []
     if runs_meeting(request, meeting):
         title = Text("minutes-draft")
-        explanation = Text("minutes-draft-hint")
         buttons.append(views.draft_button(meeting.id, request.language))
     else:
         content = _without_typed(content)
     buttons.append(Button(Text("form-back"), show_meeting(meeting)).as_back())
 
     callout = Callout("neutral", Text("minutes-not-issued"))
-    if not meeting.cancel_reason:
-        callout = replace(callout, text=explanation)
     return screen(
         Heading(title, summary=views.subject_line(content)),
         _with_next_step(request, state, callout),
@@ -143,16 +139,14 @@ def _issued_screen(
     blocks += summarise(content, dissents)
     if not (content.results or content.resolutions):
         blocks.append(Text("minutes-no-resolutions"))
-    blocks.append(fold_assignments(content))
+    blocks += [fold_assignments(content), *describe_attendance(content)]
     if signing:
         if is_edited:  # the reissue is the main action
             demoted = [replace(button, kind=ButtonKind.SECONDARY) for button in signing.buttons]
             signing = replace(signing, buttons=demoted)
-        prompt = by_channel(
-            chat=views.sign_prompt(request, edition, content), elsewhere=signing.text
-        )
+        prompt = by_channel(chat=views.sign_prompt(edition, content), elsewhere=signing.text)
         signing = replace(signing, title=by_channel(elsewhere=signing.title), text=prompt)
-        blocks += [*describe_attendance(content), Closing(signing)]
+        blocks.append(Closing(signing))
     blocks.append(Aside(Section(Text("minutes-files"), ShowMinutesFiles(meeting.id))))
     page = screen(*blocks)
 
@@ -170,10 +164,6 @@ def _issued_screen(
 
 
 def _heading(state: MinutesState, edition: Edition, content: Content) -> Heading:
-    meta = [Meta(Icon.BODY, content.body or Text("body-assembly"))]
-    if content.voter_count and not content.is_turnout_withheld:
-        turnout = Text.of("minutes-took-part", count=content.voter_count, of=len(content.voters))
-        meta.append(Meta(Icon.PEOPLE, turnout))
     badge = None
     if state.is_current and edition.awaits_signature:
         badge = views.status(edition)
@@ -181,7 +171,7 @@ def _heading(state: MinutesState, edition: Edition, content: Content) -> Heading
         views.title(edition, content.day),
         summary=show_question(content.title),
         status=badge,
-        meta=meta,
+        meta=[Meta(Icon.BODY, content.body or Text("body-assembly"))],
     )
 
 

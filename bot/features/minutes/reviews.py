@@ -11,7 +11,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.operations.absentee import shorten
-from bot.features.assembly.views import describe_unnamed, sentences
+from bot.features.assembly.views import describe_unnamed
 from bot.features.decisions.typed import has_stray_resolution
 from bot.features.decisions.views import record_vote_button
 from bot.features.minutes import forms, messages, notices, officers, signers, signing, typos, views
@@ -20,12 +20,12 @@ from bot.features.minutes.clauses import get_inquorate_notes
 from bot.features.minutes.content import name_person
 from bot.features.minutes.models import Content
 from bot.features.minutes.state import MinutesState, load_state, needs_signature
-from bot.features.minutes.wording import count_unfilled_seats, hours_text, is_printed_corrected
+from bot.features.minutes.wording import count_unfilled_seats, hours_text
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import YES
 from bot.framework.forms.rehearsal import Rehearsal
-from bot.framework.forms.reviews import FIRST_EDIT_ROW, Review
+from bot.framework.forms.reviews import Review
 from bot.framework.i18n import Translator
 from bot.framework.request import Request
 from bot.framework.screen import Button, Screen, Text, lines
@@ -62,11 +62,9 @@ def _review_edition(
         number = state.edition.number
         edition = state.edition.edition + 1
         question = Text.of("minutes-will-reissue", number=str(number), edition=edition)
-        permanence = Text("minutes-earlier-stays")
     else:
         number = request.store.minutes.find_next_number(state.meeting.body_id, content.day.year)
         question = Text.of("minutes-will-issue", number=str(number))
-        permanence = Text("minutes-only-new-edition")
 
     signer_id = forms.read_person_id(answers, forms.SIGNER)
     signer = None
@@ -74,9 +72,7 @@ def _review_edition(
         signer = officers.with_typed_name(name_person(request, signer_id), answers)
     if signer:
         is_chair = int(signer_id == content.chair_id)
-        signature = Text.of(
-            "minutes-will-sign", name=signer.name, chair=is_chair, number=str(number)
-        )
+        signature = Text.of("minutes-will-sign", name=signer.name, chair=is_chair)
     elif is_news or needs_signature(request, state, content):
         signature = Text("minutes-will-be-on-paper")
     else:
@@ -88,7 +84,7 @@ def _review_edition(
         audience, warnings = _describe_roll(request, content)
     return Review(
         question,
-        summary=lines(sentences(signature, *facts), sentences(audience, permanence)),
+        summary=lines(signature, *facts, audience),
         cards=partial(_choose_card, signer_id),
         paper=content,
         warnings=warnings,
@@ -125,12 +121,9 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
     if not minutes.is_remote:
         facts.append(_describe_times(request, content))
         warnings += _list_hall_gaps(content, answers)
-        who_came = Button(
-            Text("attendance-who-came-question"), callbacks.ShowAttendance(minutes.id)
-        )
-        buttons.append(who_came.in_row(FIRST_EDIT_ROW + 1))
-    if not minutes.closed_at:
-        warnings.append(Text("minutes-will-close"))
+        if not content.has_quorum or _list_unnamed(content):  # the warnings name this button
+            show_list = callbacks.ShowAttendance(minutes.id)
+            buttons.append(Button(Text("attendance-who-came-question"), show_list, row=2))
 
     quoted_keys = {
         forms.SIGNER,
@@ -147,10 +140,9 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
     return replace(
         review,
         quoted_keys=quoted_keys,
-        edits=(
-            {forms.CHAIR: Text("label-minutes_chair"), forms.SIGNER: Text("label-minutes_signer")},
-            {forms.BEGAN: Text("minutes-edit-times")},
-        ),
+        edits=[
+            {forms.SIGNER: Text("label-minutes_signer"), forms.BEGAN: Text("minutes-edit-times")}
+        ],
         buttons=lambda _draft: buttons,
         warnings=[*warnings, *review.warnings],
     )
@@ -174,9 +166,13 @@ def _list_hall_gaps(content: Content, answers: Answers) -> list[Text]:
         warnings.append(Text.of("minutes-beginning-early", at=content.began_at))
     if content.ended_at is None:
         warnings.append(Text("minutes-end-unknown"))
-    if unnamed := [each.name for each in content.attending if each.attendee is None]:
+    if unnamed := _list_unnamed(content):
         warnings.append(Text.of("minutes-unnamed", line=describe_unnamed(unnamed)))
     return warnings
+
+
+def _list_unnamed(content: Content) -> list[str]:
+    return [each.name for each in content.attending if each.attendee is None]
 
 
 def _list_gaps(content: Content) -> list[Text]:
@@ -225,18 +221,16 @@ def _list_omissions(content: Content, ballots: Sequence[Ballot]) -> list[Text]:
 
 
 def review_typo(request: Request, minutes: Meeting, answers: Answers) -> Review:
-    """Quote the places as they will read, and say how a ballot's correction will be printed."""
+    """Quote the places as they will read, and warn if people voted on those words."""
     wrong = answers[forms.WRONG]
     right = answers[forms.RIGHT]
     places = typos.list_matches(request, minutes, wrong, right)
     quotes = tuple(Text.of("minutes-place", text=place) for place in places[:MAX_PREVIEWED_PLACES])
 
     warnings = []
-    mended = typos.list_mended_ballots(request, minutes, wrong, right)
-    corrected = [ballot for ballot in mended if ballot.correction]
-    if any(is_printed_corrected(ballot) for ballot in corrected):
-        warnings.append(Text("minutes-will-note"))
-    if any(not is_printed_corrected(ballot) for ballot in corrected):
+    if any(
+        ballot.correction for ballot in typos.list_mended_ballots(request, minutes, wrong, right)
+    ):
         warnings.append(Text("minutes-will-stand-beside"))
 
     state = load_state(request, minutes)
@@ -250,10 +244,9 @@ def review_typo(request: Request, minutes: Meeting, answers: Answers) -> Review:
             Text.of("minutes-will-read", count=len(places), lines=quotes), review.summary
         ),
         quoted_keys=(forms.WRONG, forms.RIGHT, forms.SIGNER, forms.TELL),
-        edits=(
-            {forms.WRONG: Text("label-minutes_wrong"), forms.RIGHT: Text("label-minutes_right")},
-            {forms.SIGNER: Text("label-minutes_signer")},
-        ),
+        edits=[
+            {forms.WRONG: Text("label-minutes_wrong"), forms.RIGHT: Text("label-minutes_right")}
+        ],
         warnings=[*warnings, *review.warnings],
     )
 

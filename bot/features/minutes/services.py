@@ -214,7 +214,7 @@ def _schedule_reminder(context: Context, edition: Edition) -> None:
 def _build_reminder(context: Context, edition: Edition, person_id: int) -> Screen:
     content = context.store.minutes.load_content(edition)
     content = with_current_dissents(context, edition.meeting_id, content)
-    reminder = messages.reminder(context, edition, content)
+    reminder = messages.reminder(edition, content)
     reminder = reminder.append(fold_assignments(content), *describe_attendance(content))
     language = Language(context.store.people.get(person_id).language)
     buttons = messages.notice_buttons(

@@ -123,7 +123,7 @@ def fold_assignments(content: Content) -> Folded:
 
 
 def describe_attendance(content: Content) -> list[Block]:
-    """Tell a signer how many voters took part, with their names folded, unless that is withheld."""
+    """Say how many voters took part, with their names folded, unless that is withheld."""
     if content.is_turnout_withheld:
         return []
     turnout = Text.of("minutes-took-part", count=content.voter_count, of=len(content.voters))

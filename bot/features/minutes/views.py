@@ -32,7 +32,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.dates import local_day, month_and_year, short_day, with_days_as_details
 from bot.framework.i18n import Language, Translator
 from bot.framework.menu import list_tabs
-from bot.framework.request import Context, Request
+from bot.framework.request import Request
 from bot.framework.screen import (
     Block,
     Button,
@@ -91,15 +91,9 @@ def chat_heading(edition: Edition, content: Content, *, is_asked: bool = False) 
     return Heading(news, meta=meta)
 
 
-def sign_prompt(context: Context, edition: Edition, content: Content) -> Text:
+def sign_prompt(edition: Edition, content: Content) -> Text:
     """Return a chat's line above Sign. It names the minutes, whose top may be out of sight."""
-    decisions = context.store.decisions
-    final_clauses = {decision.clause for decision in decisions.list_typed(edition.meeting_id)}
-    count = len(content.typed_texts.keys() - final_clauses)
-    adopting_ids = {resolution.ballot_id for resolution in content.resolutions}
-    for ballot in context.store.ballots.list_for_meeting(edition.meeting_id):
-        if ballot.awaits_signature and ballot.id in adopting_ids:
-            count += 1
+    count = len(content.resolutions)
     return Text.of("minutes-is-all-correct", number=str(edition.number), count=count)
 
 
@@ -274,7 +268,7 @@ def _unissued_card_part(request: Request, state: MinutesState) -> Screen:
     if runs_meeting(request, meeting):
         buttons.append(open_button(meeting.id, "minutes-draft"))
 
-    callout = Callout("neutral", Text("minutes-not-issued"), text=Text("minutes-come-later"))
+    callout = Callout("neutral", Text("minutes-not-issued"))
     return screen(callout, buttons=buttons)
 
 
@@ -288,7 +282,6 @@ def correction_screen(state: MinutesState, edition: Edition, content: Content) -
         who_came = Button(Text("attendance-who-came-question"), show_list)
     return screen(
         Heading(Text("minutes-correct"), summary=title(edition, content.day)),
-        Text("minutes-fix-typo-hint"),
         Text("minutes-reissue-hint"),
         buttons=[
             replace_words,

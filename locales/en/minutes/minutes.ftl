@@ -19,8 +19,6 @@ minutes-took-part = { $count } of { $of } { $of ->
     } took part
 minutes-draft = Draft minutes
 minutes-not-issued = The minutes are not issued yet
-minutes-come-later = They will be here once they are issued.
-minutes-draft-hint = Check the draft. Once issued, the minutes get a number and go to the members.
 minutes-resolutions = Resolved
 minutes-no-resolutions = These minutes have no resolutions. The agenda and the discussion are in their file.
 minutes-clause = <b>{ $clause }.</b> { $text }
@@ -75,8 +73,7 @@ minutes-issue = Issue the minutes
 minutes-correct = Correct the minutes
 minutes-reissue = Include changed records
 minutes-fix-typo = Replace words
-minutes-fix-typo-hint = If words are wrong, press “Replace words”.
-minutes-reissue-hint = If the attendance, notes or names are wrong, correct them first, and then include them. There you can also change the chair, the times and the signer.
+minutes-reissue-hint = Correct attendance, notes or names in the meeting first, then include the changes here.
 minutes-sign = Sign
 minutes-add-scan = Upload the signed scan
 minutes-scan-offer = <b>Is this a scan of the signed minutes?</b>
@@ -127,13 +124,13 @@ minutes-file-extract = Extract from Minutes No. { $number } of { $day }, item { 
 form-name-minutes_issue = issue of minutes
 form-send-minutes_issue = Issue and send
 question-minutes_chair = <b>Who chaired the meeting?</b>
-
-    A name that was only typed at check-in is not on the list. To choose somebody who is missing, open their organisation, add them as a representative (a name is enough) and come back here.
+    
+    If they are not listed, first add them as a representative on their organisation’s card.
 question-minutes_remote_chair = <b>Whom should the minutes name as the chair?</b>
 label-minutes_chair = Chair
 question-minutes_signer = <b>Who will sign?</b>
-
-    The chair of a meeting, or a representative of an organisation that took part, if they have joined. Whoever issues the minutes cannot sign them.
+    
+    The list has those who have joined, except you.
 label-minutes_signer = Signer
 minutes-on-paper = On paper
 minutes-not-checked-in = { $name } (not checked in)
@@ -143,29 +140,23 @@ label-minutes_secretary = Secretary
 minutes-same-secretary = unchanged
 minutes-secretary-is = The secretary is { $name }.
 minutes-further-question = Your answers are saved, and there is one more question.
-question-minutes_secretary_name = <b>How should the minutes name the secretary?</b>
-
-    Enter the full name. We will remember it.
+question-minutes_secretary_name = <b>What is the secretary’s full name?</b>
 label-minutes_secretary_name = Secretary’s name
-question-minutes_chair_name = <b>How should the minutes name the chair?</b>
-
-    Enter the full name. We will remember it. Without an answer, the minutes leave a blank.
+question-minutes_chair_name = <b>What is the chair’s full name?</b>
 label-minutes_chair_name = Chair’s name
-question-minutes_signer_name = <b>How should the minutes name the person who signs them?</b>
-
-    Enter the full name. We will remember it. Without an answer, the minutes leave a blank.
+question-minutes_signer_name = <b>What is the signer’s full name?</b>
 label-minutes_signer_name = Signer’s name
 minutes-name-known = Known so far as { $name }.
 minutes-name-not-full = Enter at least the first name and the surname, with capital letters. For example: Olga Orlova.
 question-minutes_began = <b>When did the meeting really begin and end?</b>
 
     For example: 10:05–11:40, or only the beginning: 10:05.
-field-minutes_began = <b>Beginning</b> If empty, the time that was recorded during the meeting stays. You will see it at the next step.
+field-minutes_began = <b>Beginning</b> If it differs from the time recorded during the meeting.
 label-minutes_began = Beginning
 question-minutes_ended = <b>When did the meeting really end?</b>
 
     For example: 11:40, or with the beginning: 10:05–11:40.
-field-minutes_ended = <b>End</b> If empty, the time that was recorded during the meeting stays. If there is none, the minutes leave it out.
+field-minutes_ended = <b>End</b> If it differs from the time recorded during the meeting.
 label-minutes_ended = End
 minutes-time-in-future = That time is still to come: { $at }. Enter the time again.
 minutes-date-is-signed = The minutes were signed with the date { $day }, by which their decisions are cited. The time can still be corrected, but not the day.
@@ -179,8 +170,8 @@ question-minutes_counters = <b>Who counted the votes, if not the secretary?</b>
     For example: A. Orlova, D. Kim
 label-minutes_counters = Counted by
 question-minutes_tell = <b>Tell the members of the new edition?</b>
-
-    Its resolutions and the organisations present are the same. The signer gets it either way.
+    
+    The resolutions and the organisations present are the same.
 label-minutes_tell = Members
 minutes-tell-yes = Correct it and tell them
 minutes-tell-no = Correct it without telling
@@ -190,18 +181,15 @@ minutes-will-reissue = Issue edition { $edition } of minutes No. { $number }?
 minutes-will-sign = <b>{ $chair ->
         [1] { $name }, the chair,
        *[0] { $name }
-    } will sign minutes No. { $number }.</b>
-minutes-will-be-on-paper = <b>The minutes will be signed on paper.</b> Upload the scan afterwards.
+    } will sign.</b>
+minutes-will-be-on-paper = <b>The minutes will be signed on paper.</b>
 minutes-will-need-no-signature = <b>No signature is needed.</b>
 minutes-to-all = They go to:
 minutes-members-not-told = The members will not be told.
-minutes-only-new-edition = Only a new edition can correct them.
-minutes-earlier-stays = The earlier edition stays readable.
 minutes-will-leave-seats = ⚠️ Clause { $clause }: { $count ->
         [one] one seat is
        *[other] { $count } seats are
     } unfilled.
-minutes-will-close = ⚠️ The meeting will be finished.
 minutes-unnamed = ⚠️ { $line }
 minutes-no-chair = ⚠️ No chair is named: the minutes will leave a blank.
 minutes-skipped = ⚠️ { $count ->
@@ -235,8 +223,7 @@ minutes-will-read = { $count ->
     } It will read:
     { $lines }
 minutes-place = • { $text }
-minutes-will-note = The result does not change. The minutes will have the corrected text, with the old one in a note; the register of decisions shows both.
-minutes-will-stand-beside = The words that were voted on stay as they are. The corrected text will stand beside them as an editorial correction.
+minutes-will-stand-beside = ⚠️ These words were voted on, so the old text will stay beside the corrected one.
 
 form-name-minutes_scan = scan of the minutes
 form-send-minutes_scan = Send the scan to all
@@ -273,8 +260,7 @@ minutes-turnout-before-newcomers = Before new members joined: { $count } of { $o
 minutes-please-sign = Please sign minutes No. { $number }
 minutes-is-all-correct = <b>Are minutes No. { $number } correct?</b> { $count ->
         [0] Sign to confirm it.
-        [one] Signing makes { $count } resolution final.
-       *[other] Signing makes { $count } resolutions final.
+       *[other] Signed resolutions are final.
     }
 minutes-receipt-signed = ✓ { $name }, { $at }
 minutes-receipt-scanned = ✓ Scan uploaded by { $name }, { $at }
@@ -283,7 +269,7 @@ minutes-toast-signed = Signed
 minutes-with-edition = { $title }, edition { $edition }
 minutes-you-are-asked = You are asked to sign the minutes
 minutes-you-may-sign = You can sign the minutes
-minutes-sign-effect = By signing you confirm that all this is recorded correctly. The decisions then become final.
+minutes-sign-effect = Your signature confirms that everything is recorded correctly. Signed resolutions are final.
 minutes-sign-is-optional = This is optional: a signature only confirms that all this is recorded correctly.
 minutes-reminder = A reminder that the minutes await your signature.
 minutes-entered = <b>Entered by hand for your organisation ({ $name }):</b>

@@ -87,7 +87,8 @@ async def test_chair_is_asked_for_and_signs_as_the_chair(cluster: World, invited
 async def test_draft_is_offered_with_the_first_question_which_stays_open(cluster: World) -> None:
     await start_issue(cluster, await hold_meeting(cluster))
     await cluster.presses(ORGANISER, ru("minutes-get-draft"))
-    assert "Собрание участников" in text_lines(last_file(cluster, ORGANISER))
+    head = text_lines(last_file(cluster, ORGANISER))[1:4]  # the title would only repeat the body
+    assert head == ["Общее собрание участников", "ПРОЕКТ ПРОТОКОЛА", "Проект, не для подписания"]
     assert has_text(await cluster.says(ORGANISER, "Орлова"), "question-minutes_ended")
 
 

@@ -87,12 +87,21 @@ async def upload_scan(world: World) -> str:
     return await world.presses(ORGANISER, ru("form-send-minutes_scan"))
 
 
+async def test_the_review_adds_five_lines_to_the_card_and_has_six_buttons(world, meeting):
+    await world.execute("UPDATE seats SET attendee_name = 'Ким Олег'")
+    await open_minutes(world, meeting)
+    review = await world.presses(ORGANISER, ru("minutes-issue"), "Демидова")
+    under_card = review[review.index("Подпишет председатель") :].splitlines()
+    assert len([line for line in under_card if line and "⚠️" not in line]) == 4  # and its question
+    assert len(world.labels(ORGANISER)) == 6
+
+
 @pytest.mark.essential
 async def test_issue_takes_three_actions_and_the_signature_one(world: World, meeting: Meeting):
     await open_minutes(world, meeting)
     secretary = CountedChat(world, ORGANISER)
     review = await secretary.presses(ru("minutes-issue"), "Демидова")
-    assert "Председатель Демидова Анна Павловна подпишет протокол № 1" in review
+    assert "Подпишет председатель Демидова Анна Павловна" in review
     assert "Ждём, когда Демидова" in await secretary.presses(ru("form-send-minutes_issue"))
     assert await world.rows("SELECT id FROM meetings WHERE closed_at IS NULL") == []
     assert await count_decisions(world) == 0
@@ -418,7 +427,9 @@ async def test_typo_in_a_decision_is_mended_or_annotated(
     await open_minutes(world, meeting)
     await world.presses(ORGANISER, ru("minutes-correct"), ru("minutes-fix-typo"))
     assert "Не нашлось «плат»" in await world.says(ORGANISER, "плат")
-    assert ("в примечании" in await world.says(ORGANISER, "плам", "план")) == is_signed
+    assert (
+        ru("minutes-will-stand-beside") in await world.says(ORGANISER, "плам", "план")
+    ) == is_signed
     await world.presses(ORGANISER, ru("form-send-minutes_typo"))
 
     lines = await read_minutes(world, meeting)
@@ -434,7 +445,7 @@ async def test_words_on_which_somebody_pressed_stay_the_text(world: World, meeti
     await steps.cast_vote(world, ballot, MEMBER, "for")
     await steps.close_ballot(world, ballot)
     await issue_minutes(world, meeting)
-    assert "останутся как есть" in await review_replacement(world, "смиту", "смету")
+    assert ru("minutes-will-stand-beside") in await review_replacement(world, "смиту", "смету")
     await world.presses(ORGANISER, ru("form-send-minutes_typo"))
 
     lines = await read_minutes(world, meeting)
@@ -686,7 +697,7 @@ async def test_signature_shows_on_the_request_that_was_pressed(world: World, mee
     assert world.screen(CHAIR).startswith(
         "Просим подписать протокол № 1\nГодовое сабрание, 2 марта"
     )
-    assert world.screen(CHAIR).endswith("всё верно? С подписью 1 решение станет окончательным.")
+    assert world.screen(CHAIR).endswith("всё верно? Подписанные решения окончательны.")
 
     shown = await world.presses(CHAIR, ru("minutes-sign"))
 

@@ -140,6 +140,6 @@ async def test_correction_is_reviewed_again_after_a_signature(world: World) -> N
 
     await world.says(ORGANISER, "/menu")
     await send_callback(world, ORGANISER, ResumeForm(meeting.id, "minutes_typo"))
-    assert has_text(await minutes.answer_questions(world), "minutes-will-note")
+    assert has_text(await minutes.answer_questions(world), "minutes-will-stand-beside")
     await world.presses_keys(ORGANISER, "form-send-minutes_typo")
     assert await world.rows("SELECT max(edition) FROM minutes") == [(2,)]
