@@ -158,7 +158,6 @@ attendance-not-invited = This organisation is not invited to the meeting.
 attendance-all-promised = All who promised are here · { $count }
 attendance-all-everybody = Everybody is here · { $count }
 attendance-all-title = Check them in with one press
-attendance-all-hint = If somebody is missing, use “Tick off”. You can correct any of them afterwards.
 attendance-tick = Tick off
 attendance-correct = Correct
 attendance-press-number = Press a number, or type part of a name or surname.

@@ -174,7 +174,6 @@ attendance-not-invited = Этой организации нет среди пр�
 attendance-all-promised = Пришли все, кто обещал · { $count }
 attendance-all-everybody = Пришли все организации · { $count }
 attendance-all-title = Отметьте пришедших одним нажатием
-attendance-all-hint = Если кого-то нет, нажмите «Отметить». Любую отметку потом можно исправить.
 attendance-tick = Отметить
 attendance-correct = Исправить
 attendance-press-number = Нажмите номер или напишите часть названия или фамилии.

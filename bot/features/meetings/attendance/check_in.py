@@ -140,12 +140,12 @@ def _count_without_vote(seats: Sequence[Seat], guests: Sequence[Guest]) -> Text 
 
 
 def _list_actions(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:
-    """Return the next step, and the others for "More". What states a fact is never blue."""
+    """Return two buttons in view, so that a mark moves no row. What states a fact is never blue."""
     buttons = []
     if rules.is_entry_complete(meeting, seats):
         buttons.append(views.run_button(request, meeting).as_primary())
     if not rules.is_correction(meeting, seats):
-        buttons += views.check_in_all_buttons(meeting, seats)
+        buttons += reversed(views.check_in_all_buttons(meeting, seats))  # "Everybody" first
     if (
         meeting.stage(request.now) is MeetingStage.AFTER
     ):  # the form also has those who were listed later
@@ -154,5 +154,5 @@ def _list_actions(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> 
         buttons.append(Button(Text("attendance-add-guest"), AddGuest(meeting.id)))
     correct = Button(Text("attendance-correct"), ShowSeat(meeting.id))
     buttons += [correct, views.sheet_button(meeting)]
-    first, *others = buttons
-    return [first, *map(Button.as_rare, others)]
+    first, second, *others = buttons
+    return [first.in_row(1), second.in_row(2), *map(Button.as_rare, others)]

@@ -321,14 +321,14 @@ def _attendance_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat
     buttons = []
     if rules.is_entry_complete(meeting, seats) and not meeting.closed_at:
         buttons.append(run_button(request, meeting).as_primary())
+    if not is_first_entry and not rules.is_correction(meeting, seats):
+        buttons += reversed(check_in_all_buttons(meeting, seats))  # "Everybody" first
     if seats and not _has_check_in_callout(meeting, seats):
         buttons.append(tick_off_button(meeting))
     if seats:
         buttons.append(Button(Text("attendance-correct"), ShowSeat(meeting.id)))
     if request.actor.is_organiser:
         buttons.append(Button(Text("attendance-add-guest"), AddGuest(meeting.id)))
-    if not is_first_entry and not rules.is_correction(meeting, seats):
-        buttons += check_in_all_buttons(meeting, seats)
     return buttons
 
 
@@ -355,8 +355,7 @@ def _check_in_all_callout(meeting: Meeting, seats: Sequence[Seat]) -> Callout | 
         return None
     buttons = [*check_in_all_buttons(meeting, seats), tick_off_button(meeting)]
     buttons = [replace(button, kind=ButtonKind.OPTION) for button in buttons]
-    hint = Text("attendance-all-hint")
-    return Callout("active", Text("attendance-all-title"), text=hint, buttons=buttons)
+    return Callout("active", Text("attendance-all-title"), buttons=buttons)
 
 
 def check_in_all_buttons(meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:

@@ -168,11 +168,7 @@ async def test_latecomer_whom_staff_check_in_gets_the_ballot(
     [
         ([ru("attendance-who-came-question"), ru("attendance-all-promised", count=2)], [1, 2]),
         (
-            [
-                ru("attendance-who-came-question"),
-                ru("more-button"),
-                ru("attendance-all-everybody", count=4),
-            ],
+            [ru("attendance-who-came-question"), ru("attendance-all-everybody", count=4)],
             [1, 2, 3, 4],
         ),
         ([ru("attendance-who-came-question"), "Обь-Имплант", "Кардио"], [2, 4]),
