@@ -216,7 +216,7 @@ class ChatFlows:
         await self._world.presses_keys(STAFF, "hall-mark-hands")
         await self._world.presses(STAFF, self._world.labels(STAFF)[0])
         await self._press("hands-marking", STAFF, "hall-segment-against")
-        await self._press_at("hands-result", STAFF, -3)
+        await self._press_at("hands-result", STAFF, -2)
         await self._press_at("minutes-chair", STAFF, 0)
         names = {member.person: member.name for member in load_participants(self._world.language)}
         await self._say("minutes-review", STAFF, names[CHAIR])

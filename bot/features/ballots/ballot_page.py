@@ -16,6 +16,7 @@ from bot.features.ballots import question_heading, status_and_terms
 from bot.features.ballots.callbacks import EnterVote
 from bot.features.ballots.links import (
     details_button,
+    list_correction_buttons,
     material_buttons,
     next_round_button,
     reading_row,
@@ -296,12 +297,10 @@ def _list_staff_buttons(
 
     if not meeting.is_remote:
         show_hands = callbacks.ShowHands(ballot.id)
-        if ballot.is_on_paper and ballot.verdict:
-            correct_totals = callbacks.EnterPaperCount(ballot.id)
-            buttons.append(Button(Text("paper-correct"), correct_totals, row=1))
-        elif ballot.verdict:
-            buttons.append(Button(Text("ballot-correct-count"), show_hands, row=1))
-        else:
+        buttons += [button.in_row(1) for button in list_correction_buttons(ballot)]
+        if ballot.has_hand_totals:
+            buttons.append(Button(Text("hall-mark-hands"), show_hands).as_rare())
+        if not ballot.verdict:
             buttons.append(Button(Text("ballot-hold"), show_hands).as_primary())
     elif is_staff and may_enter_any(request, ballot, box):
         enter_vote = EnterVote(ballot.id, 0)

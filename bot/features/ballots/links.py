@@ -9,6 +9,7 @@ from bot.features.assembly.models import (
     AbsenteeVote,
     Ballot,
     Meeting,
+    Procedure,
 )
 from bot.features.assembly.operations.ballots import find_subject
 from bot.features.ballots.callbacks import (
@@ -98,6 +99,16 @@ def details_button(ballot: Ballot) -> Button:
 def next_round_button(ballot: Ballot) -> Button:
     """Return the button that prepares the next round in the same hall."""
     return Button(Text("hall-next-round"), callbacks.NextRoundInHall(ballot.id))
+
+
+def list_correction_buttons(ballot: Ballot) -> list[Button]:
+    """Return "Correct the count" for a hall's result that staff entered and can still change."""
+    if not ballot.awaits_signature or ballot.procedure is Procedure.SECRET:
+        return []
+    label = Text("ballot-correct-count")
+    if ballot.paper_count:
+        return [Button(label, callbacks.EnterPaperCount(ballot.id))]
+    return [Button(label, callbacks.ShowHands(ballot.id))]
 
 
 def card_button(ballot: Ballot) -> Button:

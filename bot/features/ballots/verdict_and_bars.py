@@ -252,19 +252,14 @@ def has_threshold(ballot: Ballot) -> bool:
 
 
 def _describe_force(ballot: Ballot, outcome: Outcome) -> Text | None:
-    """Say how settled a result is; None once it is final.
-
-    A decision takes effect with the signature. Any other result can only be corrected until then.
-    """
+    """Say how settled a result is; None once it is final."""
     if ballot.cancel_reason:
         return Text("result-cancelled")
     if outcome.verdict is Verdict.NO_QUORUM:
         return Text("result-undecided")
     if ballot.final_at:
         return None
-    if outcome.has_decided and not ballot.is_procedural:
-        return Text("result-unsigned")
-    return Text("result-correctable")
+    return Text("result-unsigned")
 
 
 def list_ordered_keys(ballot: Ballot, outcome: Outcome) -> list[str]:

@@ -44,7 +44,7 @@ class Loss(NamedTuple):
     """The labels of the two answers to a review that takes something away."""
 
     agree: Text
-    """Such as "Remove its vote". Its button is red."""
+    """Such as "Change status". Its button is red."""
     keep: Text
 
 
@@ -125,7 +125,7 @@ def review_screen(
         facts = views.answer_facts(listed if review.cards else unquoted, in_words)
         body = [opening, ChatOnly(Quoted(facts))]
         if listed:
-            body.append(NotInChat(views.answer_facts(listed, in_words)))
+            body.append(NotInChat(facts))
     hint = review.hint or _find_hint(form, questions, review)
     return screen(
         *body,

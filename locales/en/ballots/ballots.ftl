@@ -97,7 +97,7 @@ ballot-meta-own-vote = Your vote was “{ $choice }”
 ballot-cancelled-title = This ballot was cancelled
 ballot-altered-title = The result cannot be trusted
 ballot-altered = This ballot’s records are damaged, or were changed outside the bot. Please tell the organisers.
-ballot-publicity-open = Until the close a vote can be changed, and nobody sees the others’ votes. They are then published by name.
+ballot-publicity-open = Until the close a vote can be changed. The votes are then published by name.
 ballot-publicity-secret = A secret ballot shows only who took part. A vote cannot be changed.
 ballot-publicity-paper = Secret ballot on paper, in the hall.
 ballot-hand-totals = Counted by a show of hands, without names.
@@ -248,7 +248,6 @@ result-quorum-missed = The quorum was missed by { $count ->
        *[other] { $count } organisations
     }.
 result-unsigned = The result becomes final when the minutes are signed.
-result-correctable = The result is final once the minutes are signed.
 result-undecided = Nothing was decided.
 result-cancelled = The result was cancelled and has no effect.
 result-final-since = It became final on { $day }.
@@ -359,7 +358,7 @@ ballot-fact-quorum = Quorum
 ballot-fact-majority = A decision needs
 ballot-fact-seats = Seats
 ballot-fact-marks = Options in one vote
-ballot-fact-force = Status of the decision
+ballot-fact-force = Legal force
 ballot-fact-opened = Opened
 ballot-fact-closed = Closed
 ballot-fact-final = Final since
@@ -383,7 +382,7 @@ ballot-rule-majority = { $rule ->
     }
 ballot-rule-schulze = a win in pairwise comparisons (the Schulze method)
 ballot-rule-order-only = there is no winner; the options are only put in order
-ballot-force-advisory = a recommendation
+ballot-force-advisory = a recommendation, which does not bind the members
 ballot-force-founding_preparatory = prepares the founding, which all founders sign separately
 ballot-force-statutory = taken under a charter; the result is final only when the minutes are signed
 ballot-force-procedural = an amendment or a point of procedure, for the minutes only

@@ -20,8 +20,8 @@ question-item_spoke = <b>Who spoke, and what did they say?</b>
 item-decided-heading = Resolved without a vote
 label-item_decided = Resolved
 question-item_decided = <b>What was resolved without a vote?</b>
-
-    One resolution per line, such as “To note the report”. They enter the register of decisions when the minutes are signed.
+    
+    One resolution to a line, such as “To take note of the report”.
 label-item_reached = Considered
 question-item_reached = <b>The item was considered</b>
 label-item_minutes = Duration
@@ -78,7 +78,7 @@ item-minutes-issued = The minutes have been issued. Correct the item with “Edi
 
 item-finish = Finish the meeting
 item-finish-sure = Finish the meeting?
-item-finish-effect = Members will no longer be able to check in or vote. You can still correct the notes, the attendance and the hands afterwards.
+item-finish-effect = Members will no longer be able to check in or vote.
 item-finish-open = Open ballots will be closed and counted.
 item-finish-skipped = { $count ->
         [1] Item { $numbers } was not considered.
@@ -89,7 +89,7 @@ item-finished = The meeting is finished.
 item-not-running = This meeting is not in progress.
 
 item-notes = Notes
-item-notes-hint = Type what was said or decided. It goes under “Discussion”, and “This is a decision” moves it to “Resolved”. Begin a report with “Report:”. You name the chair and the secretary when you issue the minutes.
+item-notes-hint = Type what was said or decided.
 item-note-field = Note for the minutes
 item-note-save = Add the note
 item-noted = Noted under item { $number }.

@@ -11,10 +11,10 @@ question-amendment = <b>What is the amendment?</b>
 hall-title = The item’s subject is “{ $title }”.
 hall-is-prepared = Draft motion
 hall-is-open = Put to the vote
-hall-by-name = Open ballot: it shows who voted how
+hall-by-name = Open ballot
 hall-option = • { $option }
 hall-use-title = Use the item’s subject
-hall-prepared = The draft is saved. It can be put to the vote at the meeting.
+hall-prepared = The draft is saved for the meeting.
 hall-quorum = { $present } of { $eligible } { $present ->
         [one] is
        *[other] are
@@ -30,46 +30,34 @@ hall-turnout = { $voted ->
        *[other] { $voted } of the { $present } present have voted.
     }
 hall-voted = Voted
-hall-pressed-count = Voted themselves
 hall-needed = of { $needed } needed
 hall-on-paper = Hand out the papers, count them and enter the numbers.
 hall-secret-too-late = The meeting is over, so nobody can cast a secret vote now. If the vote was on paper, { $is_open ->
         [True] delete or cancel this ballot, and add a paper one.
        *[False] choose that with “Edit”.
     }
-hall-hint = Tick the raised hands, and press “Close and count”.
-hall-hint-hands = Tick who is against and who abstains, then enter the others with one press. That closes and counts at once.
-hall-hint-others-count = { $hint } The button that enters all the others closes and counts at once.
-hall-hint-counted = Raised hands can be corrected until the minutes are signed.
-hall-hint-open = Votes from phones come in by themselves. Tick any raised hands, and press “Close and count”.
 hall-nobody-found = No such organisation votes in this ballot. Try another part of its name.
+hall-hint-hands = Mark who is against and who abstains. One button then enters the rest and counts.
 hall-column-name = Organisation
 hall-column-vote = Vote
 hall-no-vote = Unmarked
-hall-all = All
+hall-present-voters = In the hall
 hall-segment-for = For
 hall-segment-against = Against
 hall-segment-abstain = Abstained
 hall-segment-absent = Absent
 hall-absent-voters = Not in the hall
-hall-enter-late = Enter a vote
 hall-absent = Was not present
-hall-pressed = Voted itself
-hall-pressed-choice = <b>{ $choice }</b> · voted itself
+hall-pressed = by phone
+hall-pressed-choice = <b>{ $choice }</b> · by phone
 hall-untick = Undo “{ $mark }”
 hall-unanimously = Unanimously for
 hall-vote = Send to phones
-hall-sent = <b>The ballots have been sent.</b> Count the votes when everybody has voted.
+hall-sent = <b>The ballots have been sent.</b>
 hall-refresh = Refresh
 hall-open = Open the vote
-hall-mark-hands = Mark the raised hands
-hall-enter-totals = Enter only the totals
-hall-how = <b>How do they vote?</b> Marks can be corrected until the minutes are signed.
-hall-tick = Mark
-hall-who-abstain = Who abstains?
-hall-who-for = Who is for? Leave no mark on those who did not vote.
-hall-who-absent = Who was away for this vote?
-hall-who-option = Who is for “{ $option }”?
+hall-mark-hands = Mark the hands
+hall-enter-totals = Enter the totals
 hall-option-number = Option { $number }
 hall-legend = <b>{ $label }:</b> { $option }
 hall-silent = Did not vote
@@ -127,15 +115,10 @@ hall-all-on-paper = Everybody votes on paper
 hall-invite = Invite its representative
 hall-send-anyway = Send anyway · { $able } of { $present }
 hall-amend = Amend
-hall-others = { $count ->
-        [1] The last one
-       *[other] The other { $count }
-    }: { $choice }
-hall-others-for = { $count ->
-        [1] The last one is
-       *[other] The other { $count } are
-    } for
-hall-others-except = Some did not vote; others for
+hall-others = { $choice }: { $count } more
+hall-others-alike = Do all the others vote alike?
+hall-others-choose = Enter their vote
+hall-others-for = Enter the rest as “For” · { $count }
 hall-close = Close and count
 hall-close-sure = Not everybody present has voted. A secret vote cannot be added after the count.
 hall-close-question = Close the ballot?
@@ -145,12 +128,9 @@ hall-to-item = To the item
 hall-to-ballot = See the result
 hall-has-pressed = This organisation has voted itself, and its vote stands.
 
-paper-enter = Enter the count
-paper-correct = Correct the count
 form-name-paper_count = the count of votes
 form-send-paper_count = Save the count
-paper-review = <b>Check the count:</b> { $question }
-paper-tally = { $choice } — { $papers }
+paper-review = Save the count?
 paper-too-many-issued = There cannot be more papers than voting organisations present: { $present }. Correct the number, or record who came. After the count, also open that organisation in the list and press “Was here from the start”.
 question-paper_issued = <b>How many papers were issued?</b>
 question-paper_invalid = <b>How many of them are invalid?</b>
@@ -166,6 +146,7 @@ label-paper_issued = Papers issued
 label-paper_invalid = Invalid papers
 label-paper_totals = Votes
 paper-legend = { $number }. { $choice }
+paper-so-far = Entered so far: { $totals }
 paper-missing = <b>{ $count ->
         [one] One paper was
        *[other] { $count } papers were

@@ -100,7 +100,7 @@ ballot-meta-own-vote = Ваш голос — «{ $choice }»
 ballot-cancelled-title = Голосование отменено
 ballot-altered-title = Итогу нельзя верить
 ballot-altered = Данные этого голосования повреждены или изменены в обход бота. Сообщите организаторам.
-ballot-publicity-open = До закрытия голос можно изменить, и чужих голосов никто не видит. Затем их опубликуем поимённо.
+ballot-publicity-open = До закрытия голос можно изменить. Затем голоса опубликуем поимённо.
 ballot-publicity-secret = В тайном голосовании видно только, кто участвовал. Изменить голос нельзя.
 ballot-publicity-paper = Тайное голосование бумажными бюллетенями, в зале.
 ballot-hand-totals = Голосовали поднятием рук, без поимённого учёта.
@@ -261,7 +261,6 @@ result-quorum-missed = Для кворума не хватило { $count ->
        *[other] { $count } организаций
     }.
 result-unsigned = Итог станет окончательным, когда подпишут протокол.
-result-correctable = Итог станет окончательным, когда подпишут протокол.
 result-undecided = Голосование не состоялось.
 result-cancelled = Итог отменён и силы не имеет.
 result-final-since = Итог стал окончательным { $day }.
@@ -383,7 +382,7 @@ ballot-fact-quorum = Кворум
 ballot-fact-majority = Для решения
 ballot-fact-seats = Мест
 ballot-fact-marks = Можно выбрать вариантов
-ballot-fact-force = Статус решения
+ballot-fact-force = Юридическая сила
 ballot-fact-opened = Открыто
 ballot-fact-closed = Закрыто
 ballot-fact-final = Итог стал окончательным
@@ -407,7 +406,7 @@ ballot-rule-majority = { $rule ->
     }
 ballot-rule-schulze = победить в попарных сравнениях (метод Шульце)
 ballot-rule-order-only = победителя нет, варианты только упорядочиваются
-ballot-force-advisory = рекомендация
+ballot-force-advisory = рекомендация, участников не обязывает
 ballot-force-founding_preparatory = подготовка к учреждению; само учреждение оформляют и подписывают все учредители
 ballot-force-statutory = принимается по уставу; итог окончателен только после подписания протокола
 ballot-force-procedural = поправка или порядок ведения: только в протокол

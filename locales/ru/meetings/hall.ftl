@@ -11,10 +11,10 @@ question-amendment = <b>Какую поправку предлагают?</b>
 hall-title = Тема вопроса — «{ $title }».
 hall-is-prepared = Проект решения
 hall-is-open = На голосовании
-hall-by-name = Открытое голосование: видно, кто как голосовал
+hall-by-name = Открытое голосование
 hall-option = • { $option }
 hall-use-title = Взять тему вопроса
-hall-prepared = Проект сохранён. На собрании его можно будет поставить на голосование.
+hall-prepared = Проект сохранён до собрания.
 hall-quorum = { $present ->
         [one] Присутствует
        *[other] Присутствуют
@@ -36,46 +36,34 @@ hall-turnout = { $voted ->
         }.
     }
 hall-voted = Проголосовали
-hall-pressed-count = Проголосовали сами
 hall-needed = нужно { $needed }
 hall-on-paper = Раздайте бюллетени, подсчитайте их и внесите числа.
 hall-secret-too-late = Собрание закончилось, и тайно проголосовать уже нельзя. Если голосовали бюллетенями, { $is_open ->
         [True] удалите или отмените это голосование и добавьте новое, на бумаге.
        *[False] выберите этот способ кнопкой «Изменить».
     }
-hall-hint = Отметьте поднятые руки и нажмите «Подсчитать».
-hall-hint-hands = Отметьте, кто против и кто воздержался, а затем остальных — одной кнопкой. Она сразу подводит итог.
-hall-hint-others-count = { $hint } Кнопка, которая отмечает всех остальных, сразу подводит итог.
-hall-hint-counted = Поднятые руки можно исправить, пока протокол не подписан.
-hall-hint-open = Голоса с телефонов учитываются сами. Отметьте поднятые руки, если они есть, и нажмите «Подсчитать».
 hall-nobody-found = В списке голосующих нет такой организации. Напишите часть названия иначе.
+hall-hint-hands = Отметьте, кто против и кто воздержался. Остальных запишет одна кнопка и сразу подведёт итог.
 hall-column-name = Организация
 hall-column-vote = Голос
 hall-no-vote = Без отметки
-hall-all = Все
+hall-present-voters = В зале
 hall-segment-for = За
 hall-segment-against = Против
 hall-segment-abstain = Воздержались
 hall-segment-absent = Не было
 hall-absent-voters = Нет в зале
-hall-enter-late = Внести голос
 hall-absent = Не было в зале
-hall-pressed = Проголосовала сама
-hall-pressed-choice = <b>{ $choice }</b> · голосовала сама
+hall-pressed = с телефона
+hall-pressed-choice = <b>{ $choice }</b> · с телефона
 hall-untick = Снять «{ $mark }»
 hall-unanimously = Единогласно «за»
 hall-vote = На телефоны
-hall-sent = <b>Бюллетени разосланы.</b> Когда все проголосуют, подсчитайте голоса.
+hall-sent = <b>Бюллетени разосланы.</b>
 hall-refresh = Обновить
 hall-open = Открыть голосование
-hall-mark-hands = Отметить поднятые руки
-hall-enter-totals = Внести только числа
-hall-how = <b>Как голосуют?</b> Отметки можно исправить, пока протокол не подписан.
-hall-tick = Отметить
-hall-who-abstain = Кто воздержался?
-hall-who-for = Кто за? Тех, кто не голосовал, оставьте без отметки.
-hall-who-absent = Кого не было при голосовании?
-hall-who-option = Кто за вариант «{ $option }»?
+hall-mark-hands = Отметить руки
+hall-enter-totals = Внести числа
 hall-option-number = Вариант { $number }
 hall-legend = <b>{ $label }:</b> { $option }
 hall-silent = Не голосовали
@@ -135,15 +123,10 @@ hall-all-on-paper = Всем голосовать на бумаге
 hall-invite = Подключить представителя
 hall-send-anyway = Всё равно разослать · { $able } из { $present }
 hall-amend = Внести поправку
-hall-others = { $count ->
-        [1] Ещё одна
-       *[other] Остальные { $count }
-    } — { $choice }
-hall-others-for = { $count ->
-        [1] Ещё одна
-       *[other] Остальные { $count }
-    } — за
-hall-others-except = Кто-то не голосовал, прочие за
+hall-others = { $choice } — ещё { $count }
+hall-others-alike = Остальные голосуют одинаково?
+hall-others-choose = Записать им голос
+hall-others-for = Записать остальных «за» · { $count }
 hall-close = Подсчитать
 hall-close-sure = Проголосовали ещё не все присутствующие. Тайный голос нельзя будет добавить после подсчёта.
 hall-close-question = Закрыть голосование?
@@ -153,12 +136,9 @@ hall-to-item = К вопросу
 hall-to-ballot = Открыть итог
 hall-has-pressed = Эта организация проголосовала сама: её голос остаётся.
 
-paper-enter = Внести подсчёт
-paper-correct = Исправить подсчёт
 form-name-paper_count = подсчёт голосов
 form-send-paper_count = Сохранить подсчёт
-paper-review = <b>Проверьте подсчёт:</b> { $question }
-paper-tally = { $choice } — { $papers }
+paper-review = Сохранить подсчёт?
 paper-too-many-issued = Бюллетеней не может быть больше, чем присутствует организаций с правом голоса: { $present }. Исправьте число или отметьте, кто пришёл. После подсчёта ещё откройте эту организацию в списке и нажмите «Были с самого начала».
 question-paper_issued = <b>Сколько бюллетеней выдано?</b>
 question-paper_invalid = <b>Сколько из них недействительных?</b>
@@ -174,6 +154,7 @@ label-paper_issued = Выдано бюллетеней
 label-paper_invalid = Недействительных
 label-paper_totals = Голоса
 paper-legend = { $number }. { $choice }
+paper-so-far = Сейчас записано: { $totals }
 paper-missing = <b>{ $count ->
         [one] Не учтён { $count } выданный бюллетень
         [few] Не учтены { $count } выданных бюллетеня

@@ -134,7 +134,7 @@ async def hall(tour: Tour) -> None:
     await site.presses("attendance-all-promised", count=RSVPS["rsvp-coming"] + RSVPS["rsvp-online"])
     await _open_coming_meeting(tour)
     await site.follows(tour.texts.agenda[2].partition(" — ")[0])
-    await site.presses("item-go-here", "item-put", "hall-mark-hands")
+    await site.presses("item-go-here", "item-put")
     for row, mark in enumerate(("for", "for", "against", "for", "abstain")):
         label = tour.demo.label(f"hall-segment-{mark}")
         segments = site.main.locator(".segments").nth(row)

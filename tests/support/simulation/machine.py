@@ -471,7 +471,7 @@ class Simulation(RuleBasedStateMachine):
             )
 
     def clear_hand(self, organisation: int) -> None:
-        """Her "The other 2: for" would then enter three votes."""
+        """Her button for the other two would then enter three votes."""
         actions = self.actions
         self.do(actions.call_meeting, ORGANISER, ASSEMBLY, 0, None, None)
         meeting = self.model.meetings[-1]

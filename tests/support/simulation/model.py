@@ -960,9 +960,6 @@ class Model:
             return True
         previous = ballot.votes.get(organisation)
         choice = _tick(ballot.question, previous.choice if previous else "", mark, is_ticked)
-        if previous and not choice and mark != "for" and ballot.state == "counted":
-            hands = (v.choice for id_, v in ballot.votes.items() if not _has_pressed(ballot, id_))
-            choice = "for" if "for" in hands else ""
         is_valid = not choice or ballot.question.allows(choice)
         return is_valid and self._enter(user, ballot, {organisation: choice or None})
 

@@ -17,6 +17,7 @@ from bot.features.assembly.operations.ballots import count, list_counted
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import card_status, speaker_meta
 from bot.features.ballots import status_and_terms
+from bot.features.ballots.links import list_correction_buttons
 from bot.features.ballots.verdict_and_bars import (
     chat_numbers,
     chat_verdict,
@@ -158,8 +159,9 @@ def result_screen(request: Request, item: AgendaItem, ballot: Ballot) -> Screen:
     else:
         steps.insert(0, result.buttons[0])
     leading = [step.in_row(row) for row, step in enumerate(steps, 1)]
-    leading.append(Button(Text("item-result-votes"), callbacks.ShowBallot(ballot.id), row=3))
-    leading.append(who_came_button(state.meeting).in_row(3))
+    leading += [button.in_row(3) for button in list_correction_buttons(ballot)]
+    leading.append(Button(Text("item-result-votes"), callbacks.ShowBallot(ballot.id), row=4))
+    leading.append(who_came_button(state.meeting).in_row(4))
     buttons = item_buttons.merge_buttons(leading, result.buttons, is_runner=state.is_runner)
     return replace(result, blocks=tuple(blocks), buttons=buttons, live=None, marker=Marker.BALLOT)
 
@@ -260,6 +262,8 @@ def _last_result(request: Request, state: ItemState) -> list[Block]:
         return []
     last = counted[-1]
     verdict, numbers = worded_result(last, count(request, last))
+    if state.is_runner:
+        verdict = replace(verdict, buttons=list_correction_buttons(last))
     return [verdict, *numbers]
 
 

@@ -11,9 +11,9 @@ HandMark = Annotated[str, 11]
 
 
 class AskForHands(Callback, tag="handsof"):
-    """Show the screen of `ShowHands`, with buttons that enter this mark.
+    """Show the screen of `ShowHands`.
 
-    The mark "unmarked" narrows the list on a page to those who have no vote yet.
+    The marks "unmarked" and "absent" narrow the list on a page to those organisations.
     A chat lists the voters for any mark but "", and shows the result once there is one.
     """
 

@@ -66,7 +66,17 @@ from bot.framework.records import access
 from bot.framework.records.editing import created, edit_record
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Marker, Screen, Table, Text, lines, screen
+from bot.framework.screen import (
+    Button,
+    Heading,
+    Marker,
+    ReplyKind,
+    Screen,
+    Table,
+    Text,
+    lines,
+    screen,
+)
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
@@ -103,10 +113,12 @@ def show_voters(request: Request, ballot: Ballot) -> Screen:
 
 
 def _show_hall(request: Request, ballot: Ballot, mark: str) -> Screen:
-    """Show the hall's screen with buttons for this mark, or the card if nothing can be entered."""
+    """Show the hall's screen, or the card if nothing can be entered."""
     meeting = request.store.meetings.get(ballot.meeting_id)
     if not _takes_entries(meeting, ballot):
         return access.show_card(request, ballot)
+    if ballot.verdict and ballot.is_secret:  # it has no hands to correct
+        return show_result(request, ballot)
     hall = load_hall(request, meeting, ballot)
     if is_on_web(request):
         return hall_page(request, hall, mark)
@@ -132,9 +144,9 @@ def find_voter(request: Request, callback: AskForHands, message: FreeMessage) ->
         matches = [entry for entry in hall.box.voters if contains_words(entry.name, text)]
         if matches:
             found_ids = [entry.organisation_id for entry in matches[:MAX_MATCHES]]
-            return chat_screen(request, hall, callback.mark, found_ids)
+            return chat_screen(request, hall, rules.UNMARKED, found_ids)
         if len(text.split()) <= MAX_NAME_WORDS:
-            return chat_screen(request, hall, callback.mark).prepend(Text("hall-nobody-found"))
+            return show_voters(request, ballot).prepend(Text("hall-nobody-found"))
     return take_note(request, callbacks.AddNote(ballot.agenda_item_id), message)
 
 
@@ -196,7 +208,8 @@ def _skip_review_of_motion(request: Request, draft: Draft, kind: str) -> Screen 
     if meeting.stage(request.now) is MeetingStage.BEFORE:
         return None
     request.store.drafts.delete(request.actor.id, draft)
-    return open_form_with_defaults(request, MOTION_FORM, draft.subject)
+    # It replaces the answered question, whose buttons would do nothing.
+    return open_form_with_defaults(request, MOTION_FORM, draft.subject).shown_as(ReplyKind.STEP)
 
 
 def _read_ballot(request: Request, item: AgendaItem, answers: Answers) -> Ballot:
@@ -319,26 +332,23 @@ def enter_hand(
     if not ballot.opened_at:
         hall = _open(request, hall)
     if mark == rules.ABSENT:
-        ballot = votes.mark_absent(request, hall.ballot, voter)
-        return _show_after_hand(request, ballot, mark)
+        votes.mark_absent(request, hall.ballot, voter)
+        return _show_after_hand(request, ballot)
 
     vote = hall.box.votes.get(voter)
     if hall.box.has_pressed(voter):
         raise Refusal("hall-has-pressed")
     old_choice = vote.choice if vote else None
     choice = rules.apply_mark(ballot, old_choice, mark, is_ticked=bool(is_ticked))
-    if vote and choice is None and mark != FOR and hall.is_counted_with_others_for:
-        # Without the mistaken tick, this organisation would have been entered as "for" too.
-        choice = FOR
-    ballot = votes.enter_hands(request, hall.ballot, {voter: choice})
-    return _show_after_hand(request, ballot, mark)
+    votes.enter_hands(request, hall.ballot, {voter: choice})
+    return _show_after_hand(request, ballot)
 
 
-def _show_after_hand(request: Request, ballot: Ballot, mark: str) -> Screen:
+def _show_after_hand(request: Request, ballot: Ballot) -> Screen:
     """Show the hands again. A browser gets an empty reply, and so keeps its filter and search."""
     if is_on_web(request):
         return screen()
-    return _show_hall(request, ballot, mark)
+    return show_voters(request, request.store.ballots.get(ballot.id))
 
 
 def _load_for_hands(request: Request, ballot: Ballot) -> Hall:
@@ -467,9 +477,6 @@ def enter_other_hands(request: Request, ballot: Ballot, mark: HandMark) -> Scree
     hall = _load(request, ballot)
     if reminder := _ask_for_selected_first(request, hall):
         return reminder
-    has_exceptions = mark == rules.FOR_EXCEPT
-    if has_exceptions:
-        mark = FOR
     _check_mark(ballot, mark)
     if mark == rules.ABSENT:
         raise Refusal("ballot-no-such-choice")
@@ -483,8 +490,8 @@ def enter_other_hands(request: Request, ballot: Ballot, mark: HandMark) -> Scree
         old_choice = hall.get_choice(entry)
         choices[entry.organisation_id] = rules.apply_mark(ballot, old_choice, mark, is_ticked=True)
     ballot = votes.enter_hands(request, hall.ballot, choices)
-    if has_exceptions or rules.adds_up(ballot, mark):  # the marking goes on
-        return ask_for_hands(request, ballot, mark)
+    if rules.adds_up(ballot, mark):  # the marking goes on
+        return show_hands(request, ballot)
     if not ballot.verdict:
         ballot = ballots.close_ballot(request, ballot)
     return show_result(request, ballot)

@@ -8,12 +8,10 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question, show_title
 from bot.features.assembly.counting.choices import split_marks
-from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.models import (
     ABSTAIN,
     AGAINST,
     AGAINST_ALL,
-    BUILT_IN_CHOICES,
     FOR,
     Ballot,
     MeetingStage,
@@ -26,15 +24,12 @@ from bot.features.ballots import status_and_terms
 from bot.features.ballots.forms import PROCEDURE
 from bot.features.ballots.links import reading_buttons
 from bot.features.ballots.sending_to_phones import was_sent
-from bot.features.ballots.verdict_and_bars import result_blocks
 from bot.features.meetings.attendance.cards import who_came_button
 from bot.features.meetings.attendance.numbers import number_seats
 from bot.features.meetings.hall import rules, views
 from bot.features.meetings.hall.callbacks import (
     AskForHands,
-    EnterOtherHands,
     EnterSelectedHands,
-    PutToVote,
     SelectUnmarked,
     SelectVoter,
 )
@@ -42,8 +37,6 @@ from bot.features.meetings.hall.rules import ABSENT, SILENT, UNMARKED
 from bot.features.meetings.hall.state import Hall
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout.pages import MAX_HALL_ITEMS_PER_PAGE
-from bot.framework.chat_layout.sizes import label_width, max_label_width
-from bot.framework.forms.questions import in_user_language
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -61,11 +54,6 @@ from bot.framework.screen import (
     screen,
 )
 
-MAX_NAMED_OPTIONS = 6
-"""More options than this are called "Option 1" on their buttons, which fits three to a row."""
-
-_PRESSED = "pressed"
-"""The group of those who voted themselves. It never says how."""
 _PROCEDURES = {
     Procedure.OPEN: Text("hall-by-name"),
     Procedure.SECRET: Text("ballot-meta-secret"),
@@ -83,8 +71,8 @@ def chat_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
         found: The ids of the only organisations to list, after a search.
     """
     ballot = hall.ballot
-    is_on_phones = not (mark and hall.has_table) and _is_on_phones(request, hall)
-    if found or (hall.is_marking(mark) and not is_on_phones):
+    is_on_phones = _is_on_phones(request, hall)
+    if hall.has_table and (mark or (ballot.opened_at and not is_on_phones)):
         shown = _marking_screen(request, hall, found)
     else:
         shown = _steps_screen(request, hall, is_on_phones=is_on_phones)
@@ -92,8 +80,7 @@ def chat_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
         shown = replace(shown, source=callbacks.ShowHands(ballot.id))
     if ballot.is_open and not found:  # a refresh would replace what was found with the whole list
         shown = replace(shown, live=shown.source)
-    search = AskForHands(ballot.id, rules.mark_or_first(ballot, mark))
-    return replace(shown, text_input=TextInput(search))
+    return replace(shown, text_input=TextInput(AskForHands(ballot.id, UNMARKED)))
 
 
 def _is_on_phones(request: Request, hall: Hall) -> bool:
@@ -106,57 +93,47 @@ def _steps_screen(request: Request, hall: Hall, *, is_on_phones: bool) -> Screen
     ballot = hall.ballot
     notes = views.list_question_notes(request, ballot, has_terms=True)
     notes += [Text.of("hall-option", option=show_title(option)) for option in ballot.options]
-    blocks: list[Block] = [
-        Heading(show_question(ballot.question), summary=_describe_turnout(hall)),
-        lines(_PROCEDURES[ballot.procedure], *notes),
-        Closing(lines(*views.list_hints(hall))),
-    ]
-    if ballot.verdict:
-        blocks += result_blocks(ballot, count_box(ballot, hall.box))
-    actions = views.list_actions(request, hall)
-    if hall.has_table and actions:
-        blocks.append(Closing(Text("hall-how")))
-    if is_on_phones:
-        blocks.append(Closing(Text("hall-sent")))
-        actions += _list_hands_after_phones(hall)
+    buttons = [button.in_row(4) for button in reading_buttons(ballot) if not ballot.opened_at]
+    votes = []
+    if hall.has_table:
+        buttons.append(Button(Text("hall-mark-hands"), AskForHands(ballot.id, UNMARKED), row=2))
+        votes = _list_votes_so_far(hall)
+    if not ballot.opened_at:
+        ask = EditRecord.at(ballot, PROCEDURE)
+        buttons.append(Button(Text("label-ballot_procedure"), ask).as_fallback())
     if ballot.is_open_electronically:  # only an organiser's screen is live
-        actions.append(Button(Text("hall-refresh"), AskForHands(ballot.id, "")))
-
-    buttons = _arrange_steps(hall, actions)
+        buttons.append(Button(Text("hall-refresh"), AskForHands(ballot.id, ""), row=3))
+    buttons += views.list_steps(request, hall)
     buttons.append(_back_button(callbacks.ShowAgendaItem(ballot.agenda_item_id)))
-    shown = screen(*blocks, buttons=buttons, source=AskForHands(ballot.id, ""))
+
+    hints = views.list_hints(hall)
+    if is_on_phones:
+        hints.append(Text("hall-sent"))
     turnout = _describe_turnout(hall)
+    shown = screen(
+        Heading(show_question(ballot.question), summary=turnout),
+        lines(_PROCEDURES[ballot.procedure], *notes),
+        lines(*votes),
+        Closing(lines(*hints)),
+        buttons=buttons,
+        source=AskForHands(ballot.id, ""),
+    )
     if ballot.is_open and turnout:  # "Refresh" gets an answer even if nothing has changed
         return shown.with_toast(turnout)
     return shown
 
 
-def _list_hands_after_phones(hall: Hall) -> list[Button]:
-    if not hall.has_table:
+def _list_votes_so_far(hall: Hall) -> list[Text]:
+    """Return a line such as "For — 3" for each choice that has votes."""
+    if hall.ballot.is_ranked:  # first places would mislead
         return []
-    mark_hands = views.mark_hands_button(hall.ballot)
-    if not (hall.may_be_unanimous and hall.box.votes):
-        return [mark_hands]
-    others_for = views.list_others_for_buttons(hall)[:1]
-    return [*others_for, mark_hands]
-
-
-def _arrange_steps(hall: Hall, actions: Sequence[Button]) -> list[Button]:
-    """Give each action a row. Those that open the ballot share one, as do those that edit it."""
-    ballot = hall.ballot
-    secrecy = []
-    if not ballot.opened_at:
-        actions = [*reading_buttons(ballot), *actions]
-        ask = EditRecord.at(ballot, PROCEDURE)
-        secrecy.append(Button(Text("label-ballot_procedure"), ask, row=len(actions) + 3))
-    opening_row = len(actions) + 1
-    buttons = []
-    for row, action in enumerate(actions, 1):
-        can_open = isinstance(action.callback, EnterOtherHands | PutToVote)
-        buttons.append(action.in_row(opening_row if can_open and not ballot.opened_at else row))
-    for button in [*views.list_amend_buttons(hall), views.closing_button(hall)]:
-        buttons.append(button.in_row(opening_row + 1))
-    return [*buttons, *secrecy]
+    labels = views.name_marks(hall.ballot)
+    counts = views.count_marks(hall)
+    return [
+        Text.of("ballot-strong", text=Text.of("hall-group", mark=labels[mark], count=count))
+        for mark, count in counts.items()
+        if count
+    ]
 
 
 def _back_button(parent: Callback) -> Button:
@@ -164,14 +141,12 @@ def _back_button(parent: Callback) -> Button:
 
 
 def _describe_turnout(hall: Hall) -> Text | None:
-    """Return the quorum or, once votes come in, their number; nothing after the count."""
+    """Return the quorum or, once votes come in, their number."""
     ballot = hall.ballot
-    if ballot.verdict or hall.stage is MeetingStage.BEFORE:
-        return None
     present = len(hall.present)
     if ballot.is_open_electronically:
         return Text.of("hall-turnout", voted=len(hall.box.votes), present=present)
-    if not hall.has_quorum:
+    if not hall.has_quorum or hall.stage is MeetingStage.BEFORE:
         return None
     return Text.of("hall-quorum", present=present, eligible=len(hall.box.voters))
 
@@ -198,9 +173,8 @@ def _marking_screen(request: Request, hall: Hall, found: Sequence[int]) -> Scree
         Closing(_prompt(request, hall)),
         buttons=[
             *_list_mark_buttons(ballot, labels | _name_undoings(hall, labels)),
-            _count_button(hall).in_row(4),
-            *(button.in_row(5) for button in views.list_totals_buttons(hall)),
-            *_list_early_count(hall),
+            *_list_count_buttons(hall),
+            *(button.in_row(0) for button in views.list_totals_buttons(hall)),
             *views.list_next_round_buttons(request, hall),
             who_came_button(hall.meeting).as_rare(),
             _back_button(parent),
@@ -275,23 +249,17 @@ def _list_mark_buttons(ballot: Ballot, labels: Mapping[str, Text]) -> list[Butto
     return buttons
 
 
-def _count_button(hall: Hall) -> Button:
+def _list_count_buttons(hall: Hall) -> list[Button]:
+    """Return the button in view and, if that enters the others, the plain count for "More"."""
     ballot = hall.ballot
     if ballot.verdict:
-        return Button(Text("hall-to-ballot"), AskForHands(ballot.id, "")).as_primary()
-    unmarked = hall.list_others(ABSTAIN)
-    if unmarked and ballot.is_for_or_against:
-        return views.list_others_for_buttons(hall)[0].as_primary()
-    if unmarked or hall.selected_ids:
-        return views.closing_button(hall).demoted()
-    return views.closing_button(hall)
-
-
-def _list_early_count(hall: Hall) -> list[Button]:
-    """Return the way to count a motion without entering the unmarked as for it."""
-    if hall.box.votes and isinstance(_count_button(hall).callback, EnterOtherHands):
-        return [views.closing_button(hall).as_rare()]
-    return []
+        return [Button(Text("hall-to-ballot"), AskForHands(ballot.id, ""), row=4).as_primary()]
+    close = views.closing_button(hall)
+    if bulk := views.list_bulk_buttons(hall):
+        return [bulk[0].as_primary().in_row(4), close.as_rare()]
+    if hall.list_others(ABSTAIN) or hall.selected_ids:
+        close = close.demoted()
+    return [close.in_row(4)]
 
 
 def _fit_labels(request: Request, ballot: Ballot) -> tuple[dict[str, Text], list[Text]]:
@@ -300,16 +268,11 @@ def _fit_labels(request: Request, ballot: Ballot) -> tuple[dict[str, Text], list
     Bare numbers would be taken for those of the organisations.
     """
     labels = views.name_marks(ballot)
-    option_marks = [mark for mark in labels if mark not in {*BUILT_IN_CHOICES, ABSENT}]
-    widths = [label_width(in_user_language(request, labels[mark])) for mark in option_marks]
     legend = []
-    if len(widths) > MAX_NAMED_OPTIONS or max(widths, default=0) > max_label_width(2):
-        for number, mark in enumerate(option_marks, 1):
-            label = Text.of("hall-option-number", number=number)
-            legend.append(Text.of("hall-legend", label=label, option=labels[mark]))
-            labels[mark] = label
-    if ballot.is_for_or_against:
-        labels = {FOR: labels[FOR], **labels}
+    for mark, number in views.number_long_options(request, ballot).items():
+        label = Text.of("hall-option-number", number=number)
+        legend.append(Text.of("hall-legend", label=label, option=labels[mark]))
+        labels[mark] = label
     absent = labels.pop(ABSENT)
     labels |= {SILENT: Text("hall-silent"), ABSENT: absent, UNMARKED: Text("hall-no-vote")}
     return labels, legend
@@ -327,8 +290,6 @@ def _list_entries(request: Request, hall: Hall, found: Sequence[int]) -> list[Ro
 
 def _list_groups(hall: Hall, entry: RollEntry) -> list[str]:
     """Return the marks under which an organisation is listed."""
-    if hall.has_pressed(entry):
-        return [_PRESSED]
     if choice := hall.get_choice(entry):
         return split_marks(choice)
     if not entry.is_present:
@@ -345,7 +306,6 @@ def _list_voter_blocks(
 
     If a name could stand in several groups or move to another page, the groups have only numbers.
     """
-    labels = {_PRESSED: Text("hall-pressed-count"), **labels}
     selected_ids = hall.selected_ids
     has_pages = len(entries) > MAX_HALL_ITEMS_PER_PAGE
 
@@ -355,6 +315,8 @@ def _list_voter_blocks(
         row = Row(entry.name, link=select, number=numbers[voter], is_chosen=voter in selected_ids)
         if row.is_chosen:
             row = replace(row, title=Text.of("ballot-strong", text=entry.name))
+        if hall.has_pressed(entry):
+            row = replace(row, title=joined(entry.name, Text("hall-pressed")))
         if has_pages or hall.ballot.is_ranked:
             row = replace(row, status=joined(*map(labels.get, _list_groups(hall, entry))))
         return row

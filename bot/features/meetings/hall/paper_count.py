@@ -10,11 +10,14 @@ from bot.features.assembly.callbacks import EnterPaperCount
 from bot.features.assembly.models import Ballot, PaperCount
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.corrections import changing_facts
+from bot.features.assembly.views import lines
 from bot.features.ballots.status_and_terms import choice_text, key_text
 from bot.features.meetings.agenda import services
+from bot.features.meetings.agenda.item_state import is_on_web
 from bot.features.meetings.hall import rules
 from bot.features.meetings.hall.handlers import open_for_totals, show_hands, show_result
 from bot.features.meetings.hall.state import Hall, load_hall
+from bot.features.meetings.hall.views import name_marks
 from bot.framework.forms.engine import (
     HIDDEN_KEY,
     Answers,
@@ -25,7 +28,8 @@ from bot.framework.forms.engine import (
     Suggestions,
     Widget,
 )
-from bot.framework.forms.questions import text_question
+from bot.framework.forms.questions import in_user_language, text_question
+from bot.framework.forms.reviews import Review
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -38,7 +42,7 @@ INVALID = "paper_invalid"
 TOTALS = "paper_totals"
 
 LEGEND = "legend"
-"""An initial answer that is not asked: the ballot's choices with their numbers, as plain text."""
+"""An initial answer that is not asked: the motion and its numbered choices, as plain text."""
 PROMPT = "prompt"
 """An initial answer that is not asked: the key of the wording in which TOTALS is asked."""
 
@@ -88,17 +92,18 @@ def start_count(request: Request, ballot: Ballot) -> Answers:
     ballots.check_takes_paper_count(ballot)
     if not _load_hall(request, ballot).takes_totals:
         raise Refusal("ballot-is-not-open")
-    lines = tuple(
-        Text.of("paper-legend", number=choice_number, choice=key_text(ballot, key))
-        for choice_number, key in rules.number_keys(ballot).items()
-    )
-    translator = request.app.renderer.translator
-    legend = translator.to_plain_text(Text.of("lines", lines=lines), request.language)
-    prompt = "paper_rankings" if ballot.is_ranked else TOTALS
-    answers = {LEGEND: legend, PROMPT: prompt}
+    legend = [show_wording(ballot)]
+    for number, key in rules.number_keys(ballot).items():
+        legend.append(Text.of("paper-legend", number=number, choice=key_text(ballot, key)))
+    answers = {PROMPT: "paper_rankings" if ballot.is_ranked else TOTALS}
     if count := ballot.paper_count:
+        answers |= {ISSUED: str(count.issued), INVALID: str(count.invalid)}
         totals = rules.format_totals(ballot, count)
-        answers |= {ISSUED: str(count.issued), INVALID: str(count.invalid), TOTALS: totals}
+        if is_on_web(request) or ballot.is_on_paper:  # a chat lists a paper count's three answers
+            answers[TOTALS] = totals
+        else:  # a chat would not ask a question that has an answer
+            legend.append(Text.of("paper-so-far", totals=totals))
+    answers[LEGEND] = in_user_language(request, Text.of("lines", lines=tuple(legend)))
     if not ballot.is_on_paper:
         answers[HIDDEN_KEY] = f"{ISSUED} {INVALID}"
     return answers
@@ -139,12 +144,14 @@ def _read_count(request: Request, ballot: Ballot, answers: Answers) -> PaperCoun
     return PaperCount(int(answers[ISSUED]), int(answers[INVALID]), totals)
 
 
-def describe_count(request: Request, ballot: Ballot, answers: Answers) -> Text:
+def describe_count(request: Request, ballot: Ballot, answers: Answers) -> Review:
     """Show the totals as they were understood, and how many voters they leave unaccounted for."""
     count = _read_count(request, ballot, answers)
-    lines = [Text.of("paper-review", question=show_wording(ballot))]
+    summary = [show_wording(ballot)]
+    labels = name_marks(ballot)
     for choice, total in count.totals.items():
-        lines.append(Text.of("paper-tally", choice=choice_text(ballot, choice), papers=total))
+        label = labels.get(choice, choice_text(ballot, choice))  # a ranking has several marks
+        summary.append(Text.of("hall-group", mark=label, count=total))
 
     voter_count = count.issued - count.invalid
     missing_key = "paper-missing"
@@ -153,8 +160,8 @@ def describe_count(request: Request, ballot: Ballot, answers: Answers) -> Text:
         missing_key = "result-silent"
     missing = voter_count - sum(count.totals.values())
     if missing > 0 and not ballot.has_several_marks:
-        lines.append(Text.of(missing_key, count=missing))
-    return Text.of("lines", lines=tuple(lines))
+        summary.append(Text.of(missing_key, count=missing))
+    return Review(Text("paper-review"), lines(*summary), quoted_keys=[TOTALS])
 
 
 @routes.form(

@@ -11,9 +11,7 @@ from bot.features.assembly.counting.choices import choice_from_keys, join_marks,
 from bot.features.assembly.counting.worded_totals import read_worded_totals
 from bot.features.assembly.models import (
     ABSTAIN,
-    AGAINST,
     BUILT_IN_CHOICES,
-    FOR,
     Ballot,
     PaperCount,
 )
@@ -36,10 +34,6 @@ UNDO = "undo_"
 """Before an option's letter: take that hand back, and leave the voter's other hands."""
 
 
-FOR_EXCEPT = "for_except"
-"""In place of the others' mark: "for" without the count, so that some can be unticked first."""
-
-
 _NUMBER = re.compile("[0-9]{1,6}")
 
 
@@ -51,17 +45,9 @@ _MAX_QUOTED_CHARS = 40
 
 
 def list_marks(ballot: Ballot) -> tuple[str, ...]:
-    """Return what can be entered for an organisation, in the order in which a chair asks."""
-    if ballot.is_for_or_against:
-        return (AGAINST, ABSTAIN, FOR, ABSENT)
+    """Return what can be entered for an organisation."""
     choices = [choice_from_keys(ballot, [key]) for key in ballot.keys]
     return (*choices, ABSENT)
-
-
-def mark_or_first(ballot: Ballot, mark: str) -> str:
-    """Return this mark if the ballot has it, or else the one that a chair asks for first."""
-    marks = list_marks(ballot)
-    return mark if mark in marks else marks[0]
 
 
 def has_mark(choice: str | None, mark: str) -> bool:

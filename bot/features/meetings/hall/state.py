@@ -77,19 +77,10 @@ class Hall:
             return bool(self.ballot.opened_at)
         return self.has_table and not self.ballot.is_pressed
 
-    def is_marking(self, mark: str) -> bool:
-        """Return whether to list the voters. A prepared ballot first asks how they vote."""
-        return self.has_table and bool(self.ballot.opened_at or mark)
-
     @property
     def hands(self) -> list[str]:
         """The choices that were entered, rather than pressed."""
         return [vote.choice for vote in self.box.votes.values() if not vote.source.is_pressed]
-
-    @property
-    def is_counted_with_others_for(self) -> bool:
-        """Whether whoever was not ticked at the count was entered as for the motion."""
-        return bool(self.ballot.verdict) and FOR in self.hands
 
     @property
     def awaits_hands_for(self) -> bool:

@@ -59,7 +59,7 @@ async def test_the_example_counts_ranked_papers(world: World, text: Translate):
     ballot = await assembly.add_ballot(world, await begin_meeting(world), options=OPTIONS, **fields)
     await press(world, ORGANISER, EnterPaperCount(ballot.id))
     [example] = quoted(await world.says(ORGANISER, "5", "0"))
-    assert text("paper-review", question=ballot.question) in await world.says(ORGANISER, example)
+    assert text("paper-review") in await world.says(ORGANISER, example)
 
 
 async def test_an_accepted_amendment_is_put_into_the_motion(world: World, text: Translate):

@@ -8,8 +8,17 @@ import pytest
 from httpx import URL
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import AGAINST, Ballot, BallotKind, Meeting, Procedure, Verdict
+from bot.features.assembly.models import (
+    AGAINST,
+    Ballot,
+    BallotKind,
+    Meeting,
+    PaperCount,
+    Procedure,
+    Verdict,
+)
 from bot.features.assembly.operations.meetings import close_meeting
+from bot.features.assembly.operations.votes import enter_paper_count
 from bot.features.meetings.hall import hands_in_chat
 from bot.features.meetings.hall.callbacks import CloseInHall, EnterHand
 from bot.framework.chat_layout import pages
@@ -23,7 +32,7 @@ from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER, SECOND_ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
-from tests.support.world import MORE, World
+from tests.support.world import World
 
 NUMBERS = range(1, 8)
 PRESENT = range(1, 7)
@@ -136,7 +145,7 @@ async def test_a_vote_reaches_those_present_at_night_and_a_latecomer_but_no_resu
     assert not world.messages(VOTER_BASE + PRESENT[0])[-1]["is_silent"]
     await send_callback(world, ORGANISER, callbacks.ShowAttendance(late.id))
     absent_count = len(NUMBERS) - len(PRESENT)
-    await world.presses(ORGANISER, MORE, ru("attendance-all-everybody", count=absent_count))
+    await world.presses(ORGANISER, ru("attendance-all-everybody", count=absent_count))
     assert await list_informed(world) == [*NUMBERS]
     before = count_messages(world)
     await open_item(world, late)
@@ -144,14 +153,14 @@ async def test_a_vote_reaches_those_present_at_night_and_a_latecomer_but_no_resu
     assert count_messages(world) == before
 
 
-async def test_an_own_vote_is_hidden_until_the_count_and_never_replaced(world, meeting):
+async def test_an_own_vote_is_listed_under_its_choice_and_never_replaced(world, meeting):
     await move(world, "Ввести взносы")
     await world.presses(ORGANISER, ru("hall-vote"))
     await world.presses(MEMBER, ru("ballot-choice-against"))
     await send_callback(world, ORGANISER, EnterHand(1, 1, 1, "for"))
     assert "проголосовала сама" in world.alert(ORGANISER)
-    assert "Проголосовали сами — 1" in await world.says(ORGANISER, NAMES[1])
-    assert HAND_AGAINST not in await world.presses(ORGANISER, NAMES[1], ru("hall-segment-for"))
+    assert f"{NAMES[1]} · с телефона" in await world.says(ORGANISER, NAMES[1])
+    assert "Против — 1" in await world.presses(ORGANISER, NAMES[1], ru("hall-segment-for"))
     await world.presses(ORGANISER, ru("hall-others-for", count=5))
     assert await read_votes(world) == all_for() | {1: AGAINST}
 
@@ -184,6 +193,7 @@ async def test_a_vote_recorded_after_the_meeting_sends_nothing(world, meeting):
     assert count_messages(world) == before
 
 
+@pytest.mark.essential
 @pytest.mark.parametrize(
     ("steps", "changes"),
     [
@@ -202,7 +212,6 @@ async def test_a_mis_ticked_hand_is_corrected_in_three_actions(world, meeting, s
         HAND_AGAINST,
         ru("hall-others-for", count=5),
     )
-    await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
     chat = CountedChat(world, ORGANISER)
     await chat.presses(ru("ballot-correct-count"))
     await chat.presses(*steps)
@@ -372,9 +381,11 @@ async def test_on_the_web_a_hand_is_changed_in_its_row(world, meeting):
     page = await telegram_user_browser(world, ORGANISER)
     await page.opens("/ballots/1/hands")
     assert page.html.count('class="segments') == len(PRESENT)
-    assert page.text.count(ru("hall-enter-late")) == 1
+    assert NAMES[7] not in page.text
     await page.presses(ru("ballot-choice-against"))
     assert await read_votes(world) == all_for() | {FIRST: AGAINST}
+    await page.presses(f"{ru('hall-absent-voters')} · 1", ru("hall-segment-for"))
+    assert (await read_votes(world))[7] == "for"
 
 
 async def test_the_items_page_has_the_hands_while_its_ballot_is_open(world, meeting):
@@ -405,14 +416,57 @@ async def test_a_hand_keeps_the_pages_filter_and_search(world, meeting):
     assert await read_votes(world) == {FIRST: "for", LAST: AGAINST}
 
 
-async def test_the_pages_figures_do_not_show_a_pressed_vote(world, meeting):
-    ballot = await assembly.add_ballot(world, meeting)
+async def test_the_figures_have_all_votes_so_far_by_phone_and_by_hand(world, meeting):
+    await move(world, "Ввести взносы")
+    await world.presses(ORGANISER, ru("hall-vote"))
+    for number in (1, 2, 3):
+        await world.presses(VOTER_BASE + number, ru("ballot-choice-for"))
+    await assembly.enter_hands(world, await assembly.load_ballot(world, 1), {4: "for", 5: AGAINST})
+
+    assert "За — 4\nПротив — 1" in await world.presses(ORGANISER, ru("hall-refresh"))
     page = await telegram_user_browser(world, ORGANISER)
-    await assembly.cast_vote(world, ballot, MEMBER, AGAINST)
     shown = await page.opens("/ballots/1/hands")
-    assert "Проголосовали сами 1" in shown
-    await assembly.cast_vote(world, ballot, MEMBER, "for")
-    assert await page.reloads() == shown
+    assert "За 4 нужно 4 Против 1 Воздержались 0 Без отметки 1" in shown
+
+
+async def test_a_secret_ballot_shows_only_how_many_have_voted(world, meeting):
+    page = await telegram_user_browser(world, ORGANISER)
+    ballot = await assembly.add_ballot(world, meeting, procedure=Procedure.SECRET)
+    await assembly.cast_vote(world, ballot, MEMBER, AGAINST)
+    for shown in (await page.opens("/ballots/1/hands"), await open_hands(world, ballot)):
+        assert "1 из 6" in shown
+        assert HAND_AGAINST not in shown
+
+
+async def test_the_answered_question_of_the_kind_of_vote_leaves_no_buttons(world, meeting):
+    await move(world, "Ввести взносы")
+    assert ru("ballot-kind-motion") not in str(
+        [each["buttons"] for each in world.messages(ORGANISER)]
+    )
+    assert len(world.keyboard(ORGANISER)) == 4
+
+
+async def test_the_page_of_an_item_offers_to_correct_its_count(world, meeting):
+    await adopt_unanimously(world, "Ввести взносы")
+    page = await telegram_user_browser(world, ORGANISER)
+    await page.opens("/agenda/1")
+    await page.presses(ru("ballot-correct-count"), HAND_AGAINST)
+    assert await read_votes(world) == all_for() | {FIRST: AGAINST}
+
+
+@pytest.mark.parametrize("procedure", [Procedure.OPEN, Procedure.PAPER])
+async def test_no_round_is_offered_in_a_hall_whose_minutes_were_signed(world, meeting, procedure):
+    await minutes.issue_minutes(world, meeting)
+    await minutes.sign_minutes(world, meeting, MEMBER)
+    names = assembly.options("Орлова", "Ким", "Петров")
+    ballot = await assembly.add_ballot(
+        world, meeting, kind=BallotKind.CHOICE, options=names, procedure=procedure
+    )
+    count = PaperCount(6, 0, {"A": 3, "B": 2, "C": 1})
+    await as_organiser(world, lambda request: enter_paper_count(request, ballot, count))
+
+    assert ru("ballot-verdict-run_off") in await open_hands(world, ballot)
+    assert ru("hall-next-round") not in await world.all_labels(ORGANISER)
 
 
 async def test_marks_move_no_button_and_one_who_was_away_is_not_filled_in(world, meeting):
@@ -438,15 +492,16 @@ async def test_a_long_option_is_listed_and_numbered_on_buttons(world, meeting):
     assert await read_votes(world) == dict.fromkeys(PRESENT, "B")
 
 
-async def test_the_page_takes_a_choice_by_hands_one_option_at_a_time(world, meeting):
-    names = assembly.options("Орлова", "Ким")
+@pytest.mark.parametrize("label", ["Орлова", "1"])
+async def test_the_page_has_a_choices_options_in_each_row(world, meeting, label):
+    title = label.replace("1", "Орлова Вера Андреевна, директор")
+    names = assembly.options(title, "Ким")
     await assembly.add_ballot(world, meeting, is_open=False, kind=BallotKind.CHOICE, options=names)
     page = await telegram_user_browser(world, ORGANISER)
     await page.opens("/agenda/1")
-    shown = await page.presses(ru("item-put"), MARK_HANDS, ru("hall-tick"), "Ким")
-    assert ru("hall-others", count=5, choice="Орлова") in shown
-    assert "всех остальных, сразу подводит итог" in shown
-    assert shown.index(ru("item-note-field")) < shown.index(NAMES[FIRST])
+    await page.presses(ru("item-put"))
+    assert page.html.count('class="segments') == len(PRESENT)
+    assert f"{title} 1" in await page.presses(label)
     await page.presses(ru("hall-others", count=5, choice="Ким"))
     assert await read_votes(world) == dict.fromkeys(PRESENT, "B") | {FIRST: "A"}
     assert await list_informed(world) == []
@@ -474,7 +529,7 @@ async def test_the_screen_follows_the_phones_and_counting_is_in_view(world, meet
     await world.presses(ORGANISER, MARK_HANDS)
     for number in (1, 2, 3, 4):
         await assembly.cast_vote(world, ballot, VOTER_BASE + number, "A")
-    assert "Проголосовали сами — 4" in await wait_for_refresh(world)
+    assert "— 4" in await wait_for_refresh(world)
     assert list_rows(world).count([ru("hall-close")]) == 1
     assert ru("ballot-verdict-adopted") in await world.presses(ORGANISER, ru("hall-close"))
 
@@ -495,7 +550,7 @@ async def test_a_vote_does_not_turn_the_secretarys_page_back(world, meeting, mon
     assert await wait_for_refresh(world) == second_page
     await world.presses(ORGANISER, ru("page-earlier-arrow"))
     await assembly.cast_vote(world, ballot, MEMBER + 1, "A")
-    assert "Проголосовали сами — 2" in await wait_for_refresh(world)
+    assert "Орлова — 2" in await wait_for_refresh(world)
 
 
 async def test_equal_votes_for_two_options_are_called_a_tie_and_get_a_next_round(world, meeting):
@@ -568,7 +623,7 @@ async def test_presses_at_full_speed_apply_in_their_order(world, meeting, is_red
         SILENT,
         NAMES[3],
         HAND_AGAINST,
-        "Остальные",
+        "Записать остальных",
     ]
     buttons = [await world._find_button(ORGANISER, label) for label in labels]
     for index, button in enumerate(buttons):
@@ -642,7 +697,7 @@ async def test_an_early_count_names_the_unmarked_and_asks(world, meeting):
 async def test_one_who_was_overlooked_is_added_to_a_count(world, meeting, label, choice):
     await adopt_unanimously(world, "Ввести взносы")
     await assembly.check_in(world, meeting, [7])
-    await world.presses_keys(ORGANISER, "item-result-votes", "ballot-correct-count")
+    await world.presses_keys(ORGANISER, "ballot-correct-count")
     assert "7 из 7" in await world.presses(ORGANISER, NAMES[7], label, ru("hall-to-ballot"))
     assert (await read_votes(world)).get(7) == choice
     await assembly.finalise(world, await assembly.load_ballot(world, 1))
@@ -653,7 +708,9 @@ async def test_a_colleagues_card_becomes_the_result(world, meeting, is_open):
     ballot = await assembly.add_ballot(world, meeting, is_open=is_open)
     await open_hands(world, ballot, account=SECOND_ORGANISER)
     await open_hands(world, ballot)
-    result = await world.presses(ORGANISER, "Остальные" if is_open else ru("hall-unanimously"))
+    result = await world.presses(
+        ORGANISER, ru("hall-others-for", count=6) if is_open else ru("hall-unanimously")
+    )
     assert await wait_for_refresh(world) == result
     assert world.screen(SECOND_ORGANISER) == result
 
@@ -747,13 +804,12 @@ async def test_a_second_tap_on_the_count_shows_the_result_again(world, meeting):
     assert world.keyboard(ORGANISER) == result_buttons
 
 
-async def test_the_page_enters_the_others_without_a_count(world, meeting):
-    await move(world, "Ввести взносы")
+async def test_the_page_takes_back_the_hand_of_one_who_did_not_vote(world, meeting):
+    await adopt_unanimously(world, "Ввести взносы")
     page = await telegram_user_browser(world, ORGANISER)
     await page.opens("/ballots/1/hands")
-    assert ru("hall-who-for") in await page.presses(MARK_HANDS, ru("hall-others-except"))
-    assert await read_votes(world) == all_for()
-    assert (await assembly.load_ballot(world, 1)).verdict is None
+    await page.presses(ru("hall-segment-for"))
+    assert (await read_votes(world)).keys() == set(PRESENT) - {FIRST}
 
 
 async def test_hands_in_favour_follow_the_phones_in_one_press(world, meeting):
@@ -782,7 +838,7 @@ async def test_paper_totals_are_checked_and_wait_for_a_signature(world, meeting)
     assert await list_informed(world) == []
     assert ru("hall-close") not in world.labels(ORGANISER)
     assert ru("hall-to-ballot") not in world.labels(ORGANISER)
-    await world.presses(ORGANISER, ru("paper-enter"))
+    await world.presses(ORGANISER, ru("hall-enter-totals"))
     assert "с правом голоса: 6" in await world.says(ORGANISER, "7")
     assert "чем выдано: 6" in await world.says(ORGANISER, "6", "7")
     assert "напишите 0" in await world.says(ORGANISER, "нет")
@@ -803,14 +859,16 @@ async def test_paper_totals_are_corrected_until_they_are_final(world, meeting):
     await put_on_paper(world, meeting)
     page = await telegram_user_browser(world, ORGANISER)
     await page.opens("/ballots/1/hands")
-    assert "2. Против" in await page.presses(ru("paper-enter"))
+    assert "2. Против" in await page.presses(ru("hall-enter-totals"))
     refused = await page.fills(paper_issued="6", paper_invalid="0", paper_totals="6 1 0")
     assert "Голосов получается 7" in refused
     await page.fills(paper_totals="1 5 0")
     await page.presses(ru("form-send-paper_count"))
 
     await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
-    assert "1 5 0" in await world.presses(ORGANISER, ru("paper-correct"), ru("label-paper_totals"))
+    assert "1 5 0" in await world.presses_keys(
+        ORGANISER, "ballot-correct-count", "label-paper_totals"
+    )
     await world.says(ORGANISER, "5 1 0")
     await world.presses(ORGANISER, ru("form-send-paper_count"))
     ballot = await assembly.finalise(world, await assembly.load_ballot(world, 1))
@@ -867,16 +925,6 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_22_actions(
     assert await world.rows("SELECT verdict FROM ballots") == [("adopted",)] * 2
     assert await world.rows("SELECT is_reached FROM agenda_items") == [(1,)] * 6
     assert all(new - old <= 1 for old, new in zip(before, count_messages(world), strict=True))
-
-
-async def test_the_others_need_not_follow_the_dissenter_who_was_ticked(world, meeting):
-    names = assembly.options("Орлова", "Ким")
-    await assembly.add_ballot(world, meeting, is_open=False, kind=BallotKind.CHOICE, options=names)
-    page = await telegram_user_browser(world, ORGANISER)
-    await page.opens("/agenda/1")
-    await page.presses(ru("item-put"), MARK_HANDS, "Ким", ru("hall-tick"))
-    await page.presses(ru("hall-others", count=5, choice="Орлова"))
-    assert await read_votes(world) == dict.fromkeys(PRESENT, "A") | {FIRST: "B"}
 
 
 async def test_a_few_votes_by_phone_are_counted_only_after_a_question(world, meeting):

@@ -26,7 +26,7 @@ from tests.support.world import World
 MOTION = "Ввести взносы"
 TOTALS = ru("hall-enter-totals")
 SAVE = ru("form-send-paper_count")
-CORRECT = ru("paper-correct")
+CORRECT = ru("ballot-correct-count")
 
 
 @pytest.fixture
@@ -41,7 +41,6 @@ async def meeting(world: World) -> Meeting:
 
 
 async def enter_totals(world: World, text: str) -> str:
-    assert TOTALS in world.labels(ORGANISER)
     await world.presses(ORGANISER, TOTALS)
     await world.says(ORGANISER, text)
     return await world.presses(ORGANISER, SAVE)
@@ -94,9 +93,8 @@ async def test_totals_are_entered_and_corrected_on_the_website_days_later(world,
     assert ru("ballot-verdict-not_adopted") in shown
 
     await page.opens("/ballots/1")
-    await page.presses(ru("ballot-correct-count"))
-    await page.presses(CORRECT)
-    await page.fills(paper_totals="5 за, 2 против")
+    assert MOTION in await page.presses(CORRECT)
+    assert "5 за" not in await page.fills(paper_totals="5 за, 2 против")
     assert ru("ballot-verdict-adopted") in await page.presses(SAVE)
 
     await page.opens("/ballots/1/hands")
@@ -104,6 +102,15 @@ async def test_totals_are_entered_and_corrected_on_the_website_days_later(world,
     assert has_text(shown, "correction-erases-totals", question=...)
     assert TOTALS in await page.presses(ru("correction-yes"))
     assert (await read_checked_result(world))["tallies"] == {"for": 0, "against": 1, "abstain": 0}
+
+
+@pytest.mark.essential
+async def test_totals_are_corrected_from_the_result_by_one_question(world, meeting):
+    await enter_totals(world, "2 5 0")
+    assert "2 5 0" in await world.presses(ORGANISER, CORRECT)
+    review = await world.says(ORGANISER, "5 2 0")
+    assert review.endswith(f"{MOTION}\nЗа — 5\nПротив — 2\nВоздержались — 0")
+    assert ru("ballot-verdict-adopted") in await world.presses(ORGANISER, SAVE)
 
 
 async def test_totals_and_names_replace_each_other_only_after_a_question(world, meeting):
@@ -170,6 +177,5 @@ async def test_an_election_for_two_seats_goes_to_a_next_round(world: World, meet
     assert (await assembly.load_ballot(world, first.id + 1)).verdict is Verdict.ADOPTED
 
     await press(world, ORGANISER, callbacks.EnterPaperCount(first.id))
-    await world.presses(ORGANISER, ru("label-paper_totals"))
     await world.says(ORGANISER, "6 5 3 0 0")
     assert has_text(await world.presses(ORGANISER, SAVE), "correction-breaks-round", question=...)

@@ -98,7 +98,7 @@ def test_a_note_is_undone_only_while_it_is_the_last() -> None:
 
 
 def test_the_marks_are_the_choices_and_absence() -> None:
-    assert list_marks(MOTION) == ("against", "abstain", "for", "absent")
+    assert list_marks(MOTION) == ("for", "against", "abstain", "absent")
     assert list_marks(CHOICE) == ("A", "B", "C", "against_all", "abstain", "absent")
 
 
