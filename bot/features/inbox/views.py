@@ -348,8 +348,7 @@ def offer(request: Request, held: InboxItem) -> Screen:
     first with `Options` asks its question in place of any other, whose buttons follow its own.
     None is then blue: only the sender knows what the message is for.
     """
-    source = callbacks.SendToOrganisers(held.id)
-    parts = page_parts(request, source)
+    parts = page_parts(request, callbacks.SendToOrganisers(held.id))
     if parts.primary_button:
         blocks = list(parts.blocks)
         buttons = list(map(_as_job, sorted(parts.buttons, key=_place_of_job)))
@@ -373,6 +372,7 @@ def offer(request: Request, held: InboxItem) -> Screen:
         buttons.append(menu_button())
     if task_count and not parts.blocks:
         blocks.append(Text("inbox-offer-tasks"))
+    source = callbacks.SendToOrganisers(held.id)
     return screen(*blocks, buttons=buttons, source=source).marked(marker)
 
 

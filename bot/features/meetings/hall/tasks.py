@@ -84,7 +84,7 @@ def _running_task(request: Request, meeting: Meeting) -> Task:
 
 def describe_start(request: Request, meeting: Meeting) -> Text:
     """Return "The meeting begins at 11:00", or say that it is running."""
-    if request.now < meeting.starts_at:
+    if request.now < meeting.starts_at and not meeting.last_business_at:
         return Text.of("menu-meeting-soon", time=clock_time(request, meeting.starts_at))
     return Text("menu-meeting-running")
 

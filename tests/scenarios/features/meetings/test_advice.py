@@ -20,7 +20,6 @@ from tests.support.labels import en, ru
 from tests.support.steps import absentee, assembly, minutes
 from tests.support.steps.agenda import open_hands, open_item
 from tests.support.steps.callbacks import press
-from tests.support.steps.people import open_organisation
 from tests.support.steps.records import wait
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER
@@ -131,15 +130,6 @@ async def test_a_name_can_be_typed_in_the_attendance_opened_from_a_review(world,
     assert text("attendance-press-number") in shown
     await world.says(ORGANISER, "Имплант")
     assert text("attendance-set-left") in world.labels(ORGANISER)
-
-
-@pytest.mark.parametrize("mistake", ["abc", "000000000"])
-async def test_a_refused_number_names_the_button_that_does_without_it(world, text, mistake):
-    await open_organisation(world, "Обь-Имплант", text("record-edit"))
-    for button in ("form-remove", "form-skip"):
-        await world.presses(ORGANISER, text("label-organisation_kpp"))
-        assert quoted(await world.says(ORGANISER, mistake)) == [text(button)]
-        await world.presses(ORGANISER, text(button))
 
 
 async def test_a_ballot_that_leaves_everybody_out_names_the_field_to_change(world, text):

@@ -178,7 +178,7 @@ async def test_first_sign_in_on_the_website_ends_at_the_meeting(tmp_path: Path) 
 async def test_menu_opens_with_the_meeting_while_it_runs(cluster: World) -> None:
     starts_at = cluster.clock.now() + timedelta(minutes=30)
     meeting = await assembly.add_meeting(cluster, starts_at=starts_at)
-    assert ru("menu-meeting-running") in await cluster.says(IMPLANT, "/start")
+    assert "Собрание начнётся в 10:30" in await cluster.says(IMPLANT, "/start")
     await cluster.presses(IMPLANT, HERE)
     await cluster.says(ORGANISER, "/menu")
     assert cluster.labels(ORGANISER)[0] == ru("attendance-who-came-question")
@@ -188,7 +188,7 @@ async def test_menu_opens_with_the_meeting_while_it_runs(cluster: World) -> None
     await press(cluster, ORGANISER, PutToVote(ballot.id))
     assert "О плане работы" in await cluster.says(ORGANISER, "/menu")
     assert cluster.labels(ORGANISER)[0] == ru("item-run")
-    await cluster.says(IMPLANT, "/menu")
+    assert ru("menu-meeting-running") in await cluster.says(IMPLANT, "/menu")
     await cluster.presses(IMPLANT, ru("task-hall-vote-button"), ru("ballot-choice-against"))
 
     await as_organiser(cluster, lambda request: close_meeting(request, meeting))
