@@ -7,20 +7,6 @@ from datetime import datetime
 from bot.framework import dates
 from bot.framework.request import Context
 from bot.framework.screen import Text
-from bot.lib.address import TELEGRAM
-
-
-def note_silence(context: Context, at: datetime, line: Text) -> Text:
-    """Add to a review's line that a message sent at this time has no sound, if that is so."""
-    if context.app.calendar.is_quiet(at) and TELEGRAM in context.app.channels:
-        return Text.of("sending-silently", line=line)
-    return line
-
-
-def find_morning_to_offer(context: Context) -> datetime | None:
-    """Return the next working morning, which a sender may choose; None outside quiet hours."""
-    calendar = context.app.calendar
-    return calendar.next_working_time(context.now) if calendar.is_quiet(context.now) else None
 
 
 def label_button(context: Context, at: datetime, usual_label: Text) -> Text:

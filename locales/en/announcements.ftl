@@ -6,19 +6,16 @@ form-name-announcement = new announcement
 form-send-announcement = Send
 label-announcement_text = Text
 question-announcement_text = <b>What is the announcement?</b>
-    Type the text. Its first line becomes the heading.
-
-    You can attach files and photos. You will check it all before it goes.
+    Its first line becomes the heading. You can attach files and photos.
 field-announcement_text = <b>Text</b> An email gets its greeting and signature automatically.
 label-announcement_subject = Subject
 question-announcement_subject = <b>Subject</b>
 
     It heads the announcement and its email. Without one, the opening of the text is used.
-announcement-default-subject = The subject will be the opening of the text: “{ $subject }”.
 label-announcement_files = Files
 question-announcement_files = <b>Files</b>
-
-    Send documents or photos, up to 20 MB each. Press a file’s button to remove it.
+    
+    Send documents or photos, up to 20 MB each.
 field-announcement_files = <b>Files</b> Documents or photos, up to 20 MB each.
 label-announcement_audience = Recipients
 question-announcement_audience = <b>To whom?</b>
@@ -28,8 +25,8 @@ label-announcement_recipients = Organisations
 question-announcement_recipients = <b>Tick the organisations</b>
 label-announcement_send_at = When
 question-announcement_send_at = <b>When should it be sent?</b>
-
-    Choose “Now” or type a time, for example “tomorrow at 10”.
+    
+    For example: tomorrow at 10.
 field-announcement_send_at = <b>When should it be sent?</b>
 label-announcement_confirm = Confirmation of reading
 question-announcement_confirm = <b>Ask recipients to confirm reading</b>
@@ -40,7 +37,6 @@ question-announcement_groups = <b>Post in the group</b>
 
     Everybody there can read it, even if they are not in the cluster.
 announcement-send-question = Send the announcement?
-announcement-when-question = When should it go out?
 announcement-two-texts-question = The announcement now has two texts
 announcement-added-text = <b>Added at the end:</b>
     <blockquote>{ $text }</blockquote>
@@ -51,13 +47,6 @@ announcement-offer = <b>What shall we do with this?</b>
 announcement-to-everybody = To all participants:
 announcement-to-chosen = To the chosen:
 announcement-to-body = { $name }:
-announcement-recipients = <b>{ $name }</b> { $count ->
-        [one] { $count } organisation
-       *[other] { $count } organisations
-    }.
-announcement-asks-nothing = { $audience } No answer is asked for.
-announcement-without-groups = No copy goes to the group “{ $names }”.
-announcement-quiet-hours = <b>It is outside working hours,</b> so in Telegram it will arrive silently. The next working morning is { $morning }.
 
 announcement-remarks = <i>{ $remarks }</i>
 announcement-number = Announcement No. { $number }

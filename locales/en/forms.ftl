@@ -30,7 +30,11 @@ form-review = Is everything right?
 form-what-to-change = <b>What should change?</b>
 form-review-question = <b>{ $question }</b>
 form-correct-rest = Edit the rest
-review-group-post = The bot will also post in the Telegram group “{ $name }”.
+review-group-post = With a copy to the { $count ->
+        [1] group
+       *[other] groups
+    } “{ $names }”.
+review-with-groups = { $summary } { $groups }
 review-card = What they will get
 review-answers = <b>Their answers:</b> { $answers }
 review-audience = <b>{ $name }</b> { $count ->
@@ -98,7 +102,6 @@ switch-no = no
 send-time-now = Now
 send-now = Send now
 send-at = Send on { $day }, { $time }
-sending-silently = { $line } Outside working hours, it arrives in Telegram without a sound.
 form-text-too-long = The text is { $excess } over the limit of { $limit } characters. Shorten it and send it again.
 form-too-many-files = You can attach at most { $limit } files. Remove one, or put them into an archive.
 files-remove = Remove

@@ -6,19 +6,16 @@ form-name-announcement = новое объявление
 form-send-announcement = Отправить
 label-announcement_text = Текст
 question-announcement_text = <b>Что объявить?</b>
-    Напишите текст. Первая строка станет заголовком.
-
-    Можно приложить файлы и фото. Перед отправкой вы всё проверите.
+    Первая строка станет заголовком. Можно приложить файлы и фото.
 field-announcement_text = <b>Текст</b> Приветствие и подпись в письме появятся сами.
 label-announcement_subject = Тема
 question-announcement_subject = <b>Тема</b>
 
     Это заголовок объявления и тема письма. Если её не указать, темой станет начало текста.
-announcement-default-subject = Темой станет начало текста: «{ $subject }».
 label-announcement_files = Файлы
 question-announcement_files = <b>Файлы</b>
-
-    Пришлите документы или фото, до 20 МБ каждый. Лишний можно убрать кнопкой.
+    
+    Пришлите документы или фото, до 20 МБ каждый.
 field-announcement_files = <b>Файлы</b> Документы или фото, до 20 МБ каждый.
 label-announcement_audience = Кому
 question-announcement_audience = <b>Кому отправить?</b>
@@ -28,8 +25,8 @@ label-announcement_recipients = Организации
 question-announcement_recipients = <b>Отметьте организации</b>
 label-announcement_send_at = Когда
 question-announcement_send_at = <b>Когда отправить?</b>
-
-    Выберите «Сейчас» или напишите время, например «завтра в 10».
+    
+    Например: завтра в 10.
 field-announcement_send_at = <b>Когда отправить?</b>
 label-announcement_confirm = Подтверждение прочтения
 question-announcement_confirm = <b>Попросить подтвердить прочтение</b>
@@ -40,7 +37,6 @@ question-announcement_groups = <b>Опубликовать в группе</b>
 
     Там объявление прочтут все, в том числе посторонние.
 announcement-send-question = Отправить объявление?
-announcement-when-question = Когда отправить объявление?
 announcement-two-texts-question = В объявлении теперь два текста
 announcement-added-text = <b>Добавлено в конец:</b>
     <blockquote>{ $text }</blockquote>
@@ -51,14 +47,6 @@ announcement-offer = <b>Что с этим сделать?</b>
 announcement-to-everybody = Всем участникам:
 announcement-to-chosen = Выбранным:
 announcement-to-body = { $name }:
-announcement-recipients = <b>{ $name }</b> { $count ->
-        [one] { $count } организация
-        [few] { $count } организации
-       *[other] { $count } организаций
-    }.
-announcement-asks-nothing = { $audience } Ответа не просим.
-announcement-without-groups = В группу «{ $names }» копия не уйдёт.
-announcement-quiet-hours = <b>Сейчас нерабочее время:</b> в Telegram оно придёт без звука. Можно отложить до рабочего утра: { $morning }.
 
 announcement-remarks = <i>{ $remarks }</i>
 announcement-number = Объявление № { $number }

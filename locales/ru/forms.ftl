@@ -30,7 +30,11 @@ form-review = Всё верно?
 form-what-to-change = <b>Что изменить?</b>
 form-review-question = <b>{ $question }</b>
 form-correct-rest = Изменить другое
-review-group-post = Бот напишет и в группу «{ $name }» в Telegram.
+review-group-post = Копия — в { $count ->
+        [1] группу
+       *[other] группы
+    } «{ $names }».
+review-with-groups = { $summary } { $groups }
 review-card = Что они получат
 review-answers = <b>Кнопки ответа:</b> { $answers }
 review-audience = <b>{ $name }</b> { $count ->
@@ -99,7 +103,6 @@ switch-no = нет
 send-time-now = Сейчас
 send-now = Отправить сейчас
 send-at = Отправить { $day }, { $time }
-sending-silently = { $line } В нерабочее время в Telegram оно придёт без звука.
 form-text-too-long = Текст длиннее { $limit } знаков на { $excess }. Сократите его и отправьте ещё раз.
 form-too-many-files = Можно приложить не больше { $limit } файлов. Уберите лишний или соберите файлы в архив.
 files-remove = Убрать

@@ -64,8 +64,6 @@ class FormView:
     """The card of the record that the form concerns, or the list that it adds to."""
     background: list[RenderedBlock]
     """What the record's card says, to be read beside the fields."""
-    is_editable_later: bool
-    """Whether it creates a record at once, which the same form can then edit."""
     last_step: RenderedScreen | None
     """The review, or a question with a page of its own, to show instead of the fields."""
 
@@ -81,10 +79,6 @@ def load_form_view(
     background = []
     if subject and draft.subject and not route.form.is_edit:
         background = _list_background(route.form, subject)
-    editings = [record_type.editing for record_type in request.app.features.record_types.values()]
-    editable_forms = [
-        each.form.name for each in editings if request.has_permission(each.permission)
-    ]
     submit_key = request.app.renderer.translator.choose_key(
         text_keys.submit_key(route.form), "form-complete"
     )
@@ -109,7 +103,6 @@ def load_form_view(
         cancel_data=request.app.renderer.codec.encode(LeaveForm(draft.version)),
         subject=subject,
         background=background,
-        is_editable_later=draft.form in editable_forms and not route.needs_confirmation,
         last_step=render_last_step(request, draft),
     )
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from dataclasses import field
 from enum import StrEnum
-from typing import Annotated
 
 from bot.framework.callbacks import Callback
 from bot.framework.forms.callbacks import StepCallback
@@ -56,13 +55,6 @@ class SendAnnouncementNow(Callback, tag="nnow"):
     """Send a scheduled announcement without waiting for its time."""
 
     announcement_id: int
-
-
-class SendInTheMorning(StepCallback, tag="nam"):
-    """Submit the announcement under review, to be sent when a working day begins."""
-
-    day: Annotated[str, 10]
-    """In ISO format."""
 
 
 class Acknowledge(Callback, tag="nk"):

@@ -21,7 +21,7 @@ from bot.framework.forms.questions import (
 )
 from bot.framework.forms.subjects import pack_ids, unpack_ids
 from bot.framework.request import Context
-from bot.framework.screen import Text, by_channel
+from bot.framework.screen import Text
 from bot.lib.parsing.text import line_parser
 from bot.lib.refusal import Refusal
 
@@ -73,20 +73,9 @@ def _is_for_ticked_organisations(answers: Answers) -> bool:
     return answers.get(AUDIENCE) == TICKED
 
 
-def _describe_default_subject(answers: Answers) -> list[Text]:
-    """Show in a page's review which subject the text gives, unless the author has typed one."""
-    if answers.get(SUBJECT) or not answers.get(TEXT):
-        return []
-    subject = rules.find_subject("", answers[TEXT]).subject
-    return [by_channel(elsewhere=Text.of("announcement-default-subject", subject=subject))]
-
-
 TEXT_QUESTION = questions.formatted_text(TEXT, limit=MAX_TEXT_CHARS)
 
-SUBJECT_QUESTION = replace(
-    questions.optional_text(SUBJECT, line_parser(rules.MAX_SUBJECT_CHARS)),
-    notes=_describe_default_subject,
-)
+SUBJECT_QUESTION = questions.optional_text(SUBJECT, line_parser(rules.MAX_SUBJECT_CHARS))
 
 FILES_QUESTION = questions.files(FILES)
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from datetime import UTC, date
 from zlib import crc32
 
 from bot.features.announcements import callbacks, forms, review, services, views
@@ -24,17 +23,13 @@ from bot.framework.acting import Acting, ActingFor
 from bot.framework.feature import CommandPlace, Feature, MenuSection, Overview
 from bot.framework.forms.callbacks import StepCallback
 from bot.framework.forms.engine import ADDED_KEY, HIDDEN_KEY, Answers, Draft, jump_to_question
-from bot.framework.forms.handlers import finish_form, list_review
 from bot.framework.forms.pickers import in_words
 from bot.framework.forms.questions import NOW, to_picked
 from bot.framework.forms.services import (
     get_resumable_draft,
     handle_answer,
-    is_as_reviewed,
     open_form_with_defaults,
-    save_draft,
     show_open_form,
-    submit_draft,
 )
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
@@ -329,28 +324,6 @@ def announce_message(request: Request, inbox_item: InboxItem) -> Screen:
         request.actor.id, Subject.of(inbox_item), draft, forms.TEXT
     )
     return handle_answer(request, draft, inbox_item.html)
-
-
-@routes.button(
-    callbacks.SendInTheMorning,
-    permission=Permission.MANAGE,
-    refresh=show_open_form,
-    rests_on=list_review,
-)
-def send_in_the_morning(request: Request, callback: callbacks.SendInTheMorning) -> Screen:
-    """Answer the draft's "When?" and submit it. If that morning has passed, the form asks again."""
-    draft = _get_draft(request, callback)
-    try:
-        day = date.fromisoformat(callback.day)
-        morning = request.app.calendar.start_of_day(day).astimezone(UTC)
-    except (ValueError, OverflowError):
-        raise Refusal("button-expired") from None
-    if not is_as_reviewed(request, draft):
-        raise Refusal("press-outdated")
-    save_draft(
-        request, replace(draft, answers={**draft.answers, forms.SEND_AT: morning.isoformat()})
-    )
-    return finish_form(request, callback, submit_draft)
 
 
 def _list_what_goes(request: Request, announcement: Announcement) -> list[object]:

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
-from datetime import datetime
 from functools import partial
 
 from bot.features.announcements import callbacks, forms, rules, services, views
 from bot.features.announcements.models import Announcement
 from bot.features.people.reachability import describe_audience, warn_of_unreached
-from bot.framework import dates, sending_time
+from bot.framework import sending_time
 from bot.framework.email_links import subject_of
 from bot.framework.forms.callbacks import LeaveForm, SubmitForm, SubmitSilently
 from bot.framework.forms.engine import Answers, ParseContext
@@ -31,7 +30,6 @@ from bot.framework.screen import (
     Screen,
     Text,
     by_channel,
-    lines,
     screen,
 )
 from bot.lib.refusal import require_target
@@ -40,7 +38,11 @@ _EDITS = (
     {
         forms.TEXT: Text("label-announcement_text"),
         forms.AUDIENCE: Text("label-announcement_audience"),
+        forms.SEND_AT: Text("label-announcement_send_at"),
+    },
+    {
         forms.FILES: Text("label-announcement_files"),
+        forms.GROUPS: Text("label-announcement_groups"),
     },
     {forms.ACKNOWLEDGE: Text("label-announcement_confirm")},
     {forms.ORGANISATIONS: Text("label-announcement_recipients")},
@@ -60,28 +62,15 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     """Quote the notice, say who gets it and when, and name those that it will not reach."""
     announcement = forms.from_answers(answers, request.now)
     recipient_ids = services.list_recipient_ids(request, announcement)
-    morning = None
-    if request.is_in_chat and announcement.send_at <= request.now:
-        morning = sending_time.find_morning_to_offer(request)
-
     name = _name_audience(request, announcement)
-    if morning:
-        audience = Text.of("announcement-recipients", name=name, count=len(recipient_ids))
-    else:
-        audience = describe_audience(request, name, len(recipient_ids), announcement.send_at)
-    if not announcement.asks_acknowledgement:
-        audience = Text.of("announcement-asks-nothing", audience=audience)
-
     review = Review(
         Text("announcement-send-question"),
-        summary=lines(audience, _name_omitted_groups(request, announcement)),
+        summary=describe_audience(request, name, len(recipient_ids), announcement.send_at),
         cards=partial(_quote_notice, announcement.html),
         edits=_EDITS,
         quoted_keys=_QUOTED_KEYS,
         warnings=warn_of_unreached(request, recipient_ids),
     )
-    if morning:
-        review = _offer_morning(request, review, morning)
     earlier, added = forms.split_added_text(answers)
     if added and request.is_in_chat:
         review = _show_both_texts(review, earlier, added)
@@ -108,29 +97,6 @@ def _name_audience(request: Request, announcement: Announcement) -> Text:
         return Text("announcement-to-chosen")
     name = in_words(request, forms.AUDIENCE_QUESTION, str(announcement.body_id))
     return Text.of("announcement-to-body", name=name)
-
-
-def _name_omitted_groups(request: Request, announcement: Announcement) -> Text | None:
-    """Name the connected groups if none gets a copy. Every review names those that do."""
-    connected = forms.list_groups(request)
-    if connected and connected.keys().isdisjoint(announcement.group_ids):
-        return Text.of("announcement-without-groups", names=", ".join(connected.values()))
-    return None
-
-
-def _offer_morning(request: Request, review: Review, morning: datetime) -> Review:
-    day = dates.local_day(request, morning)
-    label = Text.of(
-        "day-and-time", day=day, time=dates.clock_time(request, morning).removeprefix("0")
-    )
-    return replace(
-        review,
-        question=Text("announcement-when-question"),
-        hint=Text.of("announcement-quiet-hours", morning=dates.weekday_and_time(request, morning)),
-        buttons=lambda draft: [
-            Button(label, callbacks.SendInTheMorning(draft.version, day.isoformat()))
-        ],
-    )
 
 
 def _show_both_texts(review: Review, earlier: str, added: str) -> Review:

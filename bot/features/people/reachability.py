@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from datetime import datetime
 
-from bot.framework import dates, sending_time
+from bot.framework import dates
 from bot.framework.phones import phone_text
 from bot.framework.request import Context
 from bot.framework.screen import Text, Value, describe_rest, joined, lines
@@ -23,8 +23,7 @@ def describe_audience(context: Context, name: Value, count: int, at: datetime) -
     when = Text("review-at-once")
     if at > context.now:
         when = Text.of("as-is", text=dates.weekday_and_time(context, at))
-    line = Text.of("review-audience", name=name, count=count, when=when)
-    return sending_time.note_silence(context, at, line)
+    return Text.of("review-audience", name=name, count=count, when=when)
 
 
 def warn_of_unreached(context: Context, organisation_ids: Collection[int]) -> list[Text]:

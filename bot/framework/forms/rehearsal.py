@@ -61,7 +61,7 @@ class Outgoing:
 
     cards: Sequence[QuotedCard] = ()
     group_posts: Sequence[Text] = ()
-    """A line for each connected group that gets a new post."""
+    """One phrase that names all the connected groups that get a new post; none if none does."""
 
 
 def list_notices(rehearsal: Rehearsal) -> list[Screen]:
@@ -114,9 +114,10 @@ def rehearse(
     except (Refusal, engine.QuestionNeededError):
         return Outgoing()
     told_ids = {each.recipient.person_id for each in notifications if not each.replaces_message_id}
-    posted_ids = sorted(told_ids & groups.keys())
-    posts = [Text.of("review-group-post", name=groups[chat_id]) for chat_id in posted_ids]
-    return Outgoing(cards, posts)
+    names = [groups[chat_id] for chat_id in sorted(told_ids & groups.keys())]
+    if not names:
+        return Outgoing(cards)
+    return Outgoing(cards, [Text.of("review-group-post", names=", ".join(names), count=len(names))])
 
 
 def _run_with_jobs(request: Request, kinds: Sequence[str], send: Callable[[], Screen]) -> Screen:

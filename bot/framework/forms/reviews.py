@@ -33,8 +33,6 @@ from bot.framework.screen import (
 )
 from bot.lib.parsing.text import shorten_line
 
-_MAX_LISTED_NUMBERS = 3
-"""More numbered answers than this are given as a range, such as "1–7"."""
 FIRST_EDIT_ROW = 3
 _MAX_LISTED_CHARS = 45
 """How much of an answer the list of answers shows."""
@@ -63,7 +61,7 @@ class Review:
     cluster without participants, the review lists all the answers.
     """
     under_answers: Value = None
-    """A line right under the cards' answers, such as what the minutes will say."""
+    """A line right under the cards' answers."""
     edits: Sequence[Mapping[str, Text]] = ()
     """Rows of a chat's buttons that ask a question again, each {question key: label}."""
     quoted_keys: Collection[str] = ()
@@ -71,7 +69,7 @@ class Review:
     warnings: Sequence[Text] = ()
     """They stand last."""
     hint: Text | None = None
-    """Replaces a chat's usual line under the quotation, "You can still send files here"."""
+    """A chat's line under the quotation, such as how to add a page to a scan."""
     buttons: Callable[[Draft], Sequence[Button]] = lambda _draft: ()
     """Returns further buttons, in the row of "Send" unless they have their own.
 
@@ -106,10 +104,14 @@ def review_screen(
     if isinstance(preview, Review):
         review = preview
         question = Text.of("form-review-question", question=review.question)
-        opening = lines(question, review.summary, *outgoing.group_posts)
     else:
         review = Review(preview)
-        question = opening = preview
+        question = preview
+    summary = lines(review.summary)
+    if outgoing.group_posts:
+        summary = Text.of(
+            "review-with-groups", summary=summary or "", groups=outgoing.group_posts[0]
+        )
     questions = engine.applicable_questions(form, draft.answers)
     listed = [question for question in questions if _is_worth_listing(form, draft, question)]
     unquoted = [question for question in listed if question.key not in review.quoted_keys]
@@ -119,14 +121,13 @@ def review_screen(
         quoted = [block for card in cards for block in quote_card(card)]
         if review.under_answers:
             quoted[-1] = lines(_list_answers(cards[-1]), review.under_answers)
-        summary = lines(review.summary, *outgoing.group_posts)
         body = [question, *quoted, summary, views.answer_facts(unquoted, in_words)]
     else:
         facts = views.answer_facts(listed if review.cards else unquoted, in_words)
-        body = [opening, ChatOnly(Quoted(facts))]
+        body = [lines(question, summary), ChatOnly(Quoted(facts))]
         if listed:
             body.append(NotInChat(facts))
-    hint = review.hint or _find_hint(form, questions, review)
+    hint = review.hint or _find_hint(form)
     return screen(
         *body,
         Closing(ChatOnly(hint), *list_notes(questions, in_words), *review.warnings),
@@ -145,9 +146,6 @@ def _list_answers(card: QuotedCard) -> Text | None:
     if not card.answers:
         return None
     unbroken = [answer.replace(" ", "\N{NO-BREAK SPACE}") for answer in card.answers]
-    count = sum(answer.isdecimal() for answer in unbroken)
-    if count > _MAX_LISTED_NUMBERS and unbroken[:count] == list(map(str, range(1, count + 1))):
-        unbroken[:count] = [f"1–{count}"]
     return Text.of("review-answers", answers=joined(*unbroken))
 
 
@@ -197,11 +195,9 @@ def _is_worth_listing(form: Form, draft: Draft, question: Question) -> bool:
     return answer not in {None, "", question.default} or form.build_for is not None
 
 
-def _find_hint(form: Form, questions: Sequence[Question], review: Review) -> Text | None:
+def _find_hint(form: Form) -> Text | None:
     if form.has_single_question and not form.questions[0].is_picker:
         return Text("form-write-again")
-    if not review.edits and any(question.is_file_list for question in questions):
-        return Text("form-may-attach")
     return None
 
 
