@@ -8,8 +8,6 @@ form-name-poll = a new poll
 form-send-poll = Send the poll
 label-poll_kind = Kind of poll
 question-poll_kind = <b>Find a date, or ask an opinion?</b>
-
-    A poll decides nothing: a decision needs a ballot.
 poll-kind-date = Poll: find a date
 poll-kind-opinion = Poll: ask an opinion
 label-poll_body = Recipients
@@ -30,11 +28,11 @@ poll-ask-purpose = <b>What is the date for?</b>
 poll-ask-question-again = <b>How should the question read?</b>
 label-poll_dates = Dates
 question-poll_dates = <b>Which dates do you offer?</b>
-
-    The answer “None of these” is added for you. One date on each line. For example:
+    
+    One on each line. For example:
     tomorrow at 10:00
     in a week at 15:00
-field-poll_dates = <b>Dates</b> One on each line, such as “in a week at 15:00”. The answer “None of these” is added for you.
+field-poll_dates = <b>Dates</b> One on each line, such as “in a week at 15:00”.
 label-poll_options = Options
 question-poll_options = <b>What are the options?</b>
 
@@ -42,10 +40,8 @@ question-poll_options = <b>What are the options?</b>
 poll-options-how-to-add = A single line is added to these; a list replaces them.
 label-poll_anonymity = Anonymity
 question-poll_anonymity = <b>With names, or anonymous?</b>
-
-    In an anonymous poll, organisers see who has answered, but not how. Everybody gets the totals after the close, if at least three organisations answer.
-
-    You cannot show the names later, or reopen such a poll.
+    
+    If anonymous, you see who has answered, but not how. The totals come after the close, if at least three answer.
 poll-anonymity-named = With names
 poll-anonymity-anonymous = Anonymous
 label-poll_several = Allow several
@@ -54,7 +50,7 @@ label-poll_until = Deadline
 question-poll_until = <b>When should the poll close?</b>
 
     Type a date or, for example, “in a week” or “tomorrow at 12:00”.
-field-poll_until = <b>When should the poll close?</b> Unless you change this, a date poll closes no later than its first date.
+field-poll_until = <b>When should the poll close?</b>
 poll-until-usual = Up to five working days
 poll-needs-options = At least two options are needed. Send them all at once, one on each line.
 poll-too-many-options = There are too many options: the limit is { $most }. Combine similar ones and send the list again.
@@ -62,11 +58,9 @@ poll-option-too-long = “{ $option }” is longer than { $longest } characters.
 poll-same-options = Two options are the same. Remove one and send the list again.
 poll-bad-date = “{ $option }” does not read as a future date. Give its day, month and year or remove it, and send the dates again, one on each line. An example of a date: “in a week at 15:00”.
 poll-nobody-to-ask = There is nobody to ask: this council or group has no members yet.
-poll-review = Send the poll and wait for answers { $until }?
-poll-review-dates = Send the poll on dates?
+poll-review = Send the poll?
 poll-to-all = To all participants:
 poll-to = { $body }:
-poll-review-summary = { $audience } A poll decides nothing.
 poll-edit-drops = ⚠️ <b>{ $count ->
         [one] { $count } organisation loses its answer
        *[other] { $count } organisations lose their answers
@@ -169,17 +163,10 @@ poll-best-attendance = { $count ->
         [one] { $count } organisation
        *[other] { $count } organisations
     } can come { $when }.
-poll-best-quorum = { $missing ->
-        [0] That is enough for a quorum.
-        [one] The best date is { $missing } voting organisation short of a quorum.
-       *[other] The best date is { $missing } voting organisations short of a quorum.
-    }
 poll-best-tied = Just as good: { $dates }.
-poll-quorate = · enough for a quorum
 poll-call-meeting = Call for { $day }
 poll-call-meeting-on = Call a meeting on { $day } { $month }
 poll-call-meeting-at = Call for { $day } { $month }, { $time }
-poll-quorate-dates = { $dates } would have a quorum.
 poll-staff-set-date = The organisers will set the date.
 poll-what-next = What comes next
 poll-closes-itself = At the deadline the poll closes, and everybody gets the outcome.

@@ -10,7 +10,7 @@ from bot.features.polls import results, rules, views
 from bot.features.polls.callbacks import ClosePoll, ShowPollAnswers, ShowPollFor
 from bot.features.polls.models import Poll, PollAnswer, Withheld
 from bot.features.polls.services import as_shown, list_own_answers
-from bot.features.polls.tally import chat_bars, meeting_buttons, tally_dates
+from bot.features.polls.tally import chat_bars, list_best_dates, meeting_buttons
 from bot.features.polls.wording import answer_text, marks_text, numbered_options, short_marks_text
 from bot.framework.records.answered import find_colleagues_receipt
 from bot.framework.records.cards import card
@@ -93,8 +93,8 @@ def _list_meeting_buttons(
     An organiser who answers the poll herself finds them under "More" until it closes. Otherwise
     each of her marks could add a row, and so move the dates while she ticks them.
     """
-    tally = tally_dates(request, poll, answers)
-    calls = [call.chat_only() for call in meeting_buttons(request, poll, tally)]
+    best_keys = list_best_dates(request, poll, answers)
+    calls = [call.chat_only() for call in meeting_buttons(request, poll, best_keys)]
     if not poll.is_open(request.now):
         return calls
     if list_own_answers(request, poll, answers):
@@ -230,14 +230,14 @@ def _date_blocks(
     request: Request, poll: Poll, answers: Sequence[PollAnswer], *, is_asked: bool
 ) -> list[Block]:
     """Return the best date beside the question or, for whoever is not asked, in its place."""
-    tally = tally_dates(request, poll, answers)
+    best_keys = list_best_dates(request, poll, answers)
     if rules.count_answered(answers):
-        best_date = results.best_date_callout(request, poll, answers, tally)
+        best_date = results.best_date_callout(request, poll, answers, best_keys)
     else:
         best_date = _no_answers_callout(request, poll)
     if is_asked:
         return [Aside(best_date)]
-    return [best_date, Aside(results.date_bars(poll, answers, tally))]
+    return [best_date, Aside(results.date_bars(poll, answers, best_keys))]
 
 
 def options_screen(

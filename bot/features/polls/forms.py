@@ -230,7 +230,7 @@ def _echo(request: Request, draft: Draft) -> Text | None:
 POLL_FORM = Form(
     "poll",
     (
-        questions.choice_question(KIND, (DATE, OPINION)),
+        replace(questions.choice_question(KIND, (DATE, OPINION)), has_own_page=True),
         ask_body(BODY, counts_voters=False, tell=Tell.NEVER),
         Question(
             QUESTION,

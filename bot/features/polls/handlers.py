@@ -20,7 +20,6 @@ from bot.features.polls.callbacks import (
 from bot.features.polls.models import Poll
 from bot.framework.acting import Acting, ActingFor, list_response
 from bot.framework.confirmation import Confirmation
-from bot.framework.dates import until_time
 from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.reading import TEXTS_KEY
@@ -231,15 +230,9 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     member_ids = services.list_member_ids(request, poll.body_id)
     body = request.store.bodies.get(poll.body_id)
     recipients = Text("poll-to-all") if body.is_assembly else Text.of("poll-to", body=body.name)
-    audience = describe_audience(request, recipients, len(member_ids), request.now)
-    question = Text.of("poll-review", until=until_time(request, poll.closes_at))
-    last_edit = {forms.SEVERAL: Text("label-poll_several")}
-    if poll.is_on_dates:
-        question = Text("poll-review-dates")
-        last_edit = {forms.BODY: Text("label-poll_body")}
     return Review(
-        question,
-        Text.of("poll-review-summary", audience=audience),
+        Text("poll-review"),
+        describe_audience(request, recipients, len(member_ids), request.now),
         cards=commonest_notice,
         edits=(
             {
@@ -247,7 +240,7 @@ def describe_sending(request: Request, answers: Answers) -> Review:
                 forms.DATES: Text("label-poll_dates"),
                 forms.OPTIONS: Text("label-poll_options"),
             },
-            {forms.DEADLINE: Text("label-poll_until"), **last_edit},
+            {forms.DEADLINE: Text("label-poll_until"), forms.SEVERAL: Text("label-poll_several")},
         ),
         quoted_keys=answers.keys(),
         warnings=warn_of_unreached(request, member_ids),

@@ -10,7 +10,7 @@ from functools import partial
 from bot.features.polls import rules, services
 from bot.features.polls.callbacks import ShowPollFor
 from bot.features.polls.models import NONE_SUITS, Poll, PollAnswer
-from bot.features.polls.tally import DateTally, meeting_buttons, tally_dates
+from bot.features.polls.tally import list_best_dates, meeting_buttons
 from bot.features.polls.wording import (
     answer_labels,
     day_of,
@@ -68,47 +68,42 @@ def option_bars(poll: Poll, answers: Sequence[PollAnswer]) -> Figures:
     return Figures(bars, as_bars=True)
 
 
-def date_bars(poll: Poll, answers: Sequence[PollAnswer], tally: DateTally) -> Figures:
-    """Show how many can come on each date, and on which there would be a quorum."""
+def date_bars(poll: Poll, answers: Sequence[PollAnswer], best_keys: Sequence[int]) -> Figures:
+    """Show how many can come on each date."""
     counts = rules.count_marks(answers)
     labels = answer_labels(poll)
     bars = []
     for key, label in labels.items():
-        bar = Figure(label, counts[key], done=counts[key], total=len(answers), tone="neutral")
-        if key != NONE_SUITS and 0 < tally.quorum <= tally.voter_counts.get(key, 0):
-            bar = replace(bar, unit=Text("poll-quorate"), tone="good")
+        bar = Figure(label, counts[key], done=counts[key], total=len(answers))
+        if key not in best_keys:
+            bar = replace(bar, tone="neutral")
         if counts[key] or key != NONE_SUITS:
             bars.append(bar)
     return Figures(bars, as_bars=True)
 
 
 def best_date_callout(
-    request: Request, poll: Poll, answers: Sequence[PollAnswer], tally: DateTally
+    request: Request, poll: Poll, answers: Sequence[PollAnswer], best_keys: Sequence[int]
 ) -> Callout:
-    """Name the date that suits most and say if that makes a quorum. Staff can call the meeting."""
-    if not tally.best_keys:
+    """Name the date that suits most. Staff can call the meeting."""
+    if not best_keys:
         return Callout("neutral", Text("poll-no-best-date"))
-    key = tally.best_keys[0]
+    key = best_keys[0]
     day = rules.option_dates(poll)[key]
     when = Text.of("poll-on-weekday", weekday=day.isoweekday())
     if hours := hours_of(poll.title_of(key)):
         when = Text.of("poll-at-time", day=when, time=hours)
     attendance = Text.of("poll-best-attendance", when=when, count=rules.count_marks(answers)[key])
-    missing_count = max(tally.quorum - tally.voter_counts.get(key, 0), 0)
     sentences = [attendance]
-    if tally.quorum:
-        sentences.append(Text.of("poll-best-quorum", missing=missing_count))
-    if len(tally.best_keys) > 1:
-        sentences.append(Text.of("poll-best-tied", dates=marks_text(poll, tally.best_keys[1:])))
+    if len(best_keys) > 1:
+        sentences.append(Text.of("poll-best-tied", dates=marks_text(poll, best_keys[1:])))
 
     title = Text.of("poll-best-date", day=day_of(day))
     if poll.is_open(request.now):
         title = Text.of("poll-best-date-so-far", day=day_of(day))
     callout = Callout("good", title, text=lines(*sentences))
-    if missing_count:
-        callout = replace(callout, tone="neutral")
     if request.actor.is_organiser:
-        callout = replace(callout, buttons=meeting_buttons(request, poll, tally))
+        callout = replace(callout, buttons=meeting_buttons(request, poll, best_keys))
     return callout
 
 
@@ -151,7 +146,7 @@ def answer_blocks(
     table = Table(listed, to_row)
     if dates:
         table = Table(listed, partial(to_row, is_grid=True), in_chat=table)
-        table = _as_grid(table, poll, answers, tally_dates(request, poll, answers))
+        table = _as_grid(table, poll, answers, list_best_dates(request, poll, answers))
     if len(listed) > MAX_ROWS_WITHOUT_SEARCH:
         table = replace(table, search=Text("poll-find-organisation"))
 
@@ -193,14 +188,14 @@ def _grid_row(poll: Poll, answer: PollAnswer, name: Value, entry_mark: Text | No
 
 
 def _as_grid(
-    table: Table[PollAnswer], poll: Poll, answers: Sequence[PollAnswer], tally: DateTally
+    table: Table[PollAnswer], poll: Poll, answers: Sequence[PollAnswer], best_keys: Sequence[int]
 ) -> Table[PollAnswer]:
     dates = rules.option_dates(poll)
     columns = [Column(Text("poll-organisation"))]
     for key, start in dates.items():
         label = lines(ShortDate(start, "EEE"), hours_of(poll.title_of(key)))
         day = start.date() if isinstance(start, datetime) else start
-        columns.append(Column(label, day, is_highlighted=key in tally.best_keys))
+        columns.append(Column(label, day, is_highlighted=key in best_keys))
     grid = replace(table, columns=columns, look=Look.GRID)
     counts = rules.count_marks(answers)
     if not counts:

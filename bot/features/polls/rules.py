@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta, tzinfo
@@ -243,21 +243,11 @@ def result_useful_until(poll: Poll, local_now: datetime) -> datetime | None:
     return min((start for start in starts if start > local_now), default=None)
 
 
-def best_meeting_starts(
-    poll: Poll, voter_counts: Mapping[int, int], *, quorum: int, local_now: datetime
-) -> dict[int, datetime]:
-    """Return by key the future dates that would reach the quorum or else come closest, best first.
-
-    Args:
-        voter_counts: By key, how many organisations that count for the quorum have marked it.
-    """
+def future_starts(poll: Poll, keys: Collection[int], local_now: datetime) -> dict[int, datetime]:
+    """Return by key when a meeting would begin on each of these dates that is still ahead."""
     starts = {}
     for key, day in option_dates(poll).items():
         start = to_instant(day, DEFAULT_MEETING_TIME, local_now.tzinfo)
-        if voter_counts.get(key) and start > local_now:
+        if key in keys and start > local_now:
             starts[key] = start
-    if not starts:
-        return {}
-    best_first = sorted(starts, key=lambda key: -voter_counts[key])
-    enough = min(quorum, voter_counts[best_first[0]])
-    return {key: starts[key] for key in best_first if voter_counts[key] >= enough}
+    return starts

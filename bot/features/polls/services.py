@@ -323,7 +323,7 @@ def end(context: Context, poll: Poll) -> Poll:
 
 def _await_next_date(context: Context, poll: Poll) -> None:
     marks = rules.count_marks(context.store.polls.list_answers(poll.id))
-    if starts := rules.best_meeting_starts(poll, marks, quorum=0, local_now=context.local_now):
+    if starts := rules.future_starts(poll, marks, context.local_now):
         context.store.jobs.schedule(REDRAW_JOB, str(poll.id), min(starts.values()))
 
 

@@ -16,7 +16,7 @@ from bot.features.polls.callbacks import (
     ShowPollFor,
 )
 from bot.features.polls.models import NONE_SUITS, Poll, PollAnswer, Withheld
-from bot.features.polls.tally import chat_bars, meeting_buttons, tally_dates
+from bot.features.polls.tally import chat_bars, list_best_dates, meeting_buttons
 from bot.features.polls.wording import (
     answer_labels,
     day_and_time,
@@ -238,25 +238,25 @@ def entry_button(poll: Poll, response: Response) -> Button | None:
 
 def closing_notice(context: Context, poll: Poll, *, is_for_staff: bool) -> Screen:
     answers = context.store.polls.list_answers(poll.id)
-    tally = tally_dates(context, poll, answers)
+    best_keys = list_best_dates(context, poll, answers)
     outcome = Text("poll-too-few-answers")
     bars = None
     if rules.has_totals(poll, answers, context.now):
         outcome = outcome_text(poll, answers)
         bars = chat_bars(context, poll, answers)
     news = Text("poll-state-closed")
-    if len(tally.best_keys) == 1:
-        news = Text.of("poll-best-date", day=day_and_time(poll, tally.best_keys[0]))
+    if len(best_keys) == 1:
+        news = Text.of("poll-best-date", day=day_and_time(poll, best_keys[0]))
     message = screen(
         news,
         replace(heading(context, poll), status=None),
         bars,
         buttons=[_public_answers_button(poll), _open_button(poll)],
     ).marked(Marker.POLL)
-    if not tally.best_keys:
+    if not best_keys:
         message = message.append(Closing(outcome))
     elif is_for_staff:
-        calls = meeting_buttons(context, poll, tally)
+        calls = meeting_buttons(context, poll, best_keys)
         message = message.prepend_buttons(*map(Button.chat_only, calls))
     else:
         message = message.append(Closing(Text("poll-staff-set-date")))
