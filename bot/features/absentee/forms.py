@@ -115,10 +115,6 @@ def _display_deadline(answer: str) -> Text | datetime:
     return datetime.fromisoformat(answer)
 
 
-def _choose_body_prompt(answers: Answers) -> str:
-    return "absentee_electors" if answers.get(ballot_forms.KIND) == ballot_forms.ELECTION else BODY
-
-
 def _echo(context: Context, draft: Draft) -> Value:
     body = None
     if draft.step not in {BODY, ballot_forms.ELECTS} and BODY in draft.answers:
@@ -171,9 +167,7 @@ def _find_unusable_deadlines(context: Context, draft: Draft) -> UnusableChoices:
 
 
 _BALLOT_QUESTIONS = (*ballot_forms.CONTENT_QUESTIONS, ballot_forms.REMOTE_PROCEDURE_QUESTION)
-_BODY_QUESTION = replace(
-    ask_body(BODY, counts_voters=True, tell=Tell.NEVER), prompt_key=_choose_body_prompt
-)
+_BODY_QUESTION = ask_body(BODY, counts_voters=True, tell=Tell.NEVER)
 _VOTE_QUESTIONS = (
     Question(
         DEADLINE,
@@ -263,7 +257,6 @@ def prefill(ballot: Ballot) -> dict[str, str]:
     return {
         ballot_forms.KIND: str(ballot.kind),
         ballot_forms.ELECTS: ballot_forms.ORGANISATIONS,
-        ballot_forms.RESOLUTION: "",
         **answers,
         HIDDEN_KEY: " ".join(hidden),
         PRESET_KEY: _write_preset(ballot),

@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import partial
 
 from bot.features.absentee import forms, services, views
-from bot.features.assembly.models import AbsenteeVote, Ballot, LegalForce
+from bot.features.assembly.models import AbsenteeVote, Ballot
 from bot.features.assembly.views import body_name
 from bot.features.ballots import forms as ballot_forms
 from bot.features.ballots import review as ballot_review
@@ -18,7 +18,7 @@ from bot.framework.forms.rehearsal import Rehearsal
 from bot.framework.forms.reviews import Review
 from bot.framework.i18n import refusal_text
 from bot.framework.request import Context, Request
-from bot.framework.screen import Marker, Screen, Text
+from bot.framework.screen import Marker, Screen, Text, lines
 
 _QUOTED_KEYS = (
     *ballot_review.QUOTED_KEYS,
@@ -40,11 +40,7 @@ def review_vote(request: Request, answers: Answers) -> Review:
         return replace(review, quoted_keys=_QUOTED_KEYS)
 
     first = vote.ballots[0]
-    question = Text.of(
-        "absentee-review", kind=ballot_review.name_kind(first), count=len(first.options)
-    )
-    if len(vote.ballots) > 1:
-        question = Text.of("absentee-review-several", count=len(vote.ballots))
+    question = Text.of("absentee-review", count=len(vote.ballots))
     review = _build_review(request, vote, first, answers, question)
     review = replace(review, cards=_list_cards_of_new_vote)
     if refusal := services.find_length_refusal(request, vote):
@@ -72,24 +68,19 @@ def _build_review(
     audience = describe_audience(request, name, len(voter_ids), vote.starts_at)
 
     warnings = list(review.warnings)
-    if body.terms.legal_force is LegalForce.STATUTORY:
-        warnings.append(Text("absentee-preview-charter"))
     able_ids = request.store.organisations.filter_answering(voter_ids, request.app.channels)
     warnings += warn_of_missed(request, voter_ids - able_ids)
     if ballot.is_secret and voter_ids - able_ids:
         warnings.append(Text("absentee-preview-no-secret-vote"))
 
-    [edits] = review.edits
-    if answers.get(ballot_forms.KIND) == ballot_forms.LEGAL_FORM:
-        edits = {**edits, forms.FILES: Text("label-absentee_files")}
     rules = {
         forms.DEADLINE: Text("label-absentee_open_until"),
         ballot_forms.PROCEDURE: Text("label-ballot_procedure"),
     }
     return replace(
         review,
-        summary=Text.of("ballot-sentences", first=audience, second=review.summary),
-        edits=[edits, rules],
+        summary=lines(review.summary, audience),
+        edits=[*review.edits, rules],
         quoted_keys=_QUOTED_KEYS,
         warnings=warnings,
     )

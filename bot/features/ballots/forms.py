@@ -11,6 +11,7 @@ from bot.features.assembly.ballot_words import LEGAL_FORM_QUESTION
 from bot.features.assembly.counting.choices import MAX_OPTIONS, count_allowed_marks
 from bot.features.assembly.counting.majorities import allows_most_votes
 from bot.features.assembly.models import (
+    LEGAL_FORM_KEYS,
     Ballot,
     BallotKind,
     Bilingual,
@@ -29,7 +30,7 @@ from bot.features.assembly.operations.ballots import (
 from bot.features.assembly.operations.roll import list_invited_ids
 from bot.features.ballots import election_form, legal_form, resolutions
 from bot.features.ballots.election_form import CANDIDATES
-from bot.features.ballots.legal_form import OFFERED
+from bot.features.ballots.legal_form import OFFERED, OWN_LEGAL_FORMS
 from bot.features.ballots.milestones import list_milestone_titles, list_open_milestones
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
@@ -71,6 +72,7 @@ from bot.lib.vocabulary.ballots import AND_PATTERN, BUILT_IN_CHOICE_PATTERN, OR_
 
 MAX_QUESTION_CHARS = 1000
 MAX_OPTION_CHARS = 80
+MAX_OWN_LEGAL_FORMS = MAX_OPTIONS - len(LEGAL_FORM_KEYS)
 MAX_REASON_CHARS = 300
 MAX_RESOLUTION_CHARS = 1500
 
@@ -217,6 +219,13 @@ def _take_options(text: str, context: ParseContext) -> dict[str, str | None]:
     return answers
 
 
+def _parse_own_legal_forms(text: str, context: ParseContext) -> str:
+    options = parse_options(text, context)
+    if len(options.splitlines()) > MAX_OWN_LEGAL_FORMS:
+        raise Refusal("ballot-too-many-options", most=MAX_OWN_LEGAL_FORMS)
+    return options
+
+
 def _note_replaced(answers: Answers) -> list[Text]:
     lines = answers.get(_REPLACED_KEY, "").splitlines()
     titles = strip_list_markers(line.strip() for line in lines)
@@ -355,15 +364,6 @@ def build_text_question(
     )
 
 
-def _list_kind_defaults(kind: str | None, answers: Answers) -> dict[str, str]:
-    """Return the answers that a kind brings with it, which stand in place of questions."""
-    if kind == ELECTION:
-        return {RESOLUTION: ""}
-    if kind == LEGAL_FORM:
-        return {RESOLUTION: "", MILESTONE: answers[legal_form.MILESTONE_ID]}
-    return {}
-
-
 def _change_kind(kind: str, context: ParseContext) -> dict[str, str | None]:
     """Return what follows from choosing another kind."""
     answers = context.answers
@@ -372,9 +372,10 @@ def _change_kind(kind: str, context: ParseContext) -> dict[str, str | None]:
     if old_kind == LEGAL_FORM and OFFERED in answers and _is_choice({KIND: kind}):
         question, options = legal_form.spell_out(answers)
         return {**updates, QUESTION: answers.get(QUESTION, question), OPTIONS: options}
-    for key in _list_kind_defaults(old_kind, answers):
-        updates[key] = "" if key == MILESTONE else None
-    updates |= _list_kind_defaults(kind, answers)
+    if old_kind == LEGAL_FORM:
+        updates |= {RESOLUTION: "", MILESTONE: ""}
+    if kind == LEGAL_FORM:
+        updates |= {RESOLUTION: "", MILESTONE: answers[legal_form.MILESTONE_ID]}
     if kind == ELECTION:  # its secrecy is a deciding question
         updates |= {ELECTS: None, PROCEDURE: None}
     if old_kind == BallotKind.MOTION and QUESTION in answers and TEXTS_KEY not in answers:
@@ -453,7 +454,16 @@ CONTENT_QUESTIONS = (
         notes=_note_replaced,
         prompt_key=lambda answers: "ballot_people" if _elects_people(answers) else OPTIONS,
     ),
-    legal_form.build_question(_is_legal_form),
+    legal_form.build_question(_is_legal_form, _parse_own_legal_forms),
+    Question(
+        OWN_LEGAL_FORMS,
+        _parse_own_legal_forms,
+        widget=Widget.TEXTAREA,
+        when=_is_legal_form,
+        optional=True,
+        default="",
+        tell=Tell.ALWAYS,
+    ),
     replace(_seats_question(SEATS, ("1", "2", "3", NO_SEATS), _is_choice), default="1"),
     Question(
         RESOLUTION,
@@ -464,8 +474,9 @@ CONTENT_QUESTIONS = (
         optional=True,
         empty_text_key="ballot-resolution-usual",
         skip_key="ballot-resolution-usual",
+        default="",
     ),
-    _seats_question(ELECTED_SEATS, ("1", "2", "3", "4", "5", "7", "9"), _takes_elected_seats),
+    _seats_question(ELECTED_SEATS, (), _takes_elected_seats),
     election_form.build_candidates_question(elects_organisations),
 )
 REMOTE_PROCEDURE_QUESTION = questions.choice_question(

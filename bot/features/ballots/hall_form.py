@@ -3,20 +3,17 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date
 
 from bot.features.assembly.models import AgendaItem, BallotKind, Meeting
 from bot.features.ballots import forms, review
 from bot.features.ballots.reading import read_ballot
 from bot.features.decisions.wording import starts_with_verb
-from bot.framework import dates
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Draft, Form, Suggestions
 from bot.framework.request import Request
 from bot.framework.screen import Text, Value, lines
 
 ITEM_TITLE = "title"
-_MEETING_DAY = "meeting_day"
 
 
 def initial_answers(request: Request, meeting: Meeting, item: AgendaItem) -> Answers:
@@ -24,7 +21,6 @@ def initial_answers(request: Request, meeting: Meeting, item: AgendaItem) -> Ans
         **forms.initial_answers(request),
         **forms.offer_former_members(request, meeting),
         ITEM_TITLE: item.title,
-        _MEETING_DAY: dates.local_day(request, meeting.starts_at).isoformat(),
     }
 
 
@@ -40,12 +36,6 @@ def suggest_title(answers: Answers) -> Suggestions:
     return Suggestions((use_title,), hint)
 
 
-def _ask_for_kind(answers: Answers) -> Text | None:
-    if _MEETING_DAY not in answers:
-        return None
-    return Text.of("ballot-ask-kind-in-hall", day=date.fromisoformat(answers[_MEETING_DAY]))
-
-
 def _echo(request: Request, draft: Draft) -> Value:
     echo = review.echo(request, draft)
     if draft.step != forms.KIND:
@@ -57,7 +47,7 @@ def _echo(request: Request, draft: Draft) -> Value:
 BALLOT_FORM = Form(
     "ballot",
     (
-        replace(forms.build_kind_question(), chat_prompt=_ask_for_kind),
+        forms.build_kind_question(),
         *forms.ELECTION_QUESTIONS,
         replace(forms.build_text_question(), suggest=suggest_title),
         forms.CORRECTION_QUESTION,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -21,7 +21,6 @@ from bot.framework.forms.engine import Answers, Draft, ParseContext, Question
 from bot.framework.forms.questions import Condition
 from bot.framework.request import Context
 from bot.framework.screen import Button, Text
-from bot.lib.refusal import Refusal
 
 
 class _OptionTexts(NamedTuple):
@@ -53,6 +52,8 @@ _TEXTS = {
 
 OFFERED = "offered_legal_forms"
 """The question whose answer is positions in `LEGAL_FORM_KEYS`, counted from 1."""
+OWN_LEGAL_FORMS = "own_legal_forms"
+"""The question for further options, one on each line. They get the usual resolution."""
 MILESTONE_ID = "legal_form_milestone"
 """The entry of a draft with the road map's milestone for this ballot, or "". It is looked up."""
 _WORDS = "legal_form_words"
@@ -91,28 +92,34 @@ def look_up_facts(context: Context) -> Answers:
 
 
 def spell_out(answers: Answers) -> tuple[str, str]:
-    """Return the question and the ticked forms as if they had been typed, to be reworded."""
+    """Return the question and the options as if they had been typed, to be reworded."""
     words = answers[_WORDS].splitlines()
     titles = [words[number] for number in questions.picked_ids(answers[OFFERED])]
+    titles += answers.get(OWN_LEGAL_FORMS, "").splitlines()
     return words[0], "\n".join(titles)
 
 
-def build_question(when: Condition) -> Question:
+def build_question(when: Condition, parse_own: Callable[[str, ParseContext], str]) -> Question:
     """Build the question on which of the forms the ballot offers.
 
     Its answer is always submitted: forms that were spelt out keep their hints and resolutions.
+
+    Args:
+        parse_own: The parser of the answer to OWN_LEGAL_FORMS.
     """
     picker = questions.pick(OFFERED, options=_list_titles, many=True, when=when)
 
-    def parse(text: str, context: ParseContext) -> str:
-        numbers = picker.parse(text, context)
-        if len(numbers.split()) <= 1:
-            raise Refusal("guide-too-few-forms")
-        return numbers
+    def take_text(text: str, context: ParseContext) -> Answers:
+        """Take a page's ticks, or a text that names no known form as an option of her own."""
+        if context.is_whole_answer:
+            return {OFFERED: picker.parse(text, context)}
+        earlier = context.answers.get(OWN_LEGAL_FORMS, "")
+        return {OWN_LEGAL_FORMS: parse_own(f"{earlier}\n{text}", context)}
 
     return replace(
         picker,
-        parse=parse,
+        parse_many=take_text,
+        chat_prompt=_ask_with_own_options,
         look_up=look_up_facts,
         is_always_submitted=True,
         describe_options=_list_hints,
@@ -120,10 +127,25 @@ def build_question(when: Condition) -> Question:
     )
 
 
+def _ask_with_own_options(answers: Answers) -> Text | None:
+    if own := answers.get(OWN_LEGAL_FORMS):
+        return Text.of("guide-ask-with-own", options="; ".join(own.splitlines()))
+    return None
+
+
 def build_options(context: Context, answers: Answers) -> tuple[Option, ...]:
-    """Return the ticked forms, with their titles in the cluster's language."""
-    numbers = questions.picked_ids(answers[OFFERED])
-    return tuple(_build_option(context, LEGAL_FORM_KEYS[number - 1]) for number in numbers)
+    """Return the ticked forms, with their titles in the cluster's language, and then her own.
+
+    A typed title that names a known form stands for that form, and is offered once.
+    """
+    options = {}
+    for number in questions.picked_ids(answers[OFFERED]):
+        key = LEGAL_FORM_KEYS[number - 1]
+        options[key] = _build_option(context, key)
+    for number, title in enumerate(answers.get(OWN_LEGAL_FORMS, "").splitlines(), 1):
+        option = find_option(context, title) or Option(str(number), title)
+        options.setdefault(option.key, option)
+    return tuple(options.values())
 
 
 def find_option(context: Context, title: str) -> Option | None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -14,6 +13,7 @@ from bot.features.assembly.models import (
     BallotSubjectKind,
     LegalForce,
     Meeting,
+    Option,
     Procedure,
     select_voter_ids,
 )
@@ -23,7 +23,7 @@ from bot.features.assembly.operations.roll import build_roll, get_meeting_terms
 from bot.features.assembly.views import body_name, sentences
 from bot.features.ballots import election_form, forms
 from bot.features.ballots.election_form import CANDIDATES
-from bot.features.ballots.legal_form import OFFERED
+from bot.features.ballots.legal_form import OFFERED, OWN_LEGAL_FORMS
 from bot.features.ballots.milestones import list_milestone_titles
 from bot.features.ballots.question_heading import always_states_rules
 from bot.features.ballots.sending_to_phones import voting_notice
@@ -32,7 +32,7 @@ from bot.features.decisions.wording import voted_resolution
 from bot.features.people.reachability import list_unable_to_vote
 from bot.framework import dates
 from bot.framework.forms.callbacks import ChangeAnswer
-from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.engine import Answers, Draft, list_hidden_keys
 from bot.framework.forms.rehearsal import Rehearsal
 from bot.framework.forms.reviews import FIRST_EDIT_ROW, Review
 from bot.framework.request import Context, Request
@@ -45,6 +45,7 @@ QUOTED_KEYS = (
     forms.QUESTION,
     forms.OPTIONS,
     OFFERED,
+    OWN_LEGAL_FORMS,
     forms.ELECTED_SEATS,
     forms.RESOLUTION,
     forms.PROCEDURE,
@@ -57,6 +58,21 @@ QUOTED_KEYS = (
 )
 """The questions whose answers the voter's card and the summary state."""
 
+_EDITS = (
+    {
+        forms.QUESTION: Text("label-ballot_question"),
+        forms.OPTIONS: Text("label-ballot_options"),
+        OFFERED: Text("label-offered_legal_forms"),
+        CANDIDATES: Text("label-ballot_candidates"),
+        forms.RESOLUTION: Text("label-ballot_resolution"),
+    },
+    {
+        OWN_LEGAL_FORMS: Text("label-own_legal_forms"),
+        forms.ELECTED_SEATS: Text("label-ballot_elected_seats"),
+        forms.MAJORITY: Text("label-ballot_majority"),
+    },
+)
+"""The named buttons. Each kind of ballot has those of its own questions."""
 _LEGAL_FORCES = {
     LegalForce.ADVISORY: Text("ballot-review-force-advisory"),
     LegalForce.FOUNDING_PREPARATORY: Text("ballot-review-force-founding_preparatory"),
@@ -65,31 +81,17 @@ _LEGAL_FORCES = {
 
 
 def echo(context: Context, draft: Draft, voting_body: Value = None) -> Value:
-    """Return what has been understood so far, such as "Election · Council · 5 seats"."""
+    """Return what has been understood so far, such as "Election · Council".
+
+    Words that cannot be changed, such as those on a document's version, stand in for the kind.
+    """
     answers = draft.answers
-    words = shorten(answers.get(forms.QUESTION, ""))
-    if draft.step == forms.KIND:
-        return words
-    if draft.step == forms.RESOLUTION and words:
-        return words
+    if draft.step == forms.KIND or forms.QUESTION in list_hidden_keys(answers):
+        return shorten(answers.get(forms.QUESTION, ""))
     kind = forms.KIND_NAMES.get(answers.get(forms.KIND, ""))
-    if not forms.elects_organisations(answers):
-        return joined(kind, voting_body)
-
-    facts: list[Value] = [kind, election_form.read_body_name(context, answers)]
-    if draft.step == election_form.EFFECT:
-        members = context.store.bodies.list_members(int(answers[election_form.ELECTED_BODY]))
-        return lines(joined(*facts), _name_members([member.name for member in members]))
-    if seats := answers.get(forms.ELECTED_SEATS):
-        facts.append(Text.of("ballot-seat-count", seats=int(seats)))
-    if draft.step == forms.PROCEDURE:
-        count = len(answers.get(CANDIDATES, "").split())
-        facts.append(Text.of("ballot-candidate-count", count=count))
-    return joined(*facts)
-
-
-def _name_members(names: Sequence[str]) -> Text | None:
-    return Text.of("ballot-sitting-members", names="; ".join(names)) if names else None
+    if forms.elects_organisations(answers):
+        return joined(kind, election_form.read_body_name(context, answers))
+    return joined(kind, voting_body)
 
 
 def list_voter_ids(context: Context, meeting: Meeting, ballot: Ballot) -> list[int]:
@@ -97,34 +99,18 @@ def list_voter_ids(context: Context, meeting: Meeting, ballot: Ballot) -> list[i
     return select_voter_ids(roll)
 
 
-def name_kind(ballot: Ballot) -> str:
-    """Return the selector by which a review's question and its button name the ballot."""
-    if ballot.is_for_or_against:
-        return BallotKind.MOTION
-    if ballot.has_candidates:
-        return "secret_election" if ballot.is_secret else "open_election"
-    if ballot.is_on_legal_form:
-        return forms.LEGAL_FORM
-    return BallotKind.CHOICE
-
-
 def build_review(
     request: Request, meeting: Meeting, ballot: Ballot, answers: Answers, question: Text
 ) -> Review:
     """Return what every ballot's review has: the rules, the warnings and the first named buttons.
 
-    The caller adds the cards, and puts who votes and when before the summary. `answers` are those
-    that will be submitted.
+    The caller adds the cards, and who votes and when. `answers` are those that will be submitted.
     """
-    example = None
-    if ballot.options and ballot.seats and not (ballot.is_election or ballot.is_on_legal_form):
-        resolution = voted_resolution(ballot, ballot.options[: ballot.seats])
-        example = Text.of("ballot-review-example", resolution=resolution)
     review = Review(
         question,
         summary=_describe_rules(request, meeting, ballot),
-        under_answers=example,
-        edits=[_name_edits(answers)],
+        under_answers=_describe_usual_resolution(ballot, answers),
+        edits=_EDITS,
         quoted_keys=QUOTED_KEYS,
         warnings=_list_warnings(request, meeting, ballot),
     )
@@ -135,23 +121,12 @@ def build_review(
     return replace(review, buttons=_offer_options)
 
 
-def _name_edits(answers: Answers) -> dict[str, Text]:
-    kind = answers.get(forms.KIND)
-    if kind == BallotKind.MOTION:
-        return {forms.QUESTION: Text("ballot-edit-text")}
-    if kind == forms.LEGAL_FORM:
-        return {OFFERED: Text("label-offered_legal_forms")}
-    if kind == forms.ELECTION:
-        candidates_key = CANDIDATES if forms.elects_organisations(answers) else forms.OPTIONS
-        return {
-            candidates_key: Text("label-ballot_candidates"),
-            forms.ELECTED_SEATS: Text("label-ballot_elected_seats"),
-        }
-    return {
-        forms.QUESTION: Text("label-ballot_question"),
-        forms.OPTIONS: Text("label-ballot_options"),
-        forms.RESOLUTION: Text("label-ballot_resolution"),
-    }
+def _describe_usual_resolution(ballot: Ballot, answers: Answers) -> Text | None:
+    """Return the words that the minutes will have if none are typed. No card shows them."""
+    if answers.get(forms.RESOLUTION) != "" or ballot.is_on_legal_form:
+        return None
+    resolution = voted_resolution(ballot, [Option("", "…")])
+    return Text.of("ballot-captioned", caption=Text("ballot-draft"), text=resolution)
 
 
 def _offer_options(draft: Draft) -> list[Button]:
@@ -159,21 +134,22 @@ def _offer_options(draft: Draft) -> list[Button]:
     return [Button(Text("ballot-give-options"), make_choice, row=FIRST_EDIT_ROW)]
 
 
-def _describe_rules(context: Context, meeting: Meeting, ballot: Ballot) -> Text | None:
+def _describe_rules(context: Context, meeting: Meeting, ballot: Ballot) -> Value:
     """State the legal force that papers will print, the quorum, the majority and the milestone."""
     terms = apply_body_terms(ballot, get_meeting_terms(context, meeting))
     eligible = len(list_voter_ids(context, meeting, ballot))
     needed = quorum_needed(terms.quorum, eligible)
-    rules = [] if ballot.is_procedural else [_LEGAL_FORCES[terms.legal_force]]
+    effects = [] if ballot.is_procedural else [_LEGAL_FORCES[terms.legal_force]]
+    if ballot.milestone_id:
+        title = list_milestone_titles(context).get(ballot.milestone_id, "")
+        effects.append(Text.of("ballot-review-milestone", title=title))
+    rules = []
     if not always_states_rules(meeting, ballot):
         rules.append(Text.of("ballot-quorum", needed=needed, eligible=eligible))
         if ballot.seats:
             majority = describe_majority(replace(ballot, terms=terms))
             rules.append(Text.of("ballot-review-majority", seats=ballot.seats, majority=majority))
-    if ballot.milestone_id:
-        title = list_milestone_titles(context).get(ballot.milestone_id, "")
-        rules.append(Text.of("ballot-review-milestone", title=title))
-    return sentences(*rules)
+    return lines(sentences(*rules), sentences(*effects))
 
 
 def _list_warnings(request: Request, meeting: Meeting, ballot: Ballot) -> list[Text]:
@@ -181,8 +157,6 @@ def _list_warnings(request: Request, meeting: Meeting, ballot: Ballot) -> list[T
     subject = ballots.find_subject(request, ballot)
     if subject:
         warnings += subject.list_preview_notes(request, ballot)
-    if len(ballot.options) == 1:
-        warnings.append(Text("ballot-warn-single-option"))
     if 0 < len(ballot.options) < ballot.seats:
         warnings.append(Text.of("ballot-warn-few-candidates", seats=ballot.seats))
     if ballot.is_election and ballot.subject_id == meeting.body_id:
@@ -204,7 +178,7 @@ def _list_unseated_names(context: Context, ballot: Ballot) -> list[str]:
 def review_for_item(request: Request, item: AgendaItem, ballot: Ballot, answers: Answers) -> Review:
     """Return the review of an unsaved ballot that will wait under an item of a meeting."""
     meeting = request.store.meetings.get(item.meeting_id)
-    question = Text.of("ballot-review-for-item", kind=name_kind(ballot), count=len(ballot.options))
+    question = Text("ballot-review-for-item")
     review = build_review(request, meeting, ballot, answers, question)
     where = Text.of(
         "ballot-review-in-hall",
@@ -217,16 +191,12 @@ def review_for_item(request: Request, item: AgendaItem, ballot: Ballot, answers:
         names = list_unable_to_vote(request, list_voter_ids(request, meeting, ballot))
         if names:
             warnings.append(Text.of("ballot-warn-no-phone", names="; ".join(names)))
-    rules = {
-        forms.MAJORITY: Text("label-ballot_majority"),
-        forms.PROCEDURE: Text("label-ballot_procedure"),
-    }
     saved_ids = {each.id for each in request.store.ballots.list_for_meeting(meeting.id)}
     return replace(
         review,
-        summary=sentences(where, _describe_rules(request, meeting, ballot)),
+        summary=lines(review.summary, where),
         cards=partial(_open_in_hall, meeting, saved_ids),
-        edits=[*review.edits, rules],
+        edits=[*review.edits, {forms.PROCEDURE: Text("label-ballot_procedure")}],
         warnings=warnings,
     )
 

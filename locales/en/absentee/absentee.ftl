@@ -34,10 +34,7 @@ form-name-proposal = a ballot
 form-name-absentee_question = another question
 form-send-absentee_question = Add
 question-absentee_kind = <b>Ask around, or decide something?</b>
-
-    <b>A poll</b> decides nothing.
-    <b>A decision</b> is taken by ballot, with a quorum and minutes.
-
+    
     This vote is remote. For one at a meeting, open its agenda item.
 question-absentee_text = { question-ballot_motion } Number several motions, and each is voted on by itself.
 absentee-split-whole = One, on the whole text
@@ -48,7 +45,7 @@ absentee-too-many-questions = One vote can have at most { $most } questions. Sen
 question-absentee_open_until = <b>When does voting close?</b>
 
     Type a date and time or, for example, “in 2 weeks at 18:00”. Once announced, the deadline can only be extended.
-field-absentee_open_until = <b>When does voting close?</b> Unless you change this, it moves with the opening. Once voting has begun, it can only be extended.
+field-absentee_open_until = <b>When does voting close?</b> Once announced, the deadline can only be extended.
 label-absentee_open_until = Deadline
 absentee-deadline-usual = The usual period
 absentee-too-short = That is too soon. Voters get at least { $days ->
@@ -57,9 +54,6 @@ absentee-too-short = That is too soon. Voters get at least { $days ->
     } after the notice. Choose { $advised } or later.
 absentee-only-later = Voters were told that the deadline is { $at }. It can only move later. You can close the vote early once all have voted themselves.
 question-absentee_body = <b>Who votes?</b>
-
-    The general assembly is every participant with a vote.
-question-absentee_electors = <b>Who elects them?</b>
 
     The general assembly is every participant with a vote.
 label-absentee_body = Who votes
@@ -81,21 +75,16 @@ question-absentee_covering_text = <b>Covering text</b>
 
     The notice opens with it. It is not voted on, and stays out of the minutes. Without one it says “We ask your organisation to vote”.
 absentee-covering-text = Your organisation is invited to vote.
-absentee-review = { $kind ->
-        [motion] Start a vote for or against?
-        [legal_form] Start the ballot on the legal form?
-        [open_election] Start the open election?
-        [secret_election] Start the secret election?
-       *[choice] Start a choice among { $count } options?
-    }
-absentee-review-several = Start a vote for or against on each of { $count } motions?
+absentee-review = Start { $count ->
+        [1] the ballot
+       *[other] a separate vote on each motion
+    }?
 absentee-review-addition = Add this question?
 absentee-review-body = { $body }, remote and { $procedure ->
         [open] open
        *[secret] secret
     }.
 absentee-preview-no-secret-vote = A secret vote cannot be taken by phone, so first invite their representatives from “Participants”.
-absentee-preview-charter = A charter or the law may reserve some questions for a meeting.
 
 # The notice and the card.
 

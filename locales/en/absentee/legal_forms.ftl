@@ -18,12 +18,19 @@ guide-column-form = Legal form
 guide-put-to-vote = Put to the vote
 label-offered_legal_forms = Forms
 question-offered_legal_forms = <b>Which forms do we offer?</b>
-
-    Mark two or more. The question, hints and resolution are already written.
-guide-too-few-forms = Tick at least two forms, so that there is a choice.
+    
+    Mark them. You can also type an option of your own.
+field-offered_legal_forms = <b>Which forms do we offer?</b>
+guide-ask-with-own = { field-offered_legal_forms }
+    
+    Besides those that you mark: { $options }
+label-own_legal_forms = Own options
+question-own_legal_forms = <b>Which options of your own do you add?</b>
+    
+    One on each line.
 question-legal_resolution = <b>Replace a ready-made resolution?</b>
-
-    There is usually no need: each form has one. To replace it, type a ticked form and your own words. For example:
+    
+    Type an option and your own words. For example:
     Association: To create the association Medtech
 guide-compare = Compare forms
 guide-resolution-gist = To create the cluster’s specialised organisation in the form that wins.

@@ -32,9 +32,6 @@ question-ballot_correction = <b>Editorial correction</b>
     Words on which somebody has voted never change. Write the text without its typos, and it will stand beside them. If the mistake changes the meaning, cancel the ballot and hold a new one.
 label-ballot_correction = Correction
 question-ballot_kind = <b>What kind of decision is it?</b>
-ballot-ask-kind-in-hall = { question-ballot_kind }
-
-    The vote is at the meeting of { $day }.
 label-ballot_kind = Kind
 ballot-kind-date_poll = Poll: find a date
 ballot-kind-opinion_poll = Poll: ask an opinion
@@ -49,8 +46,6 @@ ballot-kind-name-ranking = Ranking
 ballot-kind-name-legal_form = Legal form
 ballot-kind-name-election = Election
 question-ballot_elects = <b>Are we electing people or organisations?</b>
-
-    People are elected to a post, such as the chair. Organisations are elected to a council or a working group.
 label-ballot_elects = Electing
 ballot-elects-people = People, to a post
 ballot-elects-organisations = Organisations, to a council
@@ -59,8 +54,8 @@ question-ballot_options = <b>What are the options?</b>
 
     One on each line, up to 20. “Against all” and “Abstain” are added for you.
 question-ballot_people = <b>Who is standing?</b>
-
-    One candidate on each line, up to 20, with any position in brackets. A single candidate is voted for or against.
+    
+    One candidate on each line, with any position in brackets.
 label-ballot_options = Options
 ballot-too-many-options = There are too many options: the limit is { $most }. Shorten the list.
 ballot-option-too-long = “{ $option }” is longer than { $most } characters. Shorten it and send the list again.
@@ -75,15 +70,11 @@ label-ballot_seats = Winners
 ballot-seats-1 = 1
 ballot-seats-2 = 2
 ballot-seats-3 = 3
-ballot-seats-4 = 4
-ballot-seats-5 = 5
-ballot-seats-7 = 7
-ballot-seats-9 = 9
 ballot-seats-order = Order only
-ballot-seats-shape = Type a number from 1 to { $most }, or press a button.
+ballot-seats-shape = Type a number from 1 to { $most }.
 question-ballot_resolution = <b>How does the resolution begin?</b>
-
-    The winning option ends the sentence. For example, “To appoint as auditor” becomes “To appoint as auditor Daisy Audit Ltd”. The usual wording is “On the question …, to choose: …”.
+    
+    The winning option ends the sentence. For example: To appoint as auditor
 label-ballot_resolution = Resolution
 ballot-resolution-usual = The usual wording
 ballot-resolution-is-question = That is a question. Write how the resolution begins, such as “To appoint as auditor”.
@@ -98,8 +89,6 @@ ballot-usual-body-name = Cluster Council
 absentee-election = Election to { $body }
 label-ballot_elected_body = Council or group
 question-ballot_new_body = <b>What is the new council or group called?</b>
-
-    Type its name. It is created with the ballot.
 field-ballot_new_body = <b>The name of the new council or group,</b> if it does not exist yet. For example, “Cluster Council”.
 label-ballot_new_body = Name
 ballot-body-exists = “{ $name }” exists already. Choose it from the list, or type another name.
@@ -113,8 +102,8 @@ ballot-candidate-is-member = Sitting members do not stand in a by-election: { $n
 question-ballot_candidates = <b>Who is standing?</b>
 label-ballot_candidates = Candidates
 question-ballot_elected_seats = <b>How many seats are to be filled?</b>
-
-    You can type another number.
+    
+    Type a number.
 label-ballot_elected_seats = Seats
 question-ballot_procedure = <b>Is the vote open or secret?</b>
 
@@ -127,8 +116,6 @@ ballot-secret-by-phone = Secret, by phone
 ballot-procedure-paper = Secret, on paper
 ballot-impossible-paper = Paper ballots are only possible in a hall. Choose “Open” or “Secret”.
 question-ballot_majority = <b>What majority is needed?</b>
-
-    Usually the rules of the assembly, council or group apply.
 label-ballot_majority = Majority
 ballot-majority-body = As the rules require
 ballot-majority-most_votes = Most votes
@@ -161,28 +148,14 @@ question-ballot_left_out_reason = <b>Why are they left out?</b>
     Participants will see the reason, and it is printed in the minutes.
 label-ballot_left_out_reason = Reason
 ballot-echo-item = Item { $number } · { $title }
-ballot-sitting-members = <blockquote expandable>Members now: { $names }</blockquote>
-ballot-candidate-count = { $count ->
-        [one] { $count } candidate
-       *[other] { $count } candidates
-    }
-ballot-review-for-item = { $kind ->
-        [motion] Add a vote for or against to the agenda?
-        [legal_form] Add the ballot on the legal form to the agenda?
-        [open_election] Add the open election to the agenda?
-        [secret_election] Add the secret election to the agenda?
-       *[choice] Add a choice among { $count } options to the agenda?
-    }
-ballot-review-in-hall = <b>{ $body }, { $day }, item { $number }.</b> Nothing is sent now.
-ballot-review-example = <b>In the minutes, for example:</b> { $resolution }
+ballot-review-for-item = Add the ballot to the agenda?
+ballot-review-in-hall = <b>{ $body }, { $day }, item { $number }.</b>
 ballot-review-milestone = It completes the milestone “{ $title }”.
 ballot-review-force-advisory = The decision is advisory.
 ballot-review-force-founding_preparatory = The decision prepares the founding, which all founders sign separately.
 ballot-review-force-statutory = The decision is taken under the charter.
-ballot-edit-text = Text
 ballot-give-options = Give options
 ballot-warn-no-options = ⚠️ <b>They can only vote for or against.</b> To let them choose, press “{ ballot-give-options }”.
-ballot-warn-single-option = ⚠️ <b>There is only one option,</b> so they vote for or against it.
 ballot-warn-few-candidates = ⚠️ <b>There are fewer candidates than seats:</b> not all { $seats } can be filled.
 ballot-warn-elects-itself = ⚠️ <b>Only the sitting members vote:</b> they elect themselves.
 ballot-warn-unseated = ⚠️ <b>Not standing, and will lose their seats:</b> { $names }

@@ -32,9 +32,6 @@ question-ballot_correction = <b>Редакционная поправка</b>
     Слова, за которые уже голосовали, не меняются. Напишите текст без опечаток: он встанет рядом с ними. Если ошибка меняет смысл, отмените голосование и проведите новое.
 label-ballot_correction = Поправка
 question-ballot_kind = <b>Какое нужно решение?</b>
-ballot-ask-kind-in-hall = { question-ballot_kind }
-
-    Голосуют на собрании { $day }.
 label-ballot_kind = Вид
 ballot-kind-date_poll = Опрос: подобрать дату
 ballot-kind-opinion_poll = Опрос: узнать мнение
@@ -49,8 +46,6 @@ ballot-kind-name-ranking = По предпочтению
 ballot-kind-name-legal_form = Правовая форма
 ballot-kind-name-election = Выборы
 question-ballot_elects = <b>Избираем людей или организации?</b>
-
-    Людей избирают на должность, например председателя. Организации — в совет или рабочую группу.
 label-ballot_elects = Кого избираем
 ballot-elects-people = Людей на должность
 ballot-elects-organisations = Организации в совет или группу
@@ -59,8 +54,8 @@ question-ballot_options = <b>Какие варианты?</b>
 
     Каждый с новой строки, до 20. «Против всех» и «Воздержаться» добавятся сами.
 question-ballot_people = <b>Кто выдвинут?</b>
-
-    Каждый кандидат с новой строки, до 20; должность — в скобках. За единственного кандидата голосуют «за» и «против».
+    
+    Каждый кандидат с новой строки; должность — в скобках.
 label-ballot_options = Варианты
 ballot-too-many-options = Вариантов слишком много: не больше { $most }. Сократите список.
 ballot-option-too-long = Вариант «{ $option }» длиннее { $most } знаков. Сократите его и отправьте список ещё раз.
@@ -75,15 +70,11 @@ label-ballot_seats = Победителей
 ballot-seats-1 = 1
 ballot-seats-2 = 2
 ballot-seats-3 = 3
-ballot-seats-4 = 4
-ballot-seats-5 = 5
-ballot-seats-7 = 7
-ballot-seats-9 = 9
 ballot-seats-order = Только порядок
-ballot-seats-shape = Напишите число от 1 до { $most } или нажмите кнопку.
+ballot-seats-shape = Напишите число от 1 до { $most }.
 question-ballot_resolution = <b>С каких слов начнётся решение?</b>
-
-    Победивший вариант закончит фразу. Например, из слов «Утвердить аудитором» получится «Утвердить аудитором ООО „Ромашка“». Обычная формулировка: «По вопросу … выбрать: …».
+    
+    Победивший вариант закончит фразу. Например: Утвердить аудитором
 label-ballot_resolution = Решение
 ballot-resolution-usual = Обычная формулировка
 ballot-resolution-is-question = Это вопрос, а нужно начало решения, например «Утвердить аудитором».
@@ -98,8 +89,6 @@ ballot-usual-body-name = Совет кластера
 absentee-election = Выборы в { $body }
 label-ballot_elected_body = Куда избираем
 question-ballot_new_body = <b>Как назовём новый совет или группу?</b>
-
-    Напишите название. Совет или группа появится вместе с голосованием.
 field-ballot_new_body = <b>Название нового совета или группы,</b> если их ещё нет. Например, «Совет кластера».
 label-ballot_new_body = Название
 ballot-body-exists = «{ $name }» уже есть. Выберите это название из списка или напишите другое.
@@ -113,8 +102,8 @@ ballot-candidate-is-member = Уже в составе и потому в дов�
 question-ballot_candidates = <b>Кто выдвинут?</b>
 label-ballot_candidates = Кандидаты
 question-ballot_elected_seats = <b>Сколько мест нужно заполнить?</b>
-
-    Другое число можно написать.
+    
+    Напишите число.
 label-ballot_elected_seats = Число мест
 question-ballot_procedure = <b>Голосуем открыто или тайно?</b>
 
@@ -127,8 +116,6 @@ ballot-secret-by-phone = Тайно, с телефонов
 ballot-procedure-paper = Тайно, на бумаге
 ballot-impossible-paper = Бумажные бюллетени бывают только в зале. Выберите «Открыто» или «Тайно».
 question-ballot_majority = <b>Какое нужно большинство?</b>
-
-    Обычно действуют правила собрания, совета или группы.
 label-ballot_majority = Большинство
 ballot-majority-body = Как требуют правила
 ballot-majority-most_votes = Больше голосов
@@ -161,29 +148,14 @@ question-ballot_left_out_reason = <b>Почему они не голосуют?<
     Причину увидят участники, и она войдёт в протокол.
 label-ballot_left_out_reason = Причина
 ballot-echo-item = Вопрос { $number } · { $title }
-ballot-sitting-members = <blockquote expandable>Сейчас в составе: { $names }</blockquote>
-ballot-candidate-count = { $count ->
-        [one] { $count } кандидат
-        [few] { $count } кандидата
-       *[other] { $count } кандидатов
-    }
-ballot-review-for-item = { $kind ->
-        [motion] Добавить в повестку голосование «за или против»?
-        [legal_form] Добавить в повестку выбор правовой формы?
-        [open_election] Добавить открытые выборы в повестку?
-        [secret_election] Добавить тайные выборы в повестку?
-       *[choice] Добавить в повестку выбор из { $count } вариантов?
-    }
-ballot-review-in-hall = <b>{ $body }, { $day }, вопрос { $number }.</b> Сейчас ничего не рассылаем.
-ballot-review-example = <b>В протоколе, например:</b> { $resolution }
+ballot-review-for-item = Добавить голосование в повестку?
+ballot-review-in-hall = <b>{ $body }, { $day }, вопрос { $number }.</b>
 ballot-review-milestone = Решение закроет пункт дорожной карты «{ $title }».
 ballot-review-force-advisory = Решение рекомендательное.
 ballot-review-force-founding_preparatory = Решение готовит учреждение, которое оформляют и подписывают отдельно.
 ballot-review-force-statutory = Решение принимается по уставу.
-ballot-edit-text = Текст
 ballot-give-options = Дать варианты
 ballot-warn-no-options = ⚠️ <b>Ответить смогут только «за» или «против».</b> Чтобы выбирали из вариантов, нажмите «{ ballot-give-options }».
-ballot-warn-single-option = ⚠️ <b>Вариант один,</b> поэтому голосуют «за» или «против».
 ballot-warn-few-candidates = ⚠️ <b>Кандидатов меньше, чем мест:</b> все { $seats } заполнить не получится.
 ballot-warn-elects-itself = ⚠️ <b>Голосует только нынешний состав:</b> он избирает сам себя.
 ballot-warn-unseated = ⚠️ <b>Не выдвинуты и потеряют места:</b> { $names }
