@@ -55,7 +55,7 @@ def roll_change_line(context: Context, ballot: Ballot) -> Text | None:
         parts.append(Text.of("roll-count-removed", count=len(changes.removed)))
     if not parts:
         return None
-    return Text.of("roll-changed", changes=_join(parts))
+    return Text.of("roll-changed", day=_voting_day(context, last), changes=_join(parts))
 
 
 def _voting_day(context: Context, ballot: Ballot) -> ShortDate:

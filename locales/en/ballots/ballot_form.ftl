@@ -175,7 +175,7 @@ absentee-and-more = (and { $count } more { $count ->
        *[other] questions
     })
 
-roll-changed = Since the last ballot, { $changes }: see “Details”.
+roll-changed = Since the ballot of { $day }, { $changes }: see “Details”.
 roll-first = The voters and their representatives are under “Details”.
 roll-first-with-organisers = The voters and their representatives are under “Details”. Organisers among the representatives: { $names }.
 roll-with-representatives = Voters and their representatives
