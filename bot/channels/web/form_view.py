@@ -51,6 +51,8 @@ class FormView:
     draft: Draft
     earlier_answers: Mapping[str, Text]
     """The answers given on pages of their own, by the data of the button that changes each."""
+    fixed_answers: Sequence[Text]
+    """The words that the form opened with and cannot change, such as a ballot's on a document."""
     related_pages: Sequence[RenderedButton]
     fields: list[Field]
     folded_keys: Collection[str]
@@ -94,6 +96,7 @@ def load_form_view(
         route.form,
         draft,
         _list_earlier_answers(request, route.form, draft),
+        _list_fixed_answers(route.form, draft),
         request.render(related_pages, request.language).actions,
         [_load_field(request, route.form, draft, question, entered) for question in questions],
         folded_keys,
@@ -113,6 +116,15 @@ def _list_earlier_answers(request: Request, form: Form, draft: Draft) -> dict[st
         if fields.is_asked_apart(form, question):
             data = request.app.renderer.codec.encode(EditAnswer(draft.version, question.key))
             answer_lines[data] = views.answer_line(question, draft.answers.get(question.key, ""))
+    return answer_lines
+
+
+def _list_fixed_answers(form: Form, draft: Draft) -> list[Text]:
+    answer_lines = []
+    for key in engine.list_hidden_keys(draft.answers):
+        question = form.questions_by_key.get(key)
+        if question and question.widget is Widget.TEXTAREA and draft.answers.get(key):
+            answer_lines.append(views.answer_line(question, draft.answers[key]))
     return answer_lines
 
 

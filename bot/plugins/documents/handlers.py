@@ -284,7 +284,7 @@ def _next_steps(request: Request, version: DocumentVersion) -> list[Button]:
         if version.review_id is None:
             buttons.append(Button(Text("review-new"), callbacks.NewReview(version.id)))
         buttons.append(Button(Text("version-to-ballot"), callbacks.PutVersionToBallot(version.id)))
-    if not version.is_sent:
+    if not (version.is_sent or version.adopted_by_id):
         buttons.append(Button(Text("version-publish"), callbacks.PublishVersion(version.id)))
     return buttons
 
