@@ -7,7 +7,16 @@ from contextlib import suppress
 from datetime import datetime, tzinfo
 from functools import partial
 
-from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft, Form, InputKind, Question, Widget
+from bot.framework.forms.engine import (
+    HIDDEN_KEY,
+    Answers,
+    Draft,
+    Form,
+    InputKind,
+    Question,
+    Tell,
+    Widget,
+)
 from bot.lib.parsing.rich_text import RichText, html_to_text_with_urls, strip_html
 
 
@@ -31,8 +40,8 @@ def is_asked_apart(form: Form, question: Question) -> bool:
 def list_folded_keys(form: Form, draft: Draft, keys_in_view: Collection[str]) -> list[str]:
     """Return the questions whose default is untouched, and those that only they could bring up.
 
-    Files stay in view, since a chat takes them unasked too. A form that asks nothing, such as an
-    edit, is opened to change what it has, and so folds nothing. Nor is a single question folded.
+    A form that asks nothing, such as an edit, is opened to change what it has, and so folds
+    nothing. Nor is a single question folded.
     """
     questions = page_questions(form, draft.answers)
     applicable_keys = {question.key for question in questions if question.when(draft.answers)}
@@ -41,7 +50,7 @@ def list_folded_keys(form: Form, draft: Draft, keys_in_view: Collection[str]) ->
     keys: list[str] = []
     for question in questions:
         key = question.key
-        if question.is_file_list or key in (draft.step, *keys_in_view):
+        if _stays_in_view(question) or key in (draft.step, *keys_in_view):
             continue
         if question.is_review_only:
             is_folded = draft.answers.get(key) == draft.initial_answers.get(key)
@@ -51,6 +60,12 @@ def list_folded_keys(form: Form, draft: Draft, keys_in_view: Collection[str]) ->
         if is_folded:
             keys.append(key)
     return keys if len(keys) > 1 else []
+
+
+def _stays_in_view(question: Question) -> bool:
+    """Return True for files, and for the times and options that recipients go by: a deadline."""
+    is_time_or_list = question.widget in {Widget.DATETIME, Widget.TEXTAREA}
+    return question.is_file_list or (is_time_or_list and question.tell is Tell.ALWAYS)
 
 
 def find_choice_condition(
