@@ -81,7 +81,7 @@ def _apply_correction(
 
 def _format_within_limits(lines: Sequence[AgendaLine]) -> str:
     if not lines:
-        raise Refusal("meeting-agenda-last-item")
+        return ""
     if len(lines) > MAX_AGENDA_ITEMS:
         raise Refusal("agenda-too-many", count=len(lines), limit=MAX_AGENDA_ITEMS)
     return paragraph_parser(MAX_AGENDA_CHARS)(format_agenda(lines))
@@ -122,6 +122,8 @@ AGENDA_QUESTION = Question(
     AGENDA,
     lambda stored, _context: stored,
     widget=Widget.TEXTAREA,
+    optional=True,
+    skip_key="meeting-agenda-add-later",
     parse_many=_apply_text,
     display=_display,
     notes=_list_left_out,

@@ -213,12 +213,6 @@ def _ask_where_to_move(answers: Answers) -> Text | None:
     return Text("meeting-ask-move") if START in answers else None
 
 
-def _ask_for_hall(answers: Answers) -> Text:
-    if _is_online(answers):
-        return Text("meeting-ask-place-and-link")
-    return Text("question-meeting_place")
-
-
 def read_guests(text: str) -> list[GuestLine]:
     """Read lines such as "Anna Orlova <a@example.org>"; raise Refusal if one is unclear."""
     guests: dict[str, GuestLine] = {}
@@ -342,10 +336,7 @@ MEETING_FORM = Form(
             ),
             suggest=_suggest_other_hall,
         ),
-        replace(
-            _where_question(PLACE, line_parser(MAX_PLACE_CHARS), _has_hall),
-            chat_prompt=_ask_for_hall,
-        ),
+        _where_question(PLACE, line_parser(MAX_PLACE_CHARS), _has_hall),
         _where_question(LINK, _parse_link, _is_online),
         AGENDA_QUESTION,
         questions.files(FILES),

@@ -243,10 +243,11 @@ def notice(context: Context, meeting: Meeting) -> Screen:
         meta.append(Meta(Icon.CALENDAR, due_time(context, due_at), Text("email-answer-by")))
         note = by_channel(chat=Text.of("rsvp-by", by=by_time(due_at)))
         message = message.amend_options(note=note)
+    table = Table(agenda, _agenda_row, caption=Text("email-agenda"), is_numbered=True)
     return message.reworded_for_email(
         Heading(meeting.title, eyebrow=kind, meta=meta),
         opening,
-        Table(agenda, _agenda_row, caption=Text("email-agenda"), is_numbered=True),
+        table.or_if_empty(Text("meeting-agenda-later")),
         subject=title,
     )
 

@@ -68,9 +68,9 @@ question-meeting_title = <b>What is the meeting called?</b> You can also send th
     For example: Discussion of the annual plan
 label-meeting_start = Start
 question-meeting_start = <b>When will it be?</b>
-
-    For example: in 3 weeks from 10:00 to 16:00. Or give the day, month and time. A past meeting is entered by its date, and nothing is sent.
-field-meeting_start = <b>Start</b> A past meeting is recorded in the same way, without invitations.
+    
+    For example: in 3 weeks from 10:00 to 16:00. The date can also be in the past.
+field-meeting_start = <b>Start</b> The date can also be in the past.
 meeting-hour-hint = You can type “at 15” or “9:30 to 12”.
 meeting-default-end = by the agenda, or in 2 hours
 label-meeting_until = End
@@ -93,11 +93,8 @@ task-meeting-link = Send the meeting’s link
 task-meeting-say = Add it
 label-meeting_place = Place
 question-meeting_place = <b>Where is the hall?</b>
-
-    Type its address. It goes into the invitation and the minutes.
-meeting-ask-place-and-link = <b>Where is the hall?</b>
-
-    Type its address. The link for joining comes next.
+    
+    Type its address.
 field-meeting_place = <b>Where is the hall?</b> If empty, the invitation says that the place will be announced later.
 label-meeting_link = Link
 question-meeting_link = <b>What is the link for joining?</b>
@@ -106,8 +103,10 @@ question-meeting_link = <b>What is the link for joining?</b>
 field-meeting_link = <b>What is the link for joining?</b> Add any passcode: neither goes into the minutes or the group chat. If empty, the invitation says that the link will follow.
 label-meeting_agenda = Agenda
 question-meeting_agenda = <b>What is on the agenda?</b>
-
-    One item per line, with a speaker and minutes if you like: “Topic — speaker — 15”. You can paste an agenda as it is.
+    
+    One item per line, with a speaker and minutes if you like: “Topic — speaker — 15”.
+meeting-agenda-add-later = I will add it later
+meeting-agenda-later = The agenda will follow.
 label-meeting_files = Files
 question-meeting_files = <b>Files</b>
 
@@ -135,8 +134,8 @@ meeting-reply-as-usual = As usual
 meeting-default-reply-by = as usual
 meeting-reply-after-start = The reply date cannot be after the meeting’s start: { $start }. Give an earlier time, or leave the usual date.
 meeting-edit-drops-reply-by = The reply date has passed or is after the new start, so the usual one will apply.
-
 meeting-review-body = { $body }:
+
 meeting-review-audience = { $audience }{ $quorum ->
         [0] {""}
        *[other] {" "}The quorum is { $quorum }.
@@ -145,7 +144,7 @@ meeting-edit-when = When
 meeting-edit-where = Where
 meeting-review = { $body }: call it for { $day }?
 meeting-review-past = { $body }: record a past meeting?
-meeting-preview-past = This date has passed. The meeting will be recorded as held, without invitations. Only its minutes will be sent.
+meeting-preview-past = This date has passed, so nobody will be invited.
 meeting-short-notice = ⚠️ The rules ask for { $required ->
         [one] one day’s
        *[other] { $required } days’
@@ -156,7 +155,7 @@ meeting-short-notice = ⚠️ The rules ask for { $required ->
     }.
 meeting-title-lines = The title must be one line, but you sent { $count }. Send the title only: the agenda is asked for later.
 meeting-link-shape = There is no link here. Send it in full, for example https://meet.example.org/assembly.
-meeting-ends-poll = The poll “{ $question }” will end, with no more reminders.
+meeting-ends-poll = The poll “{ $question }” will end.
 meeting-edit-drops-rsvps = ⚠️ Replies that no longer fit will be erased and asked for again ({ $count }): { $names }
 meeting-edit-clears-check-ins = ⚠️ Check-in closes again, and these check-ins will be erased ({ $count }): { $names }
 meeting-has-begun = This meeting has already begun or been held, so it cannot be postponed. Keep its date, and call a new meeting for the other day.
@@ -177,16 +176,16 @@ meeting-agenda-speaker = {" "}— <i>speaker:</i> { $name }
 meeting-agenda-more = …and { $count } more.
 meeting-agenda-how-to-correct = To correct one agenda item, send “2. Topic — speaker — 15”, “remove 2” or “+ New topic”.
 meeting-agenda-no-such-number = This list has no item { $number }. Use a number from 1 to { $count }.
-meeting-agenda-last-item = This is the only item on the agenda. Add another one first.
 meeting-agenda-not-a-correction = The agenda is unchanged. To correct it, send “2. New text”, “remove 2, 3” or “+ New topic”. To replace all of it, start with the line “Agenda:”.
 meeting-agenda-is-numbered = The minutes are issued, and decisions are cited by the numbers of their items. Keep the items in their order, and add a new one at the end.
 meeting-agenda-item-in-use = The item “{ $title }” has notes, files, ballots or action items. Put it back on the agenda. If nothing rests on it, its own page has “Delete”.
 
 meeting-notice-title = Invitation to “{ $title }” on { $day }
-meeting-agenda-count = <b>{ $count } { $count ->
-        [one] item
-       *[other] items
-    } on the agenda</b>
+meeting-agenda-count = <b>{ $count ->
+        [0] There is no agenda yet
+        [one] { $count } item on the agenda
+       *[other] { $count } items on the agenda
+    }</b>
 meeting-reminder = We look forward to seeing you. If your plans have changed, please let us know.
 meeting-reminder-title = A reminder that “{ $title }” is on { $day } at { $time }
 meeting-see-you = See you { $on }
