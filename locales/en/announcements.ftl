@@ -44,9 +44,7 @@ announcement-keep-new-text = Keep only the new text
 announcement-send-together = Send them together
 announcement-offer = <b>What shall we do with this?</b>
     Nobody has got it yet.
-announcement-to-everybody = To all participants:
-announcement-to-chosen = To the chosen:
-announcement-to-body = { $name }:
+announcement-to = { $name }:
 
 announcement-remarks = <i>{ $remarks }</i>
 announcement-number = Announcement No. { $number }

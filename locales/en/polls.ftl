@@ -170,7 +170,6 @@ poll-call-meeting-at = Call for { $day } { $month }, { $time }
 poll-staff-set-date = The organisers will set the date.
 poll-what-next = What comes next
 poll-closes-itself = At the deadline the poll closes, and everybody gets the outcome.
-poll-staff-choose-date = The organisers will choose the date from these answers.
 
 poll-answers = Who answered what
 poll-who-answered = Who has answered

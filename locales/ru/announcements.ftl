@@ -44,9 +44,7 @@ announcement-keep-new-text = Оставить только новый текст
 announcement-send-together = Отправить всё вместе
 announcement-offer = <b>Что с этим сделать?</b>
     Пока сообщение никому не ушло.
-announcement-to-everybody = Всем участникам:
-announcement-to-chosen = Выбранным:
-announcement-to-body = { $name }:
+announcement-to = { $name }:
 
 announcement-remarks = <i>{ $remarks }</i>
 announcement-number = Объявление № { $number }

@@ -174,7 +174,6 @@ poll-call-meeting-at = Созвать на { $day } { $month }, { $time }
 poll-staff-set-date = Дату назначат организаторы.
 poll-what-next = Что дальше
 poll-closes-itself = В срок опрос закроется сам, и всем придёт итог.
-poll-staff-choose-date = Дату выберут организаторы по итогам опроса.
 
 poll-answers = Кто как ответил
 poll-who-answered = Кто ответил

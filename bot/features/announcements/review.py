@@ -62,7 +62,8 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     """Quote the notice, say who gets it and when, and name those that it will not reach."""
     announcement = forms.from_answers(answers, request.now)
     recipient_ids = services.list_recipient_ids(request, announcement)
-    name = _name_audience(request, announcement)
+    audience = in_words(request, forms.AUDIENCE_QUESTION, answers[forms.AUDIENCE])
+    name = Text.of("announcement-to", name=audience)
     review = Review(
         Text("announcement-send-question"),
         summary=describe_audience(request, name, len(recipient_ids), announcement.send_at),
@@ -88,15 +89,6 @@ def _quote_notice(html: str, rehearsal: Rehearsal) -> list[Screen]:
         names = in_words(request, forms.FILES_QUESTION, announcement.files)
         notice = notice.append(answer_line(forms.FILES_QUESTION, names))
     return [notice.marked(Marker.ANNOUNCEMENT)]
-
-
-def _name_audience(request: Request, announcement: Announcement) -> Text:
-    if announcement.is_for_everybody:
-        return Text("announcement-to-everybody")
-    if announcement.body_id is None:
-        return Text("announcement-to-chosen")
-    name = in_words(request, forms.AUDIENCE_QUESTION, str(announcement.body_id))
-    return Text.of("announcement-to-body", name=name)
 
 
 def _show_both_texts(review: Review, earlier: str, added: str) -> Review:

@@ -67,7 +67,7 @@ def build_questions(is_election: Condition) -> tuple[Question, Question, Questio
     body = questions.pick(ELECTED_BODY, options=_list_options, labels=_list_labels, when=asks_body)
     name = questions.text_question(NEW_BODY_NAME, _parse_name, when=asks_name)
     return (
-        replace(body, look_up=_look_up_bodies, parse_many=take_body, chat_prompt=_ask_for_body),
+        replace(body, look_up=_look_up_bodies, parse_many=take_body),
         replace(name, suggest=_suggest_name),
         questions.choice_question(EFFECT, (ADD, REPLACE), when=asks_effect),
     )
@@ -76,10 +76,6 @@ def build_questions(is_election: Condition) -> tuple[Question, Question, Questio
 def build_candidates_question(is_election: Condition) -> Question:
     candidates = questions.pick_organisation(CANDIDATES, many=True, when=is_election)
     return replace(candidates, exclusions=_exclude_sitting_members)
-
-
-def _ask_for_body(answers: Answers) -> Text | None:
-    return Text("ballot-elected-body-or-new") if answers.get(_MAY_ADD_BODY) == YES else None
 
 
 def _suggest_name(answers: Answers) -> Suggestions:

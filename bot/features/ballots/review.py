@@ -178,14 +178,13 @@ def _list_unseated_names(context: Context, ballot: Ballot) -> list[str]:
 def review_for_item(request: Request, item: AgendaItem, ballot: Ballot, answers: Answers) -> Review:
     """Return the review of an unsaved ballot that will wait under an item of a meeting."""
     meeting = request.store.meetings.get(item.meeting_id)
-    question = Text("ballot-review-for-item")
-    review = build_review(request, meeting, ballot, answers, question)
-    where = Text.of(
-        "ballot-review-in-hall",
+    question = Text.of(
+        "ballot-review-for-item",
         body=body_name(request.store.bodies.get(meeting.body_id)),
         day=dates.local_day(request, meeting.starts_at),
         number=item.number,
     )
+    review = build_review(request, meeting, ballot, answers, question)
     warnings = list(review.warnings)
     if ballot.procedure is Procedure.SECRET:
         names = list_unable_to_vote(request, list_voter_ids(request, meeting, ballot))
@@ -194,7 +193,6 @@ def review_for_item(request: Request, item: AgendaItem, ballot: Ballot, answers:
     saved_ids = {each.id for each in request.store.ballots.list_for_meeting(meeting.id)}
     return replace(
         review,
-        summary=lines(review.summary, where),
         cards=partial(_open_in_hall, meeting, saved_ids),
         edits=[*review.edits, {forms.PROCEDURE: Text("label-ballot_procedure")}],
         warnings=warnings,

@@ -77,9 +77,6 @@ def poll_card(request: Request, poll: Poll) -> Screen:
         return staff_card.append(NotInChat(next_steps))
     if rules.count_answered(answers):
         blocks.append(NotInChat(Aside(results.turnout_figure(answers))))
-    if question and rules.option_dates(poll):
-        next_steps = Aside(Heading(Text("poll-what-next")), Text("poll-staff-choose-date"))
-        blocks.append(NotInChat(next_steps))
     return card(
         request, poll, *blocks, heading=heading, buttons=buttons, has_progress=False, edit_row=3
     )

@@ -81,9 +81,6 @@ ballot-resolution-is-question = That is a question. Write how the resolution beg
 ballot-resolution-no-option = The resolution has a line for “{ $option }”, but there is no such option. Correct the title or, if the text is for any winner, mark the winner’s place with a blank: ___.
 ballot-resolution-several-seats = Several options win, so they need one resolution. Remove the lines for single options, and mark the winners’ place with a blank: ___.
 question-ballot_elected_body = <b>What are we electing?</b>
-ballot-elected-body-or-new = { question-ballot_elected_body }
-
-    For a new council or group, type its name.
 ballot-another-body = A new council or group
 ballot-usual-body-name = Cluster Council
 absentee-election = Election to { $body }
@@ -148,8 +145,7 @@ question-ballot_left_out_reason = <b>Why are they left out?</b>
     Participants will see the reason, and it is printed in the minutes.
 label-ballot_left_out_reason = Reason
 ballot-echo-item = Item { $number } · { $title }
-ballot-review-for-item = Add the ballot to the agenda?
-ballot-review-in-hall = <b>{ $body }, { $day }, item { $number }.</b>
+ballot-review-for-item = { $body }, { $day }: add this ballot to item { $number }?
 ballot-review-milestone = It completes the milestone “{ $title }”.
 ballot-review-force-advisory = The decision is advisory.
 ballot-review-force-founding_preparatory = The decision prepares the founding, which all founders sign separately.

@@ -81,9 +81,6 @@ ballot-resolution-is-question = Это вопрос, а нужно начало 
 ballot-resolution-no-option = В тексте решения есть строка для варианта «{ $option }», но такого варианта нет. Исправьте название или, если это общий текст, обозначьте место победителя чертой: ___.
 ballot-resolution-several-seats = Побеждает несколько вариантов, поэтому текст решения должен быть общим. Уберите строки для отдельных вариантов и обозначьте место победителей чертой: ___.
 question-ballot_elected_body = <b>Куда избираем?</b>
-ballot-elected-body-or-new = { question-ballot_elected_body }
-
-    Для нового совета или группы напишите название.
 ballot-another-body = Новый совет или группа
 ballot-usual-body-name = Совет кластера
 absentee-election = Выборы в { $body }
@@ -148,8 +145,7 @@ question-ballot_left_out_reason = <b>Почему они не голосуют?<
     Причину увидят участники, и она войдёт в протокол.
 label-ballot_left_out_reason = Причина
 ballot-echo-item = Вопрос { $number } · { $title }
-ballot-review-for-item = Добавить голосование в повестку?
-ballot-review-in-hall = <b>{ $body }, { $day }, вопрос { $number }.</b>
+ballot-review-for-item = { $body }, { $day }: добавить голосование к вопросу { $number }?
 ballot-review-milestone = Решение закроет пункт дорожной карты «{ $title }».
 ballot-review-force-advisory = Решение рекомендательное.
 ballot-review-force-founding_preparatory = Решение готовит учреждение, которое оформляют и подписывают отдельно.
