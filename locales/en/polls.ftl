@@ -41,7 +41,7 @@ poll-options-how-to-add = A single line is added to these; a list replaces them.
 label-poll_anonymity = Anonymity
 question-poll_anonymity = <b>With names, or anonymous?</b>
     
-    If anonymous, you see who has answered, but not how. The totals come after the close, if at least three answer.
+    If anonymous, you see who has answered, but not how. The totals come after the close, if at least three organisations answer.
 poll-anonymity-named = With names
 poll-anonymity-anonymous = Anonymous
 label-poll_several = Allow several
@@ -59,7 +59,6 @@ poll-same-options = Two options are the same. Remove one and send the list again
 poll-bad-date = “{ $option }” does not read as a future date. Give its day, month and year or remove it, and send the dates again, one on each line. An example of a date: “in a week at 15:00”.
 poll-nobody-to-ask = There is nobody to ask: this council or group has no members yet.
 poll-review = Send the poll?
-poll-to-all = To all participants:
 poll-to = { $body }:
 poll-edit-drops = ⚠️ <b>{ $count ->
         [one] { $count } organisation loses its answer

@@ -49,7 +49,6 @@ ALTERNATIVE_PROMPT_KEYS = {
     "question-listing_email_without_mail",
     "question-minutes_remote_chair",
     "question-paper_rankings",
-    "question-absentee_electors",
     "question-absentee_text",
     "question-ballot_motion",
     "question-ballot_people",

@@ -70,8 +70,6 @@ def _build_review(
     warnings = list(review.warnings)
     able_ids = request.store.organisations.filter_answering(voter_ids, request.app.channels)
     warnings += warn_of_missed(request, voter_ids - able_ids)
-    if ballot.is_secret and voter_ids - able_ids:
-        warnings.append(Text("absentee-preview-no-secret-vote"))
 
     rules = {
         forms.DEADLINE: Text("label-absentee_open_until"),

@@ -17,7 +17,6 @@ from bot.framework.forms.pickers import in_words
 from bot.framework.forms.rehearsal import Rehearsal
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import prepare_draft
-from bot.framework.forms.views import answer_line
 from bot.framework.records import access
 from bot.framework.records.declaration import type_of
 from bot.framework.request import Request
@@ -50,7 +49,6 @@ _EDITS = (
 _QUOTED_KEYS = (
     forms.TEXT,
     forms.SUBJECT,
-    forms.FILES,
     forms.AUDIENCE,
     forms.SEND_AT,
     forms.ACKNOWLEDGE,
@@ -79,15 +77,12 @@ def describe_sending(request: Request, answers: Answers) -> Review:
 
 
 def _quote_notice(html: str, rehearsal: Rehearsal) -> list[Screen]:
-    """Return the notice of the rehearsed announcement with this text, and name its files."""
+    """Return the notice of the rehearsed announcement with this text."""
     request = rehearsal.request
     announcement: Announcement = access.load(
         request, subject_of(require_target(rehearsal.reply.source))
     )
     notice = views.notice(request, replace(announcement, html=html))
-    if announcement.files:
-        names = in_words(request, forms.FILES_QUESTION, announcement.files)
-        notice = notice.append(answer_line(forms.FILES_QUESTION, names))
     return [notice.marked(Marker.ANNOUNCEMENT)]
 
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 from functools import partial
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.views import body_name
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.features.polls import cards, forms, rules, services, views
 from bot.features.polls.callbacks import (
@@ -229,7 +230,7 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     poll = forms.from_answers(request, answers)
     member_ids = services.list_member_ids(request, poll.body_id)
     body = request.store.bodies.get(poll.body_id)
-    recipients = Text("poll-to-all") if body.is_assembly else Text.of("poll-to", body=body.name)
+    recipients = Text.of("poll-to", body=body_name(body))
     return Review(
         Text("poll-review"),
         describe_audience(request, recipients, len(member_ids), request.now),

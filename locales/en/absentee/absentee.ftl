@@ -77,14 +77,13 @@ question-absentee_covering_text = <b>Covering text</b>
 absentee-covering-text = Your organisation is invited to vote.
 absentee-review = Start { $count ->
         [1] the ballot
-       *[other] a separate vote on each motion
+       *[other] a vote on each of { $count } motions
     }?
 absentee-review-addition = Add this question?
 absentee-review-body = { $body }, remote and { $procedure ->
         [open] open
        *[secret] secret
     }.
-absentee-preview-no-secret-vote = A secret vote cannot be taken by phone, so first invite their representatives from “Participants”.
 
 # The notice and the card.
 

@@ -106,7 +106,7 @@ question-meeting_agenda = <b>What is on the agenda?</b>
     
     One item per line, with a speaker and minutes if you like: “Topic — speaker — 15”.
 meeting-agenda-add-later = I will add it later
-meeting-agenda-later = The agenda will follow.
+meeting-agenda-later = There is no agenda yet.
 label-meeting_files = Files
 question-meeting_files = <b>Files</b>
 

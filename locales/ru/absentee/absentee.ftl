@@ -77,14 +77,13 @@ question-absentee_covering_text = <b>Сопроводительный текст
 absentee-covering-text = Просим вашу организацию проголосовать.
 absentee-review = Начать { $count ->
         [1] голосование
-       *[other] отдельное голосование по каждому вопросу
+       *[other] голосование по { $count } вопросам
     }?
 absentee-review-addition = Добавить этот вопрос?
 absentee-review-body = { $body }, заочно и { $procedure ->
         [open] открыто
        *[secret] тайно
     }.
-absentee-preview-no-secret-vote = Тайный голос по телефону не принимается: сначала подключите их представителей в разделе «Участники».
 
 # The notice and the card.
 

@@ -109,7 +109,7 @@ question-meeting_agenda = <b>Что в повестке?</b>
     
     Каждый вопрос с новой строки, можно с докладчиком и минутами: «Тема — докладчик — 15».
 meeting-agenda-add-later = Добавлю позже
-meeting-agenda-later = Повестку сообщим позже.
+meeting-agenda-later = Повестки пока нет.
 label-meeting_files = Файлы
 question-meeting_files = <b>Файлы</b>
 

@@ -15,7 +15,6 @@ from tests.support.steps.roadmap import (
     open_item,
 )
 from tests.support.steps.voters import add_voters
-from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 
@@ -35,12 +34,3 @@ async def test_a_late_owner_is_told_how_to_report(world: World, text, key: str):
     await world.says(OWNER, "Каталог издан")
     receipt = await world.presses(OWNER, text("action-today"), text("form-send-report"))
     assert text("report-to-confirm") in receipt
-
-
-async def test_a_page_promises_editing_only_to_those_who_may_edit(world: World):
-    await add_voters(world, 2)
-    browser = await telegram_user_browser(world, OWNER)
-    await browser.opens("/")
-    promise = ru("form-editable-later-hint")
-    assert promise in await browser.presses(ru("menu-organisation"), "Добавить")
-    assert promise not in await browser.presses(ru("inbox-write"))

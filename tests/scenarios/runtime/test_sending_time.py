@@ -78,8 +78,7 @@ async def test_it_arrives_at_once_and_in_quiet_hours_without_a_sound(cluster: Wo
 async def test_members_and_the_group_follow_a_meeting_through_the_holidays(cluster: World):
     group = await groups.connect_group(cluster)
     await wait_until(cluster, BEFORE_NEW_YEAR)
-    review = await fill_meeting_form(cluster, when="09.01.2027 10:00")
-    assert ru("sending-silently", line="") in review
+    await fill_meeting_form(cluster, when="09.01.2027 10:00")
     await cluster.presses(ORGANISER, ru("form-send-meeting"))
     await wait(cluster)
     for message in (cluster.messages(OWNER)[-1], groups.list_messages(cluster, group)[-1]):

@@ -15,7 +15,6 @@ from itertools import chain, islice, product
 
 import pytest
 
-from bot.features.announcements.callbacks import SendInTheMorning
 from bot.features.assembly.callbacks import ShowHands, ShowMeeting
 from bot.features.ballots.legal_form import OFFERED
 from bot.features.home import my_tasks
@@ -51,7 +50,6 @@ from tests.support.crawl.layout import LayoutCheck
 from tests.support.crawl.roles import CRAWLED_ROLES, MISSING, Role
 from tests.support.crawl.states import STATES
 from tests.support.crawl.steps import (
-    ChooseMorning,
     EditField,
     OpenInvitationLink,
     State,
@@ -196,8 +194,6 @@ class ChatCrawler:
     def _resolve(self, step: Step) -> Action:
         if isinstance(step, EditField):
             return forms.EditAnswer(self._history[-1].draft.version, step.key)
-        if isinstance(step, ChooseMorning):
-            return SendInTheMorning(self._history[-1].draft.version, "2026-03-03")
         if isinstance(step, OpenInvitationLink):
             return Command("start", extract_invitation_code(self._history[-1].text))
         if not isinstance(step, type):

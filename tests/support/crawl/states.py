@@ -41,7 +41,7 @@ from tests.support.crawl.assembly import (
 )
 from tests.support.crawl.cluster import SENT_NEWS
 from tests.support.crawl.roles import ABSENT_LISTING, DELETED, LEFT, NEIGHBOUR, Role
-from tests.support.crawl.steps import ChooseMorning, EditField, OpenInvitationLink, State
+from tests.support.crawl.steps import EditField, OpenInvitationLink, State
 from tests.support.plugins import collect_items
 
 _ADD_ORGANISATION = people.NewOrganisation(), "ООО «Преемник»", forms.SubmitForm
@@ -135,7 +135,6 @@ STATES = (
         [forms.PickOption, forms.ShowOptions],
         [EditRecord(SENT_NEWS, "announcement"), EditField("announcement_recipients"), "ООО"],
     ),
-    State([ChooseMorning()], [NewAnnouncement(), "Новости кластера"]),
     State([forms.ShowAnswers], [NewAnnouncement(), "Новости кластера"]),
     State([KeepNewText], [NewAnnouncement(), "Новости кластера", "Новости недели"]),
     State([assembly.CompareAllLegalForms], [AddQuestion(UNSENT_VOTE), "legal_form"]),

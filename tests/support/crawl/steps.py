@@ -14,10 +14,6 @@ class OpenInvitationLink:
     """The step of opening the invitation link in the previous reply."""
 
 
-class ChooseMorning:
-    """The step of sending the open announcement next morning, which only quiet hours offer."""
-
-
 @dataclass(frozen=True)
 class EditField:
     """The step of choosing a question in the open form's list of answers."""
@@ -25,7 +21,7 @@ class EditField:
     key: str
 
 
-Step = Action | OpenInvitationLink | ChooseMorning | EditField | type[Callback]
+Step = Action | OpenInvitationLink | EditField | type[Callback]
 
 
 @dataclass(frozen=True)

@@ -29,6 +29,7 @@ FIXED_FIELDS = {
     "absentee_split": "It decides how many questions there are. Each is then edited by itself.",
     "ballot_elects": "Once saved, an election of people is a choice, and is edited as one.",
     "offered_legal_forms": "Once saved, they are edited as the options of a choice.",
+    "own_legal_forms": "Once saved, they are edited as the options of a choice.",
     "action_achieved_result": "A new item is not done. The road map's scenarios enter it later.",
     "action_done_on": "A new item is not done. The road map's scenarios correct it afterwards.",
     "organisation_same": "It decides whether a record is added at all. A merge corrects it.",
@@ -44,6 +45,7 @@ ELECTION_FIELDS = {
     "ballot_election_effect",
     "ballot_elects",
     "offered_legal_forms",
+    "own_legal_forms",
 }
 """They create a body, need candidates from outside it, or are asked only of a new ballot.
 

@@ -26,7 +26,7 @@ async def choose_kind(world: World, kind: str, *, person: int = ORGANISER) -> st
 
 async def let_assembly_vote(world: World, shown: str, *, person: int = ORGANISER) -> str:
     """Answer "Who votes?" if the screen `shown` asks it; return the screen that follows."""
-    if has_text(shown, "question-absentee_body") or has_text(shown, "question-absentee_electors"):
+    if has_text(shown, "question-absentee_body"):
         return await world.presses(person, ru("body-assembly"))
     return shown
 
@@ -40,10 +40,10 @@ async def compose_vote(world: World, text: str = QUESTION, *, person: int = ORGA
 async def compose_choice(world: World, question: str, options: str, resolution: str = "") -> str:
     """Type a choice into the form, by default with the usual resolution; return the review."""
     await choose_kind(world, "choice")
-    await world.says(ORGANISER, f"{question}\n{options}")
+    review = await world.says(ORGANISER, f"{question}\n{options}")
     if resolution:
-        return await world.says(ORGANISER, resolution)
-    return await world.presses(ORGANISER, ru("ballot-resolution-usual"))
+        return await answer(world, ru("label-ballot_resolution"), resolution)
+    return review
 
 
 async def answer(world: World, field: str, text: str, *, person: int = ORGANISER) -> str:

@@ -28,6 +28,7 @@ from bot.features.ballots.verdict_and_bars import (
 )
 from bot.features.decisions.views import record_vote_button
 from bot.features.meetings.agenda import item_buttons, rules, services
+from bot.features.meetings.agenda.callbacks import NewAgendaItem
 from bot.features.meetings.agenda.item_state import ItemState, is_on_web, load_item_state
 from bot.features.meetings.agenda.overview import short_agenda
 from bot.features.meetings.attendance.cards import who_came_button
@@ -82,9 +83,12 @@ def current_item_part(request: Request, meeting: Meeting) -> Screen:
     """Return the item under discussion with the ways to it; nothing unless it is being minuted."""
     items = request.store.agenda.list_for(meeting.id)
     item = find_current(items, meeting)
-    if item is None or not services.is_being_minuted(request, meeting):
-        return screen()
     is_runner = runs_meeting(request, meeting)
+    if not services.is_being_minuted(request, meeting):
+        return screen()
+    if item is None:
+        add = Button(Text("item-new"), NewAgendaItem(meeting.id))
+        return screen(buttons=[add] if is_runner else [])
     show_item = callbacks.ShowAgendaItem(item.id)
     if meeting.stage(request.now) is not MeetingStage.RUNNING:
         if is_runner:

@@ -30,12 +30,14 @@ from tests.support.labels import ru
 from tests.support.samples import word
 from tests.support.samples.word import DOCX_MIME, strategy_file
 from tests.support.steps import assembly, voting
+from tests.support.steps.assembly import add_body
 from tests.support.steps.callbacks import press, press_old
 from tests.support.steps.files import last_file
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import file_names, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER, SECOND_ORGANISER
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 DRAFTER, MEMBER = 501, 502
@@ -250,6 +252,19 @@ async def test_the_ballot_adopts_its_own_version_whatever_came_later(cluster: Wo
     stored = await cluster.app.database.read(lambda s: s.files.find(adopted.file, channel=""))
     assert stored.sha256 == sha256(strategy_file()).hexdigest()
     assert "Приём замечаний завершён" in await show_review(cluster, MEMBER)
+    await open_version(cluster, ORGANISER, 1)
+    assert ru("version-publish") not in await cluster.all_labels(ORGANISER)
+
+
+async def test_the_form_of_a_ballot_names_the_document_and_its_version(cluster: World):
+    await add_body(cluster, "Совет", [1])
+    await add_document(cluster, strategy_file())
+    named = f"«{STRATEGY_TITLE}» в редакции 1"
+
+    assert named in await draft_adoption(cluster)
+    assert "Совет · 1" in cluster.labels(ORGANISER)
+    page = await telegram_user_browser(cluster, ORGANISER)
+    assert named in await page.opens("/forms/proposal")
 
 
 async def test_a_text_on_a_ballot_or_adopted_can_be_neither_removed_nor_replaced(cluster: World):

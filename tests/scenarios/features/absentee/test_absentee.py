@@ -122,7 +122,7 @@ async def test_remote_ballot_takes_four_actions_and_a_vote_takes_one(cluster: Wo
     receipt = await member.presses(ru("ballot-choice-for"))
 
     assert (staff.actions, member.actions) == (4, 1)
-    assert "заочно и открыто. 4 организации, сразу. Решение рекомендательное." in review
+    assert "Решение рекомендательное.\nОбщее собрание, заочно и открыто. 4 организации" in review
     assert QUESTION in notice
     assert "Голосование до 10 марта, 18:00" in notice
     assert "✓ Голос " in receipt
@@ -282,12 +282,12 @@ async def test_prefilled_form_is_sent_unchanged_from_the_website(cluster: World)
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/legal-forms")
     await page.presses(ru("guide-put-to-vote"))
-    assert ru("guide-too-few-forms") in await page.fills(offered_legal_forms=["2"])
-    assert ru("form-correct") in await page.fills(offered_legal_forms=["2", "7"])
+    review = await page.fills(offered_legal_forms=["2", "7"], own_legal_forms="Кооператив")
+    assert ru("form-correct") in review
     await page.presses(ru("absentee-start-choice"))
 
     [ballot] = (await latest_vote(cluster)).ballots
-    assert [option.key for option in ballot.options] == ["ano", "existing_organisation"]
+    assert [option.key for option in ballot.options] == ["ano", "existing_organisation", "1"]
 
 
 # Who votes
@@ -591,8 +591,7 @@ async def test_unsent_vote_takes_questions_of_any_kind_and_can_be_sent_now(clust
     await answer(cluster, ru("label-absentee_opens_at"), "завтра 10:00")
     await start_vote(cluster)
     await cluster.presses_keys(ORGANISER, "absentee-add-question", "ballot-kind-choice")
-    await cluster.says(ORGANISER, "Где провести форум?\nТомск\nОмск")
-    assert "Томск · Омск" in await cluster.presses_keys(ORGANISER, "ballot-resolution-usual")
+    assert "Томск · Омск" in await cluster.says(ORGANISER, "Где провести форум?\nТомск\nОмск")
     await cluster.presses(ORGANISER, ru("label-ballot_kind"), ru("ballot-kind-ranking"))
     await cluster.presses(
         ORGANISER,
@@ -715,9 +714,8 @@ async def test_legal_forms_can_be_ranked_and_narrowed(cluster: World):
 async def test_election_fills_a_body(cluster: World):
     body_id = await assembly.add_body(cluster, "Совет", ())
     await press(cluster, ORGANISER, callbacks.NewElection(body_id))
-    await cluster.presses(
-        ORGANISER, "2", *NAMES[:3], ru("form-complete"), ru("ballot-procedure-open")
-    )
+    await cluster.says(ORGANISER, "2")
+    await cluster.presses(ORGANISER, *NAMES[:3], ru("form-complete"), ru("ballot-procedure-open"))
     await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
 
     for person in VOTERS[:3]:
@@ -755,8 +753,8 @@ async def test_ballot_of_any_kind_is_prepared_under_an_item_of_a_meeting(cluster
     await assembly.add_meeting(cluster)
     await press(cluster, ORGANISER, callbacks.NewBallot(1))
     await cluster.presses_keys(ORGANISER, "ballot-kind-election", "ballot-elects-people")
-    await cluster.says(ORGANISER, "Избрать ревизоров\nИванов\nПетров\nСидоров")
-    await cluster.presses(ORGANISER, "2", ru("ballot-procedure-paper"), ru("form-send-ballot"))
+    await cluster.says(ORGANISER, "Избрать ревизоров\nИванов\nПетров\nСидоров", "2")
+    await cluster.presses(ORGANISER, ru("ballot-procedure-paper"), ru("form-send-ballot"))
 
     ballot = await assembly.load_ballot(cluster, 1)
     assert (ballot.seats, ballot.max_marks, ballot.procedure) == (2, 2, Procedure.PAPER)

@@ -14,7 +14,14 @@ from bot.features.meetings.hall.callbacks import PutToVote
 from tests.support.labels import en, has_text, ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
-from tests.support.steps.absentee import answer, choose_kind, compose_vote, latest_vote, start_vote
+from tests.support.steps.absentee import (
+    answer,
+    choose_kind,
+    compose_vote,
+    latest_vote,
+    reach_deadline,
+    start_vote,
+)
 from tests.support.steps.callbacks import press
 from tests.support.steps.records import wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
@@ -60,7 +67,7 @@ async def test_question_with_options_goes_out_with_them(cluster: World, is_after
     else:
         await choose_kind(cluster, "choice")
         await cluster.says(ORGANISER, QUESTION_WITH_OPTIONS)
-    review = await cluster.presses_keys(ORGANISER, "ballot-resolution-usual")
+    review = cluster.screen(ORGANISER)
     await start_vote(cluster)
 
     assert cluster.labels(ANNA)[:3] == LEGAL_FORMS
@@ -73,7 +80,7 @@ async def test_options_typed_as_a_motion_are_warned_of_and_one_press_gives_them(
     assert has_text(review, "ballot-warn-no-options")
     assert cluster.labels(ORGANISER)[0] == ru("absentee-start-motion")
 
-    await cluster.presses_keys(ORGANISER, "ballot-give-options", "ballot-resolution-usual")
+    await cluster.presses_keys(ORGANISER, "ballot-give-options")
     assert review == await answer(cluster, ru("label-ballot_kind"), ru("ballot-kind-motion"))
     await cluster.presses_keys(ORGANISER, "ballot-give-options", "absentee-start-choice")
 
@@ -107,11 +114,14 @@ async def test_examples_of_a_choice_work_as_they_stand(cluster: World, label: Tr
     prompt = await cluster.presses(ORGANISER, label("ballot-kind-choice"))
     question, *options = prompt.splitlines()[-3:]
     await cluster.says(ORGANISER, question)
-    prompt = await cluster.says(ORGANISER, "\n".join(options))
+    await cluster.says(ORGANISER, "\n".join(options))
+    prompt = await cluster.presses(ORGANISER, label("label-ballot_resolution"))
     assert await cluster.says(ORGANISER, question) == label("ballot-resolution-is-question")
-    beginning = re.findall("[«“](.+?)[»”]", prompt.splitlines()[-1])[0]
+    beginning = prompt.rpartition(": ")[2]
 
-    assert f"{beginning} {options[0]}." in await cluster.says(ORGANISER, beginning)
+    assert f"{beginning} {label('ballot-winner-place')}." in await cluster.says(
+        ORGANISER, beginning
+    )
     await start_vote(cluster)
     assert cluster.labels(ANNA)[:2] == options
 
@@ -135,12 +145,11 @@ async def test_examples_of_a_choice_work_as_they_stand(cluster: World, label: Tr
 )
 async def test_options_typed_in_one_line_go_out_apart(cluster, kind, line, expected):
     await choose_kind(cluster, kind)
-    remaining_answers = [ru("ballot-resolution-usual")]
+    remaining_answers = []
     if kind == "election":
         await cluster.presses_keys(ORGANISER, "ballot-elects-people")
         remaining_answers = ["1", ru("ballot-procedure-open")]
-    await cluster.says(ORGANISER, "Выбор", line)
-    await cluster.presses(ORGANISER, *remaining_answers)
+    await cluster.says(ORGANISER, "Выбор", line, *remaining_answers)
     await start_vote(cluster)
 
     assert cluster.labels(ANNA)[: len(expected)] == expected
@@ -163,13 +172,12 @@ async def test_example_of_an_election_of_people_works_and_its_secrecy_is_asked(c
         ORGANISER, label("ballot-kind-election"), label("ballot-elects-people")
     )
     post, *people = prompt.splitlines()[-3:]
-    await cluster.says(ORGANISER, "\n".join([post, *people]))
-    await cluster.presses(ORGANISER, "1")
+    await cluster.says(ORGANISER, "\n".join([post, *people]), "1")
     assert cluster.labels(ORGANISER)[0] == label("ballot-procedure-open")
     review = await cluster.presses(ORGANISER, label("ballot-procedure-secret"))
     await start_vote(cluster)
 
-    assert f"{post}: {people[0]}." in review
+    assert f"{post}: …" in review
     assert cluster.labels(ANNA)[:2] == people
     assert (await latest_vote(cluster)).ballots[0].is_secret
 
@@ -211,8 +219,8 @@ async def test_review_under_an_item_is_the_card_that_the_hall_gets(cluster: Worl
     await assembly.check_in(cluster, await assembly.add_meeting(cluster))
     await press(cluster, ORGANISER, callbacks.NewBallot(1))
     await cluster.presses_keys(ORGANISER, "ballot-kind-election", "ballot-elects-organisations")
-    await cluster.presses(ORGANISER, "Совет", ru("ballot-election-effect-replace"), "3")
-    await cluster.says(ORGANISER, "Обь-Имплант, биокерамика")
+    await cluster.presses(ORGANISER, "Совет", ru("ballot-election-effect-replace"))
+    await cluster.says(ORGANISER, "3", "Обь-Имплант, биокерамика")
     review = await cluster.presses_keys(ORGANISER, "form-complete", "ballot-secret-by-phone")
     assert await cluster.rows("SELECT id FROM ballots") == []
     await cluster.presses_keys(ORGANISER, "form-send-ballot")
@@ -234,20 +242,17 @@ async def test_website_asks_the_kind_first_and_then_shows_only_its_fields(cluste
 
     review = await page.fills(ballot_question=QUESTION_WITH_OPTIONS)
     assert review.count(ru("review-card")) == 1
-    await page.presses(ru("ballot-give-options"))
+    await page.presses(ru("ballot-give-options"), ru("form-correct"))
     assert page.input_form.fields["ballot_options"].splitlines() == LEGAL_FORMS
     await page.presses(ru("form-change-answer"), ru("ballot-kind-choice"))
-    await page.fills()
     await page.presses(ru("absentee-start-choice"))
 
     assert (await latest_vote(cluster)).ballots[0].option_titles == LEGAL_FORMS
 
 
-async def test_legal_form_asks_only_for_the_forms_and_needs_two(cluster: World):
+async def test_legal_form_asks_only_for_the_forms(cluster: World):
     await choose_kind(cluster, "legal_form")
-    await cluster.presses_keys(ORGANISER, "guide-option-ano", "form-complete")
-    assert cluster.alert(ORGANISER) == ru("guide-too-few-forms")
-
+    await cluster.presses_keys(ORGANISER, "guide-option-ano")
     assert "АНО, ООО" in await cluster.presses_keys(ORGANISER, "guide-option-ooo")
     assert f"{ru('form-complete')} · 2" in cluster.labels(ORGANISER)
     review = await cluster.presses_keys(ORGANISER, "form-complete")
@@ -255,3 +260,26 @@ async def test_legal_form_asks_only_for_the_forms_and_needs_two(cluster: World):
 
     assert ru("guide-resolution-gist") in review
     assert cluster.labels(ANNA)[:2] == ["АНО", "ООО"]
+
+
+@pytest.mark.essential
+@pytest.mark.parametrize("is_typed_at_the_list", [False, True])
+async def test_legal_form_takes_an_option_of_her_own(cluster: World, is_typed_at_the_list: bool):
+    own = "Не создавать, работать по соглашению"
+    await choose_kind(cluster, "legal_form")
+    if is_typed_at_the_list:
+        assert own in await cluster.says(ORGANISER, own)
+    await cluster.presses_keys(ORGANISER, "guide-option-ano", "guide-option-ooo", "form-complete")
+    if not is_typed_at_the_list:
+        await answer(cluster, ru("label-own_legal_forms"), f"{own}\nано")
+    await start_vote(cluster)
+
+    vote = await latest_vote(cluster)
+    assert vote.ballots[0].option_titles == ["АНО", "ООО", own]
+    assert ru("guide-hint-ano") in cluster.screen(ANNA)
+    assert ru("guide-compare-short") in str(cluster.labels(ANNA))
+    await cluster.all_press({ANNA: own, BORIS: own, VERA: "АНО"})
+    await reach_deadline(cluster, vote)
+    assert ru("resolution-answer", question=ru("guide-question"), winners=own) in cluster.screen(
+        ANNA
+    )

@@ -47,10 +47,7 @@ async def cluster(world: World) -> World:
 @pytest.mark.essential
 async def test_a_text_and_one_press_send_it_to_everybody_now(cluster: World) -> None:
     review = await compose_announcement(cluster)
-    assert review == (
-        f"Отправить объявление?\n📣 {NOTICE}\n"
-        "Всем участникам: 2 организации, сразу. Ответа не просим."
-    )
+    assert review == (f"Отправить объявление?\n📣 {NOTICE}\nВсем участникам: 2 организации, сразу.")
     answers = await cluster.presses(ORGANISER, ru("form-correct-rest"))
     assert ru("label-announcement_groups") not in answers, "no group is linked"
     await cluster.presses(ORGANISER, ru("form-complete"))
@@ -229,7 +226,7 @@ async def test_only_ticked_organisations_get_it_and_can_read_it(cluster: World) 
     await cluster.presses(ORGANISER, BORISS_ORGANISATION)
     await cluster.presses(ORGANISER, ru("form-complete"))
     assert cluster.alert(ORGANISER) == ru("form-not-answered")
-    assert "Выбранным: 1 организация" in await cluster.presses(
+    assert "Выбранным организациям: 1 организация" in await cluster.presses(
         ORGANISER, ANNAS_ORGANISATION, ru("form-complete")
     )
     await cluster.presses(ORGANISER, ru("form-send-announcement"))
@@ -270,7 +267,7 @@ async def test_typing_ticks_clear_names_and_filters_by_the_others(cluster: World
     assert "Подходят 2 варианта" in await cluster.says(ORGANISER, "завод")
     assert cluster.labels(ORGANISER)[:2] == ["Завод Альфа", "Завод Бета"]
     review = await cluster.presses(ORGANISER, "Завод Альфа", ru("form-complete"))
-    assert "Выбранным: 4 организации, сразу" in review
+    assert "Выбранным организациям: 4 организации, сразу" in review
     assert review.endswith("Не получат (2): Бета\nЗавод Альфа")
 
 
@@ -394,7 +391,8 @@ async def test_review_has_named_buttons_that_do_not_move(cluster: World):
     await compose_announcement(cluster, "Зал меняется")
     keyboard = [
         ["Отправить сейчас"],
-        ["Текст", "Кому", "Файлы"],
+        ["Текст", "Кому", "Когда"],
+        ["Файлы"],
         ["Подтверждение прочтения"],
         ["Изменить другое", "Отмена"],
     ]
@@ -403,8 +401,7 @@ async def test_review_has_named_buttons_that_do_not_move(cluster: World):
     review = await cluster.presses(ORGANISER, ru("label-announcement_confirm"))
 
     assert "Кнопки ответа: Прочитано" in review
-    assert "Ответа не просим" not in review
-    keyboard[2] = ["✓ Подтверждение прочтения"]
+    keyboard[3] = ["✓ Подтверждение прочтения"]
     assert cluster.keyboard(ORGANISER) == keyboard
 
 
@@ -418,24 +415,16 @@ async def test_the_example_of_a_time_works(cluster: World, language, example: st
     assert "10:00" in cluster.labels(ORGANISER)[0]
 
 
-async def test_at_night_one_press_puts_it_off_until_the_morning(cluster: World) -> None:
+async def test_when_on_the_review_puts_it_off_until_the_morning(cluster: World) -> None:
     cluster.clock.tick(hours=13)
-    assert "без звука" in await compose_announcement(cluster)
-    now, morning, *_others = cluster.labels(ORGANISER)
-    assert (now, morning) == (ru("send-now"), "3 марта, 9:00")
-    assert "уйдёт 3 марта, 09:00" in await cluster.presses(ORGANISER, morning)
+    await compose_announcement(cluster)
+    await cluster.presses_keys(ORGANISER, "label-announcement_send_at")
+    await cluster.says(ORGANISER, "завтра в 9")
+    assert "уйдёт 3 марта, 09:00" in await cluster.presses(ORGANISER, "Отправить 3 марта")
     await wait(cluster, hours=9, minutes=59)
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
     await wait(cluster, minutes=1)
     assert cluster.screen(ANNA) == NOTICE
-
-
-async def test_a_morning_that_has_passed_sends_nothing(cluster: World) -> None:
-    cluster.clock.tick(hours=13)
-    await compose_announcement(cluster)
-    cluster.clock.tick(hours=11)
-    assert "Когда отправить?" in await cluster.presses(ORGANISER, "3 марта")
-    assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
 
 
 async def test_arrows_of_a_form_stand_apart_from_the_ways_out(cluster: World) -> None:

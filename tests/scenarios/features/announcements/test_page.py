@@ -57,7 +57,6 @@ async def test_defaults_send_it_to_everybody_after_a_review(
     await page.presses(ru("announcement-new"))
     review = await page.attaches("a.pdf", announcement_text=ANNOUNCEMENT_TEXT)
     assert "Всем участникам: 2 организации" in review
-    assert "«Собрание переносится на пятницу»" in review
     await page.presses(ru("form-send-announcement"))
     await wait(cluster)
     assert (cluster.screen(ANNA), file_names(cluster, ANNA)) == (NOTICE, ["a.pdf"])
@@ -103,7 +102,7 @@ async def test_ticks_are_checked_again_at_submission(cluster: World, page: WebCl
         ru("form-send-announcement")
     )
 
-    assert "Выбранным: 1 организация" in await page.fills()
+    assert "Выбранным организациям: 1 организация" in await page.fills()
     await page.presses(ru("form-send-announcement"))
     await wait(cluster)
     assert cluster.labels(ANNA)[0] == ru("announcement-acknowledge")

@@ -259,7 +259,6 @@ async def test_closed_poll_keeps_its_numbers_whatever_happens_to_the_register(
         await cluster.execute("DELETE FROM jobs WHERE kind = 'close poll'")
     before = await press(cluster, FIRST, callbacks.ShowPoll(1))
     assert ru("poll-turnout", count=2, total=5) in before
-    assert ru("poll-best-quorum", missing=1) in before
 
     await as_organiser(cluster, lambda r: organisations.delete(r, r.store.organisations.get(4)))
     await merge(cluster, 5, 1)
@@ -377,7 +376,9 @@ async def test_one_who_has_left_since_stands_in_an_election_of_that_day(cluster:
     item, *_ = await list_items(cluster, await load_meeting(cluster))
     await press(cluster, ORGANISER, callbacks.NewBallot(item.id))
     await cluster.presses_keys(ORGANISER, "ballot-kind-election", "ballot-elects-organisations")
-    await cluster.presses(ORGANISER, COUNCIL, ru("ballot-election-effect-replace"), "1", *NAMES[:2])
+    await cluster.presses(ORGANISER, COUNCIL, ru("ballot-election-effect-replace"))
+    await cluster.says(ORGANISER, "1")
+    await cluster.presses(ORGANISER, *NAMES[:2])
     await cluster.presses_keys(
         ORGANISER, "form-complete", "ballot-procedure-open", "form-send-ballot"
     )

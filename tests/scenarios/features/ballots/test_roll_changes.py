@@ -90,7 +90,7 @@ async def test_a_decoy_takes_nothing_out_of_the_next_notice(cluster, decoy):
 
     notice = await read_notice(cluster)
 
-    assert f"С прошлого голосования {TWO_NEW}, {ONE_LISTED}" in notice
+    assert f"После голосования 2 марта {TWO_NEW}, {ONE_LISTED}" in notice
     details = await cluster.presses(READER, ru("ballot-details"))
     assert "ООО «Рога»: теперь голосует" in details
     assert f"Человек {PUPPET}" in details

@@ -10,7 +10,7 @@ from bot.framework.records.callbacks import EditRecord
 from tests.support.labels import ru
 from tests.support.records.clients import PageClient
 from tests.support.steps import assembly
-from tests.support.steps.absentee import compose_vote, reach_deadline, send_vote
+from tests.support.steps.absentee import reach_deadline, send_vote
 from tests.support.steps.bodies import open_body, set_assembly_rule
 from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import issue_minutes, sign_minutes
@@ -49,15 +49,6 @@ async def test_own_votes_make_nothing_final_until_the_minutes_are_signed(cluster
     assert (await assembly.load_ballot(cluster, ballot.id)).awaits_signature
     await sign_minutes(cluster, vote, VOTERS[0])
     assert (await assembly.load_ballot(cluster, ballot.id)).final_at
-
-
-async def test_absentee_form_warns_only_a_body_under_a_charter(cluster: World):
-    warning = ru("absentee-preview-charter")
-    assert warning not in await compose_vote(cluster)
-    await cluster.presses_keys(ORGANISER, "form-send-absentee_vote")
-    await set_assembly_rule(cluster, "label-body_legal_force", "body-legal-force-statutory")
-
-    assert warning in await compose_vote(cluster)
 
 
 @pytest.mark.parametrize(

@@ -112,9 +112,8 @@ async def test_remote_by_election_adds_its_winner_and_the_card_says_how_each_cam
     await edit_list(cluster, 1, 2)
     await cluster.settle()
     await open_body(cluster, COUNCIL)
-    await cluster.presses(
-        ORGANISER, ru("body-elect"), ru("ballot-election-effect-add"), ASSEMBLY, "1"
-    )
+    await cluster.presses(ORGANISER, ru("body-elect"), ru("ballot-election-effect-add"), ASSEMBLY)
+    await cluster.says(ORGANISER, "1")
     assert not {NAMES[0], NAMES[1]} & set(cluster.labels(ORGANISER))
     await cluster.says(ORGANISER, NAMES[0])
     assert ru("form-complete") in cluster.labels(ORGANISER)  # without a count of ticks
@@ -144,8 +143,9 @@ async def test_remote_by_election_adds_its_winner_and_the_card_says_how_each_cam
 async def test_sitting_members_stand_when_the_whole_body_is_elected(cluster: World):
     await create_body(cluster, COUNCIL, NAMES[0])
     await cluster.presses(
-        ORGANISER, ru("body-elect"), ru("ballot-election-effect-replace"), ASSEMBLY, "1"
+        ORGANISER, ru("body-elect"), ru("ballot-election-effect-replace"), ASSEMBLY
     )
+    await cluster.says(ORGANISER, "1")
     await cluster.says(ORGANISER, NAMES[0], NAMES[1])
     await cluster.presses(ORGANISER, *OPENLY, ru("form-send-absentee_vote"))
     assert ru("ballot-is-election") in cluster.screen(PEOPLE[3])
@@ -161,9 +161,8 @@ async def test_body_whose_election_awaits_the_signature_can_have_a_by_election(c
 async def test_by_election_in_a_hall_is_edited_and_committed(cluster: World):
     await create_body(cluster, COUNCIL, NAMES[0])
     await start_hall_ballot(cluster)
-    await cluster.presses(
-        ORGANISER, *ELECTION_KIND, COUNCIL, ru("ballot-election-effect-replace"), "1"
-    )
+    await cluster.presses(ORGANISER, *ELECTION_KIND, COUNCIL, ru("ballot-election-effect-replace"))
+    await cluster.says(ORGANISER, "1")
     await cluster.says(ORGANISER, NAMES[1], NAMES[2])
     await cluster.presses(ORGANISER, *OPENLY, ru("form-send-ballot"))
     await press(cluster, ORGANISER, EditRecord(1, "ballot"))
@@ -191,8 +190,8 @@ async def prepare_hall_election(world: World, effect: str) -> None:
     """Organisations 2, 3 and 4 stand for one seat of a council that has organisation 1."""
     await create_body(world, COUNCIL, NAMES[0])
     await start_hall_ballot(world)
-    await world.presses(ORGANISER, *ELECTION_KIND, COUNCIL, effect, "1")
-    await world.says(ORGANISER, *NAMES[1:4])
+    await world.presses(ORGANISER, *ELECTION_KIND, COUNCIL, effect)
+    await world.says(ORGANISER, "1", *NAMES[1:4])
     await world.presses(ORGANISER, *OPENLY, ru("form-send-ballot"))
 
 
@@ -296,7 +295,9 @@ async def test_first_election_creates_its_body_on_the_page(cluster: World):
 
 async def test_draft_that_is_older_than_the_body_offers_it(cluster: World):
     await cluster.says(ORGANISER, "/ballot")
-    await cluster.presses(ORGANISER, *ELECTION_KIND, COUNCIL, "1", NAMES[0], NAMES[1], *OPENLY)
+    await cluster.presses(ORGANISER, *ELECTION_KIND, COUNCIL)
+    await cluster.says(ORGANISER, "1")
+    await cluster.presses(ORGANISER, NAMES[0], NAMES[1], *OPENLY)
     await create_body(cluster, COUNCIL)
 
     await press(cluster, ORGANISER, ResumeForm(0, "absentee_vote"))

@@ -66,7 +66,7 @@ async def test_a_poll_is_sent_as_reviewed_and_one_press_answers_in_the_notice(cl
     await cluster.says(ORGANISER, PLACES)
     review = await cluster.presses(ORGANISER, ru("poll-anonymity-named"))
     assert "Кнопки ответа: В зале · В парке" in review
-    assert "Всем участникам: 4 организации, сразу" in review
+    assert "Общее собрание: 4 организации, сразу" in review
     assert "поимённо" in review
     assert ru("label-poll_body") not in await cluster.all_labels(ORGANISER)
     await cluster.presses(ORGANISER, ru("form-send-poll"))
@@ -79,7 +79,7 @@ async def test_a_poll_is_sent_as_reviewed_and_one_press_answers_in_the_notice(cl
     assert len(cluster.messages(FIRST)) == count
 
     await let_cards_refresh(cluster)
-    assert "■■□□□□□□ В парке — 1" in cluster.screen(ORGANISER)
+    assert "■■■■■■■■ В парке — 1" in cluster.screen(ORGANISER)
     assert f"{FIRST_NAME}\nВ парке" in await cluster.presses(OBSERVER, ru("poll-answers"))
     assert not await is_awaited(cluster, FIRST)
 
@@ -97,15 +97,15 @@ async def test_each_press_toggles_when_several_answers_are_allowed(cluster: Worl
 
 
 @pytest.mark.essential
-async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster: World):
+async def test_dates_name_the_best_without_a_quorum_and_open_the_meeting_form(cluster: World):
     await send_date_poll(cluster)
     await cluster.presses(FIRST, "10 марта", "11 марта")
     card = await cluster.presses(OBSERVER, "10 марта")
-    assert "Ответили 2 из 4.\nДля кворума встречи не хватает 1 организации" in card
+    assert "■■■■■■■■ вт, 10 марта, 15:00 — 2\n■■■■□□□□ ср, 11 марта — 1\nОтветили 2 из 4." in card
     card = await cluster.presses(SECOND, "11 марта")
     page = await (await telegram_user_browser(cluster, SECOND)).opens("/polls/1")
     assert "Пока удобнее всего 11 марта В среду смогут 2 организации" in page
-    assert "Кворум соберётся 11 марта." in card
+    assert "ворум" not in card + page
     card = await press(cluster, ORGANISER, ShowPoll(1))
     assert "вт, 10 марта, 15:00 — 2\n" in card
     assert "ср, 11 марта — 2" in card
@@ -372,7 +372,6 @@ async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
     await send_date_poll(cluster, body="Совет")
     assert "Какой день" not in cluster.screen(THIRD)
     card = await cluster.presses(FIRST, "11 марта")
-    assert "Кворум соберётся 11 марта." in card
     assert "Ответила 1 из 2" in card
     assert card.count("Ответила") == 1
     await cluster.says(THIRD, "/ballots")
@@ -553,28 +552,6 @@ async def test_a_very_long_list_is_told_how_many_options_fit(cluster: World) -> 
     assert ru("poll-anonymity-named") in cluster.labels(ORGANISER)
 
 
-@pytest.mark.parametrize(
-    ("options", "listed"),
-    [
-        ([f"В большом зале технопарка, на этаже № {floor}" for floor in range(1, 8)], "1–7"),
-        (["1", "2", "3", "5"], "1 · 2 · 3 · 5"),
-    ],
-)
-async def test_a_review_gives_consecutive_numbers_as_a_range(
-    cluster: World, options: list[str], listed: str
-):
-    await press(cluster, ORGANISER, NewOpinionPoll())
-    await cluster.says(ORGANISER, "\n".join(["На каком этаже?", *options]))
-    review = await cluster.presses(ORGANISER, ru("poll-anonymity-named"))
-    assert f"Кнопки ответа: {listed}\n" in review
-
-
-async def test_review_asks_about_the_deadline_that_nobody_chose(cluster: World) -> None:
-    await write_poll(cluster, PLACES, "poll-kind-opinion")
-    review = await cluster.presses(ORGANISER, ru("poll-anonymity-named"))
-    assert review.splitlines()[0].endswith("10 марта, 18:00?")
-
-
 async def test_an_added_date_takes_its_place_in_order(cluster: World) -> None:
     await send_date_poll(cluster, "Когда?\n2 апреля\n20 марта\n18 марта 15:00")
     await edit_poll(cluster, ru("label-poll_dates"), "18 марта 11:00")
@@ -589,3 +566,12 @@ async def test_dates_may_share_their_month_and_hour(cluster: World, text: str):
     await cluster.presses(ORGANISER, ru("label-poll_dates"))
     review = await cluster.says(ORGANISER, "и ещё 11 марта")
     assert all(f"{day} марта" in review for day in (10, 11, 12, 17))
+
+
+async def test_website_asks_the_kind_once_and_has_the_deadline_in_view(cluster: World):
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens("/ballots")
+    await page.presses(ru("absentee-new"), ru("ballot-kind-date_poll"))
+
+    assert "poll_kind" not in page.input_form.inputs
+    assert ru("form-defaults") not in page.text

@@ -98,12 +98,6 @@ def test_key_of_a_removed_option_is_not_used_again():
     assert [option.key for option in longer.options] == [1, 2, 4]
 
 
-@pytest.mark.parametrize(("quorum", "days"), [(1, [13, 12]), (2, [13]), (3, [13])])
-def test_future_dates_with_a_quorum_are_offered_or_else_the_best(quorum: int, days: list[int]):
-    starts = rules.best_meeting_starts(DATES, {1: 2, 2: 1, 3: 2}, quorum=quorum, local_now=NOON)
-    assert [start.day for start in starts.values()] == days
-
-
 @pytest.mark.parametrize(
     ("counts", "voter_counts", "expected"),
     [
@@ -127,6 +121,6 @@ def test_marks_are_counted_by_option():
 def test_only_a_date_that_has_not_begun_is_offered_or_hurries_the_result():
     poll = poll_of(["10.10.2016 12:00", "11.10.2016 12:00", "12.10.2016 12:00"], is_on_dates=True)
     tomorrow = NOON + timedelta(days=1)
-    starts = rules.best_meeting_starts(poll, {1: 1, 2: 1, 3: 1}, quorum=1, local_now=NOON)
+    starts = rules.future_starts(poll, [1, 2, 3], NOON)
     assert starts == {3: tomorrow}
     assert rules.result_useful_until(poll, NOON) == tomorrow
