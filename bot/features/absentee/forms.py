@@ -249,11 +249,13 @@ def prefill(ballot: Ballot) -> dict[str, str]:
     """Return the answers to PROPOSAL_FORM for an unsaved ballot.
 
     What its subject or previous round has fixed is not asked, and is carried in the preset.
+    A fixed question is among the answers too, so that the form can show it.
     """
     hidden = list(ballot_forms.list_fixed_keys(ballot))
     if ballot.previous_id:
         hidden += [BODY, ITEM]
-    answers = {key: value for key, value in ballot_forms.to_answers(ballot).items() if value}
+    known = {ballot_forms.QUESTION: ballot.question, **ballot_forms.to_answers(ballot)}
+    answers = {key: value for key, value in known.items() if value}
     return {
         ballot_forms.KIND: str(ballot.kind),
         ballot_forms.ELECTS: ballot_forms.ORGANISATIONS,

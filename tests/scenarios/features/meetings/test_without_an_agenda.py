@@ -35,6 +35,7 @@ async def test_it_is_held_and_minuted(called: World, items: list[str]):
     meeting = await as_organiser(called, lambda request: request.store.meetings.get(1))
     called.clock.current_time = meeting.starts_at
     await assembly.check_in(called, meeting)
+    await called.settle()
     await open_meeting(called)
     assert ru("item-new") in called.labels(ORGANISER)
     for title in items:
