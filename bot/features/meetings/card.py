@@ -143,7 +143,7 @@ def _leading_part(request: Request, meeting: Meeting) -> Screen:
     item_part = current_item_part(request, meeting)
     if stage is MeetingStage.RUNNING:
         projector = attendance.projector_button(request, meeting)
-        buttons = [projector and projector.in_row(1)]
+        buttons = [*item_part.buttons, projector and projector.in_row(1)]
         if runs_meeting(request, meeting):
             buttons.append(finish_button(meeting))
         part = screen(own_answer, *item_part.blocks, turnout, buttons=buttons)

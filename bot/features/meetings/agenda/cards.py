@@ -80,7 +80,10 @@ _SECTION_LABELS = {
 
 
 def current_item_part(request: Request, meeting: Meeting) -> Screen:
-    """Return the item under discussion with the ways to it; nothing unless it is being minuted."""
+    """Return the item under discussion with the ways to it; nothing unless it is being minuted.
+
+    Without an agenda, whoever runs the meeting is offered to add an item.
+    """
     items = request.store.agenda.list_for(meeting.id)
     item = find_current(items, meeting)
     is_runner = runs_meeting(request, meeting)

@@ -36,7 +36,7 @@ async def test_page_folds_defaults_until_one_is_changed_or_refused(cluster: Worl
     staff = await PageClient.connect(cluster, ORGANISER)
     await staff.send(NewAbsenteeVote())
     assert "Рассылка: Сейчас" in await staff.page.presses(ru("ballot-kind-motion"))
-    usual = ["ballot_question", "ballot_procedure", "absentee_files"]
+    usual = ["ballot_question", "ballot_procedure", "absentee_open_until", "absentee_files"]
     assert list_fields_in_view(staff.page.html) == usual
     assert ru("absentee-deadline-usual") not in staff.page.html, "the date itself is offered"
 
