@@ -74,6 +74,7 @@ poll-edit-leaves-out = ⚠️ <b>{ $count ->
 poll-answer-dropped = The organisers changed the options, so your mark was removed. Please answer again.
 
 poll-kind-dates = Choosing a date
+poll-kind-opinions = Asking an opinion
 poll-state-open = Poll open
 poll-state-closed = Poll closed
 poll-state-cancelled = Poll withdrawn

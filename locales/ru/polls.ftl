@@ -74,6 +74,7 @@ poll-edit-leaves-out = ⚠️ <b>{ $count ->
 poll-answer-dropped = Организаторы изменили варианты, поэтому ваша отметка снята. Пожалуйста, ответьте ещё раз.
 
 poll-kind-dates = Выбор даты
+poll-kind-opinions = Сбор мнений
 poll-state-open = Идёт опрос
 poll-state-closed = Опрос закрыт
 poll-state-cancelled = Опрос отозван

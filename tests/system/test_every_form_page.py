@@ -88,8 +88,9 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
 async def complete(page: WebClient) -> bool:
     """Try each answer in the fields that are refused; return whether the form was submitted."""
     path = page.url
-    if ru("ballot-kind-choice") in (form.label for form in page.forms):  # it has a page of its own
-        await page.presses(ru("ballot-kind-choice"))
+    for kind in (ru("ballot-kind-choice"), ru("poll-kind-date")):  # it has a page of its own
+        if kind in (form.label for form in page.forms):
+            await page.presses(kind)
     for answer in ANSWERS:
         if 'id="form"' not in page.html:
             await page.presses(ru("form-correct"))

@@ -70,6 +70,7 @@ USUAL = "usual"
 """The answer that stands for `rules.default_deadline`."""
 
 _KIND_LABELS = {DATE: Text("poll-kind-date"), OPINION: Text("poll-kind-opinion")}
+_KIND_NAMES = {DATE: Text("poll-kind-dates"), OPINION: Text("poll-kind-opinions")}
 _NOT_LATER_THAN = re.compile(rf"\b(?:{NOT_LATER_THAN})\b")
 
 
@@ -230,7 +231,11 @@ def _echo(request: Request, draft: Draft) -> Text | None:
 POLL_FORM = Form(
     "poll",
     (
-        replace(questions.choice_question(KIND, (DATE, OPINION)), has_own_page=True),
+        replace(
+            questions.choice_question(KIND, (DATE, OPINION)),
+            has_own_page=True,
+            display=lambda kind: _KIND_NAMES[kind],
+        ),
         ask_body(BODY, counts_voters=False, tell=Tell.NEVER),
         Question(
             QUESTION,

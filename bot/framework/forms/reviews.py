@@ -109,9 +109,7 @@ def review_screen(
         question = preview
     summary = lines(review.summary)
     if outgoing.group_posts:
-        summary = Text.of(
-            "review-with-groups", summary=summary or "", groups=outgoing.group_posts[0]
-        )
+        summary = Text.of("review-with-groups", summary=summary, groups=outgoing.group_posts[0])
     questions = engine.applicable_questions(form, draft.answers)
     listed = [question for question in questions if _is_worth_listing(form, draft, question)]
     unquoted = [question for question in listed if question.key not in review.quoted_keys]

@@ -90,7 +90,7 @@ def current_item_part(request: Request, meeting: Meeting) -> Screen:
     if not services.is_being_minuted(request, meeting):
         return screen()
     if item is None:
-        add = Button(Text("item-new"), NewAgendaItem(meeting.id))
+        add = Button(Text("item-new"), NewAgendaItem(meeting.id), row=1)
         return screen(buttons=[add] if is_runner else [])
     show_item = callbacks.ShowAgendaItem(item.id)
     if meeting.stage(request.now) is not MeetingStage.RUNNING:

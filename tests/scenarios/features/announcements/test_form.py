@@ -129,7 +129,10 @@ async def test_a_left_draft_is_offered_and_not_mixed_with_a_new_one(cluster: Wor
     await cluster.says(ORGANISER, "/menu")
     cluster.clock.tick(days=7)
     await cluster.says(ORGANISER, "/announce")
-    assert "Субботник\nВсем участникам: 2 организации, сразу.\n\nФайлы: old.pdf" in await cluster.presses(ORGANISER, ru("form-resume"))
+    assert (
+        "Субботник\nВсем участникам: 2 организации, сразу.\n\nФайлы: old.pdf"
+        in await cluster.presses(ORGANISER, ru("form-resume"))
+    )
     await cluster.says(ORGANISER, "/announce")
     await cluster.presses(ORGANISER, ru("form-start-over"), ru("form-yes-start-over"))
     assert "old.pdf" not in await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)

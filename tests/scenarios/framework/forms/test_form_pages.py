@@ -81,7 +81,7 @@ async def test_editing_one_word_of_an_agenda_changes_nothing_else(
 
 
 async def test_all_errors_are_shown_at_once_and_input_survives_a_reload(page: WebClient) -> None:
-    wrong = {"meeting_start": "не знаю", "meeting_link": "<нет>", "meeting_title": ""}
+    wrong = {"meeting_start": "не знаю", "meeting_link": "<нет>", "meeting_agenda": "я" * 4001}
     await page.attaches("Смета.pdf", "Лишний.pdf", **MEETING | wrong)
     await page.reloads()
     assert page.errors.keys() == wrong.keys()
