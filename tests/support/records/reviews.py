@@ -47,7 +47,7 @@ class Reviewing(Client):
         """A person's message must be quoted with its answers, and a group must be named."""
         assert self.review, "It went without a review."
         if group:
-            assert as_words(ru("review-group-post", names=group, count=1)) in self.review
+            assert as_words(group) in self.review.partition("Копия")[2], self.review
             return
         message = RenderedScreen.from_json(body)
         words = as_words(html_to_plain_text(message.html))
