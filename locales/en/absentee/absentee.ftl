@@ -73,7 +73,7 @@ label-absentee_item = At a meeting
 label-absentee_covering_text = Covering text
 question-absentee_covering_text = <b>Covering text</b>
 
-    The notice opens with it. It is not voted on, and stays out of the minutes. Without one it says “We ask your organisation to vote”.
+    The notice opens with it. It is not voted on, and stays out of the minutes. Without one it says “Your organisation is invited to vote”.
 absentee-covering-text = Your organisation is invited to vote.
 absentee-review = Start { $count ->
         [1] the ballot
