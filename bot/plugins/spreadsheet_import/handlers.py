@@ -9,7 +9,7 @@ from bot.features.home.callbacks import ShowChecklist
 from bot.features.home.handlers import show_tasks
 from bot.features.people import callbacks
 from bot.features.people.listings.welcome import list_unwelcomed_ids
-from bot.features.people.organisations.forms import ORGANISATION_FORM, SHORT_NAME, WITHOUT_PERSON
+from bot.features.people.organisations.forms import ORGANISATION_FORM, SHORT_NAME, WITHOUT_CONTACTS
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.services import open_form_with_defaults
@@ -217,7 +217,7 @@ def add_left_out_row(request: Request, number: int) -> Screen:
         if task.id == number:
             answers = {}
             if name := task.note.values.get("short_name"):
-                answers = {SHORT_NAME: name, **WITHOUT_PERSON}
+                answers = {SHORT_NAME: name, **WITHOUT_CONTACTS}
             return open_form_with_defaults(request, ORGANISATION_FORM, answers=answers)
     raise Refusal("button-expired")
 

@@ -7,24 +7,17 @@ search-needs = Needs:
 form-name-organisation = new organisation
 form-send-organisation = Add
 organisation-new = Add an organisation
-organisation-new-summary = It gets a vote at once. If it is a public authority, choose that role: you are then asked about its vote.
+organisation-new-another = Add another
 organisation-new-review = Add the organisation?
-organisation-new-effect = { $vote ->
-        [observes] It becomes an observer, without a vote.
-        [votes] It gets a vote at once.
-       *[unasked] It gets a vote at once. If it is a public authority, press “Role”.
-    }
-organisation-new-completes = No second one is added: the same organisation’s card gains what it lacks. If it has people already, a new person is added as a contact, without a vote.
+organisation-new-completes = Its present card is completed. If it has people already, the new person gets no vote.
 organisation-added = The organisation is now in the register.
 organisation-exists = This organisation is already there: { $name }, { $status }. Find it in the register. If this is another one, give both an INN or make the name more precise.
 organisation-may-exist = { $match }
 question-organisation_same = <b>Is it the same organisation?</b>
-
-    If so, its card gains what it lacks, and no second one is added.
 label-organisation_same = Similar organisation
 organisation-same-same = The same one
 organisation-same-another = Another one
-organisation-completed = No second organisation was added. This card has gained whatever it lacked.
+organisation-completed = The organisation’s card has been completed.
 organisation-unused-words = <b>Left out:</b> “{ $words }”
 organisation-mistyped-number = ⚠️ The number { $number } has a mistake, so it is not saved.
 organisation-name-unclear = It is not clear which words are the organisation’s name. Write the name alone.
@@ -32,7 +25,10 @@ organisation-one-at-a-time = This looks like a list, and importing lists is swit
 organisation-add-typed = Add participants
 organisation-file-not-read = This file cannot be read as a list. Copy the names from it and send them as text.
 organisation-person = Representative
-organisation-person-prompt = <b>Main representative’s full name</b>
+organisation-person-question = <b>Who is its director or representative?</b>
+    
+    For example: Anna Smith, director, anna@example.org
+organisation-person-prompt = <b>Director’s or representative’s full name</b>
 organisation-email-prompt = <b>Representative’s email</b>
 organisation-phone-prompt = <b>Representative’s telephone</b>
 organisation-position-prompt = <b>Representative’s position</b>
@@ -86,14 +82,11 @@ organisation-background = Details and representatives
 organisation-official-name = Full name
 organisation-contact-only = You are a contact: you get messages and can RSVP. Representatives vote and act for the organisation. Its main representative or an organiser can change your role.
 question-new_organisation = <b>What is the organisation called?</b>
-
-    Type its name, or paste its details or a signature. For example: Daisy LLC, Anna Orlova, anna@example.org
-field-new_organisation = <b>Name</b> for lists and minutes
-    You can paste its details or the signature of an email here.
-question-organisation_short_name = <b>What is the organisation called?</b>
-
-    For example: Daisy LLC
-field-organisation_short_name = <b>Name</b> for lists and minutes
+    
+    You can paste its details, or the signature of an email.
+field-new_organisation = <b>Organisation’s name</b>
+    You can paste its details, or the signature of an email.
+question-organisation_short_name = <b>Organisation’s name</b>
 label-organisation_short_name = Name
 question-organisation_full_name = <b>Full name</b>
 label-organisation_full_name = Full name
@@ -110,11 +103,9 @@ question-organisation_legal_form = <b>Legal form</b>
 label-organisation_legal_form = Legal form
 question-organisation_cluster_role = <b>Role in the cluster</b>
 label-organisation_cluster_role = Role in the cluster
-question-organisation_vote = <b>As an observer, or with a vote?</b>
-
-    An observer is invited to meetings, but does not vote or count towards a quorum.
+question-organisation_vote = <b>Will the organisation have a vote?</b>
 label-organisation_vote = Takes part
-organisation-vote-observes = As an observer
+organisation-vote-observes = Without a vote
 organisation-vote-votes = With a vote
 question-organisation_specialisation = <b>What does the organisation do?</b>
 label-organisation_specialisation = Specialisation
@@ -124,9 +115,9 @@ question-organisation_needs = <b>What does it need?</b>
 
     One need per line.
 label-organisation_needs = Needs
-question-organisation_partner_contact = <b>Whom should partners contact?</b>
-
-    A name, and a phone or email. All participants will see them.
+question-organisation_partner_contact = <b>Public contact for partners</b>
+    
+    All participants will see it.
 label-organisation_partner_contact = Contact for partners
 # The promise names the dossier even while that plug-in is off: switched on, it prints the answer.
 question-organisation_cluster_share = <b>What share of the output do other participants use?</b>

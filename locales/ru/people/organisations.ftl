@@ -7,24 +7,17 @@ search-needs = Ищет:
 form-name-organisation = новая организация
 form-send-organisation = Добавить
 organisation-new = Добавить организацию
-organisation-new-summary = Организация сразу получит право голоса. Если это орган власти, укажите роль в кластере: тогда мы спросим о голосе.
+organisation-new-another = Добавить ещё одну
 organisation-new-review = Добавить организацию?
-organisation-new-effect = { $vote ->
-        [observes] Она станет наблюдателем, без права голоса.
-        [votes] Она сразу получит право голоса.
-       *[unasked] Она сразу получит право голоса. Если это орган власти, нажмите «Роль».
-    }
-organisation-new-completes = Вторая не появится: в карточку той же организации добавятся недостающие сведения. Если в ней уже есть люди, новый человек станет контактным лицом, без права голоса.
+organisation-new-completes = Дополним карточку, которая уже есть. Если в ней есть люди, новый человек не получит права голоса.
 organisation-added = Организация добавлена в реестр.
 organisation-exists = Такая организация уже есть: { $name }, { $status }. Найдите её в реестре. Если это другая, укажите ИНН у обеих или уточните название.
 organisation-may-exist = { $match }
 question-organisation_same = <b>Это та же организация?</b>
-
-    Если да, её карточка дополнится, а вторая не появится.
 label-organisation_same = Похожая организация
 organisation-same-same = Та же самая
 organisation-same-another = Другая
-organisation-completed = Вторая организация не добавлена. Недостающие сведения внесены в эту карточку.
+organisation-completed = Карточка организации дополнена.
 organisation-unused-words = <b>Не вошло:</b> «{ $words }»
 organisation-mistyped-number = ⚠️ В номере { $number } ошибка, поэтому он не сохранится.
 organisation-name-unclear = Непонятно, где здесь название организации. Напишите только его.
@@ -32,7 +25,10 @@ organisation-one-at-a-time = Похоже на список, а загрузка
 organisation-add-typed = Добавить участников
 organisation-file-not-read = Этот файл не прочитать как список. Скопируйте из него названия и пришлите текстом.
 organisation-person = Представитель
-organisation-person-prompt = <b>ФИО основного представителя</b>
+organisation-person-question = <b>Кто её руководитель или представитель?</b>
+    
+    Например: Орлова Анна Петровна, директор, anna@example.org
+organisation-person-prompt = <b>ФИО руководителя или представителя</b>
 organisation-email-prompt = <b>Почта представителя</b>
 organisation-phone-prompt = <b>Телефон представителя</b>
 organisation-position-prompt = <b>Должность представителя</b>
@@ -86,14 +82,11 @@ organisation-background = Реквизиты и представители
 organisation-official-name = Наименование
 organisation-contact-only = Вы контактное лицо: получаете сообщения и отвечаете на приглашения. Голосуют и действуют за организацию её представители. Роль меняет основной представитель или организатор.
 question-new_organisation = <b>Как называется организация?</b>
-
-    Напишите название, вставьте реквизиты или подпись из письма. Например: ООО «Ромашка», Орлова Анна, anna@example.org
-field-new_organisation = <b>Название</b> для списков и протоколов
-    Сюда можно вставить реквизиты или подпись из письма.
-question-organisation_short_name = <b>Как называется организация?</b>
-
-    Например: ООО «Ромашка»
-field-organisation_short_name = <b>Название</b> для списков и протоколов
+    
+    Можно вставить её реквизиты или подпись из письма.
+field-new_organisation = <b>Название организации</b>
+    Можно вставить её реквизиты или подпись из письма.
+question-organisation_short_name = <b>Название организации</b>
 label-organisation_short_name = Название
 question-organisation_full_name = <b>Полное название</b>
 label-organisation_full_name = Полное название
@@ -110,11 +103,9 @@ question-organisation_legal_form = <b>Правовая форма</b>
 label-organisation_legal_form = Правовая форма
 question-organisation_cluster_role = <b>Роль в кластере</b>
 label-organisation_cluster_role = Роль в кластере
-question-organisation_vote = <b>Наблюдателем или с правом голоса?</b>
-
-    Наблюдателя приглашают на собрания, но он не голосует и в кворум не входит.
+question-organisation_vote = <b>Будет ли у организации право голоса?</b>
 label-organisation_vote = Участие
-organisation-vote-observes = Наблюдателем
+organisation-vote-observes = Без права голоса
 organisation-vote-votes = С правом голоса
 question-organisation_specialisation = <b>Чем занимается организация?</b>
 label-organisation_specialisation = Специализация
@@ -124,9 +115,9 @@ question-organisation_needs = <b>Что она ищет?</b>
 
     По одной потребности в строке.
 label-organisation_needs = Потребности
-question-organisation_partner_contact = <b>К кому обращаться партнёрам?</b>
-
-    Имя и телефон или почта. Их увидят все участники кластера.
+question-organisation_partner_contact = <b>Открытый контакт для партнёров</b>
+    
+    Его увидят все участники кластера.
 label-organisation_partner_contact = Контакт для партнёров
 # The promise names the dossier even while that plug-in is off: switched on, it prints the answer.
 question-organisation_cluster_share = <b>Какую долю продукции и услуг используют другие участники?</b>

@@ -195,12 +195,22 @@ def show_listing(request: Request, listing: Listing) -> Screen:
     return card(request, listing, *blocks, heading=heading, buttons=buttons)
 
 
-def _staff_buttons(request: Request, listing: Listing, organisation: Organisation) -> list[Button]:
+def find_welcome_button(request: Request, listing: Listing) -> Button | None:
+    """Return the button that emails the welcome, unless the person has joined or gets no mail."""
+    if listing.has_signed_in or listing.channel != EMAIL or EMAIL not in request.app.channels:
+        return None
+    welcome = callbacks.Welcome(listing.id)
+    if listing.person_id in request.store.listings.list_welcomed():
+        return Button(Text("welcome-again"), welcome).as_rare()
+    return Button(Text("welcome-send"), welcome).as_primary()
+
+
+def _staff_buttons(
+    request: Request, listing: Listing, organisation: Organisation
+) -> list[Button | None]:
     buttons = []
-    can_be_welcomed = EMAIL in request.app.channels and listing.channel == EMAIL
-    if can_be_welcomed and organisation.is_participant and not listing.has_signed_in:
-        welcome = callbacks.Welcome(listing.id)
-        buttons.append(Button(Text("form-send-welcome"), welcome).as_primary())
+    if organisation.is_participant:
+        buttons.append(find_welcome_button(request, listing))
     if listing.person_id != request.actor.id:
         merge = Button(
             Text("merge-button"), callbacks.ChooseSamePerson(listing.id), long_job=LongJob.MERGE

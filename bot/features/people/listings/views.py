@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import date
 
 from bot.features.home.views import person_name
@@ -111,10 +110,7 @@ def people_blocks(
         details.append(warning)
         return Row(title(listing), details, callbacks.ShowListing(listing.id), lead=avatar(listing))
 
-    link = None
-    if add:
-        link = replace(add, label=by_channel(chat=add.label, elsewhere=Text("listing-add-short")))
-    return [Heading(Text("organisation-people"), link=link), Table(people, to_row)]
+    return [Heading(Text("organisation-people"), link=add), Table(people, to_row)]
 
 
 def describe_people(people: Sequence[Listing], today: date, *, is_insider: bool) -> list[Value]:

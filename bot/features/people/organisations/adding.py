@@ -15,6 +15,8 @@ from bot.features.people import callbacks
 from bot.features.people.labels import STATUS_LABELS
 from bot.features.people.listings import forms as person
 from bot.features.people.listings.answers import is_shared_mailbox, read_details
+from bot.features.people.listings.handlers import find_welcome_button
+from bot.features.people.listings.invitations import invite
 from bot.features.people.listings.services import list_person
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.features.people.organisations import forms, rules, services, views
@@ -26,7 +28,7 @@ from bot.framework.forms.reviews import Review
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Marker, Screen, Text, screen
+from bot.framework.screen import Button, Marker, ReplyKind, Screen, Text, screen
 from bot.lib.parsing.rich_text import RichText
 from bot.lib.refusal import Refusal
 
@@ -34,20 +36,14 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marke
 
 
 def review_addition(_request: Request, answers: Answers) -> Review:
-    effect = Text.of("organisation-new-effect", vote=answers.get(forms.VOTE, "unasked"))
+    effect = None
     if answers.get(forms.SAME, forms.ANOTHER) != forms.ANOTHER:
         effect = Text("organisation-new-completes")
     edits = {
         forms.SHORT_NAME: Text("label-organisation_short_name"),
-        forms.INN: Text("label-organisation_inn"),
-        forms.CLUSTER_ROLE: Text("label-applicant_role"),
-    }
-    person_edits = {
         person.NAME: Text("organisation-person"),
-        person.EMAIL: Text("label-listing_email"),
-        person.PHONE: Text("label-listing_phone"),
     }
-    return Review(Text("organisation-new-review"), effect, edits=[edits, person_edits])
+    return Review(Text("organisation-new-review"), effect, edits=[edits])
 
 
 def _import(request: Request, content: RichText) -> Screen | None:
@@ -93,24 +89,34 @@ def submit_organisation(request: Request, answers: Answers) -> Screen:
         same = match.organisation
         given = replace(details, full_name=details.short_name)  # it may be a former name
         services.update_details(request, same, rules.fill_missing(same.details, given))
-        _list_person(request, same.id, answers)
-        return show_by_id(request, same.id).prepend(Text("organisation-completed"))
+        return _list_and_invite(request, same.id, answers).prepend(Text("organisation-completed"))
 
-    chosen_status = OrganisationStatus(answers.get(forms.VOTE, OrganisationStatus.VOTES))
-    organisation_id = services.add_organisation(request, details, chosen_status)
-    _list_person(request, organisation_id, answers)
-    return show_by_id(request, organisation_id).prepend(Text("organisation-added"))
+    status = OrganisationStatus(answers[forms.VOTE])
+    organisation_id = services.add_organisation(request, details, status)
+    return _list_and_invite(request, organisation_id, answers).prepend(Text("organisation-added"))
 
 
-def _list_person(request: Request, organisation_id: int, answers: Answers) -> None:
-    """List the form's person, if it has one. Beside others, they get no vote unasked."""
-    if not any(map(answers.get, [*forms.WITHOUT_PERSON, person.POSITION])):
-        return
+def _list_and_invite(request: Request, organisation_id: int, answers: Answers) -> Screen:
+    """List the form's person and show their invitation; with nobody to invite, show the card.
+
+    Beside others, the person gets no vote unasked.
+    """
+    if not any(map(answers.get, (person.NAME, person.POSITION, person.EMAIL, person.PHONE))):
+        return show_by_id(request, organisation_id)
     details = read_details(request, answers)
     has_people = request.store.listings.list_for(organisation_id)
     role = ListingRole.CONTACT if has_people else ListingRole.MAIN
     is_shared = is_shared_mailbox(request, details, answers)
-    list_person(request, organisation_id, role, details, is_shared_mailbox=is_shared)
+    listing_id = list_person(request, organisation_id, role, details, is_shared_mailbox=is_shared)
+    listing = request.store.listings.get(listing_id)
+    if listing.has_signed_in or not listing.name:
+        return show_by_id(request, organisation_id)
+    invitation = invite(request, listing).append_buttons(
+        find_welcome_button(request, listing),
+        Button(Text("application-organisation"), callbacks.ShowOrganisation(organisation_id)),
+        Button(Text("organisation-new-another"), callbacks.NewOrganisation()),
+    )
+    return invitation.shown_as(ReplyKind.RECEIPT)
 
 
 @routes.part(SendToOrganisers)

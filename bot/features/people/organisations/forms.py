@@ -59,9 +59,8 @@ PROFILE_FIELDS = (
 SHORT_NAME = "organisation_short_name"
 FULL_NAME = "organisation_full_name"
 INN = "organisation_inn"
-CLUSTER_ROLE = "organisation_cluster_role"
 VOTE = "organisation_vote"
-"""The question whether a new public authority votes. Its answer is an `OrganisationStatus`."""
+"""The question whether a new organisation votes. Its answer is an `OrganisationStatus`."""
 STATUS = "organisation_status"
 REASON = "organisation_reason"
 SAME = "organisation_same"
@@ -77,8 +76,8 @@ _UNUSED = "pasted_person"
 """Another: the words of a pasted text that no field takes."""
 _MISTYPED = "mistyped_numbers"
 """Another: its INN, OGRN or KPP, if that is no valid one."""
-WITHOUT_PERSON = dict.fromkeys((person.NAME, person.EMAIL, person.PHONE), "")
-"""The answers with which a chat does not ask for the person. A page has the fields in view."""
+WITHOUT_CONTACTS = dict.fromkeys((person.EMAIL, person.PHONE), "")
+"""A chat takes these beside a name, and does not ask for them. A page has the fields in view."""
 
 _MAX_UNUSED_CHARS = 600
 _MAX_PASTED_CHARS = 60_000
@@ -104,7 +103,7 @@ def _read_name(text: str, context: ParseContext) -> Answers:
     found = extract_requisites(text)
     typed = TypedText(text)
     name = typed.find_name(found)
-    answers = {key: context.answers.get(key, "") for key in WITHOUT_PERSON}
+    answers = {key: context.answers.get(key, "") for key in WITHOUT_CONTACTS}
     used = [name]
     if name != typed.text:
         details = _read_details(found, context)
@@ -151,7 +150,7 @@ def _read_person(
         person.EMAIL: next(iter(typed.list_words("email")), ""),
         person.PHONE: next(iter(typed.list_words("phone")), ""),
     }
-    answers = dict.fromkeys(values, "")
+    answers = {}
     used = []
     for key, words in values.items():
         with suppress(Refusal):
@@ -196,39 +195,47 @@ def _optional_choice(
     )
 
 
+def _in_view(question: Question) -> Question:
+    """Drop the default of an optional question, since a page folds those that have one."""
+    return replace(question, default=None)
+
+
 _NAME = questions.text_question(SHORT_NAME, _parse_short_name)
-_DETAILS = (
+_INN = questions.optional_text(INN, parse_inn)
+_COMPANY_DETAILS = (
     questions.optional_text(FULL_NAME, reject_contacts(name_parser(300))),
-    questions.optional_text(INN, parse_inn),
-    _optional_choice(
-        "cluster_role", rules.CLUSTER_ROLES, CLUSTER_ROLE_LABELS, label_prefix="cluster-role"
-    ),
-    questions.choice_question(
-        VOTE,
-        (OrganisationStatus.OBSERVES, OrganisationStatus.VOTES),
-        when=lambda answers: answers.get(CLUSTER_ROLE) == rules.AUTHORITY,
-    ),
-    questions.optional_text(f"{PREFIX}specialisation", line_parser(200)),
-    questions.optional_text(f"{PREFIX}offers", paragraph_parser(500), Widget.TEXTAREA),
-    questions.optional_text(
-        f"{PREFIX}needs", paragraph_parser(rules.MAX_NEEDS_CHARS), Widget.TEXTAREA
-    ),
-    questions.optional_text(f"{PREFIX}partner_contact", line_parser(150)),
-    questions.optional_text(f"{PREFIX}cluster_share", _parse_percent),
     questions.optional_text(f"{PREFIX}address", line_parser(300)),
     questions.optional_text(f"{PREFIX}ogrn", parse_ogrn),
     questions.optional_text(f"{PREFIX}kpp", parse_kpp),
     _optional_choice("legal_form", rules.LEGAL_FORMS, LEGAL_FORM_LABELS, label_prefix="legal-form"),
 )
+_PROFILE = (
+    _in_view(questions.optional_text(f"{PREFIX}specialisation", line_parser(200))),
+    _in_view(questions.optional_text(f"{PREFIX}offers", paragraph_parser(500), Widget.TEXTAREA)),
+    _in_view(
+        questions.optional_text(
+            f"{PREFIX}needs", paragraph_parser(rules.MAX_NEEDS_CHARS), Widget.TEXTAREA
+        )
+    ),
+    _optional_choice(
+        "cluster_role", rules.CLUSTER_ROLES, CLUSTER_ROLE_LABELS, label_prefix="cluster-role"
+    ),
+    questions.optional_text(f"{PREFIX}partner_contact", line_parser(150)),
+    questions.optional_text(f"{PREFIX}cluster_share", _parse_percent),
+)
 _PERSON = (
-    _person_question(person.NAME, Text("organisation-person"), Text("organisation-person-prompt")),
-    _person_question(person.EMAIL, Text("label-listing_email"), Text("organisation-email-prompt")),
-    person.LISTING_FORM.questions_by_key[person.HOLDER],
     replace(
         _person_question(
-            person.PHONE, Text("label-listing_phone"), Text("organisation-phone-prompt")
+            person.NAME, Text("organisation-person"), Text("organisation-person-prompt")
         ),
-        default=None,
+        chat_prompt=lambda _answers: Text("organisation-person-question"),
+    ),
+    _person_question(person.EMAIL, Text("label-listing_email"), Text("organisation-email-prompt")),
+    person.LISTING_FORM.questions_by_key[person.HOLDER],
+    _in_view(
+        _person_question(
+            person.PHONE, Text("label-listing_phone"), Text("organisation-phone-prompt")
+        )
     ),
     _person_question(
         person.POSITION, Text("label-listing_position"), Text("organisation-position-prompt")
@@ -248,7 +255,9 @@ ORGANISATION_FORM = Form(
             prompt_key=lambda _answers: "new_organisation",
         ),
         *_PERSON,
-        *_DETAILS,
+        questions.choice_question(VOTE, (OrganisationStatus.VOTES, OrganisationStatus.OBSERVES)),
+        _INN,
+        *_COMPANY_DETAILS,
         questions.choice_question(
             SAME,
             ("same", ANOTHER),
@@ -256,11 +265,10 @@ ORGANISATION_FORM = Form(
         ),
     ),
     is_reviewed_if=lambda _request, draft: bool(_note_unused(draft.answers)),
-    echo=lambda _request, _draft: None,  # a chat asks one question, so there are no steps to count
-    summary=Text("organisation-new-summary"),
+    echo=lambda _request, draft: draft.answers.get(SHORT_NAME),
     read=lambda _request, text, _context: Reading({SHORT_NAME: text}, is_plain=True),
 )
-EDIT_FORM = Form("organisation", (_NAME, *_DETAILS))
+EDIT_FORM = Form("organisation", (_NAME, _in_view(_INN), *_PROFILE, *_COMPANY_DETAILS))
 
 STATUS_FORM = Form(
     "status",

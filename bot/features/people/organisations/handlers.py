@@ -155,7 +155,7 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
             Button(Text("organisation-people-button"), show, count=len(people)).chat_only()
         )
         if add := _find_add_button(request, organisation):
-            buttons.append(add.as_rare())
+            buttons.append(add.chat_only())
     change_status = None
     if is_staff:
         change_status = Button(
