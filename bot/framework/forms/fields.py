@@ -19,6 +19,8 @@ from bot.framework.forms.engine import (
 )
 from bot.lib.parsing.rich_text import RichText, html_to_text_with_urls, strip_html
 
+_MAX_UNFOLDED_OPTIONAL_FIELDS = 10
+
 
 def page_questions(form: Form, answers: Answers) -> list[Question]:
     """Return the questions that apply now, or would after another choice on the same page."""
@@ -41,11 +43,13 @@ def list_folded_keys(form: Form, draft: Draft, keys_in_view: Collection[str]) ->
     """Return the questions whose default is untouched, and those that only they could bring up.
 
     A form that asks nothing, such as an edit, is opened to change what it has, and so folds
-    nothing. Nor is a single question folded.
+    nothing unless it has very many optional fields. Nor is a single question folded.
     """
     questions = page_questions(form, draft.answers)
     applicable_keys = {question.key for question in questions if question.when(draft.answers)}
-    if form.is_edit or form.build_for or applicable_keys <= draft.initial_answers.keys():
+    asks_nothing = form.is_edit or applicable_keys <= draft.initial_answers.keys()
+    optional_count = sum(question.optional for question in questions)
+    if form.build_for or (asks_nothing and optional_count <= _MAX_UNFOLDED_OPTIONAL_FIELDS):
         return []
     keys: list[str] = []
     for question in questions:
