@@ -119,6 +119,7 @@ failed-job-tell-restore = Tell the organisers that a backup was restored
 failed-job-open-vote = Open the remote ballot
 failed-job-weekly-note = Send the organisers the weekly note
 failed-job-update-copies = Update the messages already sent
+failed-job-tell-newcomers = Tell new members
 failed-job-remind-of-meeting = Remind members of the meeting
 failed-job-remind-of-minutes = Remind the signer of the minutes
 failed-job-remind-of-request = Remind those who have not answered

@@ -106,6 +106,7 @@ record-delete-sure = Delete the { $type ->
 record-delete-yes = Delete
 record-with-files = Its files will be deleted too: { $names }
 record-will-be-recalled = The messages will disappear from the chats where Telegram allows it, and the links will close. Recipients will be told at once.
+record-open-items = What is under way in the cluster
 record-cannot-be-undone = This cannot be undone.
 record-is-permanent = This is final: it can be neither deleted nor cancelled.
 record-is-relied-on = It can no longer be deleted: answers or minutes rely on it.

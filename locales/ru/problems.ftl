@@ -119,6 +119,7 @@ failed-job-tell-restore = Сообщить организаторам о вос�
 failed-job-open-vote = Открыть заочное голосование
 failed-job-weekly-note = Отправить организаторам сводку за неделю
 failed-job-update-copies = Обновить отправленные сообщения
+failed-job-tell-newcomers = Сообщить новым участникам
 failed-job-remind-of-meeting = Напомнить о собрании
 failed-job-remind-of-minutes = Напомнить о подписании протокола
 failed-job-remind-of-request = Напомнить тем, кто не ответил

@@ -108,6 +108,7 @@ record-delete-sure = Удалить { $type ->
 record-delete-yes = Удалить
 record-with-files = Вместе с записью удалятся файлы: { $names }
 record-will-be-recalled = Сообщения исчезнут из чатов, если Telegram это позволит, а ссылки закроются. Получателям сразу придёт уведомление.
+record-open-items = Что сейчас идёт в кластере
 record-cannot-be-undone = Восстановить будет нельзя.
 record-is-permanent = Это уже вступило в силу: ни удалить, ни отменить нельзя.
 record-is-relied-on = Удалить уже нельзя: на эту запись опираются ответы или протоколы.

@@ -99,6 +99,11 @@ WHERE subject_type = :type AND subject_id = :id
 -- Return whether a message is marked as outdated.
 SELECT is_outdated FROM outbox WHERE id = :id;
 
+-- name: mark_copies_listed!
+-- Count the queued notices in the JSON array :ids as sent, because one message lists their records instead.
+UPDATE outbox SET state = 'sent', reason = 'listed', finished_at = :now
+WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
 -- name: mark_copies_recalled!
 -- Mark the messages in the JSON array :ids as recalled, erase their bodies and cancel the queued ones. None of them may
 -- be in the middle of being sent.

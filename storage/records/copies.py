@@ -69,6 +69,10 @@ class CopyRepository(Repository):
             "move_recalled_copies", **part._asdict(), new_type=whole.type, new_id=whole.id
         )
 
+    def mark_listed(self, ids: Sequence[int], now: datetime) -> None:
+        """Count these queued notices as sent, because one message lists their records instead."""
+        self._sql.change("mark_copies_listed", ids=json.dumps(ids), now=now)
+
     def mark_recalled(self, ids: Sequence[int], now: datetime) -> None:
         """Erase the texts of these messages, and cancel those that are queued."""
         self._sql.change("mark_copies_recalled", ids=json.dumps(ids), now=now)

@@ -2,5 +2,4 @@
 
 * `overview`: the meetings, ballots, polls and decisions on the start page, which `home` lays out.
 * `setup_checklist`: leads a new cluster to its first meeting.
-* `newcomers`: tells an accepted applicant of the next meeting, and of the open ballots and polls.
 """

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.features.dashboard import newcomers, overview, setup_checklist
+from bot.features.dashboard import overview, setup_checklist
 from bot.framework.feature import merge_features
 
-FEATURE = merge_features([setup_checklist.FEATURE, newcomers.FEATURE, overview.FEATURE])
+FEATURE = merge_features([setup_checklist.FEATURE, overview.FEATURE])

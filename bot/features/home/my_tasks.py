@@ -29,12 +29,10 @@ from bot.framework.screen import (
     Text,
     Value,
     by_channel,
-    describe_rest,
     joined,
     screen,
 )
 
-MAX_TASKS_IN_NOTICE = 8
 _NO_DEADLINE = datetime.max.replace(tzinfo=UTC)
 
 
@@ -53,13 +51,6 @@ def count_tasks(request: Request) -> int:
 def sort_tasks(tasks: Sequence[Task]) -> list[Task]:
     """Return tasks sorted by priority, then by deadline with undated ones last."""
     return sorted(tasks, key=lambda task: (task.priority, task.deadline or _NO_DEADLINE))
-
-
-def tasks_notice(context: Context, title: Text, tasks: Sequence[Task]) -> Screen:
-    """List the most urgent tasks, and count the rest."""
-    listed = sort_tasks(tasks)[:MAX_TASKS_IN_NOTICE]
-    rest = describe_rest("task-more", len(tasks), shown=len(listed))
-    return screen(Heading(title), _tasks_table(context, listed), rest)
 
 
 def _tasks_table(context: Context, tasks: Sequence[Task]) -> Table[Task]:

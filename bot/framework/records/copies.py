@@ -33,6 +33,7 @@ UPDATE_COPIES_JOB = "update copies"
 
 The outbox schedules it when the attempt ends.
 """
+TELL_NEWCOMERS_JOB = "tell newcomers"
 UPDATE_POSTS_JOB = "update posts"
 POST_DELAY_SECONDS = 2
 """How long UPDATE_POSTS_JOB may wait, so that several changes share one run."""
@@ -143,13 +144,19 @@ def catch_up(context: Context, record: Record) -> datetime | None:
     """
     if list_dropped_notices(context, record):
         update_copies(context, record)
-    organisation_ids = type_of(context, record).messages.audience(context, record).organisation_ids
-    listed_ids = list_listed_ids(context, organisation_ids)
-    waiting_ids = listed_ids - context.store.listings.list_contacted_ids(organisation_ids)
-    send_notice_to_newcomers(context, record, except_ids=waiting_ids)
-    if not waiting_ids:
+    context.store.jobs.schedule(
+        TELL_NEWCOMERS_JOB, Subject.of(record).key, context.now, is_automatic=context.is_automatic
+    )
+    if not list_uncontacted_ids(context, record):
         return None
     return context.now + CATCH_UP_INTERVAL
+
+
+def list_uncontacted_ids(context: Context, record: Record) -> set[int]:
+    """Return the people of a record's audience who have neither signed in nor been written to."""
+    organisation_ids = type_of(context, record).messages.audience(context, record).organisation_ids
+    listed_ids = list_listed_ids(context, organisation_ids)
+    return listed_ids - context.store.listings.list_contacted_ids(organisation_ids)
 
 
 def list_dropped_notices(context: Context, record: Record) -> list[Copy]:

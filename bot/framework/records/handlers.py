@@ -7,7 +7,16 @@ from typing import TypeVar
 
 from bot.framework.feature import ANY_RECORD, Feature
 from bot.framework.permissions import Permission
-from bot.framework.records import access, callbacks, copies, editing, files, history, responses
+from bot.framework.records import (
+    access,
+    callbacks,
+    copies,
+    editing,
+    files,
+    history,
+    newcomers,
+    responses,
+)
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -101,6 +110,12 @@ routes.page(callbacks.GetGeneratedFile, authorise=_may_read, allows_email_link=T
 )
 
 # Jobs
+routes.job(
+    copies.TELL_NEWCOMERS_JOB,
+    newcomers.tell_newcomers,
+    Text("failed-job-tell-newcomers"),
+    about=ANY_RECORD,
+)
 routes.job(
     copies.UPDATE_COPIES_JOB,
     copies.update_outdated_copies,

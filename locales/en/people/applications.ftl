@@ -176,7 +176,6 @@ form-send-application_message = Send
 application-accepted-voter = { $name } is a participant in the cluster, with a vote.
 application-accepted-observer = { $name } takes part in the cluster as an observer.
 application-accepted = Application accepted. Welcome!
-application-no-news = Your organisation has no meeting or ballot at the moment. We will write when there is one.
 application-describe = Describe your organisation
 application-colleague-listed = { $organisation } has a new { $role ->
         [contact] contact

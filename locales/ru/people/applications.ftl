@@ -176,7 +176,6 @@ form-send-application_message = Отправить
 application-accepted-voter = { $name } — участник кластера с правом голоса.
 application-accepted-observer = { $name } участвует в кластере как наблюдатель.
 application-accepted = Заявка принята. Добро пожаловать!
-application-no-news = Собраний и голосований для вашей организации сейчас нет. Когда они появятся, мы напишем.
 application-describe = Рассказать об организации
 application-colleague-listed = У организации { $organisation } { $role ->
         [contact] новое контактное лицо

@@ -27,7 +27,6 @@ from bot.framework.forms.engine import Answers, Form
 from bot.framework.forms.questions import list_organisation_names, pick
 from bot.framework.forms.subjects import unpack_ids
 from bot.framework.messages import MessageKind
-from bot.framework.parts import notice_parts
 from bot.framework.permissions import Permission
 from bot.framework.records.models import Subject
 from bot.framework.records.responses import list_organisation_tasks
@@ -70,9 +69,8 @@ def _is_contact(context: Context, person_id: int, organisation_id: int) -> bool:
 def _welcome(context: Context, person_id: int, organisation_id: int) -> Screen:
     tasks = list_organisation_tasks(context, [organisation_id])[organisation_id]
     organisation = context.store.organisations.get(organisation_id)
-    news = notice_parts(context, organisation).blocks
     is_contact = _is_contact(context, person_id, organisation_id)
-    notice = views.acceptance_notice(organisation, news, len(tasks), is_contact=is_contact)
+    notice = views.acceptance_notice(organisation, len(tasks), is_contact=is_contact)
     return notice.marked(Marker.ORGANISATION)
 
 

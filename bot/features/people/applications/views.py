@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.home.callbacks import ShowTasks
@@ -406,10 +405,7 @@ def ways_to_accept(review: ApplicationReview, *, has_participants: bool) -> Scre
     )
 
 
-def acceptance_notice(
-    organisation: Organisation, news: Sequence[Block], task_count: int, *, is_contact: bool
-) -> Screen:
-    """Welcome an applicant. `news` is what is going on; see `NoticePart`."""
+def acceptance_notice(organisation: Organisation, task_count: int, *, is_contact: bool) -> Screen:
     key = "application-accepted-voter" if organisation.votes else "application-accepted-observer"
     standing = Text.of(key, name=organisation.name)
     tasks = Button(Text("menu-tasks"), ShowTasks(), count=task_count).as_primary().chat_only()
@@ -427,8 +423,7 @@ def acceptance_notice(
         write_button().not_in_chat(),
         menu_button(),
     ]
-    blocks = news or [Text("application-no-news")]
-    return screen(heading, ChatOnly(standing), *blocks, buttons=buttons)
+    return screen(heading, ChatOnly(standing), buttons=buttons)
 
 
 def colleague_notice(organisation: Organisation, name: str | None, role: ListingRole) -> Screen:

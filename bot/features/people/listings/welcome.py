@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from urllib.parse import urlencode
 
-from bot.features.home.my_tasks import tasks_notice
 from bot.features.people import callbacks
 from bot.features.people.labels import BACK_TO_REGISTER
 from bot.features.people.listings import views
@@ -13,7 +12,6 @@ from bot.features.people.listings.handlers import show_listing
 from bot.features.people.listings.invitations import make_invitations
 from bot.features.people.members import members_have_changed
 from bot.features.people.models import Listing
-from bot.framework.feature import Task
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form
 from bot.framework.forms.rehearsal import commonest_notice
@@ -22,7 +20,6 @@ from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.phones import contact_text
 from bot.framework.records.models import Subject
-from bot.framework.records.responses import list_organisation_tasks
 from bot.framework.request import Context, Notification, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
@@ -198,11 +195,10 @@ def _send(request: Request, person_ids: Collection[int]) -> Text:
         raise Refusal("welcome-nobody")
     names = questions.list_participants(request)
     key = request.app.new_ref()
-    tasks = list_organisation_tasks(request, names.keys())
     request.notify_each(
         Notification(
             listings[0],
-            _welcome_screen(request, listings, names, tasks),
+            _welcome_screen(request, listings, names),
             WELCOME,
             key,
             about=Subject("person", person_id),
@@ -215,21 +211,13 @@ def _send(request: Request, person_ids: Collection[int]) -> Text:
     return Text.of("welcome-sent", count=len(by_person))
 
 
-def _welcome_screen(
-    context: Context,
-    listings: Sequence[Listing],
-    names: dict[int, str],
-    tasks: Mapping[int, list[Task]],
-) -> Screen:
-    """Lead to the emailed code, and to what their organisations have already been asked."""
+def _welcome_screen(context: Context, listings: Sequence[Listing], names: dict[int, str]) -> Screen:
+    """Say for whom they are listed, and lead to the emailed code."""
     app = context.app
     places = []
-    task_by_callback = {}  # two of their organisations may have been asked the same thing
     for listing in listings:
         name = names[listing.organisation_id]
         places.append(Text.of("welcome-place", organisation=name, role=str(listing.role)))
-        for task in tasks[listing.organisation_id]:
-            task_by_callback[task.button.callback] = task
     blocks: list[Block] = [
         Heading(Text.of("welcome-title", cluster=app.cluster_name)),
         Text("email-welcome-opening"),
@@ -246,10 +234,6 @@ def _welcome_screen(
         buttons.append(Button(Text("welcome-on-website"), url=login_url).as_primary())
         if app.identity.link:
             buttons.append(Button(Text("welcome-in-telegram"), url=app.start_link("email")))
-
-    if task_by_callback:
-        open_tasks = list(task_by_callback.values())
-        blocks.extend(tasks_notice(context, Text("task-heading"), open_tasks).blocks)
     return screen(*blocks, buttons=buttons)
 
 
