@@ -7,7 +7,7 @@ commit.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
@@ -38,7 +38,9 @@ class _Publication:
 class CurrentCluster:
     """Holds the stored description or, until that has been read, the settings' initial values."""
 
-    def __init__(self, initial: ClusterSettings) -> None:
+    def __init__(self, initial: ClusterSettings, given_settings: Collection[str]) -> None:
+        """`given_settings` are the names of those `Settings` that the operator has set."""
+        self.given_settings = given_settings
         self._initial = initial
         self.committed = initial
 

@@ -391,7 +391,8 @@ def make_settings(folder: Path, **overrides: object) -> Settings:
         "operator_address": "630000, г. Новосибирск, ул. Примерная, д. 1",
         "organisers": (telegram_address(101), telegram_address(102)),
     }
-    return Settings.model_construct(**{**_default_settings(), **test_values, **overrides})
+    given = {**test_values, **overrides}
+    return Settings.model_construct(set(given), **{**_default_settings(), **given})
 
 
 def _default_settings() -> dict[str, object]:

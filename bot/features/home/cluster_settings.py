@@ -5,14 +5,13 @@ from __future__ import annotations
 import json
 from dataclasses import replace
 
-from bot.config.settings import Settings
 from bot.features.home import callbacks, places, time_zone, views
 from bot.features.home.front_page import FRONT_PAGE_PATH
-from bot.features.home.models import ClusterSettings
+from bot.features.home.models import INN_COUNTRY, ClusterSettings
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms import pickers, questions
-from bot.framework.forms.engine import PRESET_KEY, Answers, Draft, Form, Widget
+from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, Draft, Form, Widget
 from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.views import answer_facts
@@ -39,12 +38,29 @@ IDENTIFIERS = "cluster_identifiers"
 FRONT_TEXT = "cluster_front_text"
 FIGURES = "cluster_figures"
 
+
+def _choose_country(context: Context, answers: Answers) -> str:
+    """Return the code of the country that was picked, or else of the time zone's."""
+    if answers[COUNTRY]:
+        return places.get_country(int(answers[COUNTRY]))
+    return places.find_country_of_zone(context, int(answers[ZONE]))
+
+
+def _name_country(context: Context, answers: Answers) -> str:
+    if ZONE not in answers:
+        return ""
+    return places.list_countries(context)[places.option_id(_choose_country(context, answers))]
+
+
 FORM = Form(
     "cluster",
     (
         questions.text_question(NAME, line_parser(100)),
         questions.pick(ZONE, options=places.list_zones),
-        questions.pick(COUNTRY, options=places.list_countries),
+        replace(
+            questions.pick(COUNTRY, options=places.list_countries, optional=True),
+            resolve=_name_country,
+        ),
         questions.choice_question(LANGUAGE, tuple(map(str, Language))),
         questions.text_question(OPERATOR, line_parser(300)),
         questions.text_question(ADDRESS, line_parser(300)),
@@ -56,6 +72,7 @@ FORM = Form(
         questions.switch(FIGURES, default=False),
     ),
     is_edit=True,
+    is_reviewed_if=lambda request, _draft: not request.app.cluster.get().is_described,
     custom_title=Text("cluster-settings"),
     submit_label=Text("record-save"),
 )
@@ -124,17 +141,28 @@ def receive_first_organiser(request: Request) -> Screen | None:
 def initial_answers(request: Request) -> Answers:
     """Return the present settings as answers, without those that the user must be asked.
 
-    A new cluster is asked for its name and zone if they are still the built-in defaults. The preset
-    keeps a copy of the answers, so that saving can tell what the user has changed.
+    The preset keeps a copy of the settings, so that saving can tell what the user has changed.
     """
     settings = request.store.cluster_settings.get()
     answers = {key: value for key, value in _to_answers(settings).items() if value}
-    if not settings.is_described:
-        if settings.name == str(Settings.model_fields["cluster_name"].default):
-            del answers[NAME]
-        if settings.time_zone == str(Settings.model_fields["time_zone"].default):
-            del answers[ZONE]
-    return {**answers, PRESET_KEY: json.dumps(answers)}
+    if settings.is_described:
+        return {**answers, PRESET_KEY: json.dumps(answers)}
+    return {**_propose_first_answers(request, answers), PRESET_KEY: json.dumps(answers)}
+
+
+def _propose_first_answers(request: Request, present: Answers) -> Answers:
+    """Keep what the operator has set, and take the rest from the first organiser."""
+    given = request.app.cluster.given_settings
+    answers = {**present, HIDDEN_KEY: f"{LOGO} {IDENTIFIERS} {FRONT_TEXT} {FIGURES}"}
+    if "cluster_name" not in given:
+        del answers[NAME]
+    if "time_zone" not in given:
+        del answers[ZONE]
+    if "country" not in given:
+        answers[COUNTRY] = ""
+    if "default_language" not in given:
+        answers[LANGUAGE] = str(request.language)
+    return answers
 
 
 def check_logo(request: Request, _draft: Draft, reference: str) -> None:
@@ -153,6 +181,10 @@ def check_logo(request: Request, _draft: Draft, reference: str) -> None:
 def save_cluster_settings(request: Request, answers: Answers) -> Screen:
     """Save the changed answers. A new zone comes last, because it may have to be confirmed."""
     old = request.store.cluster_settings.get()
+    country = _choose_country(request, answers)
+    answers = {**_to_answers(old), **answers, COUNTRY: str(places.option_id(country))}
+    if not old.is_described:
+        answers[IDENTIFIERS] = yes_or_no(country == INN_COUNTRY)
     changed = _find_changed_answers(old, answers)
     zone_id = changed.pop(ZONE, None)
     if changed:
@@ -187,13 +219,10 @@ def _find_changed_answers(settings: ClusterSettings, answers: Answers) -> dict[s
 
 def _save(request: Request, old: ClusterSettings, changed: Answers) -> None:
     answers = {**_to_answers(old), **changed}
-    country = old.country
-    if COUNTRY in changed:
-        country = places.get_country(int(changed[COUNTRY]))
     new = replace(
         old,
         name=answers[NAME],
-        country=country,
+        country=_choose_country(request, answers),
         language=answers[LANGUAGE],
         operator_name=answers[OPERATOR],
         operator_address=answers[ADDRESS],

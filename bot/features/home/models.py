@@ -5,6 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+INN_COUNTRY = "RU"
+"""The only country whose new clusters require an INN."""
+
 
 @dataclass(frozen=True)
 class ClusterSettings:

@@ -57,6 +57,14 @@ def get_country(country_id: int) -> str:
     return _get_code(_country_codes(), country_id)
 
 
+def find_country_of_zone(context: Context, zone_id: int) -> str:
+    """Return a zone's country or, if it has none with known holidays, the cluster's present one."""
+    country = _zone_countries().get(get_zone(context, zone_id).key, "")
+    if country in _country_codes():
+        return country
+    return context.app.cluster.get().country
+
+
 def _get_code(codes: Iterable[str], wanted_id: int) -> str:
     for code in codes:
         if option_id(code) == wanted_id:

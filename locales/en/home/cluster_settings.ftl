@@ -2,29 +2,27 @@
 
 command-settings = cluster settings
 cluster-settings = Cluster settings
-cluster-describe-first = You are an organiser. First describe the cluster: until then, members cannot sign in.
+cluster-describe-first = You are an organiser. First describe the cluster.
 cluster-described = The cluster is described. Members can now sign in.
 
 label-cluster_name = Name
 question-cluster_name = <b>What is the cluster called?</b>
-
-    The name appears in the greeting, emails and minutes.
 label-cluster_zone = Time zone
 question-cluster_zone = <b>What is the cluster’s time zone?</b>
 
     Search by the zone’s main city or its country: London, Almaty, Germany.
 label-cluster_country = Country
-question-cluster_country = <b>Which country’s weekends and public holidays apply to deadlines?</b>
-
-    Phone numbers without “+” are read as that country’s too.
+question-cluster_country = <b>Which country’s public holidays apply to deadlines?</b>
+    
+    Unless you choose one, it is the time zone’s country.
 label-cluster_language = Language
 question-cluster_language = <b>Which language is for the group, and for people who have not chosen their own?</b>
 cluster-language-ru = { language-ru }
 cluster-language-en = { language-en }
 label-cluster_operator = Data operator
 question-cluster_operator = <b>Who is the operator of personal data?</b>
-
-    Usually it is the organisation that runs the cluster. Every member’s consent will name it.
+    
+    Usually it is the organisation that runs the cluster.
 label-cluster_address = Operator’s address
 question-cluster_address = <b>What is the operator’s postal address?</b>
 label-cluster_logo = Logo
@@ -34,8 +32,6 @@ question-cluster_logo = <b>A logo for the website: PNG or JPEG, up to 2 MB</b>
 cluster-logo-too-large = This file is too large for a logo. Reduce the picture to { $megabytes } MB.
 label-cluster_identifiers = Require an INN
 question-cluster_identifiers = <b>Require a Russian taxpayer number (INN) in applications</b>
-
-    Otherwise a name, a person and a phone number are enough.
 label-cluster_front_text = Text about the cluster
 question-cluster_front_text = <b>What should visitors to the website read about the cluster?</b>
 

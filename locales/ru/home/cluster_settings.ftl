@@ -2,29 +2,27 @@
 
 command-settings = настройки кластера
 cluster-settings = Настройки кластера
-cluster-describe-first = Вы организатор. Сначала опишите кластер: до этого участники не смогут войти.
+cluster-describe-first = Вы организатор. Сначала опишите кластер.
 cluster-described = Кластер описан. Теперь участники могут войти.
 
 label-cluster_name = Название
 question-cluster_name = <b>Как называется кластер?</b>
-
-    Название появится в приветствии, письмах и протоколах.
 label-cluster_zone = Часовой пояс
 question-cluster_zone = <b>В каком часовом поясе работает кластер?</b>
 
     Ищите по главному городу пояса или стране: Москва, Новосибирск, Казахстан.
 label-cluster_country = Страна
-question-cluster_country = <b>По выходным и праздникам какой страны считать сроки?</b>
-
-    Телефоны без «+» тоже считаются номерами этой страны.
+question-cluster_country = <b>По праздникам какой страны считать сроки?</b>
+    
+    Если не выбрать, возьмём страну часового пояса.
 label-cluster_language = Язык
 question-cluster_language = <b>На каком языке писать в группу и тем, кто ещё не выбрал свой?</b>
 cluster-language-ru = { language-ru }
 cluster-language-en = { language-en }
 label-cluster_operator = Оператор данных
 question-cluster_operator = <b>Кто оператор персональных данных?</b>
-
-    Обычно это организация, которая ведёт дела кластера. Она будет названа в согласии каждого участника.
+    
+    Обычно это организация, которая ведёт дела кластера.
 label-cluster_address = Адрес оператора
 question-cluster_address = <b>Какой у оператора почтовый адрес?</b>
 label-cluster_logo = Логотип
@@ -34,8 +32,6 @@ question-cluster_logo = <b>Логотип для сайта: PNG или JPEG д�
 cluster-logo-too-large = Для логотипа этот файл слишком велик. Уменьшите картинку до { $megabytes } МБ.
 label-cluster_identifiers = Требовать ИНН
 question-cluster_identifiers = <b>Требовать ИНН в заявках</b>
-
-    Иначе достаточно названия, имени и телефона.
 label-cluster_front_text = Текст о кластере
 question-cluster_front_text = <b>Что рассказать о кластере посетителям сайта?</b>
 
