@@ -21,7 +21,6 @@ from bot.framework.screen import (
     Status,
     Table,
     Text,
-    by_channel,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -47,23 +46,14 @@ def show_checklist(request: Request) -> Screen:
     if have_most_joined and (has_meeting or store.meetings.has_any(is_remote=True)):
         raise Refusal("checklist-done")
 
-    gather = Text.of("checklist-add", count=total)
-    if not total:
-        gather = by_channel(chat=Text("checklist-add-how"), elsewhere=gather)
     steps = [
-        _step(gather, Text("checklist-add-hint"), is_done=total > 0),
-        _step(
-            Text.of("checklist-joined", joined=joined, total=total),
-            Text("checklist-joined-hint"),
-            is_done=total > 0 and joined == total,
-        ),
-        _step(Text("checklist-meeting"), Text("checklist-meeting-hint"), is_done=has_meeting),
+        _step(Text.of("checklist-add", count=total), is_done=total > 0),
+        _step(Text.of("checklist-joined", joined=joined, total=total), is_done=0 < joined == total),
+        _step(Text("checklist-meeting"), is_done=has_meeting),
     ]
     actions = []
     if not request.app.cluster.get().is_described:
-        steps.insert(
-            0, _step(Text("checklist-describe"), Text("checklist-describe-hint"), is_done=False)
-        )
+        steps.insert(0, _step(Text("checklist-describe"), is_done=False))
         actions.append(Button(Text("checklist-describe-cluster"), EditClusterSettings()))
     invite_applicants = Button(Text("applicants-invite"), InviteApplicants())
     if not total:
@@ -89,10 +79,10 @@ def show_checklist(request: Request) -> Screen:
     )
 
 
-def _step(title: Text, hint: Text, *, is_done: bool) -> Row:
+def _step(title: Text, *, is_done: bool) -> Row:
     if is_done:
         return Row(title, status=Status(Text("checklist-step-done"), "good"), tone="good")
-    return Row(title, [by_channel(elsewhere=hint)])  # the chat's menu has no room for hints
+    return Row(title)
 
 
 FEATURE = routes.feature()

@@ -145,10 +145,6 @@ class Welcome(Callback, tag="welone"):
     listing_id: int
 
 
-class WelcomeTicked(Callback, tag="wel"):
-    pass
-
-
 class Invite(Callback, tag="inv"):
     listing_id: int
 

@@ -53,13 +53,10 @@ application-several-inns = These details have several INNs. Send the one that is
 application-inn-wrong = There is a mistake in the INN { $number }: its check digit or its length is wrong. Compare it with the document and correct the number.
 application-not-read = This text has neither a name nor a valid INN. Type just the organisation’s name.
 application-review = Send the application?
-application-review-who = The organisers will consider it.
 application-edit-company = Company
 application-edit-name = My name
 application-waits = Your application has been sent
 application-waits-body = You will get a message with their decision.
-application-answer-comes = The organisers’ answer will come here. { $advice }
-application-add-email-why = Add an email address to get messages even when Telegram is unavailable.
 application-add-email = Add an email
 
 # The card.
@@ -89,10 +86,9 @@ application-is-withdrawn = This application has been withdrawn.
 menu-applications = Applications
 applications-pending = Applications that await a decision
 applications-none = No application awaits a decision
-applications-none-body = You will get a message when an organisation asks to join the cluster.
 applicants-invite = Invite applications
 applicants-invite-toast = Forward this invitation
-applicants-invite-copy = Copy this invitation and send it out. Its link serves everybody and grants nothing.
+applicants-invite-copy = Copy this invitation and send it out.
 applicants-invitation = { $cluster } invites you to join
 applicants-invitation-body = The application has { $needs_inn ->
         [True] five questions. You will need your organisation’s INN
@@ -103,8 +99,8 @@ application-notice = { $name } asks to join
 application-decide = Accept this application?
 application-prompt = <b>Accept it?</b> { $effect }
 application-effect = It gets a vote at once, and the applicant becomes its main representative.
-application-authority = <b>As an observer, or with a vote?</b> An observer is invited to meetings, but does not vote or count towards a quorum. The applicant becomes its main representative.
-application-may-vote = <b>May the applicant vote for this organisation?</b> A representative votes, and can replace a colleague’s vote. A contact gets the messages, but does not vote.
+application-authority = <b>As an observer, or with a vote?</b>
+application-may-vote = <b>May the applicant vote for this organisation?</b> A representative votes; a contact does not.
 application-joined = { $name } has joined
 application-person-joined = { $name } has a new person
 application-receipt = <b>✓ Accepted{ $status ->
@@ -119,8 +115,7 @@ task-application-sent = Applied on { $day }
 application-match = <b>This organisation is already listed: { $name }</b>{ $inn ->
         [none] , without an INN
        *[other] , INN { $inn }
-    }. Accepting adds no second one: it only fills in what its card lacks.
-application-likely-match = { $match } If it is, accept into that organisation: its card gains what it lacks, and no second one appears. If not, accept the applicant as another organisation.
+    }.
 application-match-votes = It will still have one vote.
 application-match-observes = It will remain an observer.
 application-match-former = It has left the cluster, and will return with a vote.
@@ -140,7 +135,6 @@ application-accept-contact = Accept as its contact
 application-return-observer = Bring it back as an observer
 application-accept-as = Accept as…
 application-accept-how = How do you want to accept it?
-application-namesake = { $name } is already listed.
 application-as-observer = An observer, without a vote
 application-as-other-voter = A different one, with a vote
 application-as-other-observer = A different one, observing
@@ -155,7 +149,6 @@ form-send-application_participant = Accept
 question-applicant_participant = <b>Which organisation does the applicant represent?</b>
 label-applicant_participant = Organisation
 application-list-sure = Accept { $name } into { $organisation }?
-application-list-told = That is what the applicant, and those already listed there, will get.
 application-as-listed = This person is already listed
 application-person-namesake = ⚠️ <b>{ $name } is already listed for { $organisation }.</b> If that is the applicant, press “This person is already listed” on the application, or there will be two of them.
 question-applicant_listed = <b>Which of the listed people is the applicant?</b>

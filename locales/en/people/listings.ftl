@@ -12,10 +12,7 @@ listing-make-main = Make main
 listing-erase = Erase personal data
 listing-own-addresses = My addresses
 listing-add-email = Enter my email
-listing-added = { $name } is now listed. { $gets_email ->
-        [True] The cluster’s next messages go to that email.
-       *[False] They will get no emails, so pass on an invitation for them to join.
-    }
+listing-added = { $name } is now listed.
 listing-is-main = { $name } is now the main representative.
 listing-is-over = This person is no longer listed for the organisation.
 listing-not-yours = Only the organisation’s main representative or an organiser can change its people.
@@ -34,11 +31,6 @@ question-listing_name = <b>What is the person’s full name?</b>
 field-listing_name = <b>Full name</b>
 label-listing_name = Name
 question-listing_email = <b>Email</b>
-
-    Messages go there, and the person signs in with it. Somebody who has joined adds their own: any new address here passes their place to whoever has that address.
-question-listing_email_without_mail = <b>Email</b>
-
-    The cluster sends no mail, so the person joins by an invitation link. For somebody who has joined, a new address here passes their place to whoever has that address.
 label-listing_email = Email
 question-listing_holder = <b>The same person, or a shared mailbox?</b>
 
@@ -47,8 +39,8 @@ label-listing_holder = Whose address
 listing-holder-same_person = The same person
 listing-holder-shared_mailbox = A shared mailbox
 question-listing_role = <b>Will this person vote for the organisation?</b>
-
-    A representative votes, and can replace a colleague’s vote; the main one also adds and removes people. A contact gets the messages and can RSVP.
+    
+    The main representative votes, and also adds and removes colleagues.
 label-listing_role = Role
 listing-role-main = Main representative
 listing-role-representative = Representative
@@ -58,10 +50,10 @@ listing-role-choice-contact = Contact: does not vote
 listing-role-choice-main = Main representative
 listing-review = Add this person to { $organisation }?
 listing-replace-review = Replace a person at { $organisation }?
-listing-review-told = That is what we will tell whoever loses a place or a role.
 listing-main-changes = ⚠️ There is only one main representative, so { $name } becomes an ordinary one.
 listing-loses-access = ⚠️ { $name } will lose access to the organisation.
-listing-place-passes = ⚠️ The email changes, so any earlier sign-in, in Telegram too, will no longer give access to the organisation.
+listing-new-email-ends-mail = ⚠️ { $name } will get no more emails at { $email }.
+listing-new-email-ends-access = ⚠️ { $name } will lose access to the organisation, in Telegram too. To change the email and keep access, they must enter it themselves, in their settings.
 question-listing_position = <b>Position</b>
 label-listing_position = Position
 question-listing_phone = <b>Telephone</b>
@@ -77,16 +69,7 @@ label-listing_power_until = Valid until
 question-listing_power_scan = <b>Scan</b> of the power of attorney
 label-listing_power_scan = Scan
 listing-contacts = Contact details
-listing-no-contacts = No email or telephone is listed.
-listing-authority = Authority
-listing-may = { $role ->
-        [main] Votes for the organisation, and adds and removes colleagues.
-        [representative] Votes and acts for the organisation.
-       *[contact] Gets the messages and can RSVP, but does not vote.
-    }
 listing-basis = Acts under
-listing-successor = Somebody new?
-listing-successor-body = The new person gets the role, and this one loses access.
 listing-joined-telegram = Gets messages in Telegram
 listing-joined-email = Uses the website and email
 listing-not-joined = Has not joined yet
@@ -120,30 +103,15 @@ merge-people-body = <b>Leaves the lists:</b> { $duplicate }
 
     Tasks move, and so do the listings for { $organisations }. Email, Telegram and an organiser’s rights do not.
 not-joined = Not yet joined
-not-joined-hint = Those with an email already get every notice and can answer from it. To vote they must sign in, and the welcome tells them how.
-not-joined-unreachable = { $count } { $count ->
-        [one] person gets
-       *[other] people get
-    } no messages
-not-joined-unreachable-body = Pass on each person’s own invitation.
 not-joined-done = There is nobody to invite
-not-joined-done-body = People whom you list for an organisation stay here until they first sign in.
 not-joined-nobody = Everybody who is listed by name has joined.
 welcome-column = Welcome
 welcome-sent-at = Sent { $at }
 welcome-not-sent = Not welcomed
 welcome-impossible = Needs an invitation
 welcome-everybody = Welcome everybody ({ $count })
-welcome-ticked = Choose people
-form-name-welcome = the welcome
-form-send-welcome = Send the welcome
 welcome-send = Send the welcome
 welcome-again = Repeat the welcome
-question-welcome_recipients = <b>Who gets the welcome?</b>
-label-welcome_recipients = To
-welcome-review = Send the welcome?
-welcome-review-to = <b>Emailed at once, to each about their own organisation:</b>
-    { $names }
 welcome-nobody = Everybody with an email has already had the welcome.
 welcome-sent = The welcome was sent to { $count } { $count ->
         [one] address
@@ -155,7 +123,7 @@ welcome-place = You are listed as { $role ->
         [representative] a representative
        *[contact] a contact
     } of { $organisation }.
-welcome-body = Meeting notices, ballots and announcements will come to this address. You can RSVP straight from the email. To vote and see everything else, sign in on the website or in Telegram: there is no password, we send a code to this address.
+welcome-body = Invitations and announcements will come here. To take part, sign in on the website or in Telegram: we will send a code to this address.
 welcome-on-website = Sign in on the website
 welcome-in-telegram = Open in Telegram
 invitation-button = Invite
@@ -173,13 +141,13 @@ invitation-file-made = The file has { $count } { $count ->
 invitation-question = Is this you? If not, pass the link on to that person.
 invitation-take = Yes, this is me
 invitation-taken = You have joined { $organisation }
-invitation-add-email = Now press “Enter my email”, even if we have written to that address before: it signs you in on the website, and messages go there when Telegram is down.
+invitation-add-email = Enter your email to sign in on the website too.
 invitation-taken-by = The invitation was taken on { $at } by the account “{ $name }”.
 invitation-is-yours = This is your invitation, and you have already joined.
 invitation-is-over = This invitation has been used or is no longer valid. Ask whoever sent it for a new one.
 listing-keeps-own-address = The shared mailbox { $email } cannot go on the card of somebody who has joined: they would lose their access. The email is unchanged. To send messages there too, add it to the organisation as a contact without a name.
 listing-same-mailbox = { $email } and { $listed } are the same mailbox, so the address stays as it is. Save again to keep your other changes.
-record-replaced-listing = Saved. The place in the organisation has passed to the new address. The earlier sign-in, in Telegram too, no longer gives access to it.
+record-replaced-listing = Saved. Only the new address works now.
 listing-ended-moved = The place has moved to another record: { $name }. If that is you too, add your email in that account, and the two become one.
 welcome-body-shared = This is a shared mailbox: meeting notices, ballots and announcements will come here, and you can reply to an invitation straight from the email. It cannot be used to sign in or vote. Representatives need personal invitations: ask the organisers for them.
 listing-name-required = Give a name.

@@ -57,11 +57,9 @@ organisation-kpp = KPP { $kpp }
 organisation-ogrn = OGRN { $ogrn }
 organisation-is-merged = The record { $name } was merged into { $survivor }.
 organisation-not-listed = You are not listed for any organisation.
-organisation-has-nobody = Nobody represents it yet
-organisation-has-nobody-body = Until somebody is listed for this organisation, it gets no messages.
+organisation-has-nobody = Nobody represents it, so it gets no messages
 organisation-people = Representatives
 organisation-people-button = People
-organisation-edit-phone = Main telephone
 organisation-edit-people = People, phones and emails
 organisation-is-voter = Participant with a vote
 organisation-is-observer = Observer
@@ -72,15 +70,13 @@ organisation-offers = Offers
 organisation-needs = Needs
 organisation-share = Share in the cluster
 organisation-share-is = { $share }% of its output. Printed in the dossier for the authorities; other participants do not see this
-organisation-no-profile = Nothing here yet
-organisation-no-profile-body = Add to this card what the organisation offers and looks for, so that partners can find it.
 organisation-participation = In the past year
 organisation-meetings = Meetings attended
 organisation-ballots = Remote ballots
 organisation-requisites = Company details
 organisation-background = Details and representatives
 organisation-official-name = Full name
-organisation-contact-only = You are a contact: you get messages and can RSVP. Representatives vote and act for the organisation. Its main representative or an organiser can change your role.
+organisation-contact-only = You are a contact: you get messages and can RSVP, but do not vote. The main representative or an organiser can change your role.
 question-new_organisation = <b>What is the organisation called?</b>
     
     You can paste its details, or the signature of an email.
@@ -131,8 +127,6 @@ organisation-change-status = Change status
 form-name-status = the organisation’s status
 form-send-status = Save
 question-organisation_status = <b>New status</b>
-
-    It applies at once; ballots under way keep their voter lists.
 label-organisation_status = Status
 question-organisation_reason = <b>Reason</b>
 
@@ -159,9 +153,6 @@ status-review-effect = { $new ->
             [votes] It will have no vote in new ballots.
            *[former] It will get messages again, but have no vote.
         }
-    }{ $is_told ->
-        [True] {" "}We will tell it at once.
-       *[False] {""}
     }
 status-keep-vote = Leave it
 status-remove-vote = Change status
@@ -282,7 +273,7 @@ directory-joined = Joined
 directory-joined-yes = Yes
 directory-joined-no = Not yet
 directory-none = There are no participants yet
-directory-none-body = Add the cluster’s organisations. Adding them sends them nothing.
+directory-none-body = Add the cluster’s organisations.
 directory-missing = There is no such participant. Look for it in the register.
 organisation-which = Your organisations
 legal-form-ooo = LLC (OOO)

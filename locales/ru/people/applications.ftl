@@ -53,13 +53,10 @@ application-several-inns = В реквизитах несколько ИНН. П
 application-inn-wrong = В ИНН { $number } ошибка: не сходится контрольное число или количество цифр. Сверьте его с документом и исправьте номер.
 application-not-read = В этом тексте не нашлось ни названия, ни верного ИНН. Напишите только название, например: ООО «Ромашка»
 application-review = Отправить заявку?
-application-review-who = Её рассмотрят организаторы.
 application-edit-company = Название
 application-edit-name = Имя
 application-waits = Заявка отправлена
 application-waits-body = О решении вам придёт сообщение.
-application-answer-comes = Ответ организаторов придёт сюда. { $advice }
-application-add-email-why = Добавьте почту, чтобы получать сообщения, даже когда Telegram недоступен.
 application-add-email = Добавить почту
 
 # The card.
@@ -89,10 +86,9 @@ application-is-withdrawn = Эта заявка отозвана.
 menu-applications = Заявки
 applications-pending = Заявки ждут решения
 applications-none = Новых заявок нет
-applications-none-body = Когда организация попросит принять её в кластер, вам придёт сообщение.
 applicants-invite = Пригласить подать заявку
 applicants-invite-toast = Перешлите это приглашение
-applicants-invite-copy = Скопируйте это приглашение и разошлите его. Ссылка одна для всех и никаких прав не даёт.
+applicants-invite-copy = Скопируйте это приглашение и разошлите его.
 applicants-invitation = { $cluster } приглашает участников
 applicants-invitation-body = Чтобы вступить, подайте заявку: в ней { $needs_inn ->
         [True] пять вопросов, понадобится ИНН
@@ -103,8 +99,8 @@ application-notice = { $name } хочет вступить в кластер
 application-decide = Принять заявку?
 application-prompt = <b>Принять?</b> { $effect }
 application-effect = Организация сразу получит право голоса, а заявитель станет её основным представителем.
-application-authority = <b>Наблюдателем или с правом голоса?</b> Наблюдателя приглашают на собрания, но он не голосует и в кворум не входит. Заявитель станет основным представителем.
-application-may-vote = <b>Сможет ли заявитель голосовать за эту организацию?</b> Представитель голосует и может заменить голос коллеги. Контактное лицо получает сообщения, но не голосует.
+application-authority = <b>Наблюдателем или с правом голоса?</b>
+application-may-vote = <b>Сможет ли заявитель голосовать за эту организацию?</b> Представитель голосует, контактное лицо — нет.
 application-joined = { $name } теперь в кластере
 application-person-joined = { $name }: добавлен человек
 application-receipt = <b>✓ Заявка принята{ $status ->
@@ -119,8 +115,7 @@ task-application-sent = Заявка от { $day }
 application-match = <b>Эта организация уже есть: { $name }</b>{ $inn ->
         [none] , без ИНН
        *[other] , ИНН { $inn }
-    }. Если принять заявку, вторая не появится: в карточку добавятся только недостающие сведения.
-application-likely-match = { $match } Если это так, примите заявителя в эту организацию: её карточка дополнится, а вторая не появится. Если нет, примите его как другую организацию.
+    }.
 application-match-votes = У организации останется один голос.
 application-match-observes = Организация останется наблюдателем.
 application-match-former = Организация выбыла из кластера и вернётся в него с правом голоса.
@@ -140,7 +135,6 @@ application-accept-contact = Принять контактным лицом
 application-return-observer = Вернуть наблюдателем
 application-accept-as = Принять как…
 application-accept-how = Как принять заявку?
-application-namesake = В списке уже есть { $name }.
 application-as-observer = Наблюдателем, без голоса
 application-as-other-voter = Это другая: с голосом
 application-as-other-observer = Это другая: наблюдателем
@@ -155,7 +149,6 @@ form-send-application_participant = Принять
 question-applicant_participant = <b>Какую организацию представляет заявитель?</b>
 label-applicant_participant = Организация
 application-list-sure = { $name }: принять в организацию { $organisation }?
-application-list-told = Так мы сообщим заявителю и тем, кто уже указан в организации.
 application-as-listed = Этот человек уже в списке
 application-person-namesake = ⚠️ <b>В списке уже есть { $name } ({ $organisation }).</b> Если это и есть заявитель, нажмите в заявке «Этот человек уже в списке», иначе записей станет две.
 question-applicant_listed = <b>Кто из списка подал эту заявку?</b>

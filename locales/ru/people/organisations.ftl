@@ -57,11 +57,9 @@ organisation-kpp = КПП { $kpp }
 organisation-ogrn = ОГРН { $ogrn }
 organisation-is-merged = Запись { $name } объединена с другой: { $survivor }.
 organisation-not-listed = Вы не указаны ни в одной организации.
-organisation-has-nobody = Представителей пока нет
-organisation-has-nobody-body = Пока в организации никто не указан, сообщения ей не приходят.
+organisation-has-nobody = Представителей нет, и сообщения не приходят
 organisation-people = Представители
 organisation-people-button = Люди
-organisation-edit-phone = Основной телефон
 organisation-edit-people = Люди, телефоны и почта
 organisation-is-voter = Участник с правом голоса
 organisation-is-observer = Наблюдатель
@@ -72,15 +70,13 @@ organisation-offers = Предлагает
 organisation-needs = Ищет
 organisation-share = Доля в кластере
 organisation-share-is = { $share } % продукции и услуг. Печатается в досье для органов власти; другим участникам не видна
-organisation-no-profile = Здесь пока пусто
-organisation-no-profile-body = Укажите в карточке, что организация предлагает и что ищет: так её найдут партнёры.
 organisation-participation = Участие за год
 organisation-meetings = Собрания
 organisation-ballots = Заочные голосования
 organisation-requisites = Реквизиты
 organisation-background = Реквизиты и представители
 organisation-official-name = Наименование
-organisation-contact-only = Вы контактное лицо: получаете сообщения и отвечаете на приглашения. Голосуют и действуют за организацию её представители. Роль меняет основной представитель или организатор.
+organisation-contact-only = Вы контактное лицо: получаете сообщения и отвечаете на приглашения, но не голосуете. Роль меняет основной представитель или организатор.
 question-new_organisation = <b>Как называется организация?</b>
     
     Можно вставить её реквизиты или подпись из письма.
@@ -131,8 +127,6 @@ organisation-change-status = Изменить статус
 form-name-status = статус организации
 form-send-status = Сохранить
 question-organisation_status = <b>Новый статус</b>
-
-    Он действует сразу; состав уже идущих голосований не меняется.
 label-organisation_status = Статус
 question-organisation_reason = <b>Причина</b>
 
@@ -159,9 +153,6 @@ status-review-effect = { $new ->
             [votes] Организация потеряет голос в новых голосованиях.
            *[former] Организация снова будет получать сообщения, но голосовать не сможет.
         }
-    }{ $is_told ->
-        [True] {" "}Мы сразу сообщим ей об этом.
-       *[False] {""}
     }
 status-keep-vote = Не менять
 status-remove-vote = Изменить статус
@@ -286,7 +277,7 @@ directory-joined = Подключились
 directory-joined-yes = Да
 directory-joined-no = Ещё нет
 directory-none = Участников пока нет
-directory-none-body = Добавьте организации кластера. При этом им ничего не отправляется.
+directory-none-body = Добавьте организации кластера.
 directory-missing = Такого участника нет. Поищите его в реестре.
 organisation-which = Ваши организации
 legal-form-ooo = ООО

@@ -15,7 +15,7 @@ from bot.framework.feature import Feature, FreeMessage, Task, merge_features
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.i18n import refusal_text
-from bot.framework.permissions import Permission
+from bot.framework.permissions import Permission, Role
 from bot.framework.policies import decode_and_authorise
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -202,7 +202,7 @@ def _sign_in(request: Request, email: str) -> Screen:
 
 def _confirmed_screen(request: Request, email: str, start_code: str = "") -> Screen:
     target = start.open_link_again(request, start_code)
-    if request.has_permission(Permission.READ):
+    if request.has_permission(Permission.READ) or Role.APPLICANT in request.actor.roles:
         return target.prepend(Text.of("account-email-added", email=Linkified(email)))
     return target.prepend(Text.of("account-not-listed", email=Linkified(email)))
 

@@ -140,8 +140,6 @@ def account_screen(
         NotInChat(Table(rows, lambda row: row, caption=Text("account-addresses"))),
         ChatOnly(Facts([(row.title, row.details[0]) for row in rows])),
     ]
-    if len(addresses) > 1:
-        blocks.append(Text("account-telegram-first"))
 
     my_data = Button(Text("mydata-open"), callbacks.ShowMyData())
     aside: list[Block] = [Heading(Text("mydata"), link=my_data), Text("account-my-data")]

@@ -14,6 +14,7 @@ from bot.features.people.applications import forms, services, views
 from bot.features.people.applications.models import Application, ApplicationStatus
 from bot.features.people.applications.policies import POLICY
 from bot.features.people.callbacks import Admission
+from bot.features.people.labels import LISTING_ROLE_LABELS
 from bot.features.people.listings.forms import ROLE as LISTING_ROLE
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.features.people.organisations.services import add_organisation
@@ -49,7 +50,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    Value,
     by_channel,
     lines,
     screen,
@@ -82,7 +82,7 @@ def show_applications(request: Request) -> Screen:
     invite = Button(Text("applicants-invite"), callbacks.InviteApplicants())
     if not pending:
         invite = invite.as_primary()
-        content = Callout("neutral", Text("applications-none"), text=Text("applications-none-body"))
+        content = Callout("neutral", Text("applications-none"))
     return screen(
         Heading(Text("menu-participants")),
         content,
@@ -142,7 +142,6 @@ def review_application(_request: Request, answers: Answers) -> Review:
     }
     return Review(
         Text("application-review"),
-        Text("application-review-who"),
         cards=_list_sent_card,
         edits=[edits],
         quoted_keys=answers.keys(),
@@ -163,17 +162,12 @@ def submit_application(request: Request, answers: Answers) -> Screen:
     identities = request.store.people.list_identities(request.actor.id)
     has_email = any(identity.channel == EMAIL for identity in identities)
 
-    advice: Value = ""
     buttons = []
     if EMAIL in request.app.channels and not has_email:
-        advice = Text("application-add-email-why")
         buttons.append(Button(Text("application-add-email"), callbacks.AddEmail()))
     buttons.append(Button(Text("application-open"), callbacks.ShowApplication(application.id)))
     buttons.append(menu_button())
-    body = by_channel(
-        chat=Text.of("application-answer-comes", advice=advice),
-        elsewhere=lines(Text("application-waits-body"), advice),
-    )
+    body = Text("application-waits-body")
     receipt = screen(
         views.news_heading(Text("application-waits"), application), body, buttons=buttons
     )
@@ -264,10 +258,8 @@ def review_listing(request: Request, application: Application, answers: Answers)
     name = application.answers.get(forms.NAME)
     return Review(
         Text.of("application-list-sure", name=name, organisation=organisation.name),
-        Text.of("listing-may", role=answers[LISTING_ROLE]),
         cards=every_notice,
-        under_answers=Text("application-list-told"),
-        quoted_keys=answers.keys(),
+        quoted_keys=[forms.PARTICIPANT],
         warnings=views.warn_of_namesakes(services.load_review(request, application)),
     )
 
@@ -301,7 +293,7 @@ def review_hand_over(request: Request, application: Application, answers: Answer
     place = Text.of("application-listed-place", name=listing.name_or_email)
     return Review(
         Text.of("application-list-sure", name=name, organisation=organisation.name),
-        lines(place, Text.of("listing-may", role=str(listing.role))),
+        lines(place, LISTING_ROLE_LABELS[listing.role]),
         cards=every_notice,
         quoted_keys=answers.keys(),
         warnings=views.describe_hand_over(services.load_review(request, application), listing),

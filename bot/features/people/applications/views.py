@@ -310,9 +310,7 @@ def _describe_match(review: ApplicationReview, match: Organisation) -> Text:
     else:
         effect = Text.of("application-match-main", is_asked=str(review.is_further_person))
     if review.likely_match:
-        found = Text.of(
-            "application-likely-match", match=describe_likely_match(review.likely_match)
-        )
+        found = describe_likely_match(review.likely_match)
     else:
         found = Text.of("application-match", name=match.name, inn=match.details.inn or "none")
     status = _EFFECT_ON_MATCH[match.status]
@@ -392,14 +390,9 @@ def ways_to_accept(review: ApplicationReview, *, has_participants: bool) -> Scre
         options.append(Button(Text("application-as-person"), callback))
         options.append(_as_listed_button(application))
     back = Button(Text("form-back"), callbacks.ShowApplication(application.id))
-    note = None
-    if review.likely_match:
-        note = describe_likely_match(review.likely_match)
-    elif review.match:
-        note = Text.of("application-namesake", name=review.match.name)
     return screen(
         Heading(title(application)),
-        Options(Text("application-accept-how"), options, note=note),
+        Options(Text("application-accept-how"), options),
         buttons=[back.as_back()],
         source=callbacks.ShowWaysToAccept(application.id),
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
+from bot.features.people.labels import LISTING_ROLE_LABELS
 from bot.features.people.models import Listing, ListingDetails, ListingRole, PowerOfAttorney
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
@@ -18,8 +19,7 @@ from bot.framework.forms.engine import (
 )
 from bot.framework.forms.phone_question import ContactFields, parse_address, phone_question
 from bot.framework.forms.questions import YES, yes_or_no
-from bot.framework.request import Context, Request
-from bot.lib.address import EMAIL as EMAIL_CHANNEL
+from bot.framework.request import Request
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_name_and_position
 from bot.lib.parsing.phone_and_email import reject_contacts
@@ -43,8 +43,6 @@ SAME_PERSON = "same_person"
 SHARED_MAILBOX = "shared_mailbox"
 KNOWN_EMAIL = "known_email"
 """An entry of the draft, not a question: the address for which HOLDER is asked."""
-_EMAIL_PROMPT = "email_prompt"
-"""Another such entry: the prompt for EMAIL, which promises no messages if there is no mail."""
 
 _CONTACTS = ContactFields(EMAIL, PHONE)
 _parse_name = reject_contacts(name_parser(150))
@@ -66,11 +64,6 @@ def parse_person(text: str, context: ParseContext) -> dict[str, str]:
     return answers
 
 
-def _look_up_email_prompt(context: Context) -> Answers:
-    has_mail = EMAIL_CHANNEL in context.app.channels
-    return {_EMAIL_PROMPT: EMAIL if has_mail else "listing_email_without_mail"}
-
-
 def _has_power(answers: Answers) -> bool:
     return answers.get(HAS_POWER) == YES
 
@@ -88,7 +81,11 @@ def _parse_power_until(text: str, context: ParseContext) -> str:
 
 def role_question(*roles: ListingRole) -> Question:
     """Build the question whether a person may vote. It has no default (product rule 10)."""
-    return replace(questions.choice_question(ROLE, roles), label_prefix="listing-role-choice")
+    return replace(
+        questions.choice_question(ROLE, roles),
+        label_prefix="listing-role-choice",
+        display=lambda role: LISTING_ROLE_LABELS[ListingRole(role)],
+    )
 
 
 def _takes_main_role(_request: Request, draft: Draft) -> bool:
@@ -100,12 +97,8 @@ LISTING_FORM = Form(
     "listing",
     (
         replace(questions.text_question(NAME, _parse_name, optional=True), parse_many=parse_person),
-        replace(
-            _CONTACTS.accept_both(
-                questions.text_question(EMAIL, parse_address, Widget.EMAIL, optional=True)
-            ),
-            look_up=_look_up_email_prompt,
-            prompt_key=lambda answers: answers.get(_EMAIL_PROMPT, EMAIL),
+        _CONTACTS.accept_both(
+            questions.text_question(EMAIL, parse_address, Widget.EMAIL, optional=True)
         ),
         questions.choice_question(
             HOLDER,

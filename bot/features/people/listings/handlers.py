@@ -33,11 +33,10 @@ from bot.framework.records.declaration import (
 from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
-    Aside,
     Button,
+    Facts,
     Heading,
     Marker,
-    NotInChat,
     Row,
     Screen,
     Table,
@@ -123,10 +122,14 @@ def _warn_of_edit(request: Request, listing: Listing, answers: Answers) -> list[
     """Say what another role or another address will do."""
     warnings = []
     if answers[forms.ROLE] != listing.role:
-        warnings.append(Text.of("listing-may", role=answers[forms.ROLE]))
         warnings += _warn_of_new_main(request, listing.organisation_id, answers)
-    if answers[forms.EMAIL] != (listing.email or ""):
-        warnings.append(Text("listing-place-passes"))
+    if answers[forms.EMAIL] == (listing.email or ""):
+        return warnings
+    name = views.title(listing)
+    if listing.has_signed_in:
+        warnings.append(Text.of("listing-new-email-ends-access", name=name))
+    elif listing.email:
+        warnings.append(Text.of("listing-new-email-ends-mail", name=name, email=listing.email))
     return warnings
 
 
@@ -183,10 +186,8 @@ def show_listing(request: Request, listing: Listing) -> Screen:
         blocks.append(
             Text.of("invitation-taken-by", at=invitation.taken_at, name=invitation.taker_name)
         )
-    blocks += views.authority_blocks(listing, request.today, make_main_button)
-    if replace_button:
-        caption = Heading(Text("listing-successor"), link=replace_button)
-        blocks.append(NotInChat(Aside(caption, Text("listing-successor-body"))))
+    if listing.power:
+        blocks.append(Facts({"listing-basis": views.describe_power(listing.power, request.today)}))
 
     buttons = [replace_button, make_main_button, contact_button]
     if is_staff:
@@ -227,26 +228,19 @@ def propose_role(request: Request, organisation: Organisation) -> Answers:
     return {forms.ROLE: ListingRole.MAIN}
 
 
-def _review(question: Text, answers: Answers, warnings: Sequence[Text]) -> Review:
+def _review(question: Text, warnings: Sequence[Text]) -> Review:
     """Word the review of a new listing. Only somebody who loses a place or a role by it is told."""
     edits = {
         forms.NAME: Text("label-listing_name"),
         forms.EMAIL: Text("label-listing_email"),
         forms.ROLE: Text("label-listing_role"),
     }
-    return Review(
-        question,
-        Text.of("listing-may", role=answers[forms.ROLE]),
-        cards=every_notice,
-        under_answers=Text("listing-review-told"),
-        edits=[edits],
-        warnings=warnings,
-    )
+    return Review(question, cards=every_notice, edits=[edits], warnings=warnings)
 
 
 def review_listing(request: Request, organisation: Organisation, answers: Answers) -> Review:
     warnings = _warn_of_new_main(request, organisation.id, answers)
-    return _review(Text.of("listing-review", organisation=organisation.name), answers, warnings)
+    return _review(Text.of("listing-review", organisation=organisation.name), warnings)
 
 
 @routes.form(
@@ -279,7 +273,7 @@ def review_replacement(request: Request, listing: Listing, answers: Answers) -> 
     if not listing.is_main:
         warnings += _warn_of_new_main(request, organisation.id, answers)
     question = Text.of("listing-replace-review", organisation=organisation.name)
-    return _review(question, answers, warnings)
+    return _review(question, warnings)
 
 
 @routes.form(
@@ -296,8 +290,7 @@ def submit_replacement(request: Request, listing: Listing, answers: Answers) -> 
 def _show_listed(request: Request, listing_id: int) -> Screen:
     """Show the new card, unless the user has just handed over their own place."""
     listing = request.store.listings.get(listing_id)
-    gets_email = bool(listing.email) and EMAIL in request.app.channels
-    done = Text.of("listing-added", name=views.title(listing), gets_email=str(gets_email))
+    done = Text.of("listing-added", name=views.title(listing))
     if may_read_listing(request, listing):
         return show_listing(request, listing).prepend(done)
     return screen(done)

@@ -21,6 +21,7 @@ from bot.framework.screen import (
     Heading,
     Icon,
     Meta,
+    NotInChat,
     Row,
     Status,
     Table,
@@ -87,8 +88,7 @@ def people_blocks(
     """List an organisation's people for its insiders. `add` is for those who may list more."""
     if not people:
         buttons = [add.as_primary()] if add else []
-        advice = Text("organisation-has-nobody-body")
-        return [Callout("warning", Text("organisation-has-nobody"), text=advice, buttons=buttons)]
+        return [Callout("warning", Text("organisation-has-nobody"), buttons=buttons)]
 
     def to_row(listing: Listing) -> Row:
         email = email_beside_title(listing)
@@ -152,22 +152,8 @@ def card_heading(listing: Listing, organisation_name: str, *, is_staff: bool) ->
 
 
 def contact_blocks(listing: Listing, link: Button | None) -> list[Block]:
-    caption = Heading(Text("listing-contacts"), link=link)
-    if not (listing.email or listing.phone):
-        return [caption, Text("listing-no-contacts")]
     facts = {
         "label-listing_email": contact_text(listing.email),
         "label-listing_phone": describe_phone(listing),
     }
-    return [caption, Facts(facts)]
-
-
-def authority_blocks(listing: Listing, today: date, link: Button | None) -> list[Block]:
-    """Say what the person's role allows, and under which power of attorney they act."""
-    blocks: list[Block] = [
-        Heading(Text("listing-authority"), link=link),
-        Text.of("listing-may", role=str(listing.role)),
-    ]
-    if listing.power:
-        blocks.append(Facts({"listing-basis": describe_power(listing.power, today)}))
-    return blocks
+    return [NotInChat(Heading(Text("listing-contacts"), link=link)), Facts(facts)]

@@ -13,9 +13,6 @@ from bot.features.people.listings.invitations import make_invitations
 from bot.features.people.members import members_have_changed
 from bot.features.people.models import Listing
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form
-from bot.framework.forms.rehearsal import commonest_notice
-from bot.framework.forms.reviews import Review
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.phones import contact_text
@@ -37,15 +34,12 @@ from bot.framework.screen import (
     Text,
     TextFile,
     Value,
-    by_channel,
     lines,
     screen,
 )
 from bot.lib.address import EMAIL
-from bot.lib.parsing.text import join_filled
 from bot.lib.refusal import Refusal
 
-RECIPIENTS = "welcome_recipients"
 _COLUMNS = (
     Column(Text("label-listing_name")),
     Column(Text("listing-contacts"), is_main=False),
@@ -85,13 +79,6 @@ def list_unwelcomed_ids(context: Context) -> set[int]:
     return {listing.person_id for listing in _list_reachable(context)} - welcomed.keys()
 
 
-def _list_recipients(context: Context) -> dict[int, str]:
-    labels = {}
-    for listing in _list_reachable(context):
-        labels[listing.person_id] = join_filled(", ", (listing.name, listing.email))
-    return labels
-
-
 @routes.page(callbacks.ShowNotJoined, path="/not-joined")
 def show_not_joined(request: Request) -> Screen:
     listings = list_not_joined(request)
@@ -114,30 +101,19 @@ def show_not_joined(request: Request) -> Screen:
         )
 
     buttons = []
-    summary = None
     if unwelcomed_ids:
         label = Text.of("welcome-everybody", count=len(unwelcomed_ids))
         buttons.append(Button(label, callbacks.WelcomeEverybody()).as_primary())
-    reachable = _list_reachable(request)
-    if reachable:
-        summary = by_channel(elsewhere=Text("not-joined-hint"))
-        buttons.append(Button(Text("welcome-ticked"), callbacks.WelcomeTicked()))
-
-    blocks: list[Block] = [Heading(Text("not-joined"), summary=summary)]
-    invite = Button(Text("invitation-file"), callbacks.InviteEverybody())
     if any(listing.name for listing in listings):
-        buttons.append(invite)
-    unreachable_ids = {listing.person_id for listing in listings if listing.name}
-    unreachable_ids -= {listing.person_id for listing in reachable}
-    if unreachable_ids:
-        title = Text.of("not-joined-unreachable", count=len(unreachable_ids))
-        advice = Text("not-joined-unreachable-body")
-        blocks.append(Callout("warning", title, text=advice, buttons=[invite]))
+        buttons.append(Button(Text("invitation-file"), callbacks.InviteEverybody()))
     table = Table(listings, to_row, _COLUMNS, search=Text("directory-search-people"))
-    all_joined = Callout("good", Text("not-joined-done"), text=Text("not-joined-done-body"))
-    blocks.append(table.or_if_empty(all_joined))
     buttons.append(Button(BACK_TO_REGISTER, callbacks.ShowDirectory()).as_back())
-    return screen(*blocks, buttons=buttons, source=callbacks.ShowNotJoined())
+    return screen(
+        Heading(Text("not-joined")),
+        table.or_if_empty(Callout("good", Text("not-joined-done"))),
+        buttons=buttons,
+        source=callbacks.ShowNotJoined(),
+    )
 
 
 def _list_welcomed_next(request: Request) -> list[int]:
@@ -151,31 +127,6 @@ def _list_welcomed_next(request: Request) -> list[int]:
 )
 def welcome_everybody(request: Request) -> Screen:
     done = _send(request, list_unwelcomed_ids(request))
-    return show_not_joined(request).prepend(done)
-
-
-WELCOME_FORM = Form(
-    "welcome",
-    (questions.pick(RECIPIENTS, options=_list_recipients, many=True),),
-    is_irreversible=True,
-)
-
-
-def review_welcome(request: Request, answers: Answers) -> Review:
-    labels = _list_recipients(request)
-    names = [labels.get(person_id) for person_id in questions.picked_ids(answers[RECIPIENTS])]
-    recipients = Text.of("welcome-review-to", names=lines(*names))
-    return Review(Text("welcome-review"), recipients, cards=commonest_notice)
-
-
-@routes.form(
-    callbacks.WelcomeTicked,
-    WELCOME_FORM,
-    refresh=show_not_joined,
-    preview=review_welcome,
-)
-def submit_welcome(request: Request, answers: Answers) -> Screen:
-    done = _send(request, questions.picked_ids(answers[RECIPIENTS]))
     return show_not_joined(request).prepend(done)
 
 

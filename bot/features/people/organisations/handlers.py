@@ -9,8 +9,7 @@ from datetime import timedelta
 from bot.features.people import callbacks
 from bot.features.people.labels import STATUS_LABELS
 from bot.features.people.listings import views as listing_views
-from bot.features.people.listings.forms import PHONE
-from bot.features.people.listings.rules import find_listing, find_main
+from bot.features.people.listings.rules import find_listing
 from bot.features.people.merge_choice import merge_choice_screen
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations import forms, rules, services, views
@@ -24,7 +23,6 @@ from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Loss, Review
 from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
-from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
     Editing,
@@ -96,14 +94,9 @@ def _warn_of_edit(_request: Request, organisation: Organisation, answers: Answer
     return []
 
 
-def _list_related_pages(request: Request, organisation_id: int) -> list[Button]:
+def _list_related_pages(_request: Request, organisation_id: int) -> list[Button]:
     """Lead to the telephones, which belong to an organisation's people and not to its form."""
-    buttons = []
-    main = find_main(request.store.listings.list_for(organisation_id))
-    if main and may_manage_people(request, request.actor.id, organisation_id):
-        buttons.append(Button(Text("organisation-edit-phone"), EditRecord.at(main, PHONE)))
-    buttons.append(Button(Text("organisation-edit-people"), callbacks.ShowPeople(organisation_id)))
-    return buttons
+    return [Button(Text("organisation-edit-people"), callbacks.ShowPeople(organisation_id))]
 
 
 ORGANISATION = RecordType[Organisation](
@@ -188,8 +181,7 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
             organisation.id, since=request.now - _PARTICIPATION_PERIOD
         )
         aside += views.participation_blocks(participation)
-    may_edit = is_staff or (own_listing is not None and not own_listing.is_contact)
-    blocks += views.profile_blocks(organisation, is_insider=is_insider, may_edit=may_edit)
+    blocks += views.profile_blocks(organisation, is_insider=is_insider)
     blocks.append(Aside(*aside, NotInChat(*views.requisites_blocks(organisation))))
 
     if organisation.is_participant:
@@ -252,13 +244,12 @@ def review_status(request: Request, organisation: Organisation, answers: Answers
     )
     if new == old:
         return replace(review, question=Text.of("status-review-same", name=organisation.name))
-    is_told = bool(request.store.listings.list_contacted_ids([organisation.id]))
     review = replace(
         review,
         summary=Text.of("status-review-change", old=_STATUS_WORDS[old], new=_STATUS_WORDS[new]),
         cards=commonest_notice,
         quoted_keys=[forms.STATUS, forms.REASON],
-        warnings=[Text.of("status-review-effect", old=old, new=new, is_told=str(is_told))],
+        warnings=[Text.of("status-review-effect", old=old, new=new)],
     )
     if organisation.votes:
         return replace(review, loss=Loss(Text("status-remove-vote"), Text("status-keep-vote")))

@@ -13,7 +13,6 @@ from bot.framework.screen import (
     Avatar,
     Block,
     Button,
-    Callout,
     ChatOnly,
     Facts,
     Figure,
@@ -110,7 +109,7 @@ def card_heading(
     )
 
 
-def profile_blocks(organisation: Organisation, *, is_insider: bool, may_edit: bool) -> list[Block]:
+def profile_blocks(organisation: Organisation, *, is_insider: bool) -> list[Block]:
     """Return what it offers and needs. Only insiders see the share of its output."""
     details = organisation.details
     facts: dict[str, Value] = {
@@ -133,12 +132,6 @@ def profile_blocks(organisation: Organisation, *, is_insider: bool, may_edit: bo
     caption = Heading(Text("organisation-profile"))
     if any(facts.values()):
         return [NotInChat(caption, Facts(facts)), ChatOnly(*in_chat)]
-    if may_edit and organisation.is_participant:
-        advice = Text("organisation-no-profile-body")
-        return [
-            NotInChat(caption, Callout("neutral", Text("organisation-no-profile"), text=advice)),
-            ChatOnly(advice),
-        ]
     return []
 
 
