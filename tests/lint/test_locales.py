@@ -46,7 +46,6 @@ DERIVED_PREFIXES = {
 """Keys that are named after a declaration, such as a question, and who may put them together."""
 
 ALTERNATIVE_PROMPT_KEYS = {
-    "question-listing_email_without_mail",
     "question-minutes_remote_chair",
     "question-paper_rankings",
     "question-absentee_text",

@@ -96,9 +96,7 @@ def _newcomer_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
     if_listed = Text("newcomer-ask-for-invitation")
     if _SIGN_IN_ENTRY in map(attrgetter("label"), entries):
         if_listed = Text("newcomer-if-listed")
-    if_not = Text("newcomer-if-not-short")
-    if request.store.cluster_settings.get().requires_identifiers:
-        if_not = Text("newcomer-if-not")
+    if_not = Text("newcomer-if-not")
     buttons = []
     for button in _list_outsider_buttons(entries):
         buttons.append(replace(button, label=_NEWCOMER_LABELS.get(button.label.key, button.label)))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from dataclasses import replace
 
+from bot.config.settings import DEFAULT_CLUSTER_NAME
 from bot.features.home import callbacks, places, time_zone, views
 from bot.features.home.front_page import FRONT_PAGE_PATH
 from bot.features.home.models import INN_COUNTRY, ClusterSettings
@@ -154,7 +155,7 @@ def _propose_first_answers(request: Request, present: Answers) -> Answers:
     """Keep what the operator has set, and take the rest from the first organiser."""
     given = request.app.cluster.given_settings
     answers = {**present, HIDDEN_KEY: f"{LOGO} {IDENTIFIERS} {FRONT_TEXT} {FIGURES}"}
-    if "cluster_name" not in given:
+    if present[NAME] == DEFAULT_CLUSTER_NAME:
         del answers[NAME]
     if "time_zone" not in given:
         del answers[ZONE]
@@ -200,8 +201,7 @@ def save_cluster_settings(request: Request, answers: Answers) -> Screen:
     if not old.is_described:
         next_step = Button(Text("checklist"), callbacks.ShowChecklist()).as_primary()
         return screen(Text("cluster-described"), buttons=[next_step, views.menu_button()])
-    receipt = Text("record-saved") if changed or zone_id else Text("form-unchanged")
-    return show_cluster_settings(request).prepend(receipt)
+    return show_cluster_settings(request).prepend(Text("record-saved"))
 
 
 def _find_changed_answers(settings: ClusterSettings, answers: Answers) -> dict[str, str]:

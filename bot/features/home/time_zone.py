@@ -82,7 +82,6 @@ def describe_change(request: Request, zone: ZoneInfo) -> Confirmation | None:
     ]
     if any(move.new_times is move.old_times for move in moves):
         blocks.append(Text("cluster-zone-unmoved"))
-    blocks.append(Text("cluster-zone-past"))
     return Confirmation(blocks, Text("cluster-zone-yes"), is_destructive=False)
 
 

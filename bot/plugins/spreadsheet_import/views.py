@@ -37,7 +37,6 @@ from bot.framework.screen import (
     Table,
     Text,
     TextInput,
-    by_channel,
     joined,
     lines,
     screen,
@@ -323,23 +322,21 @@ def _describe_new_votes(plan: Plan) -> list[Text]:
 def _list_warnings(plan: Plan) -> list[Text]:
     warnings = []
     subheading_count = sum(note.key is NoteKind.DOUBTFUL for _row, note in plan.unread_rows)
-    if unread_count := plan.unread_count - subheading_count:  # those have their own warning
+    if unread_count := plan.unread_count - subheading_count:  # those are among the questions
         warnings.append(Text.of("import-unread", count=unread_count))
     warnings += [note_text(0, note) for note in plan.left_out[:_MAX_LISTED]]
-    if plan.columns.unanswered:
-        warnings.append(Text.of("import-column-questions", count=len(plan.columns.unanswered)))
+    questions = [
+        *plan.columns.unanswered,
+        *plan.doubtful_rows,
+        *plan.sameness_questions,
+        *plan.questions,
+    ]
+    if questions:
+        warnings.append(Text.of("import-questions", count=len(questions)))
     if plan.columns.far_off:
         warnings.append(Text.of("import-far-off-count", count=len(plan.columns.far_off)))
     if plan.columns.kept_count:
         warnings.append(Text.of("import-values-kept", count=plan.columns.kept_count))
-    if plan.sameness_questions:
-        warnings.append(Text.of("import-likely-count", count=len(plan.sameness_questions)))
-    if plan.questions:
-        brief = Text.of("import-shared-brief", count=len(plan.questions))
-        full = Text.of("import-shared-count", count=len(plan.questions))
-        warnings.append(by_channel(chat=brief, elsewhere=full))
-    if doubtful_count := sum(not row.is_participant for row in plan.doubtful_rows):
-        warnings.append(Text.of("import-doubtful-count", count=doubtful_count))
     if names := [planned.organisation.name for planned in plan.new if planned.has_only_addresses]:
         warnings.append(Text.of("import-no-person-name", names=_join_first(names)))
     return warnings

@@ -46,7 +46,6 @@ cluster-front-open = View the page
 cluster-zone-sure = Change the time zone to “{ $zone }”?
 cluster-zone-effect = Upcoming meetings and deadlines keep their time on the clock: 10:00 stays 10:00, in the new zone. Whoever has a notice gets a correction.
 cluster-zone-unmoved = An open vote is not shortened, and nothing moves into the past: such a moment stays the same and only reads differently.
-cluster-zone-past = Past times will be shown in the new zone. Results and issued minutes do not change.
 cluster-zone-was-now = Was: { $old }
     Will be: { $new }
 cluster-zone-more = And { $count } more.

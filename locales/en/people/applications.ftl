@@ -90,10 +90,10 @@ applicants-invite = Invite applications
 applicants-invite-toast = Forward this invitation
 applicants-invite-copy = Copy this invitation and send it out.
 applicants-invitation = { $cluster } invites you to join
-applicants-invitation-body = The application has { $needs_inn ->
-        [True] five questions. You will need your organisation’s INN
-       *[False] four questions
-    }.
+applicants-invitation-body = Apply by this link.{ $needs_inn ->
+        [True] {" "}You will need your organisation’s INN.
+       *[False] {""}
+    }
 applicants-invitation-website = Without Telegram: { $link }
 application-notice = { $name } asks to join
 application-decide = Accept this application?
@@ -120,12 +120,7 @@ application-match-votes = It will still have one vote.
 application-match-observes = It will remain an observer.
 application-match-former = It has left the cluster, and will return with a vote.
 application-match-former-authority = This public authority has left the cluster. It returns with a vote, unless you press “Bring it back as an observer”.
-application-match-listed = The applicant is already listed for it, and keeps their role.
-application-match-colleague = { $main } remains its main representative.
-application-match-main = { $is_asked ->
-        [True] If accepted as a representative, the applicant becomes the main one.
-       *[False] The applicant will become its main representative.
-    }
+application-match-main = The applicant will become its main representative.
 application-accept = Accept
 application-accept-existing = Accept into this organisation
 application-accept-observer = Accept as an observer

@@ -60,6 +60,7 @@ organisation-not-listed = You are not listed for any organisation.
 organisation-has-nobody = Nobody represents it, so it gets no messages
 organisation-people = Representatives
 organisation-people-button = People
+organisation-edit-phone = Main telephone
 organisation-edit-people = People, phones and emails
 organisation-is-voter = Participant with a vote
 organisation-is-observer = Observer
@@ -204,16 +205,6 @@ directory-organisations = { $count ->
         [one] organisation
        *[other] organisations
     }
-directory-described = Have offers or needs
-directory-people = Represented by
-directory-people-unit = { $count ->
-        [one] person
-       *[other] people
-    }
-directory-without-people = { $count } { $count ->
-        [one] organisation has
-       *[other] organisations have
-    } nobody listed
 directory-search = Name, INN or surname
 directory-found = Found in the register: { $count }
 directory-type-to-search = To search, type a name, an INN or a service.

@@ -6,7 +6,6 @@ staff-person = { $name }{ $email ->
     }
 staff-person-not-signed-in = { staff-person } — has not signed in yet
 staff-former = Former organisers
-staff-summary = They keep the register, call meetings and run ballots.
 staff-not-signed-in = has not signed in yet
 staff-add = Need another organiser?
 staff-erase = Erase data
@@ -54,6 +53,6 @@ staff-you-are-not = You are no longer an organiser
 staff-may-return = Until the new organiser signs in, you can return, for example if their email was mistyped.
 staff-return = Return as an organiser
 staff-cannot-return = Only a current organiser can appoint you again.
-staff-rights = All organisers have the same rights.
+staff-rights = The new organiser will have the same rights as you.
 staff-review = Appoint { $name } as an organiser?
 staff-you-are-in = You are now an organiser of { $cluster }

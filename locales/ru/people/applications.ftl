@@ -90,9 +90,9 @@ applicants-invite = Пригласить подать заявку
 applicants-invite-toast = Перешлите это приглашение
 applicants-invite-copy = Скопируйте это приглашение и разошлите его.
 applicants-invitation = { $cluster } приглашает участников
-applicants-invitation-body = Чтобы вступить, подайте заявку: в ней { $needs_inn ->
-        [True] пять вопросов, понадобится ИНН
-       *[False] четыре вопроса
+applicants-invitation-body = Чтобы вступить, подайте заявку{ $needs_inn ->
+        [True] : понадобится ИНН
+       *[False] {""}
     }.
 applicants-invitation-website = Без Telegram: { $link }
 application-notice = { $name } хочет вступить в кластер
@@ -120,12 +120,7 @@ application-match-votes = У организации останется один 
 application-match-observes = Организация останется наблюдателем.
 application-match-former = Организация выбыла из кластера и вернётся в него с правом голоса.
 application-match-former-authority = Этот орган власти выбыл из кластера. Он вернётся с правом голоса, если не нажать «Вернуть наблюдателем».
-application-match-listed = Заявитель уже указан среди её людей, его роль не изменится.
-application-match-colleague = Её основным представителем останется { $main }.
-application-match-main = { $is_asked ->
-        [True] Если принять заявителя представителем, он станет основным.
-       *[False] Заявитель станет её основным представителем.
-    }
+application-match-main = Заявитель станет её основным представителем.
 application-accept = Принять
 application-accept-existing = Принять в эту организацию
 application-accept-observer = Принять наблюдателем

@@ -60,6 +60,7 @@ organisation-not-listed = Вы не указаны ни в одной орган
 organisation-has-nobody = Представителей нет, и сообщения не приходят
 organisation-people = Представители
 organisation-people-button = Люди
+organisation-edit-phone = Основной телефон
 organisation-edit-people = Люди, телефоны и почта
 organisation-is-voter = Участник с правом голоса
 organisation-is-observer = Наблюдатель
@@ -206,18 +207,6 @@ directory-organisations = { $count ->
         [few] организации
        *[many] организаций
     }
-directory-described = Рассказали о себе
-directory-people = Их представляют
-directory-people-unit = { $count ->
-        [one] человек
-        [few] человека
-       *[many] человек
-    }
-directory-without-people = У { $count } { $count ->
-        [one] организации
-        [few] организаций
-       *[many] организаций
-    } никто не указан
 directory-search = Название, ИНН или фамилия
 directory-found = Найдено в реестре: { $count }
 directory-type-to-search = Чтобы найти, напишите название, ИНН или услугу.

@@ -6,7 +6,6 @@ staff-person = { $name }{ $email ->
     }
 staff-person-not-signed-in = { staff-person } — входа ещё не было
 staff-former = Бывшие организаторы
-staff-summary = Они ведут реестр, созывают собрания и проводят голосования.
 staff-not-signed-in = входа ещё не было
 staff-add = Нужен ещё один организатор?
 staff-erase = Стереть данные
@@ -54,6 +53,6 @@ staff-you-are-not = Вы больше не организатор
 staff-may-return = Пока новый организатор не вошёл, вы можете вернуться — например, если в его почте опечатка.
 staff-return = Вернуться в организаторы
 staff-cannot-return = Назначить вас снова может только действующий организатор.
-staff-rights = У всех организаторов одинаковые права.
+staff-rights = У нового организатора будут те же права, что у вас.
 staff-review = { $name }: назначить организатором?
 staff-you-are-in = Теперь вы организатор: { $cluster }

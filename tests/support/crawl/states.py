@@ -44,7 +44,13 @@ from tests.support.crawl.roles import ABSENT_LISTING, DELETED, LEFT, NEIGHBOUR, 
 from tests.support.crawl.steps import EditField, OpenInvitationLink, State
 from tests.support.plugins import collect_items
 
-_ADD_ORGANISATION = people.NewOrganisation(), "ООО «Преемник»", forms.SubmitForm
+_ADD_ORGANISATION = (
+    people.NewOrganisation(),
+    "ООО «Преемник»",
+    forms.SkipQuestion,
+    forms.ChooseAnswer,
+    forms.SubmitForm,
+)
 _MERGE = people.MergeOrganisations(LEFT, DELETED + 1)
 """The other organisations are on the rolls of open ballots."""
 _CLOSE_MEETINGS = "UPDATE meetings SET closed_at = starts_at WHERE closed_at IS NULL"

@@ -33,7 +33,7 @@ FIXED_FIELDS = {
     "action_achieved_result": "A new item is not done. The road map's scenarios enter it later.",
     "action_done_on": "A new item is not done. The road map's scenarios correct it afterwards.",
     "organisation_same": "It decides whether a record is added at all. A merge corrects it.",
-    "organisation_vote": 'It is asked of a new authority. "Change status" changes it later.',
+    "organisation_vote": '"Change status" changes it later.',
     "poll_kind": "Answers about dates mean nothing in an opinion poll. Such a poll is sent anew.",
     **collect_entries("samples", "FIXED_FIELDS"),
 }

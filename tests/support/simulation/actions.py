@@ -192,7 +192,11 @@ class Actions:
 
     def add_organisation(self, user: int) -> None:
         name = f"ООО «Завод {len(self.model.organisations) + 11}»"
-        reply = self.cluster.fill_in(user, people.NewOrganisation(), name)
+        reply = self.cluster.fill_in(
+            user,
+            people.NewOrganisation(),
+            {"organisation_short_name": name, "organisation_vote": "votes"},
+        )
         if self._agree(reply, user in self.model.staff):
             self.model.organisations[self.cluster.last_id("organisations")] = Organisation(name)
 

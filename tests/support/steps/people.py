@@ -206,6 +206,14 @@ async def open_organisation(
     return await world.presses(person, name, *labels)
 
 
+async def finish_adding(world: World) -> str:
+    """Skip a new organisation's person if that is asked, give it a vote, and press "Add"."""
+    if ru("form-skip") in world.labels(users.ORGANISER):
+        await world.presses(users.ORGANISER, ru("form-skip"))
+    labels = (ru("organisation-vote-votes"), ru("form-send-organisation"))
+    return await world.presses(users.ORGANISER, *labels)
+
+
 async def open_person(
     world: World, organisation: str, *labels: str, person: int = users.ORGANISER
 ) -> str:

@@ -18,7 +18,6 @@ from bot.features.people.applications.models import (
 )
 from bot.features.people.callbacks import Admission
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
-from bot.features.people.listings.rules import find_listing, find_main
 from bot.features.people.models import Listing, ListingRole, Organisation, OrganisationStatus
 from bot.features.people.organisations.views import describe_likely_match, describe_numbers
 from bot.framework.dates import local_day, short_day
@@ -302,13 +301,7 @@ def _is_doubtful(review: ApplicationReview) -> bool:
 
 def _describe_match(review: ApplicationReview, match: Organisation) -> Text:
     """Say which organisation is already there, and what accepting does to it."""
-    main = find_main(review.listings)
-    if find_listing(review.listings, review.application.person_id):
-        effect = Text("application-match-listed")
-    elif main:
-        effect = Text.of("application-match-colleague", main=main.name)
-    else:
-        effect = Text.of("application-match-main", is_asked=str(review.is_further_person))
+    effect = None if review.listings else Text("application-match-main")
     if review.likely_match:
         found = describe_likely_match(review.likely_match)
     else:

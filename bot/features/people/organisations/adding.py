@@ -109,14 +109,14 @@ def _list_and_invite(request: Request, organisation_id: int, answers: Answers) -
     is_shared = is_shared_mailbox(request, details, answers)
     listing_id = list_person(request, organisation_id, role, details, is_shared_mailbox=is_shared)
     listing = request.store.listings.get(listing_id)
-    if listing.has_signed_in or not listing.name:
+    if listing.has_signed_in:
         return show_by_id(request, organisation_id)
-    invitation = invite(request, listing).append_buttons(
+    buttons = [
         find_welcome_button(request, listing),
         Button(Text("application-organisation"), callbacks.ShowOrganisation(organisation_id)),
         Button(Text("organisation-new-another"), callbacks.NewOrganisation()),
-    )
-    return invitation.shown_as(ReplyKind.RECEIPT)
+    ]
+    return screen(*invite(request, listing).blocks, buttons=buttons).shown_as(ReplyKind.RECEIPT)
 
 
 @routes.part(SendToOrganisers)

@@ -107,13 +107,13 @@ def load_view(request: Request, selection: Selection) -> RegisterView:
     counts = {each: len(organisations) for each, organisations in selections.items()}
     address = callbacks.FilterDirectory(selection)
 
-    figures = directory_views.list_public_figures(participants)
+    figures = [directory_views.size_figure(participants)]
     columns: Sequence[Column] = directory_views.MEMBER_COLUMNS
     to_row = directory_views.member_row
     invite = None
     write = None
     if is_staff:
-        figures += directory_views.list_staff_figures(participants, people)
+        figures.append(directory_views.joined_figure(participants, people))
         columns = directory_views.STAFF_COLUMNS
         to_row = directory_views.staff_row
         invite = _find_invite_button(participants, people)

@@ -61,52 +61,21 @@ def name_row(organisation: Organisation) -> Row:
     return Row(organisation.name, link=link, lead=views.avatar(organisation), status=status)
 
 
-def list_public_figures(participants: Sequence[Organisation]) -> list[Figure]:
-    """Count the participants, and those whose cards say what they offer or need."""
+def size_figure(participants: Sequence[Organisation]) -> Figure:
     total = len(participants)
     voting_count = sum(organisation.votes for organisation in participants)
-    note = views.describe_votes(voting_count, total)
     unit = Text.of("directory-organisations", count=total)
-    figures = [Figure(Text("directory-size"), total, unit, note)]
-
-    described_count = 0
-    for organisation in participants:
-        if organisation.details.offers or organisation.details.needs:
-            described_count += 1
-    if described_count:
-        unit = Text.of("of-total", total=total)
-        label = Text("directory-described")
-        figures.append(Figure(label, described_count, unit, done=described_count, total=total))
-    return figures
+    return Figure(Text("directory-size"), total, unit, views.describe_votes(voting_count, total))
 
 
-def list_staff_figures(
+def joined_figure(
     participants: Sequence[Organisation], people: Mapping[int, Sequence[Listing]]
-) -> list[Figure]:
-    """Count the participants of which somebody has signed in, and the people listed for all."""
+) -> Figure:
+    """Count the participants of which somebody has signed in."""
     total = len(participants)
-    joined_count = 0
-    empty_count = 0
-    person_ids: set[int] = set()
-    for organisation in participants:
-        listings = people.get(organisation.id, ())
-        person_ids.update(listing.person_id for listing in listings)
-        if has_anybody_joined(listings):
-            joined_count += 1
-        if not listings:
-            empty_count += 1
-    if not person_ids:
-        return []
-
-    note = None
-    if empty_count:
-        note = Text.of("directory-without-people", count=empty_count)
+    count = sum(has_anybody_joined(people.get(each.id, ())) for each in participants)
     of_total = Text.of("of-total", total=total)
-    people_unit = Text.of("directory-people-unit", count=len(person_ids))
-    return [
-        Figure(Text("directory-joined"), joined_count, of_total, done=joined_count, total=total),
-        Figure(Text("directory-people"), len(person_ids), people_unit, note),
-    ]
+    return Figure(Text("directory-joined"), count, of_total, done=count, total=total)
 
 
 def member_row(organisation: Organisation, people: Sequence[Listing]) -> Row:

@@ -203,6 +203,9 @@ def _in_view(question: Question) -> Question:
 _NAME = questions.text_question(SHORT_NAME, _parse_short_name)
 _INN = questions.optional_text(INN, parse_inn)
 _COMPANY_DETAILS = (
+    _optional_choice(
+        "cluster_role", rules.CLUSTER_ROLES, CLUSTER_ROLE_LABELS, label_prefix="cluster-role"
+    ),
     questions.optional_text(FULL_NAME, reject_contacts(name_parser(300))),
     questions.optional_text(f"{PREFIX}address", line_parser(300)),
     questions.optional_text(f"{PREFIX}ogrn", parse_ogrn),
@@ -216,9 +219,6 @@ _PROFILE = (
         questions.optional_text(
             f"{PREFIX}needs", paragraph_parser(rules.MAX_NEEDS_CHARS), Widget.TEXTAREA
         )
-    ),
-    _optional_choice(
-        "cluster_role", rules.CLUSTER_ROLES, CLUSTER_ROLE_LABELS, label_prefix="cluster-role"
     ),
     questions.optional_text(f"{PREFIX}partner_contact", line_parser(150)),
     questions.optional_text(f"{PREFIX}cluster_share", _parse_percent),

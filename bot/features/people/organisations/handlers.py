@@ -9,7 +9,8 @@ from datetime import timedelta
 from bot.features.people import callbacks
 from bot.features.people.labels import STATUS_LABELS
 from bot.features.people.listings import views as listing_views
-from bot.features.people.listings.rules import find_listing
+from bot.features.people.listings.forms import PHONE
+from bot.features.people.listings.rules import find_listing, find_main
 from bot.features.people.merge_choice import merge_choice_screen
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations import forms, rules, services, views
@@ -23,6 +24,7 @@ from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Loss, Review
 from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
     Editing,
@@ -94,9 +96,14 @@ def _warn_of_edit(_request: Request, organisation: Organisation, answers: Answer
     return []
 
 
-def _list_related_pages(_request: Request, organisation_id: int) -> list[Button]:
+def _list_related_pages(request: Request, organisation_id: int) -> list[Button]:
     """Lead to the telephones, which belong to an organisation's people and not to its form."""
-    return [Button(Text("organisation-edit-people"), callbacks.ShowPeople(organisation_id))]
+    buttons = []
+    main = find_main(request.store.listings.list_for(organisation_id))
+    if main and may_manage_people(request, request.actor.id, organisation_id):
+        buttons.append(Button(Text("organisation-edit-phone"), EditRecord.at(main, PHONE)))
+    buttons.append(Button(Text("organisation-edit-people"), callbacks.ShowPeople(organisation_id)))
+    return buttons
 
 
 ORGANISATION = RecordType[Organisation](
@@ -234,7 +241,7 @@ def show_by_id(request: Request, organisation_id: int) -> Screen:
     return show_organisation(request, ORGANISATION.get(request, organisation_id))
 
 
-def review_status(request: Request, organisation: Organisation, answers: Answers) -> Review:
+def review_status(_request: Request, organisation: Organisation, answers: Answers) -> Review:
     old = str(organisation.status)
     new = answers[forms.STATUS]
     review = Review(

@@ -93,7 +93,7 @@ def _describe(organiser: Organiser) -> Text:
 def show_organisers(request: Request) -> Screen:
     """List the organisers. Members see only their names; staff also get the ways to change them."""
     organisers = request.store.organisers.list_all()
-    heading = Heading(Text("menu-organisers"), summary=Text("staff-summary"))
+    heading = Heading(Text("menu-organisers"))
     page = screen(heading, buttons=[menu_button()], source=callbacks.ShowOrganisers())
     if not request.actor.is_organiser:
         return page.append(Table(organisers, _name_row))
@@ -119,7 +119,7 @@ def show_organisers(request: Request) -> Screen:
     return replace(page, live=page.source).append(
         Table(user_first, to_row),
         Table(former, _former_row, caption=Text("staff-former")),
-        Aside(Callout("neutral", Text("staff-add"), text=Text("staff-rights"), buttons=buttons)),
+        Aside(Callout("neutral", Text("staff-add"), buttons=buttons)),
     )
 
 

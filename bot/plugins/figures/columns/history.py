@@ -15,7 +15,6 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Block,
     Button,
-    Callout,
     Facts,
     Heading,
     Marker,
@@ -27,8 +26,9 @@ from bot.framework.screen import (
     joined,
     screen,
 )
-from bot.plugins.figures.columns import labels, rules, views
+from bot.plugins.figures.columns import labels, rules, services, views
 from bot.plugins.figures.columns.callbacks import ShowValueHistory
+from bot.plugins.figures.columns.card import list_cells
 from bot.plugins.figures.columns.models import NO_YEAR, CellKey, RegisterColumn
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 
@@ -64,7 +64,7 @@ def _was_and_now(label: Value, column: RegisterColumn, change: Change) -> Text:
 
 @routes.page(ShowValueHistory, path="/participants/{}/values")
 def show_value_history(request: Request, organisation: Organisation) -> Screen:
-    """List an organisation's values by year, and all changes, also those of merged duplicates."""
+    """List an organisation's columns, their years, and all changes, also of merged duplicates."""
     repository = request.store.use(RegisterColumnRepository)
     columns = {column.id: column for column in repository.list_all()}
     ids = list_with_duplicates(request, organisation.id)
@@ -87,10 +87,10 @@ def show_value_history(request: Request, organisation: Organisation) -> Screen:
         return entry_row(request, change, "history-edited", [_was_and_now(label, column, change)])
 
     blocks: list[Block] = [Heading(Text("value-history"), summary=organisation.name)]
+    blocks += list_cells(request, organisation, services.load_values(request, [*columns.values()]))
     blocks += _list_years(request, organisation, columns)
     table = Table(entries, to_row, caption=Text("value-history-changes"))
-    unchanged = Callout("neutral", Text("history-none"), text=Text("history-none-hint"))
-    blocks.append(table.or_if_empty(unchanged))
+    blocks.append(table)
     back = Button(Text("form-back"), ShowOrganisation(organisation.id)).as_back()
     return screen(*blocks, buttons=[back], source=ShowValueHistory(organisation.id))
 

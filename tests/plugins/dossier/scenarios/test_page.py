@@ -198,6 +198,7 @@ CASES = {
         "organisation-new",
         filling(
             organisation_short_name="Технопарк",
+            organisation_vote="votes",
             organisation_inn=participant(9).inn,
             organisation_cluster_role=ROLE,
             organisation_address="Томск",

@@ -139,8 +139,9 @@ async def test_cell_is_changed_from_the_card_in_the_chat(
 ) -> None:
     await cluster.execute(f"DELETE FROM register_cells WHERE organisation_id <> {IMPLANT}")
     await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
-    await cluster.presses(ORGANISER, "Взнос")
-    assert ru("column-for-staff") in await cluster.says(ORGANISER, typed)
+    await cluster.presses(ORGANISER, ru("value-history"), "Взнос")
+    card = await cluster.says(ORGANISER, typed)
+    assert (". Взнос" in card) == (value is not None)
     assert await stored(cluster, FEE, IMPLANT) == value
 
     await cluster.says(ORGANISER, "777")  # the question is over

@@ -12,7 +12,7 @@ from tests.plugins.spreadsheet_import.steps import (
 )
 from tests.scenarios.features.people.test_nothing_lost_or_invented import BAD_INN, STATUSES
 from tests.support.labels import ru
-from tests.support.steps.people import register_organisers
+from tests.support.steps.people import finish_adding, register_organisers
 from tests.support.users import ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
@@ -99,10 +99,10 @@ async def test_the_task_of_a_doubtful_row_adds_it_without_typing(
         browser = await telegram_user_browser(cluster, ORGANISER)
         await browser.opens("/tasks")
         await browser.presses(ru("organisation-new"))
-        await browser.fills()
+        await browser.fills(organisation_vote="votes")
     else:
         await cluster.presses(ORGANISER, ru("menu-tasks"), ru("organisation-new"))
-        await cluster.presses(ORGANISER, ru("form-send-organisation"))
+        await finish_adding(cluster)
     assert await cluster.rows(STATUSES) == [("АО «Луч»", "votes"), ("Роснано", "votes")]
     assert "Роснано" not in await cluster.says(ORGANISER, "/desk")
 
@@ -210,7 +210,7 @@ async def test_the_first_page_warns_of_each_doubt_once(cluster: World) -> None:
     first_page = cluster.screen(ORGANISER)
     assert ru("import-is-subheading") in first_page
     assert "Не удалось прочитать 1 значение" in first_page
-    assert "Адресов с несколькими именами: 1" in first_page
+    assert ru("import-questions", count=1) in first_page
 
 
 async def test_a_preview_folds_no_meaning_warning_or_question(cluster: World) -> None:

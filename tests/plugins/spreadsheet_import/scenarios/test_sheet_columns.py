@@ -159,7 +159,7 @@ async def test_another_unit_outside_the_heading_is_asked_about(
 ) -> None:
     await import_list(cluster, FIRST_LIST)
     preview = await paste_list(cluster, text)
-    assert has_text(preview, "import-column-questions", count=1) == bool(answers)
+    assert has_text(preview, "import-questions", count=1) == bool(answers)
 
     labels = [ru(f"import-column-{answer}", year="2026") for answer in answers]
     await cluster.presses(ORGANISER, *labels, ru("import-confirm"))
@@ -169,7 +169,7 @@ async def test_another_unit_outside_the_heading_is_asked_about(
 @pytest.mark.parametrize("note", ["тыс. руб.", "Все суммы в тысячах рублей"])
 async def test_a_new_column_gets_the_unit_from_outside_its_heading(cluster: World, note: str):
     preview = await paste_list(cluster, f"{note};;\nНазвание;Выручка 2025;Доля\nЛад;1500;5%")
-    assert has_text(preview, "import-column-questions", count=1)
+    assert has_text(preview, "import-questions", count=1)
     await cluster.presses_keys(ORGANISER, "import-column-take-unit", "import-confirm")
 
     await paste_list(cluster, "Название;Выручка 2026, млн руб.\nЛад;2")

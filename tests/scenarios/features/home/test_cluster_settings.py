@@ -18,7 +18,7 @@ from bot.framework.request import Context
 from bot.runtime.workers.monitor import find_current_problems
 from bot.sandbox.demo.cluster import start_and_consent
 from storage.store import Store
-from tests.support.labels import ru
+from tests.support.labels import en, ru
 from tests.support.steps import absentee, assembly, minutes
 from tests.support.steps.announcements import schedule_announcement
 from tests.support.steps.meetings import call_meeting, open_meeting, set_up_members
@@ -82,8 +82,7 @@ async def test_the_first_organiser_goes_from_the_link_to_the_form(new_world: Wor
     await world.says(ORGANISER, "/menu")
     await world.presses(ORGANISER, ru("checklist-describe-cluster"))
     await world.says(ORGANISER, "Агрокластер", "Almaty", "ТОО «Дала»", "Алматы, пр. Абая, 1")
-    await world.presses(ORGANISER, ru("label-cluster_country"))
-    await world.says(ORGANISER, "Казахстан")
+    assert "Страна: Казахстан" in world.screen(ORGANISER)
     saved = await world.presses(ORGANISER, ru("record-save"))
 
     assert "Кластер описан" in saved
@@ -93,6 +92,37 @@ async def test_the_first_organiser_goes_from_the_link_to_the_form(new_world: Wor
     assert (calendar.country, calendar.zone.key) == ("KZ", "Asia/Almaty")
     assert "ТОО «Дала»" in await world.starts(STRANGER)
     assert await list_problem_codes(world) == set()
+
+
+@pytest.mark.parametrize(
+    ("given", "city", "picked", "expected"),
+    [
+        ({}, "London", "", ("United Kingdom", "GB", "en", False)),
+        ({}, "Moscow", "", ("Russia", "RU", "en", True)),
+        ({}, "London", "Ireland", ("Ireland", "IE", "en", False)),
+        ({"country": "RU", "default_language": "ru"}, "London", "", ("Russia", "RU", "ru", True)),
+    ],
+)
+async def test_the_first_organisers_answers_give_the_language_and_country(
+    tmp_path: Path, given: dict[str, str], city: str, picked: str, expected: tuple[object, ...]
+) -> None:
+    world = await start_for_the_first_time(tmp_path, organisers=(), **UNDESCRIBED, **given)
+    try:
+        await world.starts(ORGANISER, await make_link_code(world))
+        await world.presses(ORGANISER, "English", en("consent-agree"))
+        review = await world.says(ORGANISER, "Thames Medtech", city, "Thames Ltd", "1 High Street")
+        if picked:
+            await world.presses(ORGANISER, en("label-cluster_country"))
+            review = await world.says(ORGANISER, picked)
+        await world.presses(ORGANISER, en("record-save"))
+
+        country_name, *settings = expected
+        assert f"Country: {country_name}" in review
+        assert "Language: " in review
+        cluster = world.app.context.cluster.get()
+        assert [cluster.country, cluster.language, cluster.requires_identifiers] == settings
+    finally:
+        await world.close()
 
 
 async def test_somebody_in_the_organisers_setting_is_led_to_the_form(tmp_path: Path) -> None:
@@ -183,7 +213,8 @@ async def test_with_only_mail_the_link_leads_to_the_form_on_the_website(tmp_path
             cluster_operator="АНО «Север»",
             cluster_address="Мурманск",
         )
-        assert "Кластер описан" in page.text
+        assert "Россия" in page.text
+        assert "Кластер описан" in await page.presses(ru("record-save"))
         assert world.app.context.zone.key == "Europe/Moscow"
         assert "Север" in await site.new_client().opens("/login")
     finally:

@@ -100,7 +100,7 @@ async def test_my_tasks_of_an_empty_cluster_are_the_first_steps(world: World) ->
 
 async def test_menu_of_an_empty_cluster_has_both_ways_to_gather_participants(world: World) -> None:
     await start_and_consent(world, ORGANISER)
-    assert ru("checklist-add-hint") in await world.says(ORGANISER, "/menu")
+    assert ru("checklist-add", count=0) in await world.says(ORGANISER, "/menu")
     assert world.labels(ORGANISER)[:2] == [ru("applicants-invite"), ru("organisation-new")]
 
 

@@ -2,13 +2,19 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
 
 from tests.support.labels import ru
-from tests.support.steps.people import open_organisation, register_organisers
-from tests.support.users import ORGANISER, add_accounts
+from tests.support.steps.people import (
+    admit_organisation,
+    finish_adding,
+    open_organisation,
+    register_organisers,
+)
+from tests.support.users import ORGANISER, STRANGER, add_accounts, participant
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World, make_settings
 
@@ -31,14 +37,48 @@ async def begin(world: World, text: str) -> str:
     return await world.says(ORGANISER, text)
 
 
-async def test_a_line_gives_the_organisation_and_its_person(cluster: World) -> None:
-    review = await begin(cluster, LINE)
+@pytest.mark.essential
+@pytest.mark.parametrize("messages", [[LINE], LINE.split(", ", 1)])
+async def test_six_actions_lead_to_the_directors_invitation(
+    cluster: World, messages: list[str]
+) -> None:
+    await admit_organisation(cluster, participant(2))
+    await cluster.says(ORGANISER, "/menu")
+    before = (ru("menu-participants"), ru("organisation-new"))
+    after = (ru("organisation-vote-votes"), ADD)
+    assert len([*before, *messages, *after]) <= 6
+
+    await cluster.presses(ORGANISER, *before)
+    await cluster.says(ORGANISER, *messages)
+    invitation = await cluster.presses(ORGANISER, *after)
+
+    assert (await cluster.rows(f"{PEOPLE} ORDER BY listings.id"))[1:] == SAVED
+    [code] = re.findall(r"start=([\w-]+)", invitation)
+    await cluster.presses(ORGANISER, ru("application-organisation"))
+    assert ru("listing-add") in cluster.labels(ORGANISER)
+    await cluster.starts(STRANGER, code)
+    joined = await cluster.presses(STRANGER, ru("consent-agree"), ru("invitation-take"))
+    assert "Центр развития кластеров" in joined
+
+
+@pytest.mark.parametrize("status", ["observes", "votes"])
+async def test_the_vote_is_asked_and_shown_on_the_review(cluster: World, status: str) -> None:
+    assert "право голоса?" in await begin(cluster, LINE)
+    review = await cluster.presses(ORGANISER, ru(f"organisation-vote-{status}"))
+    assert ru(f"organisation-vote-{status}") in review
     assert "Представитель: Осипов Кирилл Данилович" in review
     assert "Не вошло" not in review
-    assert "osipov@crk.example" in await cluster.presses(
-        ORGANISER, ADD, ru("organisation-people-button"), "Осипов"
-    )
-    assert await cluster.rows(PEOPLE) == SAVED
+    await cluster.presses(ORGANISER, ADD)
+    assert await cluster.rows("SELECT status FROM organisations") == [(status,)]
+
+
+async def test_the_page_proposes_no_vote_and_has_no_public_contact(cluster: World) -> None:
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    await browser.opens("/participants")
+    await browser.presses(ru("organisation-new"))
+    assert "organisation_partner_contact" not in browser.input_form.inputs
+    await browser.fills(organisation_short_name="Технопарк")
+    assert await cluster.rows(NAMES) == []
 
 
 @pytest.mark.parametrize("is_one_line", [False, True])
@@ -48,7 +88,7 @@ async def test_the_page_takes_the_person_too(cluster: World, is_one_line: bool) 
     await browser.presses(ru("organisation-new"))
     name, person, email, phone = LINE.split(", ")
     if is_one_line:
-        await browser.fills(organisation_short_name=LINE)
+        await browser.fills(organisation_short_name=LINE, organisation_vote="votes")
         assert await cluster.rows(NAMES) == []
         await browser.fills()
     else:
@@ -57,7 +97,9 @@ async def test_the_page_takes_the_person_too(cluster: World, is_one_line: bool) 
             listing_name=person,
             listing_email=email,
             listing_phone=phone,
+            organisation_vote="votes",
         )
+    assert "start=" in browser.text
     assert await cluster.rows(PEOPLE) == SAVED
 
 
@@ -66,7 +108,9 @@ async def test_unused_words_are_shown_before_anything_is_saved(cluster: World) -
     browser = await telegram_user_browser(cluster, ORGANISER)
     await browser.opens("/participants")
     await browser.presses(ru("organisation-new"))
-    assert "аренда лабораторий" in await browser.fills(organisation_short_name=text)
+    assert "аренда лабораторий" in await browser.fills(
+        organisation_short_name=text, organisation_vote="votes"
+    )
     assert await cluster.rows(NAMES) == []
     await browser.presses(ADD)
     assert await cluster.rows(NAMES) == [("Технопарк",)]
@@ -75,26 +119,27 @@ async def test_unused_words_are_shown_before_anything_is_saved(cluster: World) -
 async def test_an_unclear_name_is_asked_and_the_person_is_kept(cluster: World) -> None:
     assert ru("organisation-name-unclear") in await begin(cluster, LINE.partition(", ")[2])
     await cluster.says(ORGANISER, "Центр развития кластеров")
-    await cluster.presses(ORGANISER, ADD)
+    await finish_adding(cluster)
     assert await cluster.rows(PEOPLE) == SAVED
 
 
 async def test_a_known_address_under_another_name_is_asked_about(cluster: World) -> None:
     await begin(cluster, LINE)
-    await cluster.presses(ORGANISER, ADD)
+    await finish_adding(cluster)
     await begin(cluster, "ООО «Лад», Ким Олег, osipov@crk.example")
-    assert "общий ящик" in await cluster.presses(ORGANISER, ADD)
+    assert "общий ящик" in await finish_adding(cluster)
     await cluster.presses(ORGANISER, ru("listing-holder-shared_mailbox"), ADD)
     assert ("ООО «Лад»", "Ким Олег", "main", None) in await cluster.rows(PEOPLE)
 
 
 async def test_a_typed_message_fills_the_form_but_spares_an_earlier_draft(cluster: World) -> None:
     await cluster.says(ORGANISER, LINE)
-    assert "Осипов" in await cluster.presses(ORGANISER, ru("organisation-add-typed"))
+    await cluster.presses(ORGANISER, ru("organisation-add-typed"))
     await cluster.says(ORGANISER, "/menu", "ООО «Лад»")
     offer = await cluster.presses(ORGANISER, ru("organisation-add-typed"))
     assert ru("form-draft-found") in offer
-    await cluster.presses(ORGANISER, cluster.labels(ORGANISER)[0], ADD)
+    await cluster.presses(ORGANISER, cluster.labels(ORGANISER)[0])
+    await finish_adding(cluster)
     assert await cluster.rows(PEOPLE) == SAVED
 
 

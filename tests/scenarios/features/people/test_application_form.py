@@ -196,7 +196,7 @@ async def test_forwarded_invitation_leads_to_a_form_whose_examples_work(
     await world.says(ORGANISER, "/menu")
     invitation = await world.presses(ORGANISER, ru("applicants-invite"))
     assert world.labels(ORGANISER) == []
-    assert "пять вопросов" in invitation
+    assert "понадобится ИНН" in invitation
 
     await world.starts(person, re.findall(r"start=(\w+)", invitation)[0])
     await world.presses(person, label("consent-agree"))

@@ -31,6 +31,7 @@ from tests.support.steps.people import (
     add_colleague,
     admit_organisation,
     as_organiser,
+    finish_adding,
     list_by_email,
     list_people,
     open_organisation,
@@ -141,7 +142,7 @@ async def test_whether_a_further_person_votes_is_asked(cluster: EmailWorld, pers
 
     page = await telegram_user_browser(cluster, person)
     await page.opens("/participants/1")
-    await page.presses(ru("listing-add-short"))
+    await page.presses(ru("listing-add"))
     assert not re.search(r'name="listing_role"[^>]* checked', page.html)
     await page.fills(listing_name="Вера Лунина")
     assert "listing_role" in page.errors
@@ -374,7 +375,7 @@ async def asked(cluster: EmailWorld) -> EmailWorld:
     """Staff have entered Kim, of another organisation, with Orlova's address."""
     await open_organisation(cluster, ru("organisation-new"))
     await cluster.says(ORGANISER, LUCH)
-    await cluster.presses(ORGANISER, ru("form-send-organisation"))
+    await finish_adding(cluster)
     question = await add_person(cluster, LUCH, f"Ким Олег, {ORLOVAS_EMAIL}")
     assert f"уже записан за другим именем: {ORLOVA}" in question
     assert await list_people(cluster, LUCH) == []
@@ -558,13 +559,12 @@ async def test_everybody_is_welcomed_once_and_the_email_proves_nothing(cluster: 
     )
 
 
-async def test_the_welcome_is_sent_again_to_the_ticked_ones(cluster: EmailWorld) -> None:
+async def test_a_welcome_that_was_sent_is_only_offered_for_repeating(cluster: EmailWorld) -> None:
     await list_by_email(cluster, "Ким Олег", "kim@example.org", organisation=LUCH)
-    await open_organisation(cluster, ru("directory-invite"), ru("welcome-everybody", count=2))
-    review = await cluster.presses(ORGANISER, ru("welcome-ticked"), "Ким Олег", ru("form-complete"))
-    assert ru("welcome-body") in review
-    await cluster.presses(ORGANISER, ru("form-send-welcome"))
-    assert [len(emails_to(cluster, each)) for each in (ORLOVAS_EMAIL, "kim@example.org")] == [1, 2]
+    await open_person(cluster, LUCH, "Ким Олег", ru("welcome-send"))
+    assert ru("welcome-send") not in await cluster.all_labels(ORGANISER)
+    await cluster.presses(ORGANISER, ru("welcome-again"))
+    assert len(emails_to(cluster, "kim@example.org")) == 2
 
 
 async def test_somebody_listed_during_a_ballot_hears_of_it_once(
@@ -572,9 +572,8 @@ async def test_somebody_listed_during_a_ballot_hears_of_it_once(
 ) -> None:
     await send_vote(cluster)
     await add_person(cluster, LAD, "Ким Олег, kim@example.org")
-    await cluster.presses(ORGANISER, ru("form-send-welcome"))
-    welcome, notice = emails_to(cluster, "kim@example.org")
-    assert "Ждём вашего ответа" in welcome
+    await cluster.presses(ORGANISER, ru("welcome-send"))
+    _welcome, notice = emails_to(cluster, "kim@example.org")
     assert QUESTION in notice
 
 

@@ -9,7 +9,7 @@ import pytest
 from bot.framework.request import Request
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.labels import ru
-from tests.support.steps.people import add_by_name, as_organiser, register_organisers
+from tests.support.steps.people import add_by_name, as_organiser, finish_adding, register_organisers
 from tests.support.users import APPLICANT, ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
@@ -42,11 +42,11 @@ async def test_adding_by_hand_asks_too(
         browser = await telegram_user_browser(cluster, ORGANISER)
         await browser.opens("/participants")
         await browser.presses(ru("organisation-new"))
-        await browser.fills(organisation_short_name="Медлуч")
+        await browser.fills(organisation_short_name="Медлуч", organisation_vote="votes")
         await browser.fills(organisation_same=label.rpartition("-")[2])
     else:
         await begin_organisation(cluster, "Медлуч")
-        question = await cluster.presses(ORGANISER, ru("form-send-organisation"))
+        question = await finish_adding(cluster)
         assert "Возможно, это АО НПО Медлуч" in question
         await cluster.presses(ORGANISER, ru(label), ru("form-send-organisation"))
     assert len(await cluster.rows(STATUSES)) == count
@@ -134,7 +134,7 @@ async def test_a_mistyped_kpp_is_reported(cluster: World, numbers: str) -> None:
 @pytest.mark.parametrize("name", ["Министерство промышленности", "Технический университет"])
 async def test_adding_by_hand_takes_no_role_or_vote_from_the_name(cluster: World, name: str):
     await begin_organisation(cluster, name)
-    await cluster.presses(ORGANISER, ru("form-send-organisation"))
+    await finish_adding(cluster)
 
     sql = f"SELECT cluster_role, status FROM organisations WHERE short_name = '{name}'"
     assert await cluster.rows(sql) == [(None, "votes")]

@@ -17,6 +17,7 @@ from tests.support.steps.people import (
     add_colleague,
     admit_organisation,
     change_status,
+    finish_adding,
     list_by_email,
     list_people,
     open_organisation,
@@ -55,16 +56,16 @@ async def test_a_name_is_enough_to_add_a_voting_organisation(world: World) -> No
     await register_organisers(world)
     await open_organisation(world, ru("organisation-new"))
     await world.says(ORGANISER, "ООО «Лад»")
-    card = await world.presses(ORGANISER, ru("form-send-organisation"))
+    card = await finish_adding(world)
     assert ru("organisation-is-voter") in card
-    assert "никто не указан" in card
+    assert ru("organisation-has-nobody") in card
 
 
 async def test_a_name_pasted_in_two_languages_is_not_glued_together(cluster: World) -> None:
     full_name = "Общество с ограниченной ответственностью «Лад»"
     await open_organisation(cluster, ru("organisation-new"))
     await cluster.says(ORGANISER, f"{full_name}\nCompany Name Lad LLC")
-    await cluster.presses(ORGANISER, ru("form-send-organisation"))
+    await finish_adding(cluster)
     assert ("ООО «Лад»", full_name) in await cluster.rows(
         "SELECT short_name, full_name FROM organisations"
     )
@@ -96,7 +97,7 @@ async def test_pasted_details_fill_the_form(cluster: World) -> None:
     firm = participant(4)
     await open_organisation(cluster, ru("organisation-new"))
     await cluster.says(ORGANISER, f"{firm.short_name}\nИНН {firm.inn}\nОГРН {firm.ogrn}")
-    card = await cluster.presses(ORGANISER, ru("form-send-organisation"))
+    card = await finish_adding(cluster)
     assert f"ИНН {firm.inn}" in card
     assert f"ОГРН {firm.ogrn}" in card
 
@@ -108,7 +109,7 @@ async def test_pasted_details_fill_the_form(cluster: World) -> None:
 async def test_an_organisation_is_not_added_twice(cluster: World, name: str) -> None:
     await open_organisation(cluster, ru("organisation-new"))
     await cluster.says(ORGANISER, name)
-    await cluster.presses(ORGANISER, ru("form-send-organisation"))
+    await finish_adding(cluster)
     assert "уже есть: ООО «Обь-Имплант»" in cluster.alert(ORGANISER) + cluster.screen(ORGANISER)
     assert len(await cluster.rows(STATUSES)) == 2
 
@@ -164,18 +165,6 @@ async def test_others_see_only_the_main_representatives_name(cluster: World) -> 
     assert "Напарник" not in card
     assert "+7" not in card
     assert ru("record-edit") not in await cluster.all_labels(BORIS)
-
-
-@pytest.mark.parametrize("status", ["observes", "votes"])
-async def test_the_vote_of_an_authority_added_by_hand_is_asked(cluster: World, status: str) -> None:
-    await open_organisation(cluster, ru("organisation-new"))
-    assert "нажмите «Роль»" in await cluster.says(ORGANISER, "Министерство промышленности")
-    question = await cluster.presses(ORGANISER, "Роль", ru("cluster-role-authority"))
-    assert "Наблюдателем или с правом голоса?" in question
-    await cluster.presses(
-        ORGANISER, ru(f"organisation-vote-{status}"), ru("form-send-organisation")
-    )
-    assert await cluster.rows("SELECT status FROM organisations WHERE id = 3") == [(status,)]
 
 
 # Status

@@ -38,7 +38,7 @@ from tests.support.steps.accounts import open_world_with_mail
 from tests.support.steps.callbacks import press_old
 from tests.support.steps.groups import TITLE, connect_group
 from tests.support.steps.minutes import issue_minutes, person_id, review_minutes
-from tests.support.steps.people import list_by_email, submit_applications
+from tests.support.steps.people import submit_applications
 from tests.support.steps.records import wait
 from tests.support.steps.roadmap import NOBODY, add_item
 from tests.support.users import ORGANISER
@@ -192,11 +192,6 @@ async def appoint(author: Reviewing) -> None:
     await submit(people.ChooseOrganiser(), author, staff_known=await person_id(author.world, CHAIR))
 
 
-async def welcome(author: Reviewing) -> None:
-    await list_by_email(author.world, "Анна Орлова", "orlova@example.org")
-    await submit(people.WelcomeTicked(), author)
-
-
 NEWCOMER = {"listing_name": "Анна Орлова", "listing_email": "orlova@example.org"}
 CASES = [
     ("notice", partial(create, "inbox_answer")),
@@ -251,7 +246,6 @@ CASES = [
     ),
     ("listing ended", partial(submit, people.ReplaceListing(1), **NEWCOMER)),
     ("organiser added", appoint),
-    ("welcome", welcome),
 ]
 """A kind, and the steps that send it. The tests of every record type cover the other notices."""
 

@@ -238,7 +238,7 @@ async def test_a_milestone_is_moved_by_two_weeks(cluster: World):
 
 async def test_editing_a_message_mends_the_organisation_that_was_read_from_it(cluster: World):
     text = "ООО «СибМедТех», директор Иванов Сергей Петрович, ivanov@example.org"
-    await start(cluster, text, ru("organisation-add-typed"))
+    await start(cluster, text, ru("organisation-add-typed"), ru("organisation-vote-votes"))
     review = await edit_message(cluster, text, text.replace("Иванов", "Иванцов"))
     assert "Иванцов Сергей Петрович" in review
 

@@ -21,7 +21,7 @@ import-source-missing = A file or the text of the list is needed.
 import-paste-too-long = <b>This part was not added: the list is too long for a text.</b> Send it as a file.
 
 import-reading = Reading the list
-import-reading-details = This usually takes a few seconds. Nothing is saved yet.
+import-reading-details = It usually takes a few seconds.
 import-show = Show result
 import-unreadable-broken = The file cannot be read
 import-unreadable-broken-body = Open it in Excel, save it as an Excel workbook (.xlsx) and send it again.
@@ -59,11 +59,7 @@ import-unread = { $count } { $count ->
         [one] value
        *[other] values
     } could not be read. Whatever the cards then lack becomes a task for the organisers.
-import-likely-count = Check { $count } possible { $count ->
-        [one] duplicate
-       *[other] duplicates
-    } below.
-import-what-follows = Nothing is saved yet. Importing sends nothing to anybody.
+import-what-follows = Nothing is saved yet.
 import-nothing-new = There is nothing new to import.
 import-sheet = Sheet
 import-columns = Columns
@@ -72,10 +68,6 @@ import-column = { $title } → { $meaning }
 import-first-values = First values
 import-far-off = Unlike the other values
 import-far-off-count = Numbers that are hundreds of times off the others in their column: { $count }. Check their units.
-import-doubtful-count = { $count } { $count ->
-        [one] row looks
-       *[other] rows look
-    } like a subheading or a signature. If any is a participant, say so below.
 import-doubtful = A participant, or a subheading?
 import-is-subheading = It will be left out, with a task to check it.
 import-is-participant = It will be imported as a participant.
@@ -88,8 +80,6 @@ import-is-other-organisation = Taken as another one. It is added separately.
 import-is-undecided = Without an answer it is added as an observer, with a task to check it.
 import-make-same-organisation = The same one
 import-make-other-organisation = Another one
-import-shared-count = Addresses with several names: { $count }. Check them below.
-import-shared-brief = Addresses with several names: { $count }
 import-shared = The same person, or a shared mailbox?
 import-shared-row = { $email }: { $names }
 import-is-shared = Taken as a shared mailbox. It gets the emails, and the people join by invitation.
@@ -200,10 +190,10 @@ import-new-columns = { $count ->
     }: { $names }
 import-new-columns-body = Only organisers see the values in such columns.
 import-confirm-without-columns = Import without new columns
-import-column-questions = Answer { $count } { $count ->
+import-questions = See { $count } { $count ->
         [one] question
        *[other] questions
-    } about columns below. Without an answer a column is left out.
+    } below before you import.
 import-other-columns = The other columns
 import-column-label = “{ $label }”
 import-column-years = { $label } for the { $count ->

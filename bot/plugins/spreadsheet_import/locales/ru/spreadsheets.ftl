@@ -21,7 +21,7 @@ import-source-missing = Нужен файл или текст списка.
 import-paste-too-long = <b>Эта часть не добавлена: для текста список слишком длинный.</b> Пришлите его файлом.
 
 import-reading = Читаем список
-import-reading-details = Обычно это занимает несколько секунд. Пока ничего не сохранено.
+import-reading-details = Обычно это занимает несколько секунд.
 import-show = Показать результат
 import-unreadable-broken = Файл не читается
 import-unreadable-broken-body = Откройте его в Excel, сохраните как «Книга Excel (.xlsx)» и пришлите ещё раз.
@@ -61,12 +61,7 @@ import-unread = Не удалось прочитать { $count } { $count ->
         [few] значения
        *[many] значений
     }. Всё, чего из-за этого не хватит в карточках, попадёт в задачи организаторов.
-import-likely-count = Ниже { $count } { $count ->
-        [one] возможный повтор
-        [few] возможных повтора
-       *[many] возможных повторов
-    }: проверьте, та ли это организация.
-import-what-follows = Пока ничего не сохранено. При загрузке никому ничего не отправляется.
+import-what-follows = Пока ничего не сохранено.
 import-nothing-new = Загружать нечего: в списке нет ничего нового.
 import-sheet = Лист
 import-columns = Столбцы
@@ -75,11 +70,6 @@ import-column = { $title } → { $meaning }
 import-first-values = Первые значения
 import-far-off = Не похожи на остальные значения
 import-far-off-count = Чисел, которые в сотни раз отличаются от остальных в столбце: { $count }. Проверьте единицы измерения.
-import-doubtful-count = { $count } { $count ->
-        [one] строка похожа
-        [few] строки похожи
-       *[many] строк похожи
-    } на подзаголовок или подпись. Если там есть участники, отметьте их ниже.
 import-doubtful = Участник или подзаголовок?
 import-is-subheading = Строка не загрузится, останется задача это проверить.
 import-is-participant = Строка загрузится как участник.
@@ -92,8 +82,6 @@ import-is-other-organisation = Считаем, что другая. Она до�
 import-is-undecided = Без ответа она добавится наблюдателем, с задачей это проверить.
 import-make-same-organisation = Та же самая
 import-make-other-organisation = Это другая
-import-shared-count = Адресов с несколькими именами: { $count }. Проверьте их ниже.
-import-shared-brief = Адресов с несколькими именами: { $count }
 import-shared = Один человек или общий ящик?
 import-shared-row = { $email }: { $names }
 import-is-shared = Считаем, что это общий ящик. Письма идут на него, а люди входят по приглашениям.
@@ -205,11 +193,11 @@ import-new-columns = { $count ->
     }: { $names }
 import-new-columns-body = Значения в таких столбцах видят только организаторы.
 import-confirm-without-columns = Загрузить без новых столбцов
-import-column-questions = Ниже { $count } { $count ->
+import-questions = Ниже { $count } { $count ->
         [one] вопрос
         [few] вопроса
        *[many] вопросов
-    } о столбцах. Без ответа столбец не загрузится.
+    }: посмотрите до загрузки.
 import-other-columns = Остальные столбцы
 import-column-label = «{ $label }»
 import-column-years = { $label } за { $years } { $count ->
