@@ -150,11 +150,11 @@ class Settings(BaseSettings):
     country: validators.Country = Field(
         "RU", description="a two-letter ISO 3166 code such as RU or KZ"
     )
-    """The initial country, whose weekends and public holidays apply to deadlines and quiet hours.
-    Начальная страна, по выходным и праздникам которой считаются сроки, например RU или KZ."""
+    """The initial country, for holidays. If unset, the set-up form proposes the time zone's.
+    Начальная страна для праздников: RU, KZ… Не задана: при настройке предложим страну пояса."""
     default_language: Literal["ru", "en"] = Field("ru", description="ru or en")
-    """The initial language for people whose own is unknown.
-    Начальный язык для тех, чей язык неизвестен: ru или en."""
+    """The initial common language. If unset, the set-up form proposes the first organiser's.
+    Начальный общий язык: ru или en. Не задан: при настройке предложим язык организатора."""
     operator_name: str = Field("", max_length=300, description="up to 300 characters")
     """The operator of personal data, until one is stored. Empty: the first organiser is asked.
     Оператор персональных данных, пока он не сохранён в базе. Пусто: укажет первый организатор."""

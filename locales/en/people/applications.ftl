@@ -120,7 +120,10 @@ application-match-votes = It will still have one vote.
 application-match-observes = It will remain an observer.
 application-match-former = It has left the cluster, and will return with a vote.
 application-match-former-authority = This public authority has left the cluster. It returns with a vote, unless you press “Bring it back as an observer”.
-application-match-main = The applicant will become its main representative.
+application-match-main = { $is_asked ->
+        [True] If accepted as a representative, the applicant becomes the main one.
+       *[False] The applicant will become its main representative.
+    }
 application-accept = Accept
 application-accept-existing = Accept into this organisation
 application-accept-observer = Accept as an observer

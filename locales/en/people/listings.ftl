@@ -12,7 +12,10 @@ listing-make-main = Make main
 listing-erase = Erase personal data
 listing-own-addresses = My addresses
 listing-add-email = Enter my email
-listing-added = { $name } is now listed.
+listing-added = { $name } is now listed.{ $gets_email ->
+        [True] {""}
+       *[False] {" "}They will get no emails, so pass on an invitation.
+    }
 listing-is-main = { $name } is now the main representative.
 listing-is-over = This person is no longer listed for the organisation.
 listing-not-yours = Only the organisation’s main representative or an organiser can change its people.

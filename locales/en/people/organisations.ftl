@@ -33,7 +33,6 @@ organisation-email-prompt = <b>Representative’s email</b>
 organisation-phone-prompt = <b>Representative’s telephone</b>
 organisation-position-prompt = <b>Representative’s position</b>
 likely-match = <b>This may be { $name }</b> ({ $reasons }).
-likely-reasons = { $first }; { $second }
 likely-former-name = formerly { $value }
 likely-similar-name = almost the same name
 likely-other-legal-form = the same name with another legal form

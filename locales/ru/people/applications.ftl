@@ -120,7 +120,10 @@ application-match-votes = У организации останется один 
 application-match-observes = Организация останется наблюдателем.
 application-match-former = Организация выбыла из кластера и вернётся в него с правом голоса.
 application-match-former-authority = Этот орган власти выбыл из кластера. Он вернётся с правом голоса, если не нажать «Вернуть наблюдателем».
-application-match-main = Заявитель станет её основным представителем.
+application-match-main = { $is_asked ->
+        [True] Если принять заявителя представителем, он станет основным.
+       *[False] Заявитель станет её основным представителем.
+    }
 application-accept = Принять
 application-accept-existing = Принять в эту организацию
 application-accept-observer = Принять наблюдателем

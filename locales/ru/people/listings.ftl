@@ -12,7 +12,10 @@ listing-make-main = Сделать основным
 listing-erase = Стереть данные
 listing-own-addresses = Мои адреса
 listing-add-email = Указать свою почту
-listing-added = { $name } теперь в списке.
+listing-added = { $name } теперь в списке.{ $gets_email ->
+        [True] {""}
+       *[False] {" "}Писем не будет: передайте человеку приглашение.
+    }
 listing-is-main = { $name } теперь основной представитель.
 listing-is-over = Этого человека больше нет в списке организации.
 listing-not-yours = Список людей меняет основной представитель организации или организатор.

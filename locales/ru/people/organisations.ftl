@@ -33,7 +33,6 @@ organisation-email-prompt = <b>Почта представителя</b>
 organisation-phone-prompt = <b>Телефон представителя</b>
 organisation-position-prompt = <b>Должность представителя</b>
 likely-match = <b>Возможно, это { $name }</b> ({ $reasons }).
-likely-reasons = { $first }; { $second }
 likely-former-name = прежнее название — { $value }
 likely-similar-name = почти то же название
 likely-other-legal-form = то же название с другой правовой формой

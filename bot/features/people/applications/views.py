@@ -18,6 +18,7 @@ from bot.features.people.applications.models import (
 )
 from bot.features.people.callbacks import Admission
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
+from bot.features.people.listings.rules import find_listing, find_main
 from bot.features.people.models import Listing, ListingRole, Organisation, OrganisationStatus
 from bot.features.people.organisations.views import describe_likely_match, describe_numbers
 from bot.framework.dates import local_day, short_day
@@ -301,7 +302,10 @@ def _is_doubtful(review: ApplicationReview) -> bool:
 
 def _describe_match(review: ApplicationReview, match: Organisation) -> Text:
     """Say which organisation is already there, and what accepting does to it."""
-    effect = None if review.listings else Text("application-match-main")
+    effect = None
+    listings = review.listings
+    if not (find_main(listings) or find_listing(listings, review.application.person_id)):
+        effect = Text.of("application-match-main", is_asked=str(review.is_further_person))
     if review.likely_match:
         found = describe_likely_match(review.likely_match)
     else:

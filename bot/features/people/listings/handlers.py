@@ -290,7 +290,8 @@ def submit_replacement(request: Request, listing: Listing, answers: Answers) -> 
 def _show_listed(request: Request, listing_id: int) -> Screen:
     """Show the new card, unless the user has just handed over their own place."""
     listing = request.store.listings.get(listing_id)
-    done = Text.of("listing-added", name=views.title(listing))
+    gets_email = bool(listing.email) and EMAIL in request.app.channels
+    done = Text.of("listing-added", name=views.title(listing), gets_email=str(gets_email))
     if may_read_listing(request, listing):
         return show_listing(request, listing).prepend(done)
     return screen(done)

@@ -223,11 +223,8 @@ _REASON_TEXT_KEYS = {
 
 def describe_likely_match(match: Match) -> Text:
     """Name an organisation that may be the same one, with the reasons. Only staff may see this."""
-    reasons = None
+    reasons = []
     for reason, value in match.reasons.items():
         shown = phone_text(value) if reason is Reason.PHONE else value
-        text = Text.of(_REASON_TEXT_KEYS[reason], value=shown)
-        if reasons:
-            text = Text.of("likely-reasons", first=reasons, second=text)
-        reasons = text
-    return Text.of("likely-match", name=match.organisation.name, reasons=reasons)
+        reasons.append(Text.of(_REASON_TEXT_KEYS[reason], value=shown))
+    return Text.of("likely-match", name=match.organisation.name, reasons=joined(*reasons))

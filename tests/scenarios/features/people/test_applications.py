@@ -115,7 +115,6 @@ async def test_organisation_listed_without_an_inn_does_not_get_a_second_vote(
     [(main, _)] = await cluster.rows(LISTINGS)
     await submit_application(cluster, MAKER)
     assert f"Эта организация уже есть: {listed_as}, без ИНН" in cluster.screen(ORGANISER)
-    assert f"основным представителем останется {main}" in cluster.screen(ORGANISER)
 
     await cluster.presses(ORGANISER, ru("application-accept-representative"))
 

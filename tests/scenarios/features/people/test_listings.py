@@ -71,10 +71,7 @@ def emails_to(world: EmailWorld, address: str) -> list[str]:
 
 
 async def add_person(world: World, organisation: str, text: str, *, person: int = ORGANISER) -> str:
-    """The card of staff has the button under "More", and that of a member shows it."""
     await open_organisation(world, organisation, person=person)
-    if person == ORGANISER:
-        await world.presses(person, MORE)
     await world.presses(person, ru("listing-add"))
     await world.says(person, text)
     if ru("form-skip") in world.labels(person):
@@ -137,7 +134,8 @@ async def test_whether_a_further_person_votes_is_asked(cluster: EmailWorld, pers
     await open_organisation(cluster, IMPLANT.short_name, ru("listing-add"), person=person)
     question = await cluster.says(person, "Ким Олег, kim@example.org")
     assert "Будет ли этот человек голосовать" in question
-    assert "не голосует" in await cluster.presses(person, ru("listing-role-choice-contact"))
+    review = await cluster.presses(person, ru("listing-role-choice-contact"))
+    assert ru("listing-role-contact") in review
     await cluster.presses(person, ru("form-send-listing"))
 
     page = await telegram_user_browser(cluster, person)
@@ -721,9 +719,10 @@ async def test_another_spelling_on_a_card_ends_no_listing(cluster: EmailWorld) -
     assert await cluster.rows("SELECT 1 FROM listings WHERE ended_at IS NOT NULL") == []
 
 
-async def test_a_cluster_with_mail_says_that_messages_go_to_the_email(cluster: EmailWorld) -> None:
+async def test_a_cluster_with_mail_offers_the_welcome(cluster: EmailWorld) -> None:
     card = await add_person(cluster, LAD, "Ким Олег, kim@example.org")
-    assert "придут на указанную почту" in card
+    assert "Писем не будет" not in card
+    assert ru("welcome-send") in cluster.labels(ORGANISER)
 
 
 async def test_a_cluster_without_mail_asks_for_an_invitation_despite_an_email(world: World) -> None:
@@ -731,4 +730,27 @@ async def test_a_cluster_without_mail_asks_for_an_invitation_despite_an_email(wo
     await admit_organisation(world, IMPLANT, person=ANNA)
     card = await add_person(world, IMPLANT.short_name, "Ким Олег, kim@example.org")
     assert "Писем не будет" in card
-    assert "передайте ему приглашение" in card
+    assert "передайте человеку приглашение" in card
+
+
+@pytest.mark.parametrize(
+    ("organisation", "name", "warning"),
+    [
+        (IMPLANT.short_name, IMPLANT.name, f"⚠️ {IMPLANT.name} потеряет доступ"),
+        (LAD, ORLOVA, f"⚠️ {ORLOVA} больше не будет получать письма на {ORLOVAS_EMAIL}"),
+        (LUCH, "Ким Олег", ""),
+    ],
+)
+async def test_a_new_email_is_warned_of_only_if_somebody_loses_by_it(
+    cluster: EmailWorld, organisation: str, name: str, warning: str
+) -> None:
+    await list_by_email(cluster, "Ким Олег", None, organisation=LUCH)
+    await open_person(cluster, organisation, name, ru("record-edit"), ru("label-listing_email"))
+    review = await cluster.says(ORGANISER, "new@example.org")
+    assert warning in review
+    assert ("⚠️" in review) == bool(warning)
+
+
+async def test_an_observers_representative_is_not_said_to_vote(cluster: EmailWorld) -> None:
+    await cluster.execute("UPDATE organisations SET status = 'observes'")
+    assert "голосует" not in (await open_person(cluster, LAD, ORLOVA)).lower()

@@ -7,11 +7,13 @@ from pathlib import Path
 
 import pytest
 
+from bot.features.people.callbacks import AddEmail
 from bot.framework.records.callbacks import CancelRecord
 from tests.support.labels import ru
+from tests.support.steps.absentee import QUESTION, send_vote
 from tests.support.steps.attendance import call_meeting
 from tests.support.steps.callbacks import press
-from tests.support.steps.emails import PUBLIC_URL, emails_to, open_email_world
+from tests.support.steps.emails import PUBLIC_URL, email_text, open_email_world
 from tests.support.steps.people import (
     admit_organisation,
     list_by_email,
@@ -20,7 +22,6 @@ from tests.support.steps.people import (
     submit_application,
 )
 from tests.support.steps.polls import send_poll
-from tests.support.steps.voting import open_remote_ballot
 from tests.support.users import APPLICANT, COLLEAGUE, ORGANISER, STRANGER, participant
 from tests.support.web_client import WebSite
 from tests.support.world import World
@@ -62,12 +63,12 @@ async def test_a_single_open_poll_comes_with_its_answers(cluster: World) -> None
 @pytest.mark.essential
 async def test_many_open_items_come_as_one_message_that_leads_to_them(cluster: World) -> None:
     meeting = await call_meeting(cluster, "Об уставе")
-    ballot = await open_remote_ballot(cluster)
+    await send_vote(cluster)
     await send_polls(cluster)
 
     [listing] = await join(cluster)
 
-    assert all(title in listing for title in (meeting.title, ballot.question, *POLLS))
+    assert all(title in listing for title in (meeting.title, QUESTION, *POLLS))
     assert "✓" in await cluster.presses(APPLICANT, POLLS[1], "В парке")
     count = len(cluster.messages(APPLICANT))
     await admit_organisation(cluster, participant(4), person=COLLEAGUE)
@@ -92,10 +93,22 @@ async def test_the_list_lets_somebody_with_only_an_email_answer(tmp_path: Path) 
         await list_by_email(world, "Ким Олег", EMAIL, organisation="АО «Луч»")
         await open_person(world, "Луч", "Ким Олег", ru("welcome-send"))
 
-        _welcome, listing = emails_to(world, EMAIL)
+        _welcome, listing = map(email_text, world.mail.emails_to(EMAIL))
 
         path = re.search(rf"{re.escape(POLLS[1])}.*?{PUBLIC_URL}(\S+)", listing, re.DOTALL)[1]
         browser = WebSite(world).new_client()
         assert POLLS[1] in await browser.opens(path)
         await browser.presses("В парке")
         assert await world.rows("SELECT count(answered_at) FROM responses") == [(1,)]
+
+
+async def test_an_applicant_who_confirms_an_email_is_not_told_to_apply(tmp_path: Path) -> None:
+    async with open_email_world(tmp_path) as world:
+        await register_organisers(world)
+        await submit_application(world, participant(2))
+        await press(world, APPLICANT, AddEmail())
+        await world.says(APPLICANT, EMAIL)
+        [email] = map(email_text, world.mail.emails_to(EMAIL))
+        reply = await world.says(APPLICANT, re.search(r"\d{4}\s?\d{4}", email)[0])
+        assert ru("account-email-added", email=EMAIL) in reply
+        assert "подайте" not in reply.lower()
