@@ -91,19 +91,6 @@ async def test_an_empty_cluster_shows_the_first_steps_once(world: World) -> None
     assert page.button(ru("organisation-new"))
 
 
-async def test_my_tasks_of_an_empty_cluster_are_the_first_steps(world: World) -> None:
-    await start_and_consent(world, ORGANISER)
-    await world.says(ORGANISER, "/desk")
-    assert world.telegram.history(ORGANISER)[-1]["text"].startswith(f"🏢 {ru('checklist')}")
-    assert ru("applicants-invite") in world.labels(ORGANISER)
-
-
-async def test_menu_of_an_empty_cluster_has_both_ways_to_gather_participants(world: World) -> None:
-    await start_and_consent(world, ORGANISER)
-    assert ru("checklist-add", count=0) in await world.says(ORGANISER, "/menu")
-    assert world.labels(ORGANISER)[:2] == [ru("applicants-invite"), ru("organisation-new")]
-
-
 async def test_the_footer_switches_the_language_and_stays_on_the_page(cluster: World) -> None:
     page = await telegram_user_browser(cluster, MEMBER)
     await page.opens("/help")

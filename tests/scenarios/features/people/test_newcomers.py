@@ -42,11 +42,11 @@ async def send_polls(world: World) -> None:
         await send_poll(world, f"{question}\nВ зале\nВ парке")
 
 
-async def join(world: World) -> list[str]:
+async def join(world: World, number: int = 2, label: str = "application-accept") -> list[str]:
     """Accept an application, and return the messages that follow the news of that."""
-    await submit_application(world, participant(2))
+    await submit_application(world, participant(number))
     count = len(world.messages(APPLICANT))
-    await world.presses(ORGANISER, ru("application-accept"))
+    await world.presses(ORGANISER, ru(label))
     accepted, *others = [message["text"] for message in world.messages(APPLICANT)[count:]]
     assert ru("application-accepted") in accepted
     return others
@@ -66,9 +66,10 @@ async def test_many_open_items_come_as_one_message_that_leads_to_them(cluster: W
     await send_vote(cluster)
     await send_polls(cluster)
 
-    [listing] = await join(cluster)
+    [listing] = await join(cluster, 3, "application-accept-representative")
 
-    assert all(title in listing for title in (meeting.title, QUESTION, *POLLS))
+    for title in (meeting.title, QUESTION, *POLLS):
+        assert title in listing
     assert "✓" in await cluster.presses(APPLICANT, POLLS[1], "В парке")
     count = len(cluster.messages(APPLICANT))
     await admit_organisation(cluster, participant(4), person=COLLEAGUE)

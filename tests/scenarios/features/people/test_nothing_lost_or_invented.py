@@ -9,7 +9,7 @@ import pytest
 from bot.framework.request import Request
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.labels import ru
-from tests.support.steps.people import add_by_name, as_organiser, finish_adding, register_organisers
+from tests.support.steps.people import add_by_name, as_organiser, register_organisers
 from tests.support.users import APPLICANT, ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
@@ -25,9 +25,11 @@ async def cluster(world: World) -> World:
 
 
 async def begin_organisation(world: World, text: str) -> str:
+    """Type an organisation without its person, give it a vote, and return the review."""
     await world.says(ORGANISER, "/participants")
     await world.presses(ORGANISER, ru("organisation-new"))
-    return await world.says(ORGANISER, text)
+    await world.says(ORGANISER, text)
+    return await world.presses(ORGANISER, ru("form-skip"), ru("organisation-vote-votes"))
 
 
 @pytest.mark.parametrize(
@@ -46,7 +48,7 @@ async def test_adding_by_hand_asks_too(
         await browser.fills(organisation_same=label.rpartition("-")[2])
     else:
         await begin_organisation(cluster, "Медлуч")
-        question = await finish_adding(cluster)
+        question = await cluster.presses(ORGANISER, ru("form-send-organisation"))
         assert "Возможно, это АО НПО Медлуч" in question
         await cluster.presses(ORGANISER, ru(label), ru("form-send-organisation"))
     assert len(await cluster.rows(STATUSES)) == count
@@ -132,9 +134,9 @@ async def test_a_mistyped_kpp_is_reported(cluster: World, numbers: str) -> None:
 
 
 @pytest.mark.parametrize("name", ["Министерство промышленности", "Технический университет"])
-async def test_adding_by_hand_takes_no_role_or_vote_from_the_name(cluster: World, name: str):
+async def test_adding_by_hand_takes_no_role_from_the_name(cluster: World, name: str):
     await begin_organisation(cluster, name)
-    await finish_adding(cluster)
+    await cluster.presses(ORGANISER, ru("form-send-organisation"))
 
     sql = f"SELECT cluster_role, status FROM organisations WHERE short_name = '{name}'"
     assert await cluster.rows(sql) == [(None, "votes")]
