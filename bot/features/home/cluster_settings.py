@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 from dataclasses import replace
 
-from bot.config.settings import DEFAULT_CLUSTER_NAME
 from bot.features.home import callbacks, places, time_zone, views
 from bot.features.home.front_page import FRONT_PAGE_PATH
 from bot.features.home.models import INN_COUNTRY, ClusterSettings
@@ -24,6 +23,7 @@ from bot.framework.routing import Routes
 from bot.framework.screen import Block, Button, Facts, Heading, Screen, Text, screen
 from bot.lib.parsing.text import line_parser, paragraph_parser
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.organisations import DEFAULT_CLUSTER_NAME
 
 MAX_LOGO_MEGABYTES = 2
 MAX_FRONT_TEXT_CHARS = 1500

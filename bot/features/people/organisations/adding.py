@@ -91,8 +91,8 @@ def submit_organisation(request: Request, answers: Answers) -> Screen:
         services.update_details(request, same, rules.fill_missing(same.details, given))
         return _list_and_invite(request, same.id, answers).prepend(Text("organisation-completed"))
 
-    status = OrganisationStatus(answers[forms.VOTE])
-    organisation_id = services.add_organisation(request, details, status)
+    chosen_status = OrganisationStatus(answers[forms.VOTE])
+    organisation_id = services.add_organisation(request, details, chosen_status)
     return _list_and_invite(request, organisation_id, answers).prepend(Text("organisation-added"))
 
 

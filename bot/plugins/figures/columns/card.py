@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from bot.features.people.callbacks import MergeOrganisations, ShowOrganisation
 from bot.features.people.models import Organisation
 from bot.framework.permissions import Permission
@@ -11,22 +9,16 @@ from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Aside,
-    Block,
     Button,
-    ChatOnly,
     Facts,
     Heading,
-    NotInChat,
-    Row,
     Screen,
-    Table,
     Text,
     Value,
     screen,
 )
 from bot.plugins.figures.columns import labels, services, views
-from bot.plugins.figures.columns.callbacks import EditCell, Origin, ShowValueHistory
-from bot.plugins.figures.columns.models import ColumnValues
+from bot.plugins.figures.columns.callbacks import ShowValueHistory
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.requests.repository import FigureRequestRepository
 
@@ -43,28 +35,14 @@ def show_values(request: Request, organisation: Organisation) -> Screen:
     columns = request.store.use(RegisterColumnRepository).list_all()
     if not columns:
         return screen()
-    loaded = services.load_values(request, columns)
-    filled = [shown for shown in loaded if organisation.id in shown.values]
-    show_all = Button(Text("value-history"), ShowValueHistory(organisation.id))
-    caption = Heading(Text("column-for-staff"), link=show_all)
-    return screen(Aside(caption, *list_cells(request, organisation, filled)))
-
-
-def list_cells(
-    request: Request, organisation: Organisation, columns: Sequence[ColumnValues]
-) -> list[Block]:
-    """Return a line for each column, on which staff can change the organisation's value."""
     pairs: list[tuple[Value, Value]] = []
-    rows = []
-    for shown in columns:
-        name = views.name_with_year(shown.column, shown.year)
-        label = views.mark_if_seen(name, shown, organisation.id)
-        choice = views.cell_choice(shown, organisation, request.language, with_unit=True)
-        pairs.append((label, choice))
-        value = labels.value_text(shown.values.get(organisation.id), shown.column.unit)
-        edit = EditCell(*shown.key(organisation.id), Origin.ORGANISATION)
-        rows.append(Row(Text.of("data-line", label=label, value=value), link=edit))
-    return [NotInChat(Facts(pairs)), ChatOnly(Table(rows, lambda row: row))]
+    for shown in services.load_values(request, columns):
+        if organisation.id in shown.values:
+            name = views.name_with_year(shown.column, shown.year)
+            value = labels.value_text(shown.values[organisation.id], shown.column.unit)
+            pairs.append((views.mark_if_seen(name, shown, organisation.id), value))
+    show_all = Button(Text("value-history"), ShowValueHistory(organisation.id))
+    return screen(Aside(Heading(Text("column-for-staff"), link=show_all), Facts(pairs)))
 
 
 def describe_loss(context: Context, organisation: Organisation) -> Text | None:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.features.people.callbacks import ShowDirectory, ShowOrganisation
+from bot.features.people.callbacks import ShowDirectory
 from bot.features.people.models import Organisation
-from bot.features.people.organisations.handlers import ORGANISATION, show_organisation
+from bot.features.people.organisations.handlers import ORGANISATION
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission
@@ -30,8 +30,10 @@ from bot.plugins.figures.columns.callbacks import (
     EditCell,
     Origin,
     ShowColumn,
+    ShowValueHistory,
 )
 from bot.plugins.figures.columns.handlers import REGISTER_COLUMN, show_column
+from bot.plugins.figures.columns.history import show_value_history
 from bot.plugins.figures.columns.models import CellValue, ColumnKind, RegisterColumn
 
 _PROMPTS = {
@@ -49,10 +51,10 @@ def show_origin(
     organisation: Organisation,
     callback: EditCell,
 ) -> Screen:
-    """Show the card from which a cell is changed."""
+    """Show the page from which a cell is changed."""
     if callback.origin is Origin.COLUMN:
         return show_column(request, register_column, _column_view(callback))
-    return show_organisation(request, organisation)
+    return show_value_history(request, organisation)
 
 
 def _column_view(edit: EditCell) -> ShowColumn:
@@ -129,7 +131,7 @@ def _question_screen(
     if column.is_yearly:
         for year in rules.list_other_years(edit.year, request.today.year):
             buttons.append(Button(views.year_label(year), replace(edit, year=year)))
-    back = Button(Text("form-back"), ShowOrganisation(organisation.id))
+    back = Button(Text("form-back"), ShowValueHistory(organisation.id))
     if edit.origin is Origin.COLUMN:
         back = replace(back, callback=_column_view(edit))
     title = views.mark_if_seen(labels.column_label(column, edit.year), shown, organisation.id)

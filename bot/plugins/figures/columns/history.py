@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 
 from bot.features.people.callbacks import ShowDirectory, ShowOrganisation
 from bot.features.people.models import Organisation
@@ -15,9 +15,11 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Block,
     Button,
+    ChatOnly,
     Facts,
     Heading,
     Marker,
+    NotInChat,
     Row,
     Screen,
     Table,
@@ -27,9 +29,8 @@ from bot.framework.screen import (
     screen,
 )
 from bot.plugins.figures.columns import labels, rules, services, views
-from bot.plugins.figures.columns.callbacks import ShowValueHistory
-from bot.plugins.figures.columns.card import list_cells
-from bot.plugins.figures.columns.models import NO_YEAR, CellKey, RegisterColumn
+from bot.plugins.figures.columns.callbacks import EditCell, Origin, ShowValueHistory
+from bot.plugins.figures.columns.models import NO_YEAR, CellKey, ColumnValues, RegisterColumn
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 
 routes = Routes(Permission.MANAGE, section=ShowDirectory, marker=Marker.ORGANISATION)
@@ -87,12 +88,29 @@ def show_value_history(request: Request, organisation: Organisation) -> Screen:
         return entry_row(request, change, "history-edited", [_was_and_now(label, column, change)])
 
     blocks: list[Block] = [Heading(Text("value-history"), summary=organisation.name)]
-    blocks += list_cells(request, organisation, services.load_values(request, [*columns.values()]))
+    blocks += _list_cells(request, organisation, services.load_values(request, [*columns.values()]))
     blocks += _list_years(request, organisation, columns)
     table = Table(entries, to_row, caption=Text("value-history-changes"))
     blocks.append(table)
     back = Button(Text("form-back"), ShowOrganisation(organisation.id)).as_back()
     return screen(*blocks, buttons=[back], source=ShowValueHistory(organisation.id))
+
+
+def _list_cells(
+    request: Request, organisation: Organisation, columns: Sequence[ColumnValues]
+) -> list[Block]:
+    """Return a line for each column, on which staff can change the organisation's value."""
+    pairs: list[tuple[Value, Value]] = []
+    rows = []
+    for shown in columns:
+        name = views.name_with_year(shown.column, shown.year)
+        label = views.mark_if_seen(name, shown, organisation.id)
+        choice = views.cell_choice(shown, organisation, request.language, with_unit=True)
+        pairs.append((label, choice))
+        value = labels.value_text(shown.values.get(organisation.id), shown.column.unit)
+        edit = EditCell(*shown.key(organisation.id), Origin.ORGANISATION)
+        rows.append(Row(Text.of("data-line", label=label, value=value), link=edit))
+    return [NotInChat(Facts(pairs)), ChatOnly(Table(rows, lambda row: row))]
 
 
 def _list_years(

@@ -140,8 +140,8 @@ async def test_cell_is_changed_from_the_card_in_the_chat(
     await cluster.execute(f"DELETE FROM register_cells WHERE organisation_id <> {IMPLANT}")
     await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
     await cluster.presses(ORGANISER, ru("value-history"), "Взнос")
-    card = await cluster.says(ORGANISER, typed)
-    assert (". Взнос" in card) == (value is not None)
+    assert ru("value-history") in await cluster.says(ORGANISER, typed)
+    assert ("Взнос" in await cluster.presses(ORGANISER, ru("form-back"))) == (value is not None)
     assert await stored(cluster, FEE, IMPLANT) == value
 
     await cluster.says(ORGANISER, "777")  # the question is over
@@ -251,7 +251,7 @@ async def test_page_keeps_its_place_order_and_year_through_a_change(cluster: Wor
 
 
 async def test_refused_value_stays_in_its_field_with_both_readings(cluster: World) -> None:
-    page = await open_page(cluster, f"/participants/{LAD}")
+    page = await open_page(cluster, f"/participants/{LAD}/values")
     await type_in_cell(page, FEE, LAD, "1,250")
     assert 'value="1,250" aria-invalid="true"' in page.html
     assert await stored(cluster, FEE, LAD) is None

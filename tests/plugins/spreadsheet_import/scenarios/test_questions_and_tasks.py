@@ -65,7 +65,7 @@ async def test_staff_answer_about_a_likely_match(
         await browser.fills(import_source=text)
         await browser.presses(ru(label), ru("import-confirm"))
     else:
-        assert "1 возможный повтор" in await paste_list(cluster, text)
+        assert ru("import-questions", count=1) in await paste_list(cluster, text)
         await cluster.presses(ORGANISER, ru(label), ru("import-confirm"))
     assert (await cluster.rows(STATUSES))[1:] == added
     assert await cluster.rows("SELECT name FROM current_listings") == [("Ким Олег",)]
@@ -210,7 +210,7 @@ async def test_the_first_page_warns_of_each_doubt_once(cluster: World) -> None:
     first_page = cluster.screen(ORGANISER)
     assert ru("import-is-subheading") in first_page
     assert "Не удалось прочитать 1 значение" in first_page
-    assert ru("import-questions", count=1) in first_page
+    assert ru("import-questions", count=2) in first_page
 
 
 async def test_a_preview_folds_no_meaning_warning_or_question(cluster: World) -> None:

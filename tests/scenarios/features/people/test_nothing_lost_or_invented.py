@@ -9,7 +9,12 @@ import pytest
 from bot.framework.request import Request
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.labels import ru
-from tests.support.steps.people import add_by_name, as_organiser, register_organisers
+from tests.support.steps.people import (
+    add_by_name,
+    as_organiser,
+    open_organisation,
+    register_organisers,
+)
 from tests.support.users import APPLICANT, ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
@@ -80,7 +85,8 @@ async def test_a_listed_phone_follows_the_country(
 
 async def test_several_inns_are_not_dropped(cluster: World) -> None:
     text = "ООО «Лад», ИНН 5499000018, ИНН 5499000025"
-    assert "несколько ИНН" in await begin_organisation(cluster, text)
+    await open_organisation(cluster, ru("organisation-new"))
+    assert "несколько ИНН" in await cluster.says(ORGANISER, text)
 
 
 @pytest.mark.parametrize("text", [f"ООО «Ромашка», ИНН {BAD_INN}", f"Daisy LLC, INN {BAD_INN}"])

@@ -136,7 +136,7 @@ cell-cleared = The value has been cleared: { $organisation } · { $column }
 
 ## The history of values, merging and deleting
 
-value-history = All columns
+value-history = Register columns
 value-history-years = By year
 value-history-changes = Changes
 cell-in-year = { $year } — { $value }

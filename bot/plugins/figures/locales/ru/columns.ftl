@@ -137,7 +137,7 @@ cell-cleared = Значение очищено: { $organisation } · { $column }
 
 ## The history of values, merging and deleting
 
-value-history = Все столбцы
+value-history = Столбцы реестра
 value-history-years = По годам
 value-history-changes = Изменения
 cell-in-year = { $year } — { $value }
