@@ -10,6 +10,7 @@ from typing import Self, TypeVar
 from urllib.parse import unquote, urlsplit
 
 from bot.channels.web import urls
+from bot.features.people.organisations.forms import ORGANISATION_FORM
 from bot.features.roadmap import forms as roadmap
 from bot.framework import acting
 from bot.framework.callbacks import Callback, StartLongJob
@@ -113,6 +114,10 @@ class Client(ABC):
                 r, record_type.editing.form, is_full=is_full, given=given or {}
             )
         )
+        if record_type.name == "organisation":
+            # Only a new one is asked for its vote, and it is not asked for its profile.
+            plan["organisation_vote"] = Sample("votes", "votes")
+            plan = {key: plan[key] for key in plan if key in ORGANISATION_FORM.questions_by_key}
         draft = await self.find_draft()
         hidden = set()
         if draft:

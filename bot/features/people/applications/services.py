@@ -29,7 +29,6 @@ from bot.framework.forms.subjects import unpack_ids
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.records.models import Subject
-from bot.framework.records.responses import list_organisation_tasks
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
     ChatOnly,
@@ -67,25 +66,14 @@ def _is_contact(context: Context, person_id: int, organisation_id: int) -> bool:
 
 
 def _welcome(context: Context, person_id: int, organisation_id: int) -> Screen:
-    tasks = list_organisation_tasks(context, [organisation_id])[organisation_id]
     organisation = context.store.organisations.get(organisation_id)
     is_contact = _is_contact(context, person_id, organisation_id)
-    notice = views.acceptance_notice(organisation, len(tasks), is_contact=is_contact)
+    notice = views.acceptance_notice(organisation, is_contact=is_contact)
     return notice.marked(Marker.ORGANISATION)
 
 
-def _current_welcome(context: Context, person_id: int, subject: Subject) -> Screen | bool:
-    """Count the tasks again: jobs invite a new participant just after the acceptance."""
-    organisation_id = context.store.applications.get(subject.id).organisation_id
-    if organisation_id is None:
-        return True
-    return _welcome(context, person_id, organisation_id)
-
-
 SENT = MessageKind("application sent", permission=Permission.MANAGE, before_send=_current_card)
-DECIDED = MessageKind(
-    "application decided", permission=Permission.PUBLIC, before_send=_current_welcome
-)
+DECIDED = MessageKind("application decided", permission=Permission.PUBLIC)
 COLLEAGUE_LISTED = MessageKind("applicant listed")
 
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.features.home.callbacks import ShowTasks
 from bot.features.home.front_page import APPLY_START_CODE
 from bot.features.home.views import menu_button
@@ -395,15 +393,14 @@ def ways_to_accept(review: ApplicationReview, *, has_participants: bool) -> Scre
     )
 
 
-def acceptance_notice(organisation: Organisation, task_count: int, *, is_contact: bool) -> Screen:
+def acceptance_notice(organisation: Organisation, *, is_contact: bool) -> Screen:
     key = "application-accepted-voter" if organisation.votes else "application-accepted-observer"
     standing = Text.of(key, name=organisation.name)
-    tasks = Button(Text("menu-tasks"), ShowTasks(), count=task_count).as_primary().chat_only()
+    tasks = Button(Text("menu-tasks"), ShowTasks()).as_primary().chat_only()
     describe: Button | None
     describe = Button(Text("application-describe"), EditRecord.of(organisation)).chat_only()
     if is_contact:
         standing = lines(standing, Text("organisation-contact-only"))
-        tasks = replace(tasks, count=0)  # some of the organisation's tasks are not theirs
         describe = None
     heading = Heading(Text("application-accepted"), summary=by_channel(elsewhere=standing))
     buttons = [

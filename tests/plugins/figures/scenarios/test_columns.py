@@ -375,7 +375,7 @@ async def test_old_button_of_a_deleted_filter_does_not_write_to_everybody(cluste
 
 
 async def test_number_far_off_the_others_is_saved_only_by_its_button(cluster: World) -> None:
-    await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
+    await press(cluster, ORGANISER, ShowValueHistory(IMPLANT))
     await cluster.presses(ORGANISER, "Взнос")
     await cluster.says(ORGANISER, "12500000")
     assert await stored(cluster, FEE, IMPLANT) != "12500000"

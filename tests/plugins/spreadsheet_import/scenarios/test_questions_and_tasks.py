@@ -210,7 +210,7 @@ async def test_the_first_page_warns_of_each_doubt_once(cluster: World) -> None:
     first_page = cluster.screen(ORGANISER)
     assert ru("import-is-subheading") in first_page
     assert "Не удалось прочитать 1 значение" in first_page
-    assert ru("import-questions", count=2) in first_page
+    assert ru("import-questions", count=3) in first_page
 
 
 async def test_a_preview_folds_no_meaning_warning_or_question(cluster: World) -> None:
