@@ -192,10 +192,15 @@ class Actions:
 
     def add_organisation(self, user: int) -> None:
         name = f"ООО «Завод {len(self.model.organisations) + 11}»"
+        answers = {
+            "organisation_short_name": name,
+            "listing_name": "",
+            "organisation_vote": "votes",
+        }
         reply = self.cluster.fill_in(
             user,
             people.NewOrganisation(),
-            {"organisation_short_name": name, "organisation_vote": "votes"},
+            answers,
         )
         if self._agree(reply, user in self.model.staff):
             self.model.organisations[self.cluster.last_id("organisations")] = Organisation(name)
