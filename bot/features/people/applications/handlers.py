@@ -39,7 +39,6 @@ from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
-    Block,
     Button,
     Callout,
     Heading,
@@ -76,16 +75,11 @@ def show_applications(request: Request) -> Screen:
         return show_application(request, latest)
 
     pending = request.store.applications.list_pending()
-    content: Block = Table(
-        pending, partial(views.list_row, request), caption=Text("applications-pending")
-    )
-    invite = Button(Text("applicants-invite"), callbacks.InviteApplicants())
-    if not pending:
-        invite = invite.as_primary()
-        content = Callout("neutral", Text("applications-none"))
+    table = Table(pending, partial(views.list_row, request), caption=Text("applications-pending"))
+    invite = Button(Text("applicants-invite"), callbacks.InviteApplicants()).as_primary()
     return screen(
         Heading(Text("menu-participants")),
-        content,
+        table.or_if_empty(Callout("neutral", Text("applications-none"))),
         buttons=[invite, *list_tabs(request, callbacks.ShowApplications()), menu_button()],
         source=callbacks.ShowApplications(),
     )
