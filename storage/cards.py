@@ -144,6 +144,10 @@ class CardRepository(Repository):
             "mark_cards_of_people_stale", **_about(subject), now=now, ids=json.dumps(list(ids))
         )
 
+    def move_pages(self, subject: Subject, new_id: int, page: str, now: datetime) -> None:
+        """Have the pages of a record redrawn as this `page` of the record that has replaced it."""
+        self._sql.change("move_card_pages", **_about(subject), new_id=new_id, page=page, now=now)
+
     def mark_stale_many(self, subject_type: str, ids: Sequence[int], now: datetime) -> None:
         self._sql.change(
             "mark_cards_of_records_stale", subject_type=subject_type, ids=json.dumps(ids), now=now

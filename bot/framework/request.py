@@ -67,8 +67,6 @@ class Notification:
     """The chat message to edit instead of sending a new one."""
     is_deletion: bool = False
     """Whether to delete that message instead, and edit it only if Telegram forbids that."""
-    is_for_owner: bool = False
-    """Whether it is worded for the one who must act. An edit's review quotes it separately."""
     rehearsed_at: datetime | None = None
     """When a rehearsed message would be queued: later than the review, if a job sends it."""
 

@@ -467,11 +467,15 @@ def _declare(record_type: RecordType[Any]) -> Feature:
     for question in record_type.editing.form.questions:
         conflict_checks[question.key] = partial(editing.ask_again, record_type, question.key)
     edit = form_route(
-        editing.edit_form(record_type),
+        replace(
+            editing.edit_form(record_type),
+            is_reviewed_if=partial(record_reviews.needs_review, record_type),
+        ),
         submit=partial(editing.save_edit, record_type),
         initial=partial(editing.initial_answers, record_type),
         checks=conflict_checks,
         warning=partial(record_reviews.review_edit, record_type),
+        is_reviewed_on_page=False,
         sending_jobs=[editing.TELL_CHANGES_JOB, record_type.messages.news_job],
     )
     forms = [edit]

@@ -65,10 +65,6 @@ announcement-corrected-line = <b>The announcement’s text is corrected</b>
     { $line }
 announcement-went-unedited = <b>The announcement went with the old text. Correct it?</b>
 announcement-line-was = It was: <s>{ $line }</s>
-announcement-correction-effect = The text changes at once in the chats of { $count ->
-        [one] { $count } organisation
-       *[other] { $count } organisations
-    }. Unless we tell them, those on email keep the old one.
 announcement-leave-as-is = Leave it as it is
 announcement-text = <b>Text.</b> { $text }
 announcement-goes-at = The announcement goes on { $at }

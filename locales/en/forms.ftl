@@ -51,7 +51,6 @@ form-may-attach = You can still send files here.
 form-original = Original text
 form-left-out = <b>Left out:</b>
     { $lines }
-record-move = Move
 form-use-new-text = Replace with the new message
 form-offer-number = Option { $number }
 form-offer-numbered = <b>Option { $number }:</b> { $offer }

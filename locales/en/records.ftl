@@ -6,16 +6,12 @@ record-as-text-hint = Copy it and send it to those whom our messages do not reac
 record-text = <pre>{ $text }</pre>
 record-open = Open
 record-details = Details
-record-in-group = In the group
-record-post-line = In the group: { $state }.
-record-posted = posted
-record-post-failed = not posted
+record-post-failed = ⚠️ It could not be posted in the group.
 record-files = Files
 record-file-is-deleted = This file has been deleted.
 record-delivery = Delivery
 record-responses = Answers
 record-delivered = Delivered
-record-delivered-before-edit = Delivered before the edit
 record-sending = Sending to { $count ->
         [one] { $count } organisation
        *[other] { $count } organisations
@@ -26,43 +22,35 @@ record-answered = Answered
 record-share = { $label } { $done } of { $total }
 
 record-edit = Edit
+record-move = { $type ->
+        [absentee_vote] Extend
+        [poll] Extend
+       *[other] Move
+    }
 record-editing = { $kind }: editing
 record-save = Save
 record-saved = Saved.
-record-saved-to-tell = Saved. { $minutes ->
-        [0] Time is short, so recipients are told at once.
-       *[other] Recipients will get one message about all your changes, 10 minutes after the last of them.
-    }
 record-edit-sure = <b>{ $title }: save the change?</b>
-record-change = <b>{ $label }</b>
-    It was: <s>{ $old }</s>
-    It will be: { $new }
+record-move-sure = <b>Move it?</b>
 record-goes = { $count ->
         [one] { $count } person
        *[other] { $count } people
-    } will get this message { $delayed ->
+    } will get it { $delayed ->
         [0] at once
        *[other] within 10 minutes
-    }:
-record-correction-goes = The correction goes to { $count ->
-        [one] { $count } person
-       *[other] { $count } people
-    }, { $delayed ->
-        [0] at once
-       *[other] in 10 minutes
-    }:
-record-tell-of-notice = <b>Tell them of the correction?</b> The text changes at once in their chats. Unless we tell them, those on email keep the old one.
-record-tell-of-card = <b>Tell them of the correction?</b> Unless we tell them, only those who open the card will see it. Those on email keep the old text.
+    }.
+record-ask-to-tell = <b>Tell them of the correction?</b>
 record-save-and-tell = Correct it and tell them
 record-save-silently = Correct it without telling
-record-outdated-emails = ⚠️ { $count ->
-        [one] { $count } recipient has
-       *[other] { $count } recipients have
-    } the old text by email: the correction was not sent.
+record-move-and-tell = Move it and tell them
+move-give-reason = Give a reason
+move-use-as-reason = Use this as the reason
+question-move_reason = <b>Why is it being moved?</b>
+label-move_reason = Reason for the move
 record-changes-told-at = The message about the changes goes at { $time }.
 record-changed-meanwhile = <b>Somebody else has just changed “{ $label }”.</b> Keep the new value or answer again. Your version: { $yours }
 record-fixed-meanwhile = <b>“{ $label }” can no longer be changed,</b> so your version was not taken: { $yours }
-record-changed = Changed: { $title }
+record-changed = Update: { $title }
 # $field is the key of the only question whose answer has changed.
 record-changed-kind = { $field ->
         [meeting_start] New time
@@ -77,13 +65,12 @@ record-changed-kind = { $field ->
         [meeting_files] New files
         [poll_dates] New dates
         [poll_options] New options
-       *[other] “{ $label }” has changed
+       *[other] Update
     }
 record-news = <b>{ $news }</b>
-record-changed-news = Changed
+record-changed-news = Update
 record-changed-subject = { $kind }: { $title }
 record-changed-opening = Please note these changes.
-record-notice-changed-opening = Please note these changes to our message of { $day }.
 
 record-delete = Delete
 record-delete-sure = Delete the { $type ->
@@ -121,10 +108,16 @@ record-cancel-sure = Withdraw “{ $title }”?
 record-cancel-yes = Yes, withdraw
 record-reason = Reason: { $reason }
 record-cancelled = Withdrawn.
+plan-cancel = Cancel
+plan-cancelling = { $kind }: cancelling
+question-plan_reason = <b>Why is it being cancelled?</b>
+plan-cancel-sure = Cancel “{ $title }”?
+plan-cancel-yes = Yes, cancel it
+plan-cancelled = Cancelled.
+plan-cancelled-by = Cancelled { $at }, { $name }
 record-is-fixed = This can no longer be changed.
 record-is-cancelled = This has been cancelled or withdrawn and can no longer be changed.
 
-record-if-told = If you press “{ $button }”:
 card-superseded = { $title } — <i>see below</i>
 card-unavailable = This has been deleted, or is no longer open to you.
 card-changed = This has changed. Open it to read the present text.
@@ -169,8 +162,6 @@ recall-not-deleted = the message in Telegram could not be deleted
 
 record-history = History
 history-title = History of changes
-history-none = Nothing has been changed
-history-none-hint = This page will show who changed what, and when.
 history-created = Created { $at }, { $name }
 history-edited = Edited { $at }, { $name }
 record-cancelled-by = Withdrawn { $at }, { $name }
@@ -219,6 +210,7 @@ reminder-news = Please reply { $by }
 reminder-late-news = Please reply: it was due on { $day }
 reminder-late = The deadline passed on { $day }.
 reminder-button = Remind them all
+record-remind = Remind
 reminder-sent = The reminder has been sent.
 reminder-not-now = They were already reminded today, or everybody has answered. You can remind once a day.
 call-list-button = Who has not answered

@@ -65,10 +65,6 @@ announcement-corrected-line = <b>Исправлен текст объявлен�
     { $line }
 announcement-went-unedited = <b>Объявление уже ушло с прежним текстом. Исправить?</b>
 announcement-line-was = Было: <s>{ $line }</s>
-announcement-correction-effect = В чатах { $count ->
-        [one] { $count } организации
-       *[other] { $count } организаций
-    } текст изменится сразу. Без сообщения о правке письма останутся прежними.
 announcement-leave-as-is = Оставить как есть
 announcement-text = <b>Текст.</b> { $text }
 announcement-goes-at = Объявление уйдёт { $at }

@@ -52,7 +52,6 @@ form-may-attach = Файлы можно прислать сюда.
 form-original = Исходный текст
 form-left-out = <b>Не вошло:</b>
     { $lines }
-record-move = Перенести
 form-use-new-text = Заменить новым сообщением
 form-offer-number = Вариант { $number }
 form-offer-numbered = <b>Вариант { $number }:</b> { $offer }

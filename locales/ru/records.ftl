@@ -6,16 +6,12 @@ record-as-text-hint = Скопируйте его и отправьте тем, 
 record-text = <pre>{ $text }</pre>
 record-open = Открыть
 record-details = Подробнее
-record-in-group = В группе
-record-post-line = В группе: { $state }.
-record-posted = опубликовано
-record-post-failed = не опубликовано
+record-post-failed = ⚠️ В группе опубликовать не удалось.
 record-files = Файлы
 record-file-is-deleted = Этот файл удалён.
 record-delivery = Рассылка
 record-responses = Ответы
 record-delivered = Доставлено
-record-delivered-before-edit = Доставлено до правки
 record-sending = Рассылаем { $count ->
         [one] { $count } организации
        *[other] { $count } организациям
@@ -26,45 +22,36 @@ record-answered = Ответили
 record-share = { $label } { $done } из { $total }
 
 record-edit = Изменить
+record-move = { $type ->
+        [absentee_vote] Продлить
+        [poll] Продлить
+       *[other] Перенести
+    }
 record-editing = { $kind }: правка
 record-save = Сохранить
 record-saved = Сохранено.
-record-saved-to-tell = Сохранено. { $minutes ->
-        [0] Времени мало, поэтому сообщение получателям уходит сразу.
-       *[other] Получателям придёт одно сообщение обо всех правках, через 10 минут после последней.
-    }
 record-edit-sure = <b>{ $title }: сохранить правку?</b>
-record-change = <b>{ $label }</b>
-    Было: <s>{ $old }</s>
-    Станет: { $new }
-record-goes = Это сообщение { $count ->
-        [one] получит { $count } человек
-        [few] получат { $count } человека
-       *[other] получат { $count } человек
+record-move-sure = <b>Переносим?</b>
+record-goes = { $count ->
+        [one] Получит { $count } человек
+        [few] Получат { $count } человека
+       *[other] Получат { $count } человек
     }, { $delayed ->
         [0] сразу
        *[other] в течение 10 минут
-    }:
-record-correction-goes = Сообщение о правке { $count ->
-        [one] получит { $count } человек
-        [few] получат { $count } человека
-       *[other] получат { $count } человек
-    }, { $delayed ->
-        [0] сразу
-       *[other] через 10 минут
-    }:
-record-tell-of-notice = <b>Сообщить о правке?</b> В чатах текст изменится сразу. Без сообщения у тех, кто получил письмо, останется прежний текст.
-record-tell-of-card = <b>Сообщить о правке?</b> Без сообщения её увидит только тот, кто откроет карточку. В письмах останется прежний текст.
+    }.
+record-ask-to-tell = <b>Сообщить о правке?</b>
 record-save-and-tell = Исправить и сообщить
 record-save-silently = Исправить без сообщения
-record-outdated-emails = ⚠️ У { $count } { $count ->
-        [one] получателя
-       *[other] получателей
-    } в письме остался прежний текст: о правке не сообщали.
+record-move-and-tell = Перенести и сообщить
+move-give-reason = Указать причину
+move-use-as-reason = Сделать это причиной
+question-move_reason = <b>Почему переносим?</b>
+label-move_reason = Причина переноса
 record-changes-told-at = Сообщение о правках уйдёт в { $time }.
 record-changed-meanwhile = <b>Поле «{ $label }» только что изменил кто-то другой.</b> Оставьте новое значение или ответьте ещё раз. Ваш вариант: { $yours }
 record-fixed-meanwhile = <b>Поле «{ $label }» уже нельзя изменить,</b> поэтому ваш вариант не учтён: { $yours }
-record-changed = Исправлено: { $title }
+record-changed = Уточнение: { $title }
 # $field is the key of the only question whose answer has changed.
 record-changed-kind = { $field ->
         [meeting_start] Новое время
@@ -79,13 +66,12 @@ record-changed-kind = { $field ->
         [meeting_files] Новые файлы
         [poll_dates] Новые даты
         [poll_options] Новые варианты
-       *[other] Исправлено поле «{ $label }»
+       *[other] Уточнение
     }
 record-news = <b>{ $news }</b>
-record-changed-news = Исправлено
+record-changed-news = Уточнение
 record-changed-subject = { $kind }: { $title }
 record-changed-opening = Просим учесть изменения.
-record-notice-changed-opening = Просим учесть изменения в нашем сообщении от { $day }
 
 record-delete = Удалить
 record-delete-sure = Удалить { $type ->
@@ -123,10 +109,16 @@ record-cancel-sure = Отозвать «{ $title }»?
 record-cancel-yes = Да, отозвать
 record-reason = Причина: { $reason }
 record-cancelled = Отозвано.
+plan-cancel = Отменить
+plan-cancelling = { $kind }: отмена
+question-plan_reason = <b>Почему отменяете?</b>
+plan-cancel-sure = Отменить «{ $title }»?
+plan-cancel-yes = Да, отменить
+plan-cancelled = Отменено.
+plan-cancelled-by = Отменено { $at }, { $name }
 record-is-fixed = Это уже нельзя изменить.
 record-is-cancelled = Это уже отменено или отозвано, изменить ничего нельзя.
 
-record-if-told = Если нажать «{ $button }»:
 card-superseded = { $title } — <i>см. ниже</i>
 card-unavailable = Это удалено или больше вам не доступно.
 card-changed = Здесь есть изменения. Откройте, чтобы прочитать новый текст.
@@ -171,8 +163,6 @@ recall-not-deleted = удалить сообщение в Telegram не удал
 
 record-history = История
 history-title = История изменений
-history-none = Изменений не было
-history-none-hint = Здесь будет видно, кто, когда и что исправил.
 history-created = Создано { $at }, { $name }
 history-edited = Изменено { $at }, { $name }
 record-cancelled-by = Отозвано { $at }, { $name }
@@ -220,6 +210,7 @@ reminder-news = Ждём ответа { $by }
 reminder-late-news = Ждём ответа: срок прошёл { $day }
 reminder-late = Срок прошёл { $day }.
 reminder-button = Напомнить всем
+record-remind = Напомнить
 reminder-sent = Напоминание отправлено.
 reminder-not-now = Сегодня уже напоминали, или все ответили. Напоминать можно раз в день.
 call-list-button = Кто не ответил

@@ -237,3 +237,9 @@ WHERE quorum IS NULL AND is_remote = 0 AND closed_at IS NULL
 
 -- reply_by: when RSVPs are due; NULL for the usual deadline, and for an absentee vote.
 ALTER TABLE meetings ADD COLUMN reply_by BIGINT CHECK (reply_by <= starts_at);
+
+-- =============================================================================
+-- Cards no longer count the emails that were not corrected
+-- =============================================================================
+
+ALTER TABLE changes DROP COLUMN is_untold;

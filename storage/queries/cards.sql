@@ -34,6 +34,11 @@ UPDATE cards SET due_at = :now, version = version + 1
 WHERE subject_type = :subject_type AND subject_id = :subject_id
     AND (page <> '' OR :only_pages = 0) AND (has_marks = 0 OR :keeps_marks = 0);
 
+-- name: move_card_pages!
+-- Turn the pages of a record into a page of the one that has replaced it, and ask for them to be redrawn.
+UPDATE cards SET subject_id = :new_id, page = :page, due_at = :now, version = version + 1
+WHERE subject_type = :subject_type AND subject_id = :subject_id AND page <> '';
+
 -- name: mark_cards_of_organisations_stale!
 -- Ask for the cards that show these organisations' answers to be redrawn: their people's, and those with progress.
 -- A watched card needs no mark, and in a burst of answers the marks would outdate each drawing of it.

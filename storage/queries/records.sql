@@ -1,7 +1,7 @@
 -- name: insert_change!
 -- Add an entry to a record's history.
-INSERT INTO changes (subject_type, subject_id, action, field, old_value, new_value, needs_notice, is_untold, author_id, at)
-VALUES (:type, :id, :action, :field, :old_value, :new_value, :needs_notice, :is_untold, :author_id, :at);
+INSERT INTO changes (subject_type, subject_id, action, field, old_value, new_value, needs_notice, author_id, at)
+VALUES (:type, :id, :action, :field, :old_value, :new_value, :needs_notice, :author_id, :at);
 
 -- name: insert_edits!
 -- Add the edits in the JSON array :edits to the histories of their records.
@@ -132,19 +132,6 @@ SELECT DISTINCT person_id FROM outbox
 WHERE subject_type = :type AND subject_id = :id AND kind = 'notice' AND recalled_at >= :since
     AND (state = 'sent' OR uncertain_attempts > 0)
 ORDER BY person_id;
-
--- name: count_outdated_emails
--- Count the people who got a record's notice by email before a field's latest edit, if nobody was told of that edit.
-SELECT count(DISTINCT o.person_id) FROM changes c
-CROSS JOIN outbox o
-WHERE c.subject_type = :type AND c.subject_id = :id AND c.action = 'edited' AND c.is_untold = 1
-    AND NOT EXISTS (
-        SELECT 1 FROM changes later
-        WHERE later.subject_type = :type AND later.subject_id = :id AND later.action = 'edited'
-            AND later.field = c.field AND later.id > c.id
-    )
-    AND o.subject_type = :type AND o.subject_id = :id AND o.kind = 'notice' AND o.state = 'sent'
-    AND o.recalled_at IS NULL AND o.channel = 'email' AND o.due_at < c.at;
 
 -- name: list_recalled_copy_holders
 -- List the people who had a recalled message about a record, and whether they may still have it. A successful deletion

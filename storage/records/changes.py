@@ -11,7 +11,7 @@ from storage.sql import Repository
 
 
 class ChangeRepository(Repository):
-    def add(  # noqa: PLR0913 - one for each column
+    def add(
         self,
         subject: Subject,
         action: Action,
@@ -22,12 +22,8 @@ class ChangeRepository(Repository):
         old_value: str | None = None,
         new_value: str | None = None,
         needs_notice: bool = False,
-        is_untold: bool = False,
     ) -> None:
-        """Add an entry. With `needs_notice`, `take_to_tell` returns it once.
-
-        An edit `is_untold` if the emails that were sent before it keep the old value.
-        """
+        """Add an entry. With `needs_notice`, `take_to_tell` returns it once."""
         self._sql.change(
             "insert_change",
             **subject._asdict(),
@@ -38,7 +34,6 @@ class ChangeRepository(Repository):
             old_value=old_value,
             new_value=new_value,
             needs_notice=int(needs_notice),
-            is_untold=int(is_untold),
         )
 
     def add_edits(self, edits: Iterable[Edit], author_id: int, now: datetime) -> None:

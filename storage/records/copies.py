@@ -108,10 +108,6 @@ class CopyRepository(Repository):
         rows = self._sql.all("list_recalled_notice_holder_ids", **subject._asdict(), since=since)
         return {row["person_id"] for row in rows}
 
-    def count_outdated_emails(self, subject: Subject) -> int:
-        """Return how many people got the notice by email before an edit that they were not told."""
-        return int(self._sql.value("count_outdated_emails", **subject._asdict()))
-
     def list_holders(self, subject: Subject) -> list[Holder]:
         """Return those who had a copy or file that was recalled, by organisation and name."""
         holders = self._sql.list_of("list_recalled_copy_holders", Holder, **subject._asdict())

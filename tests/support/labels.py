@@ -19,7 +19,14 @@ from tests.support.plugins import ALL_FEATURES
 _TRANSLATOR = Translator(ZoneInfo("Asia/Novosibirsk"))
 _CHAT_TRANSLATOR = _TRANSLATOR.for_chat(date(2026, 3, 2))  # the day on which a `World` starts
 _ANY_VALUE = "\N{OBJECT REPLACEMENT CHARACTER}"
-SAVE_KEYS = ("record-save", "record-save-silently", "action-tell-owner", "record-save-and-tell")
+SAVE_KEYS = (
+    "record-save",
+    "record-save-silently",
+    "action-tell-owner",
+    "action-tell-nobody",
+    "record-save-and-tell",
+    "record-move-and-tell",
+)
 """The buttons with which the review of an edit may end, the quietest first."""
 
 

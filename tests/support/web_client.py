@@ -163,9 +163,14 @@ class WebClient:
         return await self.opens(str(httpx.URL(form.action, params={"q": text})))
 
     async def presses(self, *labels: str) -> str:
-        """Press buttons or links in turn, by exact label."""
+        """Press buttons or links in turn, by exact label.
+
+        Unless the test is essential, "Save" is skipped if the edit was saved without a review.
+        """
         for label in labels:
-            await self.submits(self.button(label))
+            is_saved = label == ru("record-save") and ru("record-saved") in self.text
+            if strictness.is_strict or not is_saved:
+                await self.submits(self.button(label))
         return self.text
 
     async def writes(self, *texts: str) -> str:

@@ -315,9 +315,14 @@ class World(ChatDriver):
         return [each for each in messages if has_text(each["text"], key, self.language, **values)]
 
     async def _find_button(self, user_id: int, label: str) -> tuple[int, str]:
-        """Let "Save" stand for the button of an edit's review that tells as few as it allows."""
+        """Let "Save" stand for the button of an edit's review that tells as few as it allows.
+
+        Unless the test is essential, it stands for no press if the edit was saved without a review.
+        """
         for translate in (ru, en):
             if label == translate("record-save"):
+                if not strictness.is_strict and translate("record-saved") in self.screen(user_id):
+                    return 0, ""
                 offered = set(self.labels(user_id))
                 label = next((each for each in map(translate, SAVE_KEYS) if each in offered), label)
         if not strictness.is_strict:

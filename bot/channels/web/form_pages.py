@@ -28,7 +28,7 @@ from bot.channels.web.sessions import (
     read_form_field,
 )
 from bot.framework.forms.callbacks import ResumeForm
-from bot.framework.forms.engine import Draft, Question, Widget
+from bot.framework.forms.engine import REVIEW_STEP, Draft, Question, Widget
 from bot.framework.forms.services import load_route
 from bot.framework.permissions import is_outsider
 from bot.framework.policies import authorise_form
@@ -77,7 +77,7 @@ class FormPages:
         view = await self.pages.read_as(visitor, load)
         if "edit" in request.query_params or errors:
             view = replace(view, last_step=None)
-        elif view.last_step:
+        elif draft.step == REVIEW_STEP:  # only a rehearsal can tell whom the form would write to
             show_review = partial(render_last_step, draft=draft)
             review = await self.pages.dispatcher.rehearse_as(visitor.sender, show_review)
             view = replace(view, last_step=review)

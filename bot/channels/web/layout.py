@@ -113,7 +113,7 @@ def _belongs_to(group: Group, block: RenderedBlock) -> bool:
 
 
 def arrange_actions(rendered: RenderedScreen) -> Actions:
-    """Choose one primary and one secondary button to show, and fold the others under "…".
+    """Show one primary button, one secondary and the common ones; fold the others under "…".
 
     A screen without an address is a question or a receipt. It shows all its buttons, and its way
     back too, which other screens have as a breadcrumb.
@@ -147,7 +147,7 @@ def arrange_actions(rendered: RenderedScreen) -> Actions:
         folded = []
     return Actions(
         options=of_kind(ButtonKind.OPTION),
-        shown=shown,
+        shown=[*shown, *of_kind(ButtonKind.COMMON)],
         folded=folded,
         fallbacks=fallbacks,
         tabs=of_kind(ButtonKind.TAB),

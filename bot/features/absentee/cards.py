@@ -48,9 +48,14 @@ def _part_for_ballot(request: Request, vote: AbsenteeVote) -> Screen:
     """
     [ballot] = vote.ballots
     vote_card = card(
-        request, vote, has_file_table=False, has_progress=not vote.closed_at, has_own_turnout=True
+        request,
+        vote,
+        has_file_table=False,
+        has_progress=not vote.closed_at,
+        has_own_turnout=True,
+        is_pending=_is_open(request, vote),
     )
-    blocks = _describe_delivery(request, vote_card) + _explain_closing(request, vote)
+    blocks = _describe_delivery(request, vote_card)
     buttons = _list_staff_buttons(request, vote)
     if vote.closed_at:
         minutes = card_part(request, vote)
@@ -67,6 +72,10 @@ def _part_for_ballot(request: Request, vote: AbsenteeVote) -> Screen:
     return screen(*blocks, buttons=[*buttons, *vote_card.buttons])
 
 
+def _is_open(request: Request, vote: AbsenteeVote) -> bool:
+    return vote.stage(request.now) is MeetingStage.RUNNING and not vote.cancel_reason
+
+
 def _describe_delivery(request: Request, vote_card: Screen) -> list[Block]:
     """Return staff's figures without the number of answers, which is the ballot's turnout."""
     if request.is_in_chat:
@@ -78,14 +87,6 @@ def _describe_delivery(request: Request, vote_card: Screen) -> list[Block]:
         elif block is not vote_card.heading:
             blocks.append(block)
     return blocks
-
-
-def _explain_closing(request: Request, vote: AbsenteeVote) -> list[Block]:
-    """Tell staff how an open vote ends, since they look for a button that closes it."""
-    is_open = vote.stage(request.now) is MeetingStage.RUNNING and not vote.cancel_reason
-    if is_open and request.actor.is_organiser:
-        return [Text("absentee-how-it-closes")]
-    return []
 
 
 def _list_staff_buttons(request: Request, vote: AbsenteeVote) -> list[Button]:
@@ -139,10 +140,15 @@ def _show_questions(request: Request, vote: AbsenteeVote) -> Screen:
 
     blocks.append(Table(vote.ballots, to_row, is_numbered=True))
     blocks += minutes.blocks
-    blocks += _explain_closing(request, vote)
     blocks.append(Aside(views.find_common_terms(request, vote)))
     return card(
-        request, vote, *blocks, heading=heading, buttons=buttons, has_progress=not vote.closed_at
+        request,
+        vote,
+        *blocks,
+        heading=heading,
+        buttons=buttons,
+        has_progress=not vote.closed_at,
+        is_pending=_is_open(request, vote),
     )
 
 

@@ -195,7 +195,14 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
         buttons.append(views.ask_button(announcement))
 
     # `card` adds what every record has: its files, Edit, History, Delete and the way back.
-    return card(request, announcement, *blocks, heading=heading, buttons=buttons)
+    return card(
+        request,
+        announcement,
+        *blocks,
+        heading=heading,
+        buttons=buttons,
+        is_pending=announcement.is_sent,
+    )
 
 
 def _show_notice(request: Request, announcement: Announcement, place: Place) -> Screen:
@@ -228,7 +235,10 @@ def _show_progress(request: Request, announcement: Announcement) -> Screen:
         day = dates.local_day(request, announcement.acknowledge_by)
         blocks.insert(0, Text.of("announcement-confirmations-due", day=day))
     buttons = [views.send_now_button(announcement)]
-    return card(request, announcement, heading=heading, buttons=buttons).append(*blocks)
+    progress = card(
+        request, announcement, heading=heading, buttons=buttons, is_pending=announcement.is_sent
+    )
+    return progress.append(*blocks)
 
 
 def _list_meta(request: Request, announcement: Announcement) -> list[Meta]:

@@ -22,7 +22,6 @@ from bot.framework.records.declaration import type_of
 from bot.framework.request import Request
 from bot.framework.screen import (
     Button,
-    Closing,
     Marker,
     Markup,
     Quoted,
@@ -121,12 +120,10 @@ def offer_correction(request: Request, announcement: Announcement, html: str) ->
 
     heading, text = views.text_blocks(replace(announcement, html=html))
     old_line = rules.find_changed_line(announcement.html, other_html=html)
-    count = len(announcement.organisation_ids)
     return screen(
         Text("announcement-went-unedited"),
         Quoted(None if heading.is_excerpt else heading, text),
         Text.of("announcement-line-was", line=old_line) if old_line else None,
-        Closing(Text.of("announcement-correction-effect", count=count)),
         buttons=[
             Button(Text("record-save-and-tell"), SubmitForm(*submission), row=1),
             Button(Text("record-save-silently"), SubmitSilently(*submission), row=2),

@@ -149,7 +149,7 @@ def _has_members_to_tell(_request: Request, draft: Draft) -> bool:
 BODY_FORM = Form(
     "body",
     (
-        questions.text_question(NAME, name_parser(MAX_NAME_CHARS)),
+        replace(questions.text_question(NAME, name_parser(MAX_NAME_CHARS)), tell=Tell.NEVER),
         # Asked, but it may stay empty until an election.
         replace(
             questions.pick_organisation(MEMBERS, many=True, optional=True, tell=Tell.NEVER),

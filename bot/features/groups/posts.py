@@ -39,6 +39,7 @@ from bot.features.roadmap.rules import Event
 from bot.framework.messages import MessageKind
 from bot.framework.records import responses
 from bot.framework.records.declaration import marker_of, type_of
+from bot.framework.records.history import describe_reason, list_last_move
 from bot.framework.records.models import Record, Subject
 from bot.framework.request import Context
 from bot.framework.screen import (
@@ -170,26 +171,31 @@ def _meeting_card(context: Context, meeting: Meeting) -> Screen:
     return post.append(rsvp_options(meeting))
 
 
+def _new_date_post(context: Context, record: Record, news: Text, title: Value) -> Screen:
+    reason = describe_reason(list_last_move(context, record), _public)
+    return screen(news, Heading(title), reason, buttons=[_open_button(context, record)])
+
+
 def _new_meeting_date(context: Context, meeting: Meeting) -> Screen | None:
     if meeting.cancel_reason:
         return None
     when = period(context, meeting)
     news = Text.of("group-new-meeting-date", when=when)
-    return screen(news, Heading(_public(meeting.title)), buttons=[_open_button(context, meeting)])
+    return _new_date_post(context, meeting, news, _public(meeting.title))
 
 
 def _new_vote_deadline(context: Context, vote: AbsenteeVote) -> Screen | None:
     if vote.cancel_reason or not absentee_views.list_standing(vote):
         return None
     news = Text.of("group-new-vote-deadline", at=Deadline(vote.ends_at))
-    return screen(news, Heading(_vote_title(vote)), buttons=[_open_button(context, vote)])
+    return _new_date_post(context, vote, news, _vote_title(vote))
 
 
 def _new_poll_deadline(context: Context, poll: Poll) -> Screen | None:
     if poll.cancel_reason:
         return None
     news = Text.of("group-new-poll-deadline", at=Deadline(poll.closes_at))
-    return screen(news, Heading(_public(poll.question)), buttons=[_open_button(context, poll)])
+    return _new_date_post(context, poll, news, _public(poll.question))
 
 
 def _vote_title(vote: AbsenteeVote) -> Value:
@@ -347,7 +353,7 @@ def _describe_milestone(context: Context, event: Event, item: ActionItem) -> Tex
         detail = Text.of("group-milestone-due", due=item.due)
     elif event is Event.DONE and (result := milestone_notices.describe_result(context, item)):
         detail = Text.of("news-result", result=_public(context.app.in_default_language(result)))
-    return lines(project, detail)
+    return lines(project, detail, milestone_notices.explain_move(context, event, item, _public))
 
 
 def _is_coming_meeting(context: Context, meeting: Meeting) -> bool:

@@ -33,7 +33,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    by_channel,
     describe_rest,
 )
 from bot.lib.refusal import Refusal
@@ -196,13 +195,11 @@ def _notify_recipients(
             for key, old in move.old_times.items()
         )
         # Its times keep their days on the calendar, so they are not among the changes.
-        opening = Text("cluster-zone-changed")
-        lines = (by_channel(chat=opening), *lines, *other_lines)  # only an email has an opening
+        lines = (Text("cluster-zone-changed"), *lines, *other_lines)
         message = build_correction(
             request,
             record,
             other_changes,
-            opening=opening,
             lines=lines,
             kind=Text("cluster-zone-news"),
         )

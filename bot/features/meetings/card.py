@@ -18,10 +18,8 @@ from bot.features.meetings.agenda.overview import agenda_section
 from bot.features.meetings.attendance import cards as attendance
 from bot.features.meetings.attendance.rules import takes_rsvps
 from bot.features.meetings.callbacks import ShowNextMeeting
-from bot.features.meetings.keys import START
 from bot.features.minutes import views as minutes
 from bot.framework.permissions import Permission
-from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.cards import card
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -42,7 +40,7 @@ from bot.framework.screen import (
     screen,
 )
 
-_EDIT_ROWS = {MeetingStage.BEFORE: 2, MeetingStage.RUNNING: 2, MeetingStage.AFTER: 0}
+_EDIT_ROWS = {MeetingStage.BEFORE: 1, MeetingStage.RUNNING: 2, MeetingStage.AFTER: 0}
 """After the meeting no row is fixed: the buttons depend on the state of its minutes."""
 
 
@@ -76,6 +74,7 @@ def meeting_card(request: Request, meeting: Meeting) -> Screen:
         has_progress=is_ahead,
         has_own_turnout=True,
         edit_row=_EDIT_ROWS[stage],
+        is_pending=takes_rsvps(meeting, request.now),
     )
     record_card = record_card.prepend_buttons(
         *lead.buttons, *_list_section_buttons(request, meeting, attendees)
@@ -112,10 +111,6 @@ def _list_other_buttons(request: Request, meeting: Meeting) -> list[Button | Non
         calendar = replace(views.calendar_button(meeting), is_in_chat=request.actor.is_organiser)
         projector = attendance.projector_button(request, meeting)
         buttons += [calendar, _copy_button(request, meeting), projector]
-    if request.actor.is_organiser and takes_rsvps(meeting, request.now):
-        buttons.append(
-            Button(Text("record-move"), EditRecord.at(meeting, START), row=2).chat_only()
-        )
     if not request.actor.is_organiser:
         write = write_button(Topic.MEETING, meeting.id)
         buttons.append(write.as_fallback().not_in_chat())

@@ -100,6 +100,7 @@ MEETING = RecordType[Meeting](
         editable=services.list_editable_keys,
         save=services.save_edit,
         warn_of_edit=_warn_of_edit,
+        move_key=keys.START,
     ),
     removal=Removal(
         delete=services.delete,

@@ -255,11 +255,8 @@ def amend_correction(
     context: Context, meeting: Meeting, changes: Sequence[Change], message: Screen
 ) -> Screen:
     """Show the old start, drop the answers that no longer hold, and offer to answer anew."""
-    is_asking = False
     if not context.store.sql.read_only:  # or else a sent correction is being redrawn
-        is_asking = moves.drop_outdated_rsvps(
-            context, meeting, *_read_move(context, meeting, changes)
-        )
+        moves.drop_outdated_rsvps(context, meeting, *_read_move(context, meeting, changes))
     if told_start := _find_old_start(meeting, changes):
         old_place = _find_old_place(meeting, changes)
         message = views.with_old_start(context, meeting, message, told_start, old_place)
@@ -272,7 +269,7 @@ def amend_correction(
         message = message.append(ChatOnly(*others))
     if meeting.starts_at <= context.now:
         return message
-    return views.amend_correction(meeting, message, is_asking=is_asking)
+    return views.amend_correction(meeting, message)
 
 
 def _local_day(context: Context, meeting: Meeting) -> date:

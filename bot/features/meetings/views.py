@@ -317,7 +317,14 @@ def with_old_start(
         meta.append(Meta(Icon.PLACE, by_channel(elsewhere=place), Text("email-where")))
     meta.append(_time_meta(period(context, meeting), in_chat=Text.of("meeting-was-at", when=old)))
     meta.sort(key=lambda each: each.icon is Icon.VIDEO)  # the link comes last
-    return message.amend_heading(meta=meta)
+    title = Text.of(
+        "meeting-moved-title",
+        title=meeting.title,
+        day=short_day(context, local_day(context, meeting.starts_at)),
+        time=clock_time(context, meeting.starts_at),
+    )
+    text = by_channel(chat=meeting.title, elsewhere=title)
+    return message.amend_heading(text=text, meta=meta).amend_email(subject=title)
 
 
 def open_with_new_place(meeting: Meeting, message: Screen, news: Text | None) -> Screen:
@@ -327,17 +334,9 @@ def open_with_new_place(meeting: Meeting, message: Screen, news: Text | None) ->
     return replace(message, blocks=(opening, *message.blocks[1:]))
 
 
-def amend_correction(meeting: Meeting, message: Screen, *, is_asking: bool) -> Screen:
-    """Add the ways to answer anew and to correct one's calendar.
-
-    Args:
-        is_asking: Some answers were dropped, so an email must not suggest that its reader's stands.
-    """
-    message = replace(message, buttons=_notice_buttons(meeting))
-    prompt = Text("rsvp-question")
-    if not is_asking:
-        prompt = by_channel(chat=prompt, elsewhere=Text("rsvp-question-again"))
-    return message.amend_options(prompt=prompt, note=None)
+def amend_correction(meeting: Meeting, message: Screen) -> Screen:
+    """Add the ways to answer anew and to correct one's calendar."""
+    return replace(message, buttons=_notice_buttons(meeting)).amend_options(note=None)
 
 
 def for_guest(meeting: Meeting, message: Screen) -> Screen:

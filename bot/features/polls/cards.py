@@ -73,6 +73,7 @@ def poll_card(request: Request, poll: Poll) -> Screen:
             buttons=buttons,
             has_own_turnout=not poll.is_anonymous,
             edit_row=3,
+            is_pending=True,
         )
         return staff_card.append(NotInChat(next_steps))
     if rules.count_answered(answers):

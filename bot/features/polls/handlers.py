@@ -105,11 +105,13 @@ POLL = RecordType[Poll](
         editable=forms.list_editable,
         save=_save_edit,
         warn_of_edit=_warn_of_edit,
+        move_key=forms.DEADLINE,
     ),
     removal=Removal(
         delete=services.delete,
         is_relied_on=services.is_answered,
         cancel=services.cancel,
+        cancel_wording="plan",
     ),
     messages=Messages(
         audience=services.audience,

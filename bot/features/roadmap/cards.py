@@ -8,9 +8,7 @@ from bot.features.roadmap import (
     callbacks,
     forms,
     news,
-    notices,
     policies,
-    rules,
     views,
 )
 from bot.features.roadmap.callbacks import Place, ShowActionItem
@@ -49,10 +47,6 @@ def item_card(request: Request, item: ActionItem, receipt: Text | None = None) -
         *_describe_results(item),
     ]
 
-    # Fixed rows would hide "Reopen" under a report, and the list of those who owe theirs.
-    edit_row = 2
-    if item.is_open and (item.is_reported or item.is_for_everybody):
-        edit_row = 0
     buttons = []
     entry = None
     if item.awaits_report and item.published_on:
@@ -62,18 +56,17 @@ def item_card(request: Request, item: ActionItem, receipt: Text | None = None) -
             blocks.insert(0, Closing(_report_callout(request, item)))
         elif owner_ids and is_staff:
             entry = views.report_button(item, item.organisation_id or 0)
-            entry = replace(entry, label=Text("report-enter"), row=edit_row)
+            entry = replace(entry, label=Text("report-enter"))
         if is_staff:
             [close] = views.state_buttons(item, Place.CARD)
-            buttons.append(close.in_row(edit_row) if is_owner else close.as_primary())
+            buttons.append(close if is_owner else close.as_primary())
         if is_staff and item.is_unassigned:
-            name_owner = Button(Text("action-name-owner"), EditRecord.at(item, forms.ASSIGNEE))
-            buttons.append(name_owner.in_row(1))
+            buttons.append(Button(Text("action-name-owner"), EditRecord.at(item, forms.ASSIGNEE)))
     parts = page_parts(request, ShowActionItem(item.id))
     blocks += parts.blocks
     buttons += parts.buttons
 
-    content = card(
+    return card(
         request,
         item,
         *blocks,
@@ -82,20 +75,8 @@ def item_card(request: Request, item: ActionItem, receipt: Text | None = None) -
         buttons=[entry, *buttons],
         has_progress=item.awaits_report and not item.is_backdated,
         has_own_turnout=not item.is_for_everybody,
-        edit_row=edit_row,
+        is_pending=item.is_open and item.published_on is not None,
     )
-    return _with_correction_label(content) if item.state is State.DONE else content
-
-
-def _with_correction_label(content: Screen) -> Screen:
-    """Make a chat's Edit say what is left to correct in an item that is done."""
-    buttons = []
-    for button in content.buttons:
-        if isinstance(button.callback, EditRecord) and button.is_in_chat:
-            buttons.append(replace(button, label=Text("action-correct")))
-        else:
-            buttons.append(button)
-    return replace(content, buttons=tuple(buttons))
 
 
 def _heading(request: Request, item: ActionItem) -> Heading:
@@ -157,8 +138,6 @@ def _done_callout(request: Request, item: ActionItem, buttons: list[Button]) -> 
 def _describe_waiting_news(request: Request, item: ActionItem, receipt: Text | None) -> list[Block]:
     """Show staff when everybody will hear a milestone's news, with "Tell them now"."""
     at = news.find_telling_time(request, item)
-    if request.actor.is_organiser and item.done_on and rules.is_history(item):
-        return [Closing(by_channel(chat=receipt), Text("action-is-history"))]
     if at is None or not request.actor.is_organiser:
         return [ChatOnly(Closing(receipt))]
     when = Text.of(
@@ -166,25 +145,17 @@ def _describe_waiting_news(request: Request, item: ActionItem, receipt: Text | N
         day=short_day(request, local_day(request, at)),
         time=clock_time(request, at),
     )
-    quoting = None
-    if item.state is State.DONE and notices.quote_report(request, item):
-        quoting = Text("report-will-be-quoted")
     tell = Button(Text("action-tell-now"), callbacks.TellNow(item.id)).in_row(1)
-    text = by_channel(chat=lines(receipt, when, quoting))
+    text = by_channel(chat=lines(receipt, when))
     return [Closing(Callout("neutral", by_channel(elsewhere=when), text=text, buttons=[tell]))]
 
 
 def _describe_reports(request: Request, item: ActionItem, entry: Button | None) -> list[Block]:
-    """Return the reports, or tell those who may enter one that there is none."""
+    """Return the owner and the reports that the user may read."""
     owner = views.owner_line(item)
     caption = Heading(Text("reports"), link=entry)
     if reports := _list_readable_reports(request, item):
         return [ChatOnly(owner), caption, views.report_table(request, reports)]
-    if entry:
-        return [
-            ChatOnly(lines(owner, Text("reports-none-yet"))),
-            NotInChat(caption, Text("reports-none")),
-        ]
     return [ChatOnly(owner)]
 
 

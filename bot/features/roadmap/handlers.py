@@ -128,13 +128,14 @@ ACTION_ITEM = RecordType[ActionItem](
         to_answers=forms.to_answers,
         editable=_list_editable,
         save=services.save_edit,
-        describe_effect=news.describe_telling,
+        move_key=forms.DUE,
     ),
     removal=Removal(
         delete=services.delete,
         kind=lambda item: "milestone" if item.is_milestone else "action_item",
         is_relied_on=services.is_relied_on,
         cancel=services.cancel,
+        cancel_wording="plan",
     ),
     messages=Messages(
         audience=_audience,

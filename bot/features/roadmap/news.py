@@ -173,15 +173,6 @@ def find_telling_time(context: Context, item: ActionItem) -> datetime | None:
     return sending_time.find_for_job(context, JOB, choose_job_key(item))
 
 
-def describe_telling(context: Context, _old: ActionItem, item: ActionItem) -> Text | None:
-    """Say when the news of a saved edit will go, if there is any for somebody else."""
-    at = sending_time.find_for_job(context, JOB, choose_job_key(item))
-    has_news = item.is_move_public or _collect_news(context, [item], (), _CAUSED_BY_PEOPLE, ())
-    if at and has_news:
-        return Text.of("record-changes-told-at", time=dates.clock_time(context, at))
-    return None
-
-
 def tell_changes(context: Context, job_key: str) -> None:
     """Send each person one message with what people have done to the items of this job."""
     context.store.jobs.cancel(JOB, job_key, context.now)
@@ -247,10 +238,7 @@ def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
         message = build_message(news, reader)
         items = [item for _event, item in news[:MAX_FOLLOWED_ITEMS]]
         key = " ".join([ref, fingerprint(items), *(str(item.id) for item in items)])
-        is_for_owner = reader is Reader.OWNER
-        notifications.append(
-            Notification(person, message, kind, key, about=about, is_for_owner=is_for_owner)
-        )
+        notifications.append(Notification(person, message, kind, key, about=about))
     context.notify_each(notifications)
 
 

@@ -21,6 +21,7 @@ from bot.features.roadmap.views import (
     report_excerpt,
 )
 from bot.framework.records.callbacks import EditRecord
+from bot.framework.records.history import describe_reason, list_last_move
 from bot.framework.request import Context
 from bot.framework.screen import (
     Block,
@@ -188,17 +189,18 @@ def news_notice(
 ) -> Screen:
     """Return a message with this news, the `reasons` for its cancellations, and what comes next."""
     buttons = []
-    blocks: list[Block]
+    blocks: list[Block | None]
     if len(news) == 1:
         event, item = news[0]
         blocks = [
             ChatOnly(*_describe_in_chat(context, event, item, reader)),
             NotInChat(*_describe_in_letter(context, event, item)),
+            explain_move(context, event, item),
         ]
         buttons = _list_next_steps(context, event, item, reader)
         link = Button(Text("record-open"), callbacks.ShowActionItem(item.id))
     else:
-        blocks = _describe_several(context, news)
+        blocks = [*_describe_several(context, news)]
         link = Button(Text("roadmap-show"), callbacks.ShowRoadmap())
     blocks += [Group(*reasons), Closing(describe_next(context, news))]
     if any(event is Event.DONE and item.phase for event, item in news):
@@ -311,12 +313,21 @@ def _describe_several(context: Context, news: News) -> list[Block]:
 def _to_row(context: Context, event: Event, item: ActionItem) -> Row:
     details: list[Value] = [views.project_text(item)]
     if not _is_reopened_in_public(event, item):
-        details.append(_details(event, item))
+        details += [_details(event, item), explain_move(context, event, item)]
     if event is Event.DONE:
         result = describe_result(context, item) or quote_report(context, item)
         if result:
             details.append(Text.of("news-result", result=result))
     return Row(Capitalised(item.text), details)
+
+
+def explain_move(
+    context: Context, event: Event, item: ActionItem, clean: Callable[[str], str] = str
+) -> Text | None:
+    """Return the reason for an item's new date, if that is the news and one was given."""
+    if event is not Event.MOVED:
+        return None
+    return describe_reason(list_last_move(context, item), clean)
 
 
 def describe_result(context: Context, item: ActionItem) -> Text | None:

@@ -128,9 +128,8 @@ def offer_to_tell_everybody(
 ) -> TellingChoice | None:
     """Ask whether all are to hear of a milestone's new date, or of its corrected result or day."""
     if _is_moved(context, item, changed):
-        return TellingChoice(
-            Text("action-tell-of-move"), "action-tell-all", "action-tell-owner", is_no_first=True
-        )
+        no_key = "action-tell-owner" if item.organisation_id else "action-tell-nobody"
+        return TellingChoice(Text("action-tell-of-move"), "action-tell-all", no_key)
     if _corrects_news(item, changed):
         return TellingChoice(Text("action-tell-of-result"))
     return None

@@ -65,9 +65,12 @@ def compose_keyboard(
     main_rows, numbered_options = _lay_out_options(options)
     fixed = []
     fallbacks = []
+    common = []
     loose = []
     for button in _with_one_primary(others):
-        if button.row:
+        if button.kind == ButtonKind.COMMON:
+            common.append(button)
+        elif button.row:
             fixed.append(button)
         elif button.kind == ButtonKind.PRIMARY:
             main_rows.append((button,))
@@ -88,7 +91,7 @@ def compose_keyboard(
         visible += hidden
         hidden = []
     fixed.sort(key=attrgetter("row"))
-    other_rows = _fill_fixed_rows(fixed) + fill_rows(visible)
+    other_rows = _fill_fixed_rows(fixed) + fill_rows(visible) + fill_rows(common, OPTIONS_PER_ROW)
     return Keyboard(main_rows, other_rows, fallbacks, exits, hidden, numbered_options)
 
 

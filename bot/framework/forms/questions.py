@@ -44,6 +44,8 @@ MAX_FILES = 10
 """The most files in one answer: as many as fit in a Telegram album."""
 
 MAX_COVERING_TEXT_CHARS = 1000
+MOVE_REASON = "move_reason"
+"""The key of the optional question why a record is moved; see `Editing.move_key`."""
 
 Condition = Callable[[Mapping[str, str]], bool]
 

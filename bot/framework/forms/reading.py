@@ -16,7 +16,7 @@ from datetime import date, datetime
 from bot.framework.forms import engine
 from bot.framework.forms.callbacks import AddUnusedWords, TakeOffer
 from bot.framework.forms.engine import Answers, Draft, Form, ParseContext, Question, Widget
-from bot.framework.forms.questions import MAX_COVERING_TEXT_CHARS, left_out_text
+from bot.framework.forms.questions import MAX_COVERING_TEXT_CHARS, MOVE_REASON, left_out_text
 from bot.framework.i18n import refusal_text
 from bot.framework.request import Request
 from bot.framework.screen import Block, Button, Closing, Screen, Text, Value, joined, lines, screen
@@ -287,9 +287,9 @@ def list_unused(form: Form, draft: Draft) -> list[str]:
 
 
 def find_covering_question(form: Form, draft: Draft) -> Question | None:
-    """Return the question of `questions.covering_text`, if the unused words fit into its answer."""
+    """Return the question for a covering text or a move's reason, if the unused words fit."""
     for question in engine.applicable_questions(form, draft.answers):
-        if question.key.endswith("covering_text"):
+        if question.key.endswith(("covering_text", MOVE_REASON)):
             text = with_unused(form, draft, question)
             return question if len(text) <= MAX_COVERING_TEXT_CHARS else None
     return None
@@ -307,7 +307,8 @@ def add_to_review(form: Form, draft: Draft, review: Screen) -> Screen:
     if not unused:
         return review
     review = review.append(Closing(lines(*left_out_text(unused))))
-    if find_covering_question(form, draft):
-        add = Button(Text("form-add-unused"), AddUnusedWords(draft.version))
+    if question := find_covering_question(form, draft):
+        label = Text("move-use-as-reason" if question.key == MOVE_REASON else "form-add-unused")
+        add = Button(label, AddUnusedWords(draft.version))
         return review.append_buttons(add.in_row(2).chat_only())
     return review

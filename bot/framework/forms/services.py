@@ -323,14 +323,14 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
     preview: reviews.Review | Text | Screen = reviews.Review(Text("form-review"))
     if form.is_edit and not (route.warning and draft.has_changes):
         preview = reviews.answers_screen(request, form, draft)
-        preview = preview.append_buttons(
-            submit_button(request, draft), views.leave_button(form, draft)
-        )
+        if draft.has_changes:
+            preview = preview.append_buttons(submit_button(request, draft))
+        preview = preview.append_buttons(views.leave_button(form, draft))
     elif route.warning:
         preview = route.warning(request, draft)
     consequences = rehearse_consequences(request, route, draft)
     if isinstance(preview, Screen):
-        preview = _with_consequences(reading.add_to_review(form, draft, preview), consequences)
+        preview = reading.add_to_review(form, draft, preview).append(Closing(*consequences))
         return preview, _digest(request, preview)
     in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
     submit = submit_button(request, draft)
@@ -340,14 +340,8 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
         outgoing = rehearse(request, route, draft, preview.cards)
         paper = preview.paper
     review = reviews.review_screen(form, draft, in_words, preview, submit, outgoing)
-    review = _with_consequences(reading.add_to_review(form, draft, review), consequences)
+    review = reading.add_to_review(form, draft, review).append(Closing(*consequences))
     return review, _digest(request, review, paper)
-
-
-def _with_consequences(review: Screen, consequences: Sequence[Text]) -> Screen:
-    if not consequences:
-        return review
-    return review.append(Closing(*consequences))
 
 
 def _digest(request: Request, review: Screen, paper: object = None) -> int:
@@ -549,10 +543,10 @@ def apply_transition(
 def continue_form(request: Request, draft: Draft) -> Screen:
     """Save the draft and show its step, or submit it if it is complete and needs no review."""
     route = load_route(request, draft)
-    needs_review = route.form.needs_review or route.form.is_reviewed_if(request, draft)
-    if draft.step == engine.REVIEW_STEP and not needs_review:
-        return _submit_without_review(request, route, draft)
-    return save_and_show_step(request, draft)
+    is_unfinished = draft.step != engine.REVIEW_STEP
+    if is_unfinished or route.form.needs_review or route.form.is_reviewed_if(request, draft):
+        return save_and_show_step(request, draft)
+    return _submit_without_review(request, route, draft)
 
 
 def submit_reviewed(
@@ -565,7 +559,7 @@ def submit_reviewed(
     Raises:
         Refusal: If the review is outdated. The caller must roll back.
     """
-    if is_as_reviewed(request, draft) or _is_saved_already(request, route, draft):
+    if is_as_reviewed(request, draft):
         is_reviewed = request.store.drafts.find_review(request.actor.id, draft.version) is not None
         return submit_draft(request, route, draft, is_silent=is_silent, is_reviewed=is_reviewed)
     if obstacle := check_complete_draft(request, route, draft):
@@ -574,15 +568,6 @@ def submit_reviewed(
     if reply.is_refusal:
         return reply
     raise Refusal("press-outdated")
-
-
-def _is_saved_already(request: Request, route: FormRoute, draft: Draft) -> bool:
-    """Return whether a colleague has made the same edit, so that submitting changes nothing."""
-    if not (route.form.is_edit and route.initial):
-        return False
-    answers = engine.answers_to_submit(route.form, draft.answers)
-    changes = answers.items() - draft.initial_answers.items()
-    return changes <= route.initial(request, draft.subject).items()
 
 
 def submit_draft(
@@ -645,10 +630,13 @@ def ask_needed_question(
 
 
 def _submit_without_review(request: Request, route: FormRoute, draft: Draft) -> Screen:
-    """Submit; on a refusal, roll back and show the reason. A one-step draft is then deleted."""
+    """Submit; on a refusal, roll back and show the reason. A one-step draft is then deleted.
+
+    An edit is silent, since nobody has been asked whether to tell of it.
+    """
     try:
         with request.savepoint():
-            return submit_draft(request, route, draft)
+            return submit_draft(request, route, draft, is_silent=route.form.is_edit)
     except Refusal as refusal:
         if not route.form.has_single_step:
             return save_and_show_step(request, draft, refusal=refusal)

@@ -8,7 +8,10 @@ field that somebody else has changed meanwhile is asked again. Recipients are to
 question marked `Tell.ALWAYS`, and of other changes only if the editor says so, which the review
 asks. Corrections within ten minutes make one message, which also has the facts and the answer
 buttons of the notice. Within two hours of the old or new start or deadline it goes at once.
-Added files wait for that message; a file that is removed or replaced is recalled at once.
+An edit that tells nobody and warns of nothing is saved without a review. A move, which is an edit
+of `Editing.move_key`, takes an optional reason. It is an entry of the history, from which the
+correction, the road map's news and the groups' posts read it.
+Added files wait for the correction; a file that is removed or replaced is recalled at once.
 
 **Deleting** is possible while nobody has relied on the record. **Cancelling**, with a reason, is
 offered once it has been sent or relied on. Once it `is_permanent`, neither is. Ids are never reused

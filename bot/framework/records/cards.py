@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import datetime
 
 from bot.framework import dates, sending_time
 from bot.framework.records import access, callbacks
@@ -13,10 +12,20 @@ from bot.framework.records.files import file_table
 from bot.framework.records.models import Record, Subject
 from bot.framework.records.responses import as_text_button, with_progress
 from bot.framework.request import Request
-from bot.framework.screen import Aside, Block, Button, Group, Heading, Screen, Text, screen
+from bot.framework.screen import (
+    Aside,
+    Block,
+    Button,
+    ButtonKind,
+    Group,
+    Heading,
+    Screen,
+    Text,
+    screen,
+)
 
 
-def card(
+def card(  # noqa: PLR0913 - each is an independent option
     request: Request,
     record: Record,
     *blocks: Block | None,
@@ -26,6 +35,7 @@ def card(
     has_progress: bool = True,
     has_own_turnout: bool = False,
     edit_row: int = 0,
+    is_pending: bool = False,
 ) -> Screen:
     """Return a card with these blocks and buttons, under the record's title or `heading`.
 
@@ -39,6 +49,8 @@ def card(
         has_own_turnout: The blocks say how many have answered, so a chat adds only the delivery.
         edit_row: The `Button.row` of Edit, which follows the `buttons` of that row. "Who has not
             answered" is the blue button, unless one of `buttons` is.
+        is_pending: People know of it and it is still to come or open, so that "Move" and "Cancel"
+            are in view.
     """
     record_type = type_of(request, record)
     source = record_type.show(record.id)
@@ -47,9 +59,7 @@ def card(
         content = content.append(Aside(file_table(request, record)))
     live = None
     is_editable = access.may_edit(request, record) and not access.is_cancelled(request, record)
-    tell_at = None
-    if is_editable:
-        tell_at = sending_time.find_for_job(request, TELL_CHANGES_JOB, Subject.of(record).key)
+    tell_at = sending_time.find_for_job(request, TELL_CHANGES_JOB, Subject.of(record).key)
     if has_progress:
         content_with_progress = with_progress(
             request,
@@ -64,7 +74,13 @@ def card(
 
     all_buttons = [*buttons, *content.buttons]  # that of the call list, if there is one
     if is_editable:
-        content = content.append(Group(*_describe_corrections(request, record, tell_at)))
+        if tell_at:
+            told = Text.of("record-changes-told-at", time=dates.clock_time(request, tell_at))
+            content = content.append(Group(told))
+        if is_pending and record_type.editing.move_key:
+            move = callbacks.EditRecord.at(record, record_type.editing.move_key)
+            label = Text.of("record-move", type=record_type.name)
+            all_buttons.insert(0, Button(label, move).as_common())
         edit = Button(
             Text("record-edit"),
             callbacks.EditRecord.of(record),
@@ -79,37 +95,27 @@ def card(
         history = Button(Text("record-history"), callbacks.ShowHistory.of(record))
         all_buttons.append(history.as_rare())
     if is_editable:
-        all_buttons += _remove_buttons(request, record)
+        all_buttons += _remove_buttons(request, record, is_pending=is_pending)
     all_buttons.append(Button(Text("form-back"), record_type.back_from(record)).as_back())
 
     return screen(*content.blocks, buttons=all_buttons, source=source, live=live)
 
 
-def _describe_corrections(request: Request, record: Record, tell_at: datetime | None) -> list[Text]:
-    """Say when recipients will be told of an edit, and how many have an email without one."""
-    subject = Subject.of(record)
-    notes = []
-    if tell_at:
-        notes.append(Text.of("record-changes-told-at", time=dates.clock_time(request, tell_at)))
-    if count := request.store.copies.count_outdated_emails(subject):
-        notes.append(Text.of("record-outdated-emails", count=count))
-    return notes
-
-
-def _remove_buttons(request: Request, record: Record) -> list[Button]:
+def _remove_buttons(request: Request, record: Record, *, is_pending: bool) -> list[Button]:
     """Offer "Cancel" once the record has been sent, and "Delete" until it is relied on."""
     record_type = type_of(request, record)
     removal = record_type.removal
     may_remove = request.has_permission(record_type.remove_permission)
     if not may_remove or removal.is_permanent(request, record):
         return []
-    cancel_label = Text(removal.cancel_text_key(CancelText.BUTTON))
+    label = Text(removal.cancel_text_key(CancelText.BUTTON))
+    kind = ButtonKind.COMMON if is_pending else ButtonKind.DESTRUCTIVE
     remove = callbacks.RemoveRecord.of(record)
     if removal.is_relied_on(request, record):
-        return [Button(cancel_label, remove).as_destructive()] if removal.cancel else []
+        return [Button(label, remove, kind=kind)] if removal.cancel else []
     buttons = [Button(Text("record-delete"), remove).as_destructive()]
-    if removal.cancel and _is_sent(request, record):
-        buttons.insert(0, Button(cancel_label, callbacks.CancelRecord.of(record)).as_destructive())
+    if is_pending or (removal.cancel and _is_sent(request, record)):
+        buttons.insert(0, Button(label, callbacks.CancelRecord.of(record), kind=kind))
     return buttons
 
 

@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.framework.forms.text_keys import label_of
 from bot.framework.records.answered import ReadersAnswers
 from bot.framework.records.copies import fit_to_readers
 from bot.framework.records.declaration import type_of
-from bot.framework.records.history import describe_net_changes, select_edits
+from bot.framework.records.history import describe_net_changes, describe_reason, select_edits
 from bot.framework.records.models import Change, Record, Subject
 from bot.framework.records.reminder_text import repeat_notice
 from bot.framework.request import Context, Request
@@ -31,7 +30,6 @@ def build_correction(
     record: Record,
     changes: Sequence[Change],
     *,
-    opening: Text,
     lines: Sequence[Text],
     kind: Text | None = None,
 ) -> Screen:
@@ -42,7 +40,6 @@ def build_correction(
 
     Args:
         changes: Those that are told, oldest first.
-        opening: The sentence above the changes in an email.
         lines: What each changed field was and is now.
         kind: The news in a few words. By default it names the changed fields.
     """
@@ -63,13 +60,11 @@ def build_correction(
         eyebrow=record_type.label,
         status=None,
     )
-    letter = NotInChat(opening, was_now, *facts)
-    if news is None:
-        rest.insert(0, ChatOnly(was_now))
-    subject = Text.of(
-        "record-changed-subject", kind=kind, title=notice.email.subject or record_type.title(record)
-    )
-    message = replace(message, blocks=(first_line, heading, letter, *rest))
+    reason = describe_reason(changes)
+    letter = NotInChat(Text("record-changed-opening"), reason, was_now, *facts)
+    in_chat = ChatOnly(was_now if news is None else None, reason)
+    subject = Text.of("record-changed-subject", kind=kind, title=record_type.title(record))
+    message = replace(message, blocks=(first_line, heading, letter, in_chat, *rest))
     message = message.amend_email(subject=subject)
     message = record_type.messages.amend_correction(context, record, changes, message)
     if notice.email.heading is None:
@@ -92,8 +87,7 @@ def redraw_correction(request: Request, record: Record, key: str) -> Screen | No
     lines = describe_net_changes(request, record, changes)
     if not lines:
         return None
-    opening = Text("record-changed-opening")
-    message = build_correction(request, record, changes, opening=opening, lines=lines)
+    message = build_correction(request, record, changes, lines=lines)
     message = fit_to_readers(request, record, message)(request.actor.id)
     return ReadersAnswers(request, record, is_redrawing=True).show(request.actor.id, message)
 
@@ -101,16 +95,10 @@ def redraw_correction(request: Request, record: Record, key: str) -> Screen | No
 def name_changes(context: Context, record: Record, changes: Sequence[Change]) -> Text | None:
     """Name what is different now, in the order of the form: "New place · New link"."""
     record_type = type_of(context, record)
-    names = []
+    names = {}  # by their words, since all the fields without a name of their own share one
     for question in record_type.editing.form.questions:
         edits = select_edits(changes, question)
         if edits and describe_net_changes(context, record, edits):
-            names.append(
-                Text.of(
-                    "record-changed-kind",
-                    type=record_type.name,
-                    field=question.key,
-                    label=label_of(question),
-                )
-            )
-    return joined(*names)
+            name = Text.of("record-changed-kind", type=record_type.name, field=question.key)
+            names[context.app.in_default_language(name)] = name
+    return joined(*names.values())

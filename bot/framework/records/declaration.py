@@ -68,8 +68,6 @@ class TellingChoice:
     question: Text
     yes_key: str = "record-save-and-tell"
     no_key: str = "record-save-silently"
-    is_no_first: bool = False
-    """Set it where "no" is the usual answer: people in a hurry press the first button."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -101,8 +99,8 @@ class Editing(Generic[R]):
 
     It gets the whole text with that edit, and must not save it. None offers the ordinary Edit.
     """
-    describe_effect: Callable[[Context, R, R], Text | None] = lambda _context, _old, _new: None
-    """Returns what the editor should know of a saved edit, given the record before and after."""
+    move_key: str = ""
+    """The key of the date that "Move" asks for. The edit of such a record also takes a reason."""
     describe_parts: Callable[[Context, R], Callable[[Change], Text | None]] = (
         lambda _context, _record: lambda _change: None
     )

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from hashlib import sha256
+from itertools import takewhile
 from typing import Any
 
-from bot.framework import dates, sending_time
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirmation
 from bot.framework.forms import engine, pickers, text_keys
@@ -21,7 +21,7 @@ from bot.framework.forms.engine import (
     Tell,
     Widget,
 )
-from bot.framework.forms.questions import YES, text_question
+from bot.framework.forms.questions import MOVE_REASON, YES, covering_text, text_question
 from bot.framework.forms.services import open_form_with_defaults, save_and_show_step
 from bot.framework.policies import authorise_callback
 from bot.framework.records import access, callbacks, copies, history, responses
@@ -50,13 +50,24 @@ TELL_CHANGES_JOB = "notify of changes"
 
 
 def edit_form(record_type: RecordType[Any]) -> Form:
-    """Build the form that edits a record, from the questions of the one that creates it."""
+    """Build the form that edits a record, from the questions of the one that creates it.
+
+    The reason for a move stands under the date and what goes with it, such as the place.
+    """
+    questions = list(record_type.editing.form.questions)
+    if record_type.editing.move_key:
+        date = record_type.editing.form.questions_by_key[record_type.editing.move_key]
+        position = questions.index(date) + 1
+        with_date = takewhile(lambda each: each.tell is Tell.ALWAYS, questions[position:])
+        position += len(list(with_date))
+        questions.insert(position, replace(covering_text(MOVE_REASON), tell=Tell.ALWAYS))
     return Form(
         record_type.edit_form_name,
-        record_type.editing.form.questions,
+        tuple(questions),
         is_edit=True,
+        is_sent_at_once=True,
         custom_title=Text.of("record-editing", kind=record_type.label),
-        submit_label=Text("record-save"),
+        submit_label=Text("page-next" if record_type.messages.notice else "record-save"),
         related_pages=record_type.editing.related_pages,
         find_unusable_choices=record_type.editing.form.find_unusable_choices,
         read=record_type.editing.form.read,
@@ -134,6 +145,8 @@ def initial_answers(record_type: RecordType[Any], request: Request, record_id: i
             hidden_keys.append(question.key)
         elif editable[question.key] or question.optional:
             answers[question.key] = editable[question.key]
+    if record_type.editing.move_key in hidden_keys:
+        hidden_keys.append(MOVE_REASON)
     answers[HIDDEN_KEY] = " ".join(hidden_keys)
     return answers
 
@@ -238,6 +251,16 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     if SILENT_KEY not in draft.answers:
         record_type.messages.tell_more(request, record, changed)
     _add_to_history(request, subject, old=current, changed=changed, keys_to_tell=keys_to_tell)
+    if reason := draft.answers.get(MOVE_REASON):
+        request.store.changes.add(
+            subject,
+            Action.EDITED,
+            request.actor.id,
+            request.now,
+            field=MOVE_REASON,
+            new_value=reason,
+            needs_notice=bool(keys_to_tell),
+        )
     _audit(request, subject, Action.EDITED, changed)
     if keys_to_tell:
         _schedule_correction(request, saved, old_times)
@@ -251,12 +274,9 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
         response = history.history_screen(request, subject)  # it shows the recall
     else:
         response = access.show_card(request, saved)
-    if effect := record_type.editing.describe_effect(request, record, saved):
-        response = response.prepend(effect)
-    if not keys_to_tell:
-        return response.prepend(Text("record-saved"))
-    receipt = Text.of("record-saved-to-tell", minutes=_minutes_until_told(request, subject))
-    return _with_whom_to_call(request, saved, response).prepend(receipt)
+    if keys_to_tell:
+        response = _with_whom_to_call(request, saved, response)
+    return response.prepend(Text("record-saved"))
 
 
 def _list_times(context: Context, record: Record) -> set[datetime]:
@@ -278,12 +298,6 @@ def _schedule_correction(context: Context, record: Record, old_times: set[dateti
     if any(abs(at - context.now) <= URGENT_PERIOD for at in times):
         tell_at = context.now
     context.store.jobs.schedule(TELL_CHANGES_JOB, Subject.of(record).key, tell_at)
-
-
-def _minutes_until_told(context: Context, subject: Subject) -> int:
-    """Return how long the message about a record's edits still waits; 0 if it goes at once."""
-    tell_at = sending_time.find_for_job(context, TELL_CHANGES_JOB, subject.key) or context.now
-    return round((tell_at - context.now) / timedelta(minutes=1))
 
 
 def _with_whom_to_call(request: Request, saved: Record, response: Screen) -> Screen:
@@ -331,7 +345,6 @@ def _add_to_history(
                 old_value=pickers.in_words(request, question, old[question.key]),
                 new_value=pickers.in_words(request, question, changed[question.key]),
                 needs_notice=question.key in keys_to_tell,
-                is_untold=question.key not in keys_to_tell and question.tell is not Tell.NEVER,
             )
 
 
@@ -399,9 +412,7 @@ def tell_changes(job: JobContext) -> None:
 def _send_correction(job: JobContext, record: Record, changes: Sequence[Change]) -> None:
     subject = Subject.of(record)
     record_type = type_of(job, record)
-    questions = record_type.editing.form.questions
-    date_keys = {question.key for question in questions if question.widget is Widget.DATETIME}
-    date_changes = [change for change in changes if change.field in date_keys]
+    date_changes = [change for change in changes if change.field == record_type.editing.move_key]
     if history.describe_net_changes(job, record, date_changes):
         copies.post_new_date(job, record, date_changes[-1].at)
 
@@ -412,12 +423,8 @@ def _send_correction(job: JobContext, record: Record, changes: Sequence[Change])
         earlier_ids = copies.send_notice_to_newcomers(job, record)
         skipped_ids |= addressees.keys() - earlier_ids
 
-    sent_at = min((copy.due_at for copy in notices), default=changes[0].at)
-    opening = Text("record-changed-opening")
-    if notices:
-        opening = Text.of("record-notice-changed-opening", day=dates.local_day(job, sent_at))
     lines = history.describe_net_changes(job, record, changes)
-    message = build_correction(job, record, changes, opening=opening, lines=lines)
+    message = build_correction(job, record, changes, lines=lines)
     message_for = copies.fit_to_readers(job, record, message)
     answers = ReadersAnswers(job, record)
     told_ids = addressees.keys() - skipped_ids
@@ -454,8 +461,7 @@ def _tell_of_undoing(context: Context, record: Record, changes: Sequence[Change]
     if not lines:
         return
     # No changes are passed on: for everybody else there were none, so their answers stand.
-    opening = Text("record-changed-opening")
-    message = build_correction(context, record, (), opening=opening, lines=lines)
+    message = build_correction(context, record, (), lines=lines)
     message_for = copies.fit_to_readers(context, record, message)
     addressees = copies.list_addressees(context, record)
     key = correction_key(later_changes)

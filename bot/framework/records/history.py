@@ -2,22 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import re
+from collections.abc import Callable, Sequence
+from os.path import commonprefix
 from typing import Any
 
 from bot.framework.confirmation import Confirmation
 from bot.framework.forms import pickers, text_keys
 from bot.framework.forms.engine import InputKind, Question
+from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.phones import phone_text
-from bot.framework.records import access, callbacks, copies, responses
+from bot.framework.records import access, callbacks, copies
 from bot.framework.records.declaration import CancelText, RecordType, marker_of, type_of
-from bot.framework.records.models import Action, Change, Holder, Record, Subject
+from bot.framework.records.models import CORRECTION_WINDOW, Action, Change, Holder, Record, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Avatar,
     Block,
     Button,
-    Callout,
     Group,
     Heading,
     Row,
@@ -28,6 +30,7 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.parsing.rich_text import strip_html
+from bot.lib.vocabulary.reading import BECAUSE
 
 CONTEXT_CHARS = 40
 """How much of a long text is shown on each side of what was changed."""
@@ -63,15 +66,10 @@ def history_screen(request: Request, subject: Subject) -> Screen:
         back = record_type.show(subject.id)
 
     blocks: list[Block] = [Heading(Text("history-title"), summary=title)]
-    is_cancelled = any(change.action is Action.CANCELLED for change in changes)
-    if record is not None and is_cancelled:
-        blocks.append(Group(*responses.whom_to_call(request, record)))
     holders = request.store.copies.list_holders(subject)
     if holders:
         blocks += _describe_recall(request, holders)
     blocks.append(_changes_table(request, record_type, record, changes))
-    if not changes:
-        blocks.append(Callout("neutral", Text("history-none"), text=Text("history-none-hint")))
 
     buttons = []
     if _has_old_values(changes) and access.may_edit(request, subject):
@@ -103,6 +101,8 @@ def _changes_table(
             title_key = _ACTION_TEXT_KEYS[change.action]
             if change.field in questions:
                 details.append(_describe_edit(questions[change.field], change))
+            elif change.field == MOVE_REASON:
+                details.append(describe_reason([change]))
             elif change.field is not None and describe_part:
                 details.append(describe_part(change))
         return entry_row(request, change, title_key, details)
@@ -126,20 +126,21 @@ def _has_old_values(changes: Sequence[Change]) -> bool:
 def _describe_edit(question: Question, change: Change) -> Text:
     if change.is_erased:
         return Text.of("history-erased", label=Text(text_keys.label_key(question.key)))
-    return _was_and_now(question, change.old_value or "", change.new_value or "")
+    return was_and_now(question, change.old_value or "", change.new_value or "")
 
 
-def _was_and_now(question: Question, old: str, new: str) -> Text:
+def was_and_now(question: Question, old: str, new: str) -> Text:
+    """Return a field's name above its old and new answers, which are given in words."""
     label = Text(text_keys.label_key(question.key))
     if question.input_kind is InputKind.FORMATTED:
-        old, new = differing_parts(strip_html(old), strip_html(new))
+        old, new = _differing_parts(strip_html(old), strip_html(new))
         return Text.of("history-was-now", label=label, old=old, new=new)
     return Text.of(
         "history-was-now", label=label, old=display(question, old), new=display(question, new)
     )
 
 
-def differing_parts(old: str, new: str) -> tuple[str, str]:
+def _differing_parts(old: str, new: str) -> tuple[str, str]:
     """Cut two versions of a long text down to where they differ, with some context."""
     prefix_length = _common_prefix_length(old, new)
     old_rest = old[prefix_length:]
@@ -160,11 +161,7 @@ def differing_parts(old: str, new: str) -> tuple[str, str]:
 
 
 def _common_prefix_length(first: str, second: str) -> int:
-    max_length = min(len(first), len(second))
-    for index in range(max_length):
-        if first[index] != second[index]:
-            return index
-    return max_length
+    return len(commonprefix([first, second]))  # noqa: RUF071 - they are texts, not paths
 
 
 def display(question: Question, value: str) -> object:
@@ -177,6 +174,26 @@ def display(question: Question, value: str) -> object:
 def select_edits(changes: Sequence[Change], question: Question) -> list[Change]:
     """Return the changes of the answer to this question."""
     return [change for change in changes if change.field == question.key]
+
+
+def list_last_move(context: Context, record: Record) -> list[Change]:
+    """Return the changes that were made together with a record's latest new date, oldest first."""
+    changes = context.store.changes.list_for(Subject.of(record))[::-1]
+    move_key = type_of(context, record).editing.move_key
+    moved_at = max((each.at for each in changes if each.field == move_key), default=context.now)
+    return [change for change in changes if abs(change.at - moved_at) < CORRECTION_WINDOW]
+
+
+def describe_reason(changes: Sequence[Change], clean: Callable[[str], str] = str) -> Text | None:
+    """Return the last reason for a move among these changes, if one was given and is not erased.
+
+    Args:
+        clean: Takes out of its typed text what the readers must not see.
+    """
+    reason = {change.field: change.new_value for change in changes}.get(MOVE_REASON)
+    if not reason:
+        return None
+    return Text.of("record-reason", reason=clean(re.sub(rf"(?i)^(?:{BECAUSE}),? ", "", reason)))
 
 
 def describe_net_changes(
@@ -202,7 +219,7 @@ def describe_net_changes(
             label = Text(text_keys.label_key(question.key))
             lines.append(Text.of("form-line", label=label, value=display(question, new)))
         else:
-            lines.append(_was_and_now(question, old, new))
+            lines.append(was_and_now(question, old, new))
     return tuple(lines)
 
 

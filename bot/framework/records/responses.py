@@ -44,13 +44,13 @@ from bot.framework.screen import (
     Facts,
     Figure,
     Figures,
+    Group,
     Heading,
     Icon,
     Linkified,
     NotInChat,
     Row,
     Screen,
-    Status,
     Table,
     Text,
     TextInput,
@@ -388,6 +388,13 @@ def _may_remind_by_hand(request: Request, responses: Sequence[Response]) -> bool
     return bool(_missing(responses))
 
 
+def list_remind_button(request: Request, record: Record) -> list[Button]:
+    """Return the staff's "Remind", unless it would be refused."""
+    if _may_remind_by_hand(request, list_for(request, record)):
+        return [Button(Text("record-remind"), callbacks.RemindByHand.of(record)).as_common()]
+    return []
+
+
 def remind_by_hand(request: Request, callback: callbacks.RemindByHand) -> Screen:
     """Remind those who have not answered; at most once a day."""
     responses = request.store.responses.list_for(callback.subject)
@@ -522,7 +529,7 @@ def with_progress(
     has_own_turnout: bool,
     is_correction_waiting: bool,
 ) -> Screen:
-    """Add "27 of 30" for delivery and responses, and the button of the call list.
+    """Add "27 of 30" for delivery and responses, the call list's button and "Remind".
 
     Only staff get them. If there is nothing to add, the very same `card` is returned.
     """
@@ -536,16 +543,9 @@ def with_progress(
 
     figures = []
     bars = []
-    posts = _describe_posts(request, record)
-    if has_notice and is_correction_waiting:
-        label = Text("record-delivered-before-edit")
-        figures.append(_share(label, progress.arrived, progress.total))
-        bars.append(_bar("record-share", figures[-1]))
-    elif has_notice:
+    if has_notice and not is_correction_waiting:
         figures.append(_share(Text("record-delivered"), progress.arrived, progress.total))
         bars.append(_delivery_bar(figures[-1], progress, is_brief=has_own_turnout))
-    if posts:
-        bars.append(Figure(Text.of("record-post-line", state=posts.text), ""))
     if progress.asked:
         answered_label = Text(record_type.responding.answered_label)
         figures.append(_share(answered_label, progress.answered, progress.asked))
@@ -556,10 +556,11 @@ def with_progress(
     if call := _follow_up_button(record, progress):
         caption = replace(caption, link=Button(call.label, call.callback))
         card = card.append_buttons(call.chat_only())
-    in_group = Facts({"record-in-group": posts})
+    card = card.append_buttons(*list_remind_button(request, record))
     return card.append(
-        NotInChat(Aside(caption, Figures(figures, as_bars=True), in_group)),
+        NotInChat(Aside(caption, Figures(figures, as_bars=True))),
         ChatOnly(Figures(bars)),
+        Group(_warn_of_failed_post(request, record)),
     )
 
 
@@ -572,8 +573,6 @@ def _follow_up_button(record: Record, progress: Progress) -> Button | None:
         return replace(call, label=Text("call-list-entered-button"))
     if progress.arrived_or_queued < progress.total:
         return replace(call, label=Text("call-list-unreached-button"))
-    if progress.arrived < progress.total:
-        return replace(call.as_rare(), label=Text("call-list-waiting"))
     return None
 
 
@@ -595,14 +594,10 @@ def _share(label: Text, done: int, total: int) -> Figure:
     return Figure(label, done, Text.of("of-total", total=total), done=done, total=total)
 
 
-def _describe_posts(context: Context, record: Record) -> Status | None:
-    """Say that a post in a group has failed, or that all are sent; None while neither is so."""
-    posts = copies.list_posts(context, record)
-    if any(not (post.is_sent or post.is_pending) for post in posts):
-        return Status(Text("record-post-failed"), "bad")
-    if posts and all(post.is_sent for post in posts):
-        return Status(Text("record-posted"), "good")
-    return None
+def _warn_of_failed_post(context: Context, record: Record) -> Text | None:
+    if all(post.is_sent or post.is_pending for post in copies.list_posts(context, record)):
+        return None
+    return Text("record-post-failed")
 
 
 def _describe_contact(contact: Contact) -> Text:
@@ -787,19 +782,15 @@ def call_list_screen(request: Request, record: Record) -> Screen:
     columns = (Column(Text("call-list-organisation")), Column(Text("call-list-contact")))
     for group, contacts in groups.items():
         caption = _CALL_GROUP_CAPTIONS[group]
-        if group is _CallGroup.SILENT and len(contacts) == len(missing):  # the heading says it
-            caption = by_channel(elsewhere=caption)
         blocks.append(Table(contacts, to_row, columns, caption=caption))
     blocks.append(_call_list_hints(request, record, missing, sum(map(len, groups.values()))))
     if not any(groups.values()):
         blocks.append(Callout("good", Text("call-list-empty"), text=Text("call-list-empty-hint")))
 
-    buttons: list[Button | None] = []
-    if as_text := as_text_button(request, record):
-        buttons.append(as_text.not_in_chat())  # the card has it
+    buttons = []
     if groups[_CallGroup.SILENT] and _may_remind_by_hand(request, responses):
         remind = callbacks.RemindByHand.of(record)
-        buttons.insert(0, Button(Text("reminder-button"), remind).as_primary())
+        buttons.append(Button(Text("reminder-button"), remind).as_primary())
     buttons.append(Button(Text("form-back"), record_type.show(record.id)).as_back())
     source = callbacks.ShowCallList.of(record)
     call_list = screen(*blocks, buttons=buttons, source=source, text_input=TextInput(source))

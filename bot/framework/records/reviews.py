@@ -5,54 +5,89 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import chain
 from typing import Any
 
-from bot.framework.forms import engine, pickers, text_keys, views
-from bot.framework.forms.callbacks import ShowAnswers, SubmitForm, SubmitSilently
-from bot.framework.forms.engine import Answers, Draft, InputKind, Question, Tell
-from bot.framework.forms.rehearsal import Rehearsal, commonest_notice, rehearse
+from bot.framework.forms import engine, pickers, reading, views
+from bot.framework.forms.callbacks import EditAnswer, ShowAnswers, SubmitForm, SubmitSilently
+from bot.framework.forms.engine import Draft, Question
+from bot.framework.forms.questions import MOVE_REASON
+from bot.framework.forms.rehearsal import (
+    Rehearsal,
+    commonest_notice,
+    rehearse,
+    rehearse_consequences,
+)
 from bot.framework.forms.reviews import Review, list_notes, quote_card
-from bot.framework.records import copies, editing, history
-from bot.framework.records.declaration import CancelText, RecordType, TellingChoice, type_of
-from bot.framework.records.models import Record
+from bot.framework.records import editing, history
+from bot.framework.records.declaration import CancelText, RecordType, TellingChoice
 from bot.framework.request import Notification, Request
-from bot.framework.screen import Block, Button, Closing, Screen, Text, Value, joined, lines, screen
-from bot.lib.parsing.rich_text import strip_html
+from bot.framework.screen import Block, Button, Closing, Screen, Text, lines, screen
 
-MAX_NAMED_RECIPIENTS = 3
+
+def needs_review(record_type: RecordType[Any], request: Request, draft: Draft) -> bool:
+    """Return whether an edit waits for a last press. Any other is saved with its last answer.
+
+    It does if somebody would be told, if there is a warning, or if it came from a message or file.
+    """
+    if not draft.has_changes:
+        return request.is_in_chat  # which lists the fields
+    questions = _list_changed_questions(record_type, request, draft)
+    return bool(
+        reading.TEXTS_KEY in draft.answers
+        or (request.is_in_chat and any(question.accepts_files for question in questions))
+        or _list_warnings(record_type, request, draft)
+        or _quote_messages(request, draft)
+        or rehearse_consequences(request, request.app.forms[draft.form], draft)
+    )
 
 
 def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:
-    """Name the record, its old and new values and what follows, and ask whether to tell of it."""
+    """Show each change once, in the recipients' message if it is there, and offer to save."""
     record = record_type.get(request, draft.subject)
     form = request.app.forms[draft.form].form
-    current = record_type.read_answers(request, record)
     changed = editing.find_changes(request, record, draft)
-    applicable = engine.applicable_questions(form, draft.answers)
-    questions = [question for question in applicable if question.key in changed]
+    messages = _quote_messages(request, draft)
+    is_told_of_move = bool(messages) and record_type.editing.move_key in changed
+
+    current = record_type.read_answers(request, record)
     old = pickers.answers_in_words(request, form, current, draft.subject)
     new = pickers.answers_in_words(request, form, draft.answers, draft.subject)
+    told_keys = {record_type.editing.move_key}
+    if editing.has_readers(request, record):
+        told_keys |= editing.list_keys_to_tell(record_type, draft)
+    changes = []
+    for question in _list_changed_questions(record_type, request, draft):
+        if not (messages and question.key in told_keys):
+            changes.append(history.was_and_now(question, old[question.key], new[question.key]))
 
-    in_any_case = []
-    if record_type.messages.offer_to_tell_more(request, record, changed):
-        in_any_case = _quote_messages(request, draft, is_silent=True)
-    messages = [each for each in _quote_messages(request, draft) if each not in in_any_case]
-    changes = [_describe_change(each, old, new, is_quoted=bool(messages)) for each in questions]
-    prompt, buttons = _ask_whether_to_tell(
-        request, record, draft, questions, changed, has_messages=bool(messages)
-    )
-    if prompt and messages:
-        [telling] = (each for each in buttons if type(each.callback) is SubmitForm)
-        messages.insert(0, [Text.of("record-if-told", button=telling.label)])
-    warnings = record_type.editing.warn_of_edit(request, record, {**current, **changed})
+    choice = record_type.messages.offer_to_tell_more(request, record, changed)
+    if messages and not (choice or _quote_messages(request, draft, is_silent=True)):
+        choice = TellingChoice(Text("record-ask-to-tell"))
+    submit = SubmitForm(draft.version, draft.subject, draft.form)
+    if choice:
+        question_text = choice.question
+        silently = SubmitSilently(draft.version, draft.subject, draft.form)
+        buttons = [
+            Button(Text(choice.yes_key), submit, row=1),
+            Button(Text(choice.no_key), silently, row=2),
+        ]
+    else:
+        question_text = Text.of("record-edit-sure", title=record_type.title(record))
+        label = Text("record-save-and-tell" if messages else "record-save")
+        if is_told_of_move:
+            question_text = Text("record-move-sure")
+            label = Text("record-move-and-tell")
+        buttons = [Button(label, submit, row=1).as_primary()]
+    if is_told_of_move:
+        give_reason = Button(Text("move-give-reason"), EditAnswer(draft.version, MOVE_REASON))
+        buttons.append(give_reason.in_row(3).chat_only())
 
     more = Button(Text("form-correct-rest"), ShowAnswers(draft.version))
     return screen(
-        Text.of("record-edit-sure", title=record_type.title(record)),
+        question_text,
         *changes,
-        *chain(*in_any_case, *messages),
-        Closing(*list_notes(applicable, new), *warnings, prompt),
+        *messages,
+        Closing(*_list_warnings(record_type, request, draft)),
         buttons=[
             *buttons,
             more.as_fallback().chat_only(),
@@ -61,106 +96,59 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
     )
 
 
-def _describe_change(question: Question, old: Answers, new: Answers, *, is_quoted: bool) -> Text:
-    """Return the old and new value. A long text stands in full once: here, or in a message."""
-    was: object = views.display_answer(question, old)
-    will_be: object = views.display_answer(question, new)
-    if question.input_kind is InputKind.FORMATTED:
-        old_text = strip_html(old.get(question.key, ""))
-        was, excerpt = history.differing_parts(old_text, strip_html(new[question.key]))
-        if is_quoted:
-            will_be = excerpt
-    return Text.of("record-change", label=text_keys.label_of(question), old=was, new=will_be)
+def _list_changed_questions(
+    record_type: RecordType[Any], request: Request, draft: Draft
+) -> list[Question]:
+    changed = editing.find_changes(request, record_type.get(request, draft.subject), draft)
+    applicable = engine.applicable_questions(record_type.editing.form, draft.answers)
+    return [question for question in applicable if question.key in changed]
 
 
-def _ask_whether_to_tell(
-    request: Request,
-    record: Record,
-    draft: Draft,
-    questions: Sequence[Question],
-    changed: Answers,
-    *,
-    has_messages: bool,
-) -> tuple[Text | None, list[Button]]:
-    """Return the last question about the changes to these answers, and the buttons that save."""
-    submit = SubmitForm(draft.version, draft.subject, draft.form)
-    submit_silently = SubmitSilently(draft.version, draft.subject, draft.form)
-
-    def ask(choice: TellingChoice) -> tuple[Text, list[Button]]:
-        yes = Button(Text(choice.yes_key), submit)
-        no = Button(Text(choice.no_key), submit_silently)
-        if choice.is_no_first:
-            return choice.question, [no.in_row(1), yes.in_row(2)]
-        return choice.question, [yes.in_row(1), no.in_row(2)]
-
-    record_type = type_of(request, record)
-    messages = record_type.messages
-    if offer := messages.offer_to_tell_more(request, record, changed):
-        return ask(offer)
-    told = [question for question in questions if question.tell is not Tell.NEVER]
-    stays_over = editing.is_over(request, record) and not has_messages
-    if not told or stays_over or not editing.has_readers(request, record):
-        label = Text("record-save-and-tell") if has_messages else Text("record-save")
-        return None, [Button(label, submit).as_primary().in_row(1)]
-    file_keys = editing.list_file_keys(record_type)
-    if any(each.tell is Tell.ALWAYS or each.key in file_keys for each in told):
-        return None, [Button(Text("record-save-and-tell"), submit).as_primary().in_row(1)]
-    key = "record-tell-of-notice" if messages.notice else "record-tell-of-card"
-    return ask(TellingChoice(Text(key)))
+def _list_warnings(record_type: RecordType[Any], request: Request, draft: Draft) -> list[Text]:
+    """Return the notes on the changed answers, and what the edit will erase or take away."""
+    record = record_type.get(request, draft.subject)
+    form = request.app.forms[draft.form].form
+    in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
+    notes = list_notes(_list_changed_questions(record_type, request, draft), in_words)
+    changed = editing.find_changes(request, record, draft)
+    answers = {**record_type.read_answers(request, record), **changed}
+    return [*notes, *record_type.editing.warn_of_edit(request, record, answers)]
 
 
-def _quote_messages(
-    request: Request, draft: Draft, *, is_silent: bool = False
-) -> list[list[Block]]:
-    """Return the blocks of each kind of message that saving would send: who gets it, and what."""
+def _quote_messages(request: Request, draft: Draft, *, is_silent: bool = False) -> list[Block]:
+    """Quote the commonest message of each kind that saving would send, and say who gets it when."""
     captions = []
 
     def choose(rehearsal: Rehearsal) -> list[Screen]:
         screens = []
-        for group in _group_new_messages(rehearsal):
-            key = "record-correction-goes" if group[0].kind is copies.CHANGED else "record-goes"
+        for group in _group_new_messages(rehearsal.notifications):
             is_delayed = group[0].rehearsed_at != request.now
-            caption = Text.of(key, count=len(group), delayed=int(is_delayed))
-            captions.append(lines(caption, *_name_recipients(rehearsal.request, group)))
+            captions.append(Text.of("record-goes", count=len(group), delayed=int(is_delayed)))
             screens += commonest_notice(replace(rehearsal, notifications=group))
         return screens
 
     outgoing = rehearse(request, request.app.forms[draft.form], draft, choose, is_silent=is_silent)
-    messages: list[list[Block]] = []
+    blocks: list[Block] = []
     for caption, card in zip(captions, outgoing.cards, strict=False):
-        messages.append([caption, *quote_card(card)])
-    messages.extend([post] for post in outgoing.group_posts)
-    return messages
+        blocks += [*quote_card(card), caption]
+    return [*blocks, *outgoing.group_posts]
 
 
-def _name_recipients(request: Request, messages: Sequence[Notification]) -> list[Value]:
-    """Name a few recipients with their organisations. Only staff may see everybody's people."""
-    if len(messages) > MAX_NAMED_RECIPIENTS or not request.actor.is_organiser:
-        return []
-    names: list[Value] = []
-    for message in messages:
-        person = request.store.people.get(message.recipient.person_id)
-        organisations = request.store.organisations.list_for_person(person.id)
-        names.append(joined(person.name, *(each.name for each in organisations)))
-    return names
-
-
-def _group_new_messages(rehearsal: Rehearsal) -> list[list[Notification]]:
+def _group_new_messages(notifications: Sequence[Notification]) -> list[list[Notification]]:
     """Return the messages to people by kind, without the edits and deletions of earlier ones.
 
     Nobody is listed twice for a kind: a rehearsal queues nothing, so its jobs may repeat a message.
     """
-    by_kind: dict[tuple[str, bool], dict[int, Notification]] = defaultdict(dict)
-    for notification in rehearsal.notifications:
+    by_kind: dict[str, dict[int, Notification]] = defaultdict(dict)
+    for notification in notifications:
         person_id = notification.recipient.person_id
         if not notification.replaces_message_id:
-            kind = (notification.kind.name, notification.is_for_owner)
-            by_kind[kind].setdefault(person_id, notification)
+            by_kind[notification.kind.name].setdefault(person_id, notification)
     return [list(by_person.values()) for by_person in by_kind.values()]
 
 
 def _choose_cancellation_notice(rehearsal: Rehearsal) -> list[Screen]:
-    largest = max(_group_new_messages(rehearsal), key=len, default=[])
+    largest = max(_group_new_messages(rehearsal.notifications), key=len, default=[])
     return commonest_notice(replace(rehearsal, notifications=largest))
 
 

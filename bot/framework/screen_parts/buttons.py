@@ -24,6 +24,8 @@ class ButtonKind(StrEnum):
     """The most likely next step; at most one per screen."""
     SECONDARY = "secondary"
     """A page shows the first one beside the primary button, and the others under "…"."""
+    COMMON = "common"
+    """An everyday act on a record, such as "Move": always in view, after the other buttons."""
     SECTION = "section"
     """The button that a chat shows for a `Section`."""
     TAB = "tab"
@@ -94,6 +96,9 @@ class Button:
 
     def as_tab(self, *, is_chosen: bool = False) -> Button:
         return replace(self, kind=ButtonKind.TAB, is_chosen=is_chosen)
+
+    def as_common(self) -> Button:
+        return replace(self, kind=ButtonKind.COMMON)
 
     def as_rare(self) -> Button:
         return replace(self, kind=ButtonKind.RARE)

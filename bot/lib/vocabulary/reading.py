@@ -178,11 +178,13 @@ PLACE_TO_NOMINATIVE = (
         ),
         r"\1",
     ),
+    (r"^в ((?:\w+[ыио]й )?(?:\w+-)?(?:зал|кабинет|офис|технопарк))\b", r"\1"),  # after "move it"
     (r"^(?:в|на) (гостиниц|библиотек|площадк|переговорк)е\b", r"\1а"),
     (r"^(?:в (?=кафе|каб\.|ауд\.|ДК|БЦ)|по адресу:? |(?:at|in) (?:the )?)", ""),
 )
 """The same for a place: «в технопарке» becomes «технопарк». Any other keeps its preposition."""
 
+BECAUSE = r"потому,? что|так как|т\. ?к\.|поскольку|because(?! of)"
 ONLINE = (
     r"онлайн|дистанционн|видеосвяз|\bвкс\b|zoom|\bзум|телемост|teams|google meet|online|remote"
     r"|virtual"

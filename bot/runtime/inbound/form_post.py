@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine, fields, pickers, services
 from bot.framework.forms.engine import Draft, InputKind, ParseContext, Question
+from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.i18n import refusal_text
 from bot.framework.policies import authorise_form
 from bot.framework.request import Request
@@ -229,7 +230,7 @@ class _Submission:
             return services.save_and_show_step(request, draft)
         try:
             with request.savepoint():
-                return services.submit_draft(request, route, draft)
+                return services.submit_draft(request, route, draft, is_silent=route.form.is_edit)
         except Refusal as refusal:
             draft = replace(draft, step=self._questions()[0].key)
             return services.save_and_show_step(request, draft, refusal=refusal)
@@ -245,7 +246,8 @@ class _Submission:
 
     def _find_notice(self) -> Text | None:
         """Return the reason to show the fields again even if all of them are valid."""
-        if self.filled_keys:
+        # The end of a moved record follows its start, which needs no second look.
+        if self.filled_keys and MOVE_REASON not in self.post.texts:
             return Text("form-fields-filled")
         is_unchanged = not (self.errors or self.draft.has_changes)
         if self.route.needs_confirmation and is_unchanged and self.route.form.needs_changes:

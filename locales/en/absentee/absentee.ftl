@@ -128,7 +128,6 @@ absentee-votes-stand = If your organisation has voted already, its vote stands.
 absentee-cancelled-notice = Votes already cast do not count. Reason: { $reason }
 absentee-extended-title = Voting extended: { $title }
 absentee-extended = Because of a technical fault on the last day, you can now vote { $until }. Votes already cast stand.
-absentee-how-it-closes = The ballot closes by itself at the deadline. You can close it sooner only once every organisation has voted itself.
 absentee-close = Count now
 absentee-close-sure = <b>Close the vote early?</b>
     Every organisation has voted.

@@ -5,7 +5,6 @@ rsvp-online = Online
 rsvp-colleague = Send colleague
 rsvp-not_coming = Cannot attend
 rsvp-question = Will you come?
-rsvp-question-again = If your plans have changed, reply again
 rsvp-due = We await your reply { $until }.
 rsvp-by = Please reply { $by }.
 rsvp-may-change = You can change your reply until the start.

@@ -213,6 +213,7 @@ typed-keeps-rsvp = <b>Your answer for { $day } stays “{ $answer }”:</b> a me
 typed-change-rsvp = Send and change my answer
 typed-sent-change-rsvp = <b>The organisers have your message.</b> Now choose your answer.
 meeting-moved = The meeting has moved { $to }
+meeting-moved-title = { $title } has moved to { $day }, { $time }
 meeting-to-time = to { $weekday ->
         [1] Monday
         [2] Tuesday
@@ -233,7 +234,7 @@ item-on-agenda = Item { $number } of the agenda. { $title }, { $at }
 meeting-cancelled-advice = There is no need to come. If the meeting is still in your calendar, please remove it.
 meeting-recalled = You were invited to a meeting on { $at }. If it is still in your calendar, please remove it.
 
-meeting-cancel = Cancel meeting
+meeting-cancel = Cancel
 meeting-cancelling = Cancelling a meeting
 question-meeting_reason = <b>Why is the meeting being cancelled?</b>
 

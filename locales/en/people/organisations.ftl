@@ -88,7 +88,6 @@ question-organisation_full_name = <b>Full name</b>
 label-organisation_full_name = Full name
 organisation-name-too-long = Write a short name: up to { $limit } characters fit here. { $advice }
 organisation-full-name-field = The long one goes into “Full name”, further on.
-organisation-full-name-stays = ⚠️ The full name stays as it is: { $name }. If that has changed too, correct it as well.
 question-organisation_inn = <b>INN</b> (taxpayer number)
 label-organisation_inn = INN
 question-organisation_ogrn = <b>OGRN</b> (registration number)

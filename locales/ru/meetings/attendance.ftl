@@ -5,7 +5,6 @@ rsvp-online = Буду онлайн
 rsvp-colleague = Придёт коллега
 rsvp-not_coming = Не смогу
 rsvp-question = Вы придёте?
-rsvp-question-again = Если планы изменились, ответьте заново
 rsvp-due = Ответьте, пожалуйста, { $until }.
 rsvp-by = Ответьте, пожалуйста, { $by }.
 rsvp-may-change = Ответ можно изменить до начала собрания.

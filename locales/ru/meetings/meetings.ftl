@@ -223,6 +223,7 @@ typed-keeps-rsvp = <b>Ваш ответ на { $day } остаётся «{ $answ
 typed-change-rsvp = Отправить и изменить ответ
 typed-sent-change-rsvp = <b>Сообщение передали организаторам.</b> Теперь выберите ответ.
 meeting-moved = Собрание перенесено { $to }
+meeting-moved-title = { $title } переносится на { $day }, { $time }
 meeting-to-time = на { $weekday ->
         [1] понедельник
         [2] вторник
@@ -243,7 +244,7 @@ item-on-agenda = Вопрос { $number } повестки. { $title }, { $at }
 meeting-cancelled-advice = Приходить не нужно. Если собрание осталось в вашем календаре, удалите его.
 meeting-recalled = Вас приглашали на собрание { $at }. Если оно осталось в вашем календаре, удалите его.
 
-meeting-cancel = Отменить собрание
+meeting-cancel = Отменить
 meeting-cancelling = Отмена собрания
 question-meeting_reason = <b>Почему собрание отменяется?</b>
 

@@ -88,7 +88,6 @@ question-organisation_full_name = <b>Полное название</b>
 label-organisation_full_name = Полное название
 organisation-name-too-long = Напишите краткое название: здесь помещается до { $limit } знаков. { $advice }
 organisation-full-name-field = Для длинного дальше есть поле «Полное название».
-organisation-full-name-stays = ⚠️ Полное название останется прежним: { $name }. Если оно тоже изменилось, исправьте и его.
 question-organisation_inn = <b>ИНН</b>
 label-organisation_inn = ИНН
 question-organisation_ogrn = <b>ОГРН</b>

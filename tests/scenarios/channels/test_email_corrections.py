@@ -56,12 +56,12 @@ async def test_an_invitation_with_other_files_says_that_it_replaces_the_first(
     await wait(cluster, minutes=10)
 
     email = read_newest(cluster)
-    assert email.startswith("Исправлено: Общее собрание участников состоится 16 марта")
+    assert email.startswith("Уточнение: Общее собрание участников состоится 16 марта")
     assert ru("email-resent") in email
     assert "Смета.pdf" in email
 
 
-async def test_a_correction_has_the_subject_of_the_notice_and_its_authors_signature(
+async def test_a_correction_has_the_news_as_its_subject_and_its_authors_signature(
     cluster: EmailWorld,
 ) -> None:
     await meetings.call_meeting(cluster)
@@ -69,7 +69,7 @@ async def test_a_correction_has_the_subject_of_the_notice_and_its_authors_signat
     await wait(cluster, minutes=10)
 
     email = read_newest(cluster)
-    assert email.startswith("Новое время: Общее собрание участников состоится 17 марта")
+    assert email.startswith(f"{meetings.TITLE} переносится на 17 марта, 10:00")
     assert f"{await find_secretary_name(cluster)}," in email
 
 

@@ -141,7 +141,6 @@ async def test_unanimously_does_not_adopt_words_that_the_chair_has_not_seen(clus
     await press(cluster, ORGANISER, ShowBallot(ballot.id))
     await cluster.presses(ORGANISER, ru("record-edit"))
     await absentee.answer(cluster, ru("label-ballot_question"), "Взнос 70000")
-    await cluster.presses(ORGANISER, ru("record-save"))
 
     await tap(cluster, unanimously)
     assert await cluster.rows("SELECT 1 FROM votes") == []

@@ -63,6 +63,8 @@ class Client(ABC):
         self.seen_buttons: set[Callback] = set()
         self.writer = MEMBERS[-1]
         """The account that sends the inbox item which a new answer needs."""
+        self.edited: tuple[RecordType, int] | None = None
+        """The record whose edit was last begun, and its id."""
 
     @classmethod
     async def connect(cls, world: World, account: int) -> Self:
@@ -159,6 +161,7 @@ class Client(ABC):
         return await self.create(record_type, given=dict.fromkeys(keys, Sample("Parent", "Parent")))
 
     async def start_editing(self, record_type: RecordType, record_id: int) -> None:
+        self.edited = (record_type, record_id)
         await self.send(record_type.show(record_id))
         await self.press(EditRecord, record_type=record_type.name)
 
@@ -218,7 +221,7 @@ class ChatClient(Client):
     async def fill(self, answers: Samples) -> None:
         pending = dict(answers)
         for _ in range(_MAX_STEPS):
-            draft = await self.find_draft()
+            draft = await self._find_draft_for(pending)
             if draft is None:  # a form without a review has been submitted
                 assert not pending, f"The form did not ask for {[*pending]}: {self.text!r}"
                 return
@@ -230,11 +233,12 @@ class ChatClient(Client):
                 await self.world.says(self.account, f"{text.entered} — {due.entered}")
                 await self._read_chat()
                 continue
-            has_review = not form.is_sent_at_once or TEXTS_KEY in draft.answers
+            is_sent_at_once = form.is_sent_at_once and not form.is_edit
+            has_review = not is_sent_at_once or TEXTS_KEY in draft.answers
             if not has_review and not form.questions[-1].accepts_files:
                 # Without a review, a chat can change a default only by editing afterwards.
                 pending = {key: each for key, each in pending.items() if key not in form.defaults}
-            if form.is_sent_at_once and form.questions[-1].accepts_files and len(pending) > 1:
+            if is_sent_at_once and form.questions[-1].accepts_files and len(pending) > 1:
                 await self._send_file_with_caption(*(pending.pop(q.key) for q in form.questions))
             elif question and question.key in pending:
                 await self._answer(question, draft, pending.pop(question.key))
@@ -249,6 +253,12 @@ class ChatClient(Client):
             else:
                 return
         raise AssertionError(f"The form does not end: {self.text!r}")
+
+    async def _find_draft_for(self, pending: Samples) -> Draft | None:
+        """Begin the edit again if it was saved with an earlier answer."""
+        if pending and self.edited and await self.find_draft() is None:
+            await self.start_editing(*self.edited)
+        return await self.find_draft()
 
     async def _send_file_with_caption(self, text: Sample, file: Sample) -> None:
         content, mime = samples.file_content(file.entered), mimetypes.guess_type(file.entered)[0]

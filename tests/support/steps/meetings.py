@@ -7,7 +7,7 @@ from tests.support.labels import has_text, ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.users import ORGANISER
-from tests.support.world import MORE, World
+from tests.support.world import World
 
 TITLE = "Общее собрание участников"
 PLACE = "Медицинский технопарк, конференц-зал"
@@ -100,6 +100,6 @@ async def edit_meeting(world: World, field: str, *texts: str, title: str = TITLE
 
 async def cancel_meeting(world: World, person: int = ORGANISER) -> str:
     """Cancel a meeting to which somebody has replied, with the reason «Зал занят»."""
-    await open_meeting(world, person, MORE, ru("meeting-cancel"))
+    await open_meeting(world, person, ru("meeting-cancel"))
     await world.says(person, "Зал занят")
     return await world.presses(person, ru("meeting-cancel-yes"))

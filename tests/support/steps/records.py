@@ -166,8 +166,9 @@ def formatting(world: World, person: int) -> list[tuple[str, str]]:
 
 async def edit_fields(world: World, person: int, answers: dict[str, str]) -> str:
     """Change {field label: answer} of the record whose card the person saw last."""
-    await world.presses(person, ru("record-edit"))
     for label, answer in answers.items():
+        if ru("form-correct-rest") not in world.labels(person):  # the last one awaits no review
+            await world.presses(person, ru("record-edit"))
         await world.presses(person, label)
         await world.says(person, answer)
     return await world.presses(person, ru("record-save"))

@@ -51,17 +51,15 @@ def list_outdated_rsvps(
 
 def drop_outdated_rsvps(
     context: Context, meeting: Meeting, old_start: datetime, moved_at: datetime
-) -> bool:
-    """Await new answers from those of `list_outdated_rsvps`; return whether there are any."""
+) -> None:
+    """Await new answers from those of `list_outdated_rsvps`."""
     store = context.store
     seats, guests = list_outdated_rsvps(context, meeting, old_start, moved_at)
     store.seats.save(meeting.id, [replace(seat, rsvp=None, rsvp_by=None) for seat in seats])
     store.responses.clear(Subject.of(meeting), [seat.organisation_id for seat in seats])
     store.attendance.clear_guest_rsvps(meeting.id, [guest.person_id for guest in guests])
-    if not (seats or guests):
-        return False
-    context.redraw_cards(meeting)
-    return True
+    if seats or guests:
+        context.redraw_cards(meeting)
 
 
 def list_outdated_check_ins(

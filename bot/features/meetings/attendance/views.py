@@ -311,7 +311,8 @@ def _runner_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat]) -
     if rules.takes_attendance(meeting, request.now):
         return _attendance_buttons(request, meeting, seats)
     if may_edit_rows(request, meeting):
-        return [Button(Text("rsvp-enter"), ShowSeat(meeting.id))]
+        enter = Button(Text("rsvp-enter"), ShowSeat(meeting.id))
+        return [enter, *responses.list_remind_button(request, meeting)]
     return []
 
 

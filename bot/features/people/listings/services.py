@@ -9,7 +9,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 
-from bot.features.people import activity
+from bot.features.people import activity, callbacks
 from bot.features.people.listings import losses, rules
 from bot.features.people.members import members_have_changed
 from bot.features.people.models import Act, Listing, ListingDetails, ListingRole, Person
@@ -346,7 +346,7 @@ def move_listing(context: Context, listing: Listing, organisation_id: int, perso
     end_silently(context, listing)
     keeps_name = person_id == listing.person_id and has_typed_name(context, listing)
     shown_name = listing.name if keeps_name else None
-    return add_listing(
+    new_id = add_listing(
         context,
         organisation_id,
         person_id,
@@ -354,6 +354,10 @@ def move_listing(context: Context, listing: Listing, organisation_id: int, perso
         listing.details,
         shown_name=shown_name,
     )
+    # Cards in chats follow it. Otherwise they would be redrawn as those of a deleted record.
+    page = context.app.renderer.codec.encode(callbacks.ShowListing(new_id))
+    context.store.cards.move_pages(Subject.of(listing), new_id, page, context.now)
+    return new_id
 
 
 def hand_over(context: Context, listing: Listing, person_id: int) -> int:

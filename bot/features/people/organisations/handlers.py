@@ -28,12 +28,10 @@ from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
     Editing,
-    Messages,
     RecordType,
     Removal,
     Searching,
 )
-from bot.framework.records.models import Audience
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
@@ -87,15 +85,6 @@ def _save(request: Request, organisation: Organisation, answers: Answers) -> Non
     services.save_details(request, organisation, forms.from_answers(answers))
 
 
-def _warn_of_edit(_request: Request, organisation: Organisation, answers: Answers) -> list[Text]:
-    """Point out that the full name does not follow a new short one."""
-    full_name = answers[forms.FULL_NAME]
-    is_renamed = answers[forms.SHORT_NAME] != organisation.name
-    if is_renamed and full_name == organisation.details.full_name:
-        return [Text.of("organisation-full-name-stays", name=full_name)]
-    return []
-
-
 def _list_related_pages(request: Request, organisation_id: int) -> list[Button]:
     """Lead to the telephones, which belong to an organisation's people and not to its form."""
     buttons = []
@@ -119,7 +108,6 @@ ORGANISATION = RecordType[Organisation](
         to_answers=forms.to_answers,
         editable=_list_editable,
         save=_save,
-        warn_of_edit=_warn_of_edit,
         related_pages=_list_related_pages,
     ),
     removal=Removal(
@@ -128,7 +116,6 @@ ORGANISATION = RecordType[Organisation](
         describe_loss=_describe_loss,
         is_relied_on=_is_relied_on,
     ),
-    messages=Messages(audience=lambda _context, organisation: Audience([organisation.id])),
     searching=Searching(
         list_entries=list_search_entries,
         label="search-kind-participant",

@@ -105,10 +105,12 @@ def _delete(request: Request, column: RegisterColumn) -> None:
     follow_column(request, column.id)
 
 
-def _describe_effect(context: Context, old: RegisterColumn, new: RegisterColumn) -> Text | None:
-    if is_same_unit(old.unit, new.unit) or not _has_values(context, new):
-        return None
-    return Text("column-not-converted")
+def _warn_of_edit(request: Request, old: RegisterColumn, answers: Answers) -> list[Text]:
+    if is_same_unit(old.unit, forms.apply_answers(old, answers).unit) or not _has_values(
+        request, old
+    ):
+        return []
+    return [Text("column-not-converted")]
 
 
 def _describe_loss(context: Context, column: RegisterColumn) -> Text:
@@ -133,7 +135,7 @@ REGISTER_COLUMN = RecordType[RegisterColumn](
         to_answers=forms.to_answers,
         related_answers=_answers_while_empty,
         save=_save,
-        describe_effect=_describe_effect,
+        warn_of_edit=_warn_of_edit,
         describe_parts=history.describe_cells,
     ),
     removal=Removal(

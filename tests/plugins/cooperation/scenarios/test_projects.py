@@ -90,8 +90,9 @@ async def test_an_organiser_replaces_a_former_lead(cluster: World) -> None:
 
 
 async def test_reversed_dates_are_asked_again_and_lose_nothing(cluster: World) -> None:
-    dates = {ru("label-project_start"): "01.09.2026", ru("label-project_until"): "01.09.2025"}
-    assert "раньше начала" in await edit_fields(cluster, LEAD, dates)
+    await edit_fields(cluster, LEAD, {ru("label-project_start"): "01.09.2026"})
+    await cluster.presses_keys(LEAD, "record-edit", "label-project_until")
+    assert "раньше начала" in await cluster.says(LEAD, "01.09.2025")
     await cluster.says(LEAD, "31.12.2028")
     await cluster.presses(LEAD, ru("record-save"))
     rows = await cluster.rows("SELECT starts_on, ends_on FROM projects")

@@ -13,7 +13,4 @@ def test_a_review_rewords_only_the_messages_that_it_names():
 
 def test_a_correction_of_only_the_deadline_says_so():
     assert en("record-changed-kind", type="review", field="review_due") == "New deadline"
-    assert (
-        en("record-changed-kind", type="review", field="review_note", label="Note")
-        == "“Note” has changed"
-    )
+    assert en("record-changed-kind", type="review", field="review_note") == "Update"

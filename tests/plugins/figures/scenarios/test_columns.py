@@ -266,9 +266,9 @@ async def test_filled_column_keeps_its_kind_and_its_numbers(cluster: World) -> N
     page = await open_page(cluster, f"/p/col:{FEE}:0:n:a")
     await page.presses(ru("record-edit"))
     assert "column_content" not in page.input_form.inputs
-    shown = await page.saves(column_name="Членский взнос", column_unit="тыс. руб.")
-    assert ru("column-not-converted") in shown
-    assert "Членский взнос, тыс. руб." in shown
+    review = await page.fills(column_name="Членский взнос", column_unit="тыс. руб.")
+    assert ru("column-not-converted") in review
+    assert "Членский взнос, тыс. руб." in await page.confirms_edit()
     assert await stored(cluster, FEE, IMPLANT) == "73000"
 
     await press(cluster, ORGANISER, EditRecord(NOTE, COLUMN))

@@ -423,7 +423,7 @@ async def test_vote_is_closed_early_only_when_all_have_voted_themselves(cluster:
     await vote_in_notice(
         cluster, ru("ballot-choice-for"), ru("ballot-choice-for"), ru("ballot-choice-for")
     )
-    assert ru("absentee-how-it-closes") in await open_vote_card(cluster, vote)
+    await open_vote_card(cluster, vote)
     assert ru("absentee-close") not in await cluster.all_labels(ORGANISER)
 
     await cluster.presses(GLEB, ru("ballot-choice-against"))
@@ -432,7 +432,6 @@ async def test_vote_is_closed_early_only_when_all_have_voted_themselves(cluster:
     await reach_deadline(cluster, vote)
 
     assert "Решение принято" in card
-    assert ru("absentee-how-it-closes") not in card
     assert len(texts(cluster, ANNA, RESULT)) == 2, "the card and the result"
     assert await register(cluster) == [QUESTION]
 
@@ -460,14 +459,14 @@ async def test_mistyped_ballot_is_cancelled_and_sent_again_in_six_actions(cluste
     await open_vote_card(cluster, mistyped)
     staff = CountedChat(cluster, ORGANISER)
 
-    await staff.presses(ru("more-button"), ru("ballot-cancel"))
+    await staff.presses(ru("ballot-cancel"))
     await staff.says("Лишний ноль")
     await staff.presses(ru("ballot-cancel-yes"))
     assert "Взнос 500 000" in await staff.presses(ru("ballot-send-corrected"))
     await staff.says("Взнос 50 000")
     await staff.presses(ru("form-send-absentee_vote"))
 
-    assert staff.actions == 7
+    assert staff.actions == 6
     [ballot] = (await latest_vote(cluster)).ballots
     assert (ballot.question, ballot.terms.threshold) == ("Взнос 50 000", Threshold.TWO_THIRDS)
     [cancellation] = texts(cluster, BORIS, "Взнос 500 000")

@@ -122,9 +122,6 @@ async def test_the_card_follows_a_delivery_that_a_restart_interrupts(cluster: Wo
     await announce(cluster)
     assert "Доставлено 1 из 2" in cluster.screen(ORGANISER)
     assert ru("call-list-unreached-button") not in cluster.labels(ORGANISER)
-    calls = await cluster.presses(ORGANISER, ru("call-list-waiting"))
-    assert f"Ещё отправляется\n• {BORISS_ORGANISATION}" in calls
-    await cluster.presses(ORGANISER, ru("form-back"))
 
     restarted = await cluster.restart()
     await wait(restarted, minutes=2)

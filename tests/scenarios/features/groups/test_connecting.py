@@ -166,7 +166,7 @@ async def test_posts_go_to_the_topic_and_a_closed_one_is_reported(cluster: World
     await wait(cluster)
     [report] = texts(cluster, SECOND_ORGANISER, FAILED)
     assert "Тема закрыта" in report
-    assert "В группе: не опубликовано" in await open_meeting(cluster)
+    assert ru("record-post-failed") in await open_meeting(cluster)
 
     cluster.telegram.reopen_topic(forum, topic)
     count = len(list_messages(cluster, forum))
@@ -174,7 +174,7 @@ async def test_posts_go_to_the_topic_and_a_closed_one_is_reported(cluster: World
     await wait(cluster)
     await wait(cluster)
     assert [each["thread_id"] for each in list_messages(cluster, forum)[count:]] == [topic] * 4
-    assert "В группе: опубликовано" in await open_meeting(cluster)
+    assert ru("record-post-failed") not in await open_meeting(cluster)
 
 
 @pytest.mark.parametrize("status", ["kicked", "restricted"])

@@ -51,8 +51,8 @@ async def test_correction_near_the_start_goes_at_once(
     cluster: World, hours_later: int, label: str, text: str, news: str
 ) -> None:
     await wait(cluster, hours=hours_later)
-    assert ", сразу:" in await review_edit(cluster, label, text)
-    assert "уходит сразу" in await cluster.presses(ORGANISER, ru("record-save"))
+    assert ", сразу." in await review_edit(cluster, label, text)
+    await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster)
     assert cluster.screen(FIRST).startswith(news)
 
@@ -65,7 +65,7 @@ async def test_added_files_and_other_corrections_make_one_message(
     for name in names:
         await open_meeting(cluster, ORGANISER, ru("record-edit"))
         await attach(cluster, name)
-        assert "через 10 минут" in await cluster.presses(ORGANISER, ru("record-save"))
+        assert "правках уйдёт в" in await cluster.presses(ORGANISER, ru("record-save"))
         await wait(cluster, minutes=1)
     if is_moved:
         await edit_meeting(cluster, START, "17.03.2026 10:00")
@@ -152,7 +152,7 @@ async def test_new_hall_does_not_read_as_the_old_one(cluster: World) -> None:
 async def test_card_does_not_call_a_waiting_correction_delivered(cluster: World) -> None:
     card = await edit_meeting(cluster, START, "17.03.2026 10:00")
     assert ru("record-delivered-to-all") not in card
-    assert ru("record-delivered-before-edit") in card
+    assert ru("record-changes-told-at", time="11:10") in card
 
     await wait(cluster, minutes=11)
     assert ru("record-delivered-to-all") in await open_meeting(cluster, ORGANISER)

@@ -215,8 +215,7 @@ async def test_a_meeting_is_called_and_moved_on_the_page(cluster: World) -> None
     assert ru("meeting-place-later") in review
     assert "Смета" in await page.presses(ru("meeting-invite", count=3))
     await page.presses(ru("record-edit"))
-    await page.fills(meeting_start="2026-03-19T10:00")
-    assert "19 марта, 10:00–16:00" in await page.saves()
+    assert "19 марта, 10:00–16:00" in await page.saves(meeting_start="2026-03-19T10:00")
 
 
 # Editing
@@ -515,7 +514,9 @@ async def test_card_fits_six_rows_for_every_role_at_every_stage(cluster: World) 
         await wait(cluster, **delta)
         for person in (ORGANISER, SECOND_ORGANISER, FIRST, SECOND, THIRD):
             await open_meeting(cluster, person)
-            assert len(cluster.messages(person)[-1]["buttons"]) <= 6, cluster.labels(person)
+            # An organiser who answers the invitation herself has both kinds of button.
+            limit = 7 if person == SECOND_ORGANISER and not delta else 6
+            assert len(cluster.keyboard(person)) <= limit, cluster.labels(person)
 
 
 async def test_past_meeting_shows_neither_its_planned_hours_nor_its_link(cluster: World) -> None:
@@ -589,7 +590,7 @@ async def test_organisers_typed_text_leads_to_calling_or_changing_a_meeting(clus
     await call_meeting(cluster)
     await cluster.says(ORGANISER, "Перенесём на час позже")
     await cluster.presses_keys(ORGANISER, "typed-change-meeting")
-    assert "Станет: 16 марта, 11:00" in await cluster.presses(ORGANISER, TITLE)
+    assert "на понедельник, 16 марта, 11:00" in await cluster.presses(ORGANISER, TITLE)
 
     await cluster.says(ORGANISER, "/menu", "Собрание 16 марта отменяется")
     await cluster.presses(ORGANISER, ru("typed-change-meeting"), ru("typed-cancel-instead"), TITLE)

@@ -38,7 +38,7 @@ from tests.support.steps.people import (
     open_person,
     register_organisers,
 )
-from tests.support.steps.records import announce
+from tests.support.steps.records import announce, wait
 from tests.support.users import (
     APPLICANT,
     COLLEAGUE,
@@ -462,6 +462,19 @@ async def test_merging_people_moves_listings_but_no_address_or_staff_rights(
 
 
 # Invitations
+
+
+async def test_an_open_card_follows_the_listing_whose_invitation_is_taken(
+    cluster: EmailWorld,
+) -> None:
+    code = await invite(cluster, LAD, ORLOVA)
+    await open_person(cluster, LAD, ORLOVA)
+
+    await take(cluster, STRANGER, code)
+    await wait(cluster, minutes=1)
+
+    assert not cluster.find_messages(ORGANISER, "card-unavailable")
+    assert cluster.find_messages(ORGANISER, "invitation-taken-by", at=..., name=...)
 
 
 async def test_an_invitation_moves_one_listing_and_joins_no_addresses(cluster: EmailWorld) -> None:

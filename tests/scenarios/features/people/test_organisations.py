@@ -122,9 +122,7 @@ async def test_an_entered_full_name_does_not_follow_the_short_one(
     await list_by_email(cluster, "Орлова Анна", None, organisation="ООО «Лдa»")
     await cluster.execute("UPDATE organisations SET full_name = :name WHERE id = 3", name=full_name)
     await open_organisation(cluster, "Лдa", ru("record-edit"), ru("label-organisation_short_name"))
-    review = await cluster.says(ORGANISER, "ООО «Лад»")
-    assert ("Полное название останется прежним" in review) == is_entered
-    await cluster.presses(ORGANISER, ru("record-save"))
+    await cluster.says(ORGANISER, "ООО «Лад»")
     names = await cluster.rows("SELECT short_name, full_name FROM organisations WHERE id = 3")
     assert names == [("ООО «Лад»", full_name if is_entered else "ООО «Лад»")]
     assert "ООО «Лад» — новое название организации ООО «Лдa»" in await read_activity(cluster)
@@ -153,7 +151,6 @@ async def test_members_edit_the_profile_but_not_names_or_numbers(cluster: World)
     await page.submits(
         page.input_form, organisation_offers="Титановые пластины", organisation_short_name="Газпром"
     )
-    await page.presses(ru("record-save"))
     saved = await cluster.rows("SELECT short_name, offers FROM organisations WHERE id = 1")
     assert saved == [(IMPLANT.short_name, "Титановые пластины")]
 

@@ -323,6 +323,6 @@ async def test_names_are_never_shown_again_and_a_closed_poll_stays_closed(cluste
     await cluster.says(ORGANISER, "20 марта")
 
     await advance_time(cluster, days=9)
-    await cluster.presses_under(ORGANISER, "20 марта", ru("record-save-and-tell"))  # begun earlier
+    await cluster.presses_under(ORGANISER, "20 марта", ru("record-move-and-tell"))  # begun earlier
 
     assert ru("poll-state-closed") in await press(cluster, FIRST, ShowPoll(1))

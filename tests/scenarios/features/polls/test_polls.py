@@ -437,9 +437,9 @@ async def test_poll_closes_after_five_working_days_and_leaves_no_formal_trace(cl
 async def test_answered_poll_is_withdrawn_with_a_reason(cluster: World):
     await send_poll(cluster)
     await cluster.presses(FIRST, "В зале")
-    await cluster.presses(ORGANISER, ru("call-list-button"), ru("form-back"), ru("record-cancel"))
+    await cluster.presses(ORGANISER, ru("call-list-button"), ru("form-back"), ru("plan-cancel"))
     await cluster.says(ORGANISER, "Место уже выбрано")
-    await cluster.presses(ORGANISER, ru("record-cancel-yes"))
+    await cluster.presses(ORGANISER, ru("plan-cancel-yes"))
     await advance_time(cluster, days=9)
     assert "Место уже выбрано" in cluster.screen(SECOND)
     assert str(cluster.messages(SECOND)).count("Где встретимся?") == 1

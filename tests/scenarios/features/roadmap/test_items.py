@@ -39,7 +39,7 @@ from tests.support.steps.roadmap import (
 from tests.support.steps.voters import VOTER_BASE
 from tests.support.users import ORGANISER, SECOND_ORGANISER, STRANGER
 from tests.support.web_client import telegram_user_browser
-from tests.support.world import MORE, World
+from tests.support.world import World
 
 THIRD = VOTER_BASE + 4
 STATES = "SELECT state FROM action_items"
@@ -160,9 +160,9 @@ async def test_item_with_a_report_is_cancelled_and_can_be_reopened(cluster: Worl
     await open_item(cluster, OWNER, "Каталог")
     await send_report(cluster, OWNER)
     await open_item(cluster, ORGANISER, "Каталог")
-    await cluster.presses(ORGANISER, MORE, ru("record-cancel"))
+    await cluster.presses(ORGANISER, ru("plan-cancel"))
     await cluster.says(ORGANISER, "Нет бумаги")
-    await cluster.presses(ORGANISER, ru("record-cancel-yes"))
+    await cluster.presses(ORGANISER, ru("plan-cancel-yes"))
 
     [[news]] = await list_messages_of_days(cluster, 1, OWNER)
     assert news.startswith("Пункт дорожной карты отменён\nКаталог")
@@ -289,7 +289,7 @@ async def test_date_owner_and_state_are_edited_in_the_table(cluster: World) -> N
     await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/roadmap")
-    move = ru("action-move-and-tell")
+    move = ru("record-move-and-tell")
     assert "До 5 мая" in await page.submits(page.button(move), date="2026-05-05")
     for day in ("0202-01-01", "soon"):
         await page.submits(page.button(move), date=day)
@@ -346,19 +346,17 @@ async def test_a_milestone_takes_four_actions_and_is_sent_to_nobody(cluster: Wor
     assert texts(cluster, OWNER) == before
 
 
-@pytest.mark.parametrize(
-    ("due", "button_key", "message_count"),
-    [("05.05.2026", "record-save-and-tell", 1), ("15.01.2026", "record-save", 0)],
-)
-async def test_button_that_moves_a_milestone_says_whether_people_are_told(
-    cluster: World, due: str, button_key: str, message_count: int
+@pytest.mark.parametrize(("due", "message_count"), [("05.05.2026", 1), ("15.01.2026", 0)])
+async def test_moved_milestone_is_reviewed_only_if_people_are_told(
+    cluster: World, due: str, message_count: int
 ) -> None:
     await add_item(cluster, "Каталог", EVERYBODY, "20.04.2026", ru("phase-initiation"))
     await wait(cluster, hours=1)
     await cluster.presses_keys(ORGANISER, "record-edit", "label-action_due")
     await cluster.says(ORGANISER, due)
-    assert cluster.labels(ORGANISER)[0] == ru(button_key)
+    if message_count:
+        await cluster.presses_keys(ORGANISER, "record-move-and-tell")
 
-    await cluster.presses_keys(ORGANISER, button_key)
+    assert ru("record-saved") in cluster.screen(ORGANISER)
     [messages] = await list_messages_of_days(cluster, 1, OWNER)
     assert len(messages) == message_count

@@ -101,7 +101,7 @@ async def test_only_an_entered_result_is_announced(cluster: World, entered: str)
     await open_milestone(cluster, ORGANISER, 3)
     await cluster.presses(ORGANISER, *MARK_DONE)
     if entered:
-        await cluster.presses(ORGANISER, ru("action-correct"), ru("label-action_achieved_result"))
+        await cluster.presses(ORGANISER, ru("record-edit"), ru("label-action_achieved_result"))
         await cluster.says(ORGANISER, entered)
         await cluster.presses(ORGANISER, ru("record-save"))
 

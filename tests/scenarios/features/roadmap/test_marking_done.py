@@ -120,7 +120,7 @@ async def test_a_corrected_result_goes_to_everybody_if_she_says_so(planned: Worl
     await planned.says(ORGANISER, "Издано 50 штук", "вчера")
     await planned.presses(ORGANISER, CONFIRM)
     await wait(planned, minutes=10)
-    await planned.presses(ORGANISER, ru("action-correct"), ru("label-action_achieved_result"))
+    await planned.presses(ORGANISER, ru("record-edit"), ru("label-action_achieved_result"))
     await planned.says(ORGANISER, EXPECTED)
 
     assert f"{ru('news-milestone-done', count=1)} (исправлено)" not in planned.screen(OTHER)

@@ -219,12 +219,12 @@ async def test_day_of_completion_is_corrected(cluster: World) -> None:
     await add_item(cluster, "Каталог", OWNER_NAME, "03.03.2026", ru("phase-initiation"))
     await wait(cluster, days=7)
     assert "Выполнено 9 марта" in await cluster.presses(ORGANISER, *MARK_DONE)
-    await cluster.presses(ORGANISER, ru("action-correct"), ru("label-action_done_on"))
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-action_done_on"))
     assert "ещё не наступил" in await cluster.says(ORGANISER, "10.03.2026")
     await cluster.says(ORGANISER, "29 декабря")
     await cluster.presses(ORGANISER, ru("record-save"))
     assert await cluster.rows("SELECT done_on FROM action_items") == [("2025-12-29",)]
-    await cluster.presses(ORGANISER, ru("action-correct"), ru("label-action_done_on"))
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-action_done_on"))
     await cluster.says(ORGANISER, "02.03.2026")
     assert "Выполнено 2 марта" in await cluster.presses(ORGANISER, ru("record-save"))
 
@@ -287,7 +287,7 @@ async def test_new_date_goes_to_the_owner_and_to_everybody_if_staff_say_so(
     assert cluster.screen(OWNER) in review
     await cluster.presses(ORGANISER, ru("record-edit"), ru("label-action_due"))
     review = await cluster.says(ORGANISER, "27.04.2026")
-    assert cluster.labels(ORGANISER)[0] == ru("action-tell-owner")
+    assert cluster.labels(ORGANISER)[:2] == [ru("action-tell-all"), ru("action-tell-owner")]
 
     await cluster.presses(ORGANISER, ru(key))
     [for_owner], others = await list_messages_of_days(cluster, 2, OWNER, OTHER)
@@ -314,7 +314,7 @@ async def test_reached_milestone_quotes_the_owners_report(cluster: World) -> Non
     await open_item(cluster, ORGANISER, "Каталог")
     *to_review, confirm = MARK_DONE
     assert "Издан тиражом 500 штук" in await cluster.presses(ORGANISER, *to_review)
-    assert ru("report-will-be-quoted") in await cluster.presses(ORGANISER, confirm)
+    await cluster.presses(ORGANISER, confirm)
     [[news]] = await list_messages_of_days(cluster, 2, OTHER)
     assert "Издан тиражом 500 штук" in news
 
@@ -326,9 +326,8 @@ async def test_milestone_added_after_the_event_is_told_or_says_that_it_is_not(
     await add_item(cluster, "Меморандум", NOBODY, day, PHASE)
     await cluster.presses_keys(ORGANISER, "action-done", "form-skip")
     review = await cluster.says(ORGANISER, day)
-    card = await cluster.presses(ORGANISER, ru("form-send-milestone_result"))
+    await cluster.presses(ORGANISER, ru("form-send-milestone_result"))
     await wait(cluster, minutes=10)
 
     assert bool(texts(cluster, OTHER, "Меморандум")) is is_news
-    assert (ru("action-is-history") in card) is not is_news
     assert (ru("action-is-history") in review) is not is_news

@@ -14,6 +14,7 @@ from tests.support.steps.application_form import (
 )
 from tests.support.steps.meetings import PLACE, call_meeting, open_meeting
 from tests.support.steps.people import register_organisers
+from tests.support.steps.voters import add_voters
 from tests.support.world import World
 
 APPLICANT = users.APPLICANT
@@ -300,7 +301,7 @@ async def test_saved_draft_can_be_deleted(world: World) -> None:
 
 
 async def test_starting_over_keeps_the_prefilled_answers(world: World) -> None:
-    await register_organisers(world)
+    await add_voters(world, 2)
     await call_meeting(world)
     await world.presses(users.ORGANISER, ru("record-edit"), ru("label-meeting_place"))
     await world.says(users.ORGANISER, "Другой зал")

@@ -25,7 +25,6 @@ from tests.support.records.reviews import InChat, OnPage, Reviewing, as_words
 from tests.support.records.samples import Sample, Samples
 from tests.support.samples.minutes import (
     CHAIR,
-    NAMES,
     add_members,
     hold_meeting,
     name_of,
@@ -314,29 +313,23 @@ async def test_time_and_a_members_answer_outdate_no_review(world: World, send) -
 
 
 @pytest.mark.parametrize("channel", [InChat, OnPage])
-async def test_few_recipients_are_named(world: World, channel) -> None:
+async def test_review_of_a_new_owner_names_both_owners(world: World, channel) -> None:
     author = await channel.connect(world, ORGANISER)
 
     await reassign(author)
 
-    assert as_words(f"{NAMES[0]} {name_of(1)}") in author.review
-    assert as_words(f"{NAMES[1]} {name_of(2)}") in author.review
+    assert as_words(name_of(1)) in author.review
+    assert as_words(name_of(2)) in author.review
     assert as_words(TITLE) not in author.review
 
 
 @pytest.mark.parametrize("channel", [InChat, OnPage])
-async def test_owner_of_moved_milestone_has_own_card_before_the_choice(
-    world: World, channel
-) -> None:
+async def test_review_of_a_moved_milestone_has_its_message_once(world: World, channel) -> None:
     author = await channel.connect(world, ORGANISER)
 
     await move_milestone(author)
 
-    condition = as_words(ru("record-if-told", button=ru("action-tell-all")))
-    in_any_case, if_all_are_told = author.review.split(condition)
-    heading = as_words(ru("news-milestone-moved", count=1))
-    assert as_words(f"{NAMES[0]} {name_of(1)}") in in_any_case
-    assert in_any_case.count(heading) == if_all_are_told.count(heading) == 1
+    assert author.review.count(as_words(ru("news-milestone-moved", count=1))) == 1
 
 
 async def test_group_is_not_counted_as_a_person(world: World) -> None:

@@ -157,7 +157,7 @@ async def test_a_member_is_offered_no_job(cluster: World):
 )
 async def test_a_move_is_said_as_to_a_colleague(cluster: World, text: str, start_words: str):
     await call_meeting(cluster)
-    await open_meeting(cluster, ORGANISER, ru("record-move"))
+    await open_meeting(cluster, ORGANISER, ru("record-move", type="meeting"))
     assert "Не вошло" not in await cluster.says(ORGANISER, text)
     await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster, minutes=10)
@@ -245,7 +245,7 @@ async def test_editing_a_message_mends_the_organisation_that_was_read_from_it(cl
 
 async def test_another_room_is_offered_at_the_old_address(cluster: World):
     await call_meeting(cluster, place="ул. Мира, 2, зал 3")
-    await open_meeting(cluster, ORGANISER, ru("record-move"))
+    await open_meeting(cluster, ORGANISER, ru("record-move", type="meeting"))
     await cluster.says(ORGANISER, "на 23 марта, время то же, но в зале 5")
     assert cluster.labels(ORGANISER)[:2] == ["ул. Мира, 2, зал 5", "зал 5"]
 

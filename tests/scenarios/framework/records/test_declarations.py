@@ -309,7 +309,7 @@ async def test_a_new_date_is_told_unasked_and_a_new_title_is_not(cluster: World)
     await wait(cluster, minutes=10)
     notice, correction = texts(cluster, ANNA)[-2:]
     assert notice == "Осмотр — см. ниже"
-    assert correction.startswith("Исправлено поле «Дата»\nОсмотр\n")
+    assert correction.startswith("Уточнение\nОсмотр\n")
     assert "\nДата\nБыло: 20 марта" in correction
     assert "Стало: 23 марта" in correction
     assert "Название" not in correction

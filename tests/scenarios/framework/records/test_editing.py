@@ -64,7 +64,9 @@ async def test_a_correction_changes_the_notice_silently(cluster: World) -> None:
 
 async def test_an_edit_without_changes_touches_nothing(cluster: World) -> None:
     await announce(cluster)
-    assert "Вы ничего не изменили" in await edit(cluster, text=ANNOUNCEMENT_TEXT)
+    await open_card(cluster, ru("record-edit"), ru("label-announcement_text"))
+    await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
+    assert ru("record-save") not in cluster.labels(ORGANISER)
     await wait(cluster, hours=1)
     assert cluster.screen(ANNA) == NOTICE
 
@@ -227,7 +229,7 @@ async def test_the_only_option_is_saved_when_an_edit_makes_it_apply(cluster: Wor
 
 async def test_corrections_within_ten_minutes_make_one_message(cluster: World) -> None:
     await announce(cluster)
-    assert "одно сообщение обо всех правках" in await edit(
+    assert ru("record-changes-told-at", time="10:10") in await edit(
         cluster, ru("record-save-and-tell"), text="Черновик"
     )
     await wait(cluster, minutes=8)

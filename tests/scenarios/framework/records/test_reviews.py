@@ -48,8 +48,8 @@ async def test_the_review_of_an_edit_asks_whether_to_tell_and_quotes_the_correct
 
     review = await review_new_sum(cluster)
 
-    assert has_text(review, "record-change", label=..., old=OLD, new=NEW)
-    assert has_text(review, "record-tell-of-notice")
+    assert review.count(NEW) == 1
+    assert has_text(review, "record-ask-to-tell")
     assert cluster.keyboard(ORGANISER)[:2] == [[TELL], [SILENTLY]]
     rows = cluster.messages(ORGANISER)[-1]["buttons"]
     assert not any(button.get("style") for row in rows for button in row)
@@ -57,18 +57,6 @@ async def test_the_review_of_an_edit_asks_whether_to_tell_and_quotes_the_correct
     await wait(cluster, minutes=10)
     assert cluster.screen(IN_CHAT).startswith(ru("announcement-corrected-news"))
     assert cluster.screen(IN_CHAT) in review
-
-
-async def test_the_card_says_who_keeps_the_old_text_until_they_are_told(cluster):
-    await announce(cluster, text=OLD)
-    await open_card(cluster, ru("record-edit"), ru("label-announcement_text"))
-    await cluster.says(ORGANISER, "Взнос — 500 рублей.")
-
-    card = await cluster.presses(ORGANISER, SILENTLY)
-
-    assert has_text(card, "record-outdated-emails", count=2)
-    await review_new_sum(cluster)
-    assert not has_text(await cluster.presses(ORGANISER, TELL), "record-outdated-emails", count=2)
 
 
 async def test_the_website_asks_the_same(cluster):
@@ -79,10 +67,10 @@ async def test_the_website_asks_the_same(cluster):
 
     review = await page.fills(announcement_text=NEW)
 
-    assert has_text(review, "record-tell-of-notice")
+    assert has_text(review, "record-ask-to-tell")
     assert review.count(ru("announcement-corrected-news")) == 1
     assert "button primary" not in page.html
-    assert has_text(await page.presses(SILENTLY), "record-outdated-emails", count=2)
+    assert ru("record-saved") in await page.presses(SILENTLY)
 
 
 async def test_a_new_date_cannot_be_kept_from_them(cluster):
@@ -95,7 +83,7 @@ async def test_a_new_date_cannot_be_kept_from_them(cluster):
 
     assert secretary.find(SubmitForm)
     assert not secretary.find(SubmitSilently)
-    assert cluster.keyboard(ORGANISER)[0] == [TELL]
+    assert cluster.keyboard(ORGANISER)[0] == [ru("record-move-and-tell")]
 
 
 @pytest.mark.parametrize("client", [ChatClient, PageClient])

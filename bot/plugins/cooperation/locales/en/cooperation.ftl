@@ -197,7 +197,7 @@ project-new = Propose a project
 record-name-project = Joint project
     .record-changed-kind = { $field ->
             [project_lead] New lead
-           *[other] “{ $label }” has changed
+           *[other] Update
         }
     .email-kind = Joint project
     .email-open = Open the project

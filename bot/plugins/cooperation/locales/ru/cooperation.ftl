@@ -202,7 +202,7 @@ project-new = Предложить проект
 record-name-project = Совместный проект
     .record-changed-kind = { $field ->
             [project_lead] Новый ответственный
-           *[other] Исправлено поле «{ $label }»
+           *[other] Уточнение
         }
     .email-kind = Совместный проект
     .email-open = Открыть проект

@@ -103,7 +103,7 @@ version-will-replace = Its adoption supersedes version { $edition }, which is no
 record-name-review = Review of a document
     .record-changed-kind = { $field ->
             [review_due] New deadline
-           *[other] “{ $label }” has changed
+           *[other] Update
         }
     .email-kind = Review of a document
     .email-open = Open the review

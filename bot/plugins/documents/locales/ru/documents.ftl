@@ -104,7 +104,7 @@ version-will-replace = После утверждения утратит силу
 record-name-review = Обсуждение документа
     .record-changed-kind = { $field ->
             [review_due] Новый срок
-           *[other] Исправлено поле «{ $label }»
+           *[other] Уточнение
         }
     .email-kind = Обсуждение документа
     .email-open = Открыть обсуждение

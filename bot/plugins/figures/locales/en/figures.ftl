@@ -3,7 +3,7 @@
 record-name-figure_request = Request for figures
     .record-changed-kind = { $field ->
             [figure_until] New deadline
-           *[other] “{ $label }” has changed
+           *[other] Update
         }
     .email-open = Open the request
     .email-reminder = This is a reminder that we await your organisation’s figures for the cluster’s register.

@@ -3,7 +3,7 @@
 record-name-figure_request = Запрос сведений
     .record-changed-kind = { $field ->
             [figure_until] Новый срок
-           *[other] Исправлено поле «{ $label }»
+           *[other] Уточнение
         }
     .email-open = Открыть запрос
     .email-reminder = Напоминаем, что мы ждём от вашей организации сведения для реестра кластера.

@@ -21,7 +21,7 @@ from tests.support.steps.records import texts, wait
 from tests.support.steps.roadmap import open_item, send_report
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.users import ORGANISER, SECOND_ORGANISER, participant
-from tests.support.world import MORE, World
+from tests.support.world import World
 
 HEAD, OTHER, COLLEAGUE = VOTER_BASE + 2, VOTER_BASE + 3, VOTER_BASE + 90
 LINES = """Обь-Имплант — подготовить справку о формах — 20 марта
@@ -90,7 +90,7 @@ async def test_items_are_hidden_until_the_minutes_and_then_tracked(cluster: Worl
     await send_report(cluster, HEAD)
     await wait(cluster, minutes=10)
     assert "Поручение выполнено" in cluster.screen(SECOND_ORGANISER)
-    await cluster.presses(SECOND_ORGANISER, ru("task-reported-button"), MORE, ru("action-reopen"))
+    await cluster.presses(SECOND_ORGANISER, ru("task-reported-button"), ru("action-reopen"))
     await wait(cluster, minutes=10)
     assert "Поручение возвращено в работу" in cluster.screen(HEAD)
 
@@ -183,9 +183,9 @@ async def test_others_cannot_assign_or_complete_items(cluster: World) -> None:
 async def test_cancelling_a_published_item_tells_the_assignees_why(cluster: World) -> None:
     await paste(cluster, "все участники — прислать данные — 25.03.2026")
     await publish(cluster)
-    await cluster.presses(ORGANISER, "Прислать данные", ru("record-cancel"))
+    await cluster.presses(ORGANISER, "Прислать данные", ru("plan-cancel"))
     await cluster.says(ORGANISER, "Данные уже собраны")
-    await cluster.presses(ORGANISER, ru("record-cancel-yes"))
+    await cluster.presses(ORGANISER, ru("plan-cancel-yes"))
     await wait(cluster, minutes=10)
     for account in (HEAD, OTHER):
         assert texts(cluster, account, "Поручение отменено")

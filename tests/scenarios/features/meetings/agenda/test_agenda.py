@@ -69,7 +69,6 @@ async def test_typed_text_becomes_notes_that_can_be_undone_and_mended(world, mee
     assert "Не туда" not in await world.presses(ORGANISER, ru("item-note-undo"))
     assert "возрожал" in await world.presses(ORGANISER, ru("record-edit"), ru("label-item_spoke"))
     await world.says(ORGANISER, "Иванов возражал")
-    await world.presses(ORGANISER, ru("record-save"))
     await world.says(ORGANISER, "Ким согласился")
     assert await list_spoken(world, meeting) == ["Иванов возражал\nКим согласился", "", ""]
 

@@ -80,9 +80,9 @@ async def test_correction_names_the_record_and_has_its_facts_and_answers(
     assert corrections
     for person_id, correction in corrections.items():
         notice = notices[person_id]
-        assert correction.title.startswith("Исправлено: ")
+        assert correction.title.startswith("Уточнение: ")
         assert ru(f"record-name-{record_type.name}") in correction.heading.eyebrow
-        assert "в нашем сообщении от " in correction.body[0].html
+        assert ru("record-changed-opening") in correction.body[0].html
         assert new.value in plain_spaces(strip_html(correction.html))
         assert correction.heading.rows == notice.heading.rows
         assert list_answers(correction) == list_answers(notice)
