@@ -162,9 +162,11 @@ def ask_again(
     form = request.app.forms[draft.form].form
     initial_answer = draft.initial_answers.get(key, "")
     submitted = engine.answers_to_submit(form, draft.answers)
-    current = record_type.list_editable(request, record_type.get(request, draft.subject))
+    record = record_type.get(request, draft.subject)
+    current = record_type.list_editable(request, record)
     is_changed_by_user = key in submitted and submitted[key] != initial_answer
-    if not is_changed_by_user or current.get(key) in {initial_answer, answer}:
+    is_saved_already = record_type.read_answers(request, record).get(key) == answer
+    if not is_changed_by_user or is_saved_already or current.get(key) == initial_answer:
         return None
 
     is_still_editable = key in current
