@@ -30,7 +30,7 @@ ballot-secret-no-entry = A secret vote cannot be entered for others. An organise
 ballot-nothing-marked = Mark at least one option.
 ballot-no-such-choice = There is no such option. Open the ballot again.
 ballot-too-many-marks = You can mark at most { $most }.
-attendance-is-final = { $name } took part in deciding a question whose result is final, so its check-in stays.
+attendance-is-final = { $name } took part in a decision that is final, so its check-in stays. Such a decision can only be repealed by a new one.
 attendance-has-vote = A representative of { $name } voted at this meeting, so its check-in stays.
 
 ## A correction and what rests on it

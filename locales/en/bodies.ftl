@@ -120,6 +120,7 @@ body-meeting-minutes = minutes No. { $number }
 body-call-meeting = Call a meeting
 body-repeat-meeting = Like the last one
 body-elect = Hold an election
+body-change-members = Add or remove
 body-election = Election result
 ballot-subject-body = Members
 ballot-is-election = Only the winners will be members.

@@ -30,7 +30,8 @@ record-move = { $type ->
 record-editing = { $kind }: editing
 record-save = Save
 record-saved = Saved.
-record-edit-sure = <b>{ $title }: save the change?</b>
+record-edit-sure = <b>Save the change?</b>
+    { $title }
 record-move-sure = <b>Move it?</b>
 record-goes = { $count ->
         [one] { $count } person

@@ -110,7 +110,7 @@ action-not-theirs = Another organisation is responsible for this, so the message
 task-reported = The report has come: read it and mark the item as done
 task-reported-button = Read the report
 task-owner-left = Somebody else must take it over
-task-ask-observer = Ask the observer yourself: { $name }
+task-ask-observer = Talk to its owner, an observer: { $name }
 task-late-advice = Mark it as done or move the date
 
 ## Its form

@@ -122,6 +122,7 @@ body-meeting-minutes = протокол № { $number }
 body-call-meeting = Созвать собрание
 body-repeat-meeting = Как в прошлый раз
 body-elect = Провести выборы
+body-change-members = Изменить состав
 body-election = Итоги выборов
 ballot-subject-body = Состав
 ballot-is-election = В составе будут только избранные.

@@ -30,7 +30,8 @@ record-move = { $type ->
 record-editing = { $kind }: правка
 record-save = Сохранить
 record-saved = Сохранено.
-record-edit-sure = <b>{ $title }: сохранить правку?</b>
+record-edit-sure = <b>Сохранить правку?</b>
+    { $title }
 record-move-sure = <b>Переносим?</b>
 record-goes = { $count ->
         [one] Получит { $count } человек

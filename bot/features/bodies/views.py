@@ -10,6 +10,7 @@ from bot.features.assembly.models import Body, Member
 from bot.features.assembly.operations.ballots import decision_date
 from bot.features.assembly.views import body_name
 from bot.features.bodies.callbacks import ShowBody
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Context
 from bot.framework.screen import (
     Avatar,
@@ -96,7 +97,8 @@ def member_blocks(
 
     by_origin = sorted(members, key=lambda each: body.election_ids.get(each.organisation_id, 0))
     table = Table(members, to_row, in_chat=Table(by_origin, to_chat_row))
-    return [NotInChat(Heading(Text("label-body_members"), link=elect)), table]
+    edit = elect and Button(Text("body-change-members"), EditRecord.at(body, "body_members"))
+    return [NotInChat(Heading(Text("label-body_members"), link=edit)), table]
 
 
 def no_meetings_callout() -> Callout:

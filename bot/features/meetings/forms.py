@@ -35,7 +35,7 @@ from bot.framework.forms.engine import (
     Widget,
 )
 from bot.framework.forms.questions import Condition, to_picked_id
-from bot.framework.forms.reading import list_offers
+from bot.framework.forms.reading import TEXTS_KEY, list_offers
 from bot.framework.request import Context, Request
 from bot.framework.screen import Capitalised, Linkified, ShortDate, Text, Value, lines
 from bot.lib.parsing.datetimes import parse_period
@@ -209,6 +209,11 @@ def _where_question(key: str, parse: Callable[[str], str], when: Condition) -> Q
     )
 
 
+def _ask_for_title(answers: Answers) -> Text | None:
+    """Do not suggest sending the whole invitation to somebody who has just done so."""
+    return Text("meeting-ask-title") if TEXTS_KEY in answers else None
+
+
 def _ask_where_to_move(answers: Answers) -> Text | None:
     return Text("meeting-ask-move") if START in answers else None
 
@@ -307,7 +312,7 @@ MEETING_FORM = Form(
     "meeting",
     (
         ask_body(BODY, counts_voters=False),
-        questions.text_question(TITLE, _parse_title),
+        replace(questions.text_question(TITLE, _parse_title), chat_prompt=_ask_for_title),
         Question(
             START,
             _parse_start,

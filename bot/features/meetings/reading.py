@@ -11,7 +11,7 @@ from collections import ChainMap
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime
-from itertools import chain, pairwise, takewhile
+from itertools import chain, filterfalse, pairwise, takewhile
 
 from bot.features.assembly.models import MeetingFormat
 from bot.features.meetings.agenda.parser import format_agenda, parse_agenda
@@ -94,10 +94,15 @@ def read_invitation(_request: Request, text: str, context: ParseContext) -> Read
     _read_place(reading, sentences)
     _read_title(reading, sentences)
     _offer_format(reading, sentences, {})
-    reading.unused = list_unused(sentences)
+    reading.unused = list(filterfalse(_only_says_online, list_unused(sentences)))
     has_labels = any(says(_FIELD_LABEL, sentence.text) for sentence in sentences)
     reading.is_plain = not (has_hour or has_labels)
     return reading
+
+
+def _only_says_online(text: str) -> bool:
+    """Return True for "on Zoom": the form asks about that in any case."""
+    return is_filler(re.sub(rf"(?i)(?:{words.ONLINE})\w*", "", text))
 
 
 def read_move(_request: Request, text: str, context: ParseContext) -> Reading:

@@ -43,7 +43,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    lines,
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
@@ -91,8 +90,7 @@ def point_to_meetings(request: Request, inbox_item_id: int) -> Screen:
                 day = local_day(request, meeting.starts_at)
                 note = Text.of("typed-keeps-rsvp", day=day, answer=RSVP_LABELS[seat.rsvp])
                 send = SendAndChangeAnswer(meeting.id, inbox_item_id)
-                change = Button(Text("typed-change-rsvp"), send)
-                return screen(Options(lines(Text("typed-rsvp-offer"), note), [change]))
+                return screen(note, buttons=[Button(Text("typed-change-rsvp"), send)])
     return screen()
 
 
@@ -118,7 +116,7 @@ def _for_staff(request: Request, inbox_item_id: int) -> Screen:
     ]
     if _list_movable(request):
         move = Button(Text("typed-change-meeting"), ChangeAfterMessage(inbox_item_id))
-        buttons.append(move.as_rare())
+        buttons.append(move.in_row(3))
     return screen(buttons=buttons)
 
 

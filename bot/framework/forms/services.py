@@ -323,7 +323,7 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
     preview: reviews.Review | Text | Screen = reviews.Review(Text("form-review"))
     if form.is_edit and not (route.warning and draft.has_changes):
         preview = reviews.answers_screen(request, form, draft)
-        if draft.has_changes:
+        if draft.has_changes or form.build_for:  # figures that are asked for may be the known ones
             preview = preview.append_buttons(submit_button(request, draft))
         preview = preview.append_buttons(views.leave_button(form, draft))
     elif route.warning:

@@ -190,6 +190,7 @@ def read_move(
         base = max(now, old - timedelta(days=1)) if each.tokens.keys() == {"weekday"} else now
         readings = resolve(each.text, base, old.date())[0]
         is_former = each.has_day and says(rf"\b(?:{FROM})$", each.before)
+        is_former |= says(rf"\b(?:{words.INSTEAD_OF})$", each.before)
         if is_former or readings[:1] in ([f"{old:%d.%m.%Y}"], [f"{old:%d.%m.%Y %H:%M}"]):
             each.take()
         elif not says(words.REPLY, each.clause):

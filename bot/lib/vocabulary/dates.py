@@ -80,7 +80,7 @@ WEEKDAYS = _expand_synonyms(
     {
         "понедельник|понедельника|понедельнику|пн|monday|mon": 0,
         "вторник|вторника|вторнику|вт|tuesday|tues|tue": 1,
-        "среда|среду|среды|среде|ср|wednesday|wed": 2,
+        "среда|среду|среды|среде|ср|wednesday|wed|weds": 2,
         "четверг|четверга|четвергу|чт|thursday|thurs|thur|thu": 3,
         "пятница|пятницу|пятницы|пятнице|пт|friday|fri": 4,
         "суббота|субботу|субботы|субботе|сб|saturday|sat": 5,
@@ -223,7 +223,7 @@ THIS_OR_NEXT = "этой|следующей|след|будущей|this|next"
 WEEK = "неделе|week"
 PADDING = (
     r"начало|starting|(?:дата|время|когда|date|time|when) ?(?=:)|давай(?:те)?|let'?s say|how about"
-    r"|ровно|sharp|примерно|ориентировочно|включительно|each"
+    r"|ровно|sharp|примерно|ориентировочно|включительно|each|as well|also|тоже|также"
     r"|время местное|по местному(?: времени)?|местного времени|local time"
 )
 """Labels and words that change no date: "start", "let us", "sharp", "inclusive", "local time"."""

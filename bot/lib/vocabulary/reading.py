@@ -44,7 +44,7 @@ They are never part of a title or a place, and need not be shown as left out.
 FIELD_WORDS = (
     "дата|время|начало|когда|место|адрес|где|тема|ссылка|ссылке|проведения|срок|собрани[ея]"
     "|заседание|встреч[ау]|опрос|голосование|варианты|кандидаты|дорожную|карту|то|прежнее|там"
-    "|подключени[ея]|подключиться|вход"
+    "|подключени[ея]|подключиться|вход|вместо|instead"
     "|date|time|when|where|venue|location|address|topic|subject|link|meeting|poll|vote|ballot"
     "|options|candidates|same|milestones?|road ?map|due|starts?|starting|back"
 )
@@ -227,6 +227,8 @@ REPLY = (
 
 # Moves
 
+INSTEAD_OF = "не|вместо|not|instead of|rather than"
+"""What stands before the old time in "at 3, not 2.30"."""
 BROUGHT_FORWARD = r"раньше|earlier|sooner|bring\b.*\bforward|brought forward"
 PUT_OFF = r"по[зж]же|позднее|впер[её]д|later|отлож|отклад|postpone|delay|\bback\b"
 

@@ -66,6 +66,7 @@ question-meeting_body = <b>Who is meeting?</b>
 label-meeting_title = Title
 question-meeting_title = <b>What is the meeting called?</b> You can also send the whole invitation.
     For example: Discussion of the annual plan
+meeting-ask-title = <b>What is the meeting called?</b>
 label-meeting_start = Start
 question-meeting_start = <b>When will it be?</b>
     
@@ -207,8 +208,6 @@ typed-cancel-instead = Cancel one instead
 typed-what-is-cancelled = What is being cancelled?
 typed-to-roadmap = Add to road map
 typed-to-vote = Poll or vote
-typed-rsvp-offer = <b>Send this to the organisers, and change your answer too?</b>
-    So far nobody has received it.
 typed-keeps-rsvp = <b>Your answer for { $day } stays “{ $answer }”:</b> a message does not change it.
 typed-change-rsvp = Send and change my answer
 typed-sent-change-rsvp = <b>The organisers have your message.</b> Now choose your answer.

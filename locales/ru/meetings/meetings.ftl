@@ -69,6 +69,7 @@ question-meeting_body = <b>Кто собирается?</b>
 label-meeting_title = Название
 question-meeting_title = <b>Как назовём собрание?</b> Можно прислать и всё приглашение.
     Например: Обсуждение плана работы на год
+meeting-ask-title = <b>Как назовём собрание?</b>
 label-meeting_start = Начало
 question-meeting_start = <b>Когда соберёмся?</b>
     
@@ -217,8 +218,6 @@ typed-cancel-instead = Не перенести, а отменить
 typed-what-is-cancelled = Что отменяем?
 typed-to-roadmap = В дорожную карту
 typed-to-vote = Опрос или голосование
-typed-rsvp-offer = <b>Отправить это организаторам и заодно изменить ответ?</b>
-    Пока сообщение никому не ушло.
 typed-keeps-rsvp = <b>Ваш ответ на { $day } остаётся «{ $answer }»:</b> сообщение его не меняет.
 typed-change-rsvp = Отправить и изменить ответ
 typed-sent-change-rsvp = <b>Сообщение передали организаторам.</b> Теперь выберите ответ.

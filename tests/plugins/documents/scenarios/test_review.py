@@ -90,7 +90,7 @@ async def test_only_those_who_have_not_answered_are_reminded(cluster: World):
         2,
     ]
     tasks = [await cluster.says(each, "/desk") for each in people]
-    assert ["Срок прошёл" in text for text in tasks] == [False, False, True]
+    assert ["срок прошёл" in text for text in tasks] == [False, False, True]
     staff_tasks = await cluster.says(ORGANISER, "/desk")
     assert "Не ответила 1 организация" in staff_tasks
     assert ru("review-answer-task-count", count=1) in staff_tasks

@@ -240,7 +240,7 @@ async def test_unlisted_chair_can_be_named_as_the_prompt_says(cluster: World) ->
     assert "добавьте его представителем" in await start_issue(cluster, meeting)
     browser = await telegram_user_browser(cluster, ORGANISER)
     await browser.opens("/participants/2")
-    await browser.presses("Добавить")
+    await browser.presses("Добавить человека")
     await browser.fills(listing_name="Пётр Заместителев", listing_role="representative")
 
     await cluster.settle()

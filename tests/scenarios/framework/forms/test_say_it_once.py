@@ -150,6 +150,7 @@ async def test_a_member_is_offered_no_job(cluster: World):
     [
         ("на час позже", "16 марта, 11:00"),
         ("23 марта", "23 марта, 10:00"),
+        ("в 15:00 вместо 10:30", "16 марта, 15:00"),
         ("23 марта в 11:00 мск+1", "23 марта, 14:00"),
         ("23 марта, в то же время", "23 марта, 10:00"),
         ("на пятницу 20-е на два часа дня, место то же", "20 марта, 14:00"),
@@ -274,10 +275,10 @@ async def test_a_forwarded_tomorrow_counts_from_the_day_it_was_written(cluster: 
     assert f" {today.day + 1} марта, 11:00" in await cluster.presses(ORGANISER, CALL, "Совет")
 
 
-async def test_the_offer_shows_four_jobs_and_more(cluster: World):
+async def test_the_offer_shows_the_common_jobs_and_more(cluster: World):
     await call_meeting(cluster)
     await cluster.says(ORGANISER, SENTENCE)
-    jobs = [ru("shortcut-announce"), CALL, VOTE, ROAD_MAP]
+    jobs = [ru("shortcut-announce"), CALL, VOTE, ROAD_MAP, MOVE]
     assert cluster.labels(ORGANISER) == [*jobs, ru("menu-button"), ru("more-button")]
 
 

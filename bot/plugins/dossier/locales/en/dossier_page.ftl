@@ -135,4 +135,4 @@ gap-contracts = { $count } { $count ->
 gap-contracts-effect = Until somebody answers, the dossier says “no contract stated”, whatever was typed under “Contract”.
 gap-contracts-mend = Say if it is signed
 
-dossier-instead-of-tables = Give the authorities the dossier’s annexes instead.
+dossier-instead-of-tables = These tables include private data. Send the authorities the dossier’s annexes.
