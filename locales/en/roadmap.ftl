@@ -9,6 +9,7 @@ roadmap-export = Download for Excel
 roadmap-show = Open the road map
 roadmap-summary = What the cluster has done, and what lies ahead.
 roadmap-which-done = Which one is done?
+roadmap-something-else = Something not planned
 roadmap-whole = The whole road map
 roadmap-template = Start from the template
 roadmap-action-items = Action items
@@ -116,6 +117,8 @@ task-late-advice = Mark it as done or move the date
 ## Its form
 
 form-name-action_item = milestone or action item
+form-name-reached_milestone = done outside the plan
+form-send-reached_milestone = Yes, it is done
 form-send-action_item = Add
 form-name-meeting_action_item = action item
 form-send-meeting_action_item = Save the action item
@@ -131,6 +134,8 @@ action-tell-nobody = Move it without announcing
 action-tell-of-result = <b>Send everybody the corrected news?</b>
 label-action_text = What to do
 question-action_text = <b>What is to be done?</b>
+action-ask-what-is-done = <b>What has been done?</b>
+    For example: The cluster is on the official register
 question-action_rows = <b>What is to be done?</b>
     You can paste a list or a table with dates.
 roadmap-rows-without-dates = These lines have no dates. Add one to each, as in “Trade fair — 15 May”, and send the list again.
@@ -163,7 +168,7 @@ label-action_person = Person
 question-action_person = <b>Who exactly?</b>
 label-action_due = Due
 question-action_due = <b>By when?</b>
-    For example: 15 May, Q2, in 2 weeks.
+    Give a date, a month or a quarter. For example: in 2 weeks
 field-action_due = <b>Due</b>
 label-action_done_on = Done on
 question-action_done_on = <b>On which day was it done?</b>

@@ -9,6 +9,7 @@ roadmap-export = Скачать в Excel
 roadmap-show = Открыть дорожную карту
 roadmap-summary = Что кластер уже сделал и что впереди.
 roadmap-which-done = Что выполнено?
+roadmap-something-else = То, чего нет в плане
 roadmap-whole = Вся дорожная карта
 roadmap-template = Составить по образцу
 roadmap-action-items = Поручения
@@ -117,6 +118,8 @@ task-late-advice = Отметить выполнение или перенест
 ## Its form
 
 form-name-action_item = пункт дорожной карты или поручение
+form-name-reached_milestone = выполнено вне плана
+form-send-reached_milestone = Да, выполнено
 form-send-action_item = Записать
 form-name-meeting_action_item = поручение
 form-send-meeting_action_item = Записать поручение
@@ -132,6 +135,8 @@ action-tell-nobody = Перенести без общей рассылки
 action-tell-of-result = <b>Сообщить участникам о выполнении заново?</b>
 label-action_text = Что сделать
 question-action_text = <b>Что нужно сделать?</b>
+action-ask-what-is-done = <b>Что сделано?</b>
+    Например: Кластер включён в реестр
 question-action_rows = <b>Что нужно сделать?</b>
     Можно вставить список или таблицу со сроками.
 roadmap-rows-without-dates = В этих строках нет сроков. Допишите срок к каждой, например «Выставка — 15 мая», и отправьте список ещё раз.
@@ -166,7 +171,7 @@ label-action_person = Ответственный
 question-action_person = <b>Кто именно?</b>
 label-action_due = Срок
 question-action_due = <b>К какому сроку?</b>
-    Например: 15 мая, II квартал, через 2 недели.
+    Напишите дату, месяц или квартал. Например: через 2 недели
 field-action_due = <b>Срок</b>
 label-action_done_on = Выполнено
 question-action_done_on = <b>В какой день это выполнено?</b>

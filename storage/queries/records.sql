@@ -311,6 +311,14 @@ WHERE subject_type = :type AND subject_id = :id AND organisation_id = :organisat
 UPDATE responses SET answered_at = NULL, answered_by = NULL, is_entered = 0
 WHERE subject_type = :type AND subject_id = :id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
+-- name: count_responses_to_remind
+-- Count the participants' missing responses to a record; 0 if staff have reminded by hand at :since or later.
+SELECT count(*) FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status <> 'former'
+WHERE s.subject_type = :type AND s.subject_id = :id AND s.answered_at IS NULL
+    AND NOT EXISTS (
+        SELECT 1 FROM responses r WHERE r.subject_type = :type AND r.subject_id = :id AND r.reminded_at >= :since
+    );
+
 -- name: mark_responses_reminded!
 -- Record that staff have reminded, by hand, those whose response to a record is missing.
 UPDATE responses SET reminded_at = :at WHERE subject_type = :type AND subject_id = :id AND answered_at IS NULL;

@@ -48,7 +48,7 @@ from bot.features.roadmap.rules import Event
 from bot.framework.acting import ActingFor
 from bot.framework.i18n import Language
 from bot.framework.messages import ERROR_NOTICE, MessageKind
-from bot.framework.records import access, editing, files, responses
+from bot.framework.records import access, copies, editing, files, newcomers, responses
 from bot.framework.records.models import Action, Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import JobContext, Request
@@ -330,6 +330,15 @@ def _welcome(request: Request) -> None:
     welcome._send(request, person_ids)
 
 
+def _list_open_items(request: Request) -> None:
+    """Have the reader catch up, as if the notices had never reached them."""
+    request.store.sql._connection.execute(f"DELETE FROM outbox WHERE person_id = {READER_ID}")
+    records = [_coming_meeting(request), _open_vote(request), load_latest(request, "poll")]
+    for record in records:
+        copies.catch_up(request, record)
+    newcomers.tell_newcomers(_job(request, Subject.of(records[0]).key))
+
+
 def _change_listing(request: Request) -> None:
     listing, *_ = request.store.listings.list_for_person(READER_ID)
     power = PowerOfAttorney(valid_until=request.today + timedelta(days=1))
@@ -450,6 +459,7 @@ STEPS: tuple[Callable[[Request], None], ...] = (
     _accept_application,
     _refuse_application,
     _welcome,
+    _list_open_items,
     _change_listing,
     _delete_action_item,
     _announce_milestone,

@@ -43,6 +43,7 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
+    lines,
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
@@ -90,7 +91,8 @@ def point_to_meetings(request: Request, inbox_item_id: int) -> Screen:
                 day = local_day(request, meeting.starts_at)
                 note = Text.of("typed-keeps-rsvp", day=day, answer=RSVP_LABELS[seat.rsvp])
                 send = SendAndChangeAnswer(meeting.id, inbox_item_id)
-                return screen(note, buttons=[Button(Text("typed-change-rsvp"), send)])
+                change = Button(Text("typed-change-rsvp"), send)
+                return screen(Options(lines(Text("inbox-offer"), note), [change]))
     return screen()
 
 

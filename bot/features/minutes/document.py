@@ -373,7 +373,9 @@ class MinutesDocument:
         blocks += item_dissents
         assignments = [self._assignment(assignment) for assignment in section.assignments]
         blocks += self._labelled("minutes-doc-assigned", "\n".join(assignments))
-        if not (section.results or section.resolutions or item.decided or section.assignments):
+        # Notes of the discussion may tell of a decision themselves, and are not contradicted.
+        is_decided = section.results or section.resolutions or item.decided or section.assignments
+        if not (is_decided or item.spoke):
             blocks.append(paragraph(self._translate("minutes-doc-no-decision")))
         return blocks
 

@@ -276,16 +276,16 @@ def correction_screen(state: MinutesState, edition: Edition, content: Content) -
     """Offer the two ways to a new edition."""
     meeting_id = edition.meeting_id
     replace_words = Button(Text("minutes-fix-typo"), FixMinutesTypo(meeting_id))
-    who_came = None
+    to_meeting = None
     if not state.meeting.is_remote:
-        show_list = callbacks.ShowAttendance(meeting_id)
-        who_came = Button(Text("attendance-who-came-question"), show_list)
+        to_meeting = Button(Text("minutes-change-records"), callbacks.ShowMeeting(meeting_id))
+        to_meeting = to_meeting.as_common()
     return screen(
         Heading(Text("minutes-correct"), summary=title(edition, content.day)),
         Text("minutes-reissue-hint"),
         buttons=[
             replace_words,
-            who_came,
+            to_meeting,
             issue_button(state),
             open_button(meeting_id, "form-back").as_back(),
         ],

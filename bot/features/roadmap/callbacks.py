@@ -39,6 +39,10 @@ class ApplyTemplate(Callback, tag="roadtpl"):
     pass
 
 
+class NewReachedMilestone(Callback, tag="roadreached"):
+    """Add something that was never planned, and is done already."""
+
+
 class NewRoadmapItem(Callback, tag="roadnew"):
     pass
 

@@ -358,6 +358,11 @@ RESULT_FORM = Form(
     ),
     echo=_echo_result,
 )
+REACHED_FORM = Form(
+    "reached_milestone",
+    (replace(_TEXT_QUESTION, prompt=Text("action-ask-what-is-done")), *RESULT_FORM.questions),
+)
+"""The form for something that was never planned, and is done already."""
 REPORT_FORM = Form(
     "report",
     (
@@ -387,6 +392,17 @@ TEMPLATE_FORM = Form(
         ),
     ),
 )
+
+
+def to_unplanned(context: Context, answers: Answers) -> ActionItem:
+    """Return the unsaved milestone of `REACHED_FORM`, still open and due today."""
+    return ActionItem(
+        text=answers[TEXT],
+        due=context.today,
+        published_on=context.today,
+        phase=DEFAULT_PHASE,
+        is_unassigned=True,
+    )
 
 
 def answers_for_everybody(text: str, result: str, code: str) -> Answers:

@@ -265,15 +265,13 @@ def _staff_buttons(milestones: Sequence[Milestone]) -> list[Button]:
 
 @routes.page(callbacks.ShowMilestonesInProgress, path="/roadmap/in-progress")
 def show_milestones_in_progress(request: Request) -> Screen:
-    """Ask which milestone is done. If none is in progress, show the whole road map."""
+    """Ask which milestone is done: one that is in progress, or something that was not planned."""
     milestones = request.store.action_items.list_milestones()
     under_way = [
         item
         for item in milestones
         if item.is_open and rules.is_under_way(item, milestones, request.today)
     ]
-    if not under_way:
-        return show_roadmap(request)
 
     def to_row(item: ActionItem) -> Row:
         stage = item.stage(request.today)
@@ -284,7 +282,11 @@ def show_milestones_in_progress(request: Request) -> Screen:
     return screen(
         Heading(Text("roadmap-which-done")),
         Table(under_way, to_row),
-        buttons=[Button(Text("roadmap-whole"), callbacks.ShowRoadmap()), menu_button()],
+        buttons=[
+            Button(Text("roadmap-something-else"), callbacks.NewReachedMilestone()),
+            Button(Text("roadmap-whole"), callbacks.ShowRoadmap()),
+            menu_button(),
+        ],
         source=callbacks.ShowMilestonesInProgress(),
     )
 
@@ -472,6 +474,24 @@ def submit_result(request: Request, action_item: ActionItem, answers: Answers) -
     item = ACTION_ITEM.get(request, action_item.id)
     receipt = Text.of("action-marked", day=ShortDate(item.day, "d MMMM yyyy"))
     return item_card(request, item, receipt).prepend(NotInChat(receipt))
+
+
+def _review_unplanned(request: Request, answers: Answers) -> Review:
+    review = services.review_result(request, forms.to_unplanned(request, answers), answers)
+    return replace(review, quoted_keys=(forms.TEXT, *review.quoted_keys))
+
+
+@routes.form(
+    callbacks.NewReachedMilestone,
+    forms.REACHED_FORM,
+    refresh=show_milestones_in_progress,
+    preview=_review_unplanned,
+    sending_jobs=[news.JOB],
+)
+def submit_unplanned(request: Request, answers: Answers) -> Screen:
+    item = services.add(request, forms.to_unplanned(request, answers))
+    editing.created(request, ACTION_ITEM, item.id)
+    return submit_result(request, ACTION_ITEM.get(request, item.id), answers)
 
 
 @routes.button(callbacks.TellNow, refresh=show_action_item)

@@ -83,7 +83,13 @@ def _describe_row(
 
 
 def create(request: Request, item: ActionItem, *, is_published: bool = True) -> Screen:
-    """Save a new item and return its card. Only its assignees hear that it was added.
+    """Save and journal a new item, and return its card. For the arguments, see `add`."""
+    item = add(request, item, is_published=is_published)
+    return editing.created(request, type_of(request, item), item.id)
+
+
+def add(request: Request, item: ActionItem, *, is_published: bool = True) -> ActionItem:
+    """Save a new item and return it. Only its assignees hear that it was added.
 
     Args:
         is_published: False for an item of a meeting whose minutes are still to be issued.
@@ -94,8 +100,7 @@ def create(request: Request, item: ActionItem, *, is_published: bool = True) -> 
             item, published_on=request.today, notified_stage=stage, notified_due=item.due
         )
     item_id = request.store.action_items.add(item)
-    item = lifecycle.save(request, replace(item, id=item_id), is_new=True)
-    return editing.created(request, type_of(request, item), item.id)
+    return lifecycle.save(request, replace(item, id=item_id), is_new=True)
 
 
 def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:

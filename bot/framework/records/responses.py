@@ -378,19 +378,15 @@ def _send_reminders(
     context.notify_each(notifications)
 
 
-def _may_remind_by_hand(request: Request, responses: Sequence[Response]) -> bool:
+def _may_remind_by_hand(request: Request, subject: Subject) -> bool:
     """Return whether a response is missing, and no reminder by hand is dated today or later."""
-    for response in responses:
-        if response.reminded_at is None:
-            continue
-        if response.reminded_at.astimezone(request.app.zone).date() >= request.today:
-            return False
-    return bool(_missing(responses))
+    today = request.app.calendar.start_of_day(request.today)
+    return request.store.responses.may_remind(subject, since=today)
 
 
 def list_remind_button(request: Request, record: Record) -> list[Button]:
     """Return the staff's "Remind", unless it would be refused."""
-    if _may_remind_by_hand(request, list_for(request, record)):
+    if _may_remind_by_hand(request, Subject.of(record)):
         return [Button(Text("record-remind"), callbacks.RemindByHand.of(record)).as_common()]
     return []
 
@@ -398,7 +394,7 @@ def list_remind_button(request: Request, record: Record) -> list[Button]:
 def remind_by_hand(request: Request, callback: callbacks.RemindByHand) -> Screen:
     """Remind those who have not answered; at most once a day."""
     responses = request.store.responses.list_for(callback.subject)
-    if not _may_remind_by_hand(request, responses):
+    if not _may_remind_by_hand(request, callback.subject):
         raise Refusal("reminder-not-now")
     request.store.responses.mark_reminded(callback.subject, request.now)
     request.redraw_answers(callback.subject, ())
@@ -788,7 +784,7 @@ def call_list_screen(request: Request, record: Record) -> Screen:
         blocks.append(Callout("good", Text("call-list-empty"), text=Text("call-list-empty-hint")))
 
     buttons = []
-    if groups[_CallGroup.SILENT] and _may_remind_by_hand(request, responses):
+    if groups[_CallGroup.SILENT] and _may_remind_by_hand(request, Subject.of(record)):
         remind = callbacks.RemindByHand.of(record)
         buttons.append(Button(Text("reminder-button"), remind).as_primary())
     buttons.append(Button(Text("form-back"), record_type.show(record.id)).as_back())

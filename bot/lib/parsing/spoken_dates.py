@@ -38,6 +38,7 @@ from bot.lib.vocabulary.dates import FROM
 
 _MAX_OFFERS = 3
 _MAX_SPANS = 3
+_INSTEAD_OF_CUT = rf"(?i)\b(?:{words.INSTEAD_OF}) {CUT}"
 
 
 def resolve(text: str, now: datetime, day: date | None = None) -> tuple[list[str], bool]:
@@ -193,6 +194,7 @@ def read_move(
         is_former |= says(rf"\b(?:{words.INSTEAD_OF})$", each.before)
         if is_former or readings[:1] in ([f"{old:%d.%m.%Y}"], [f"{old:%d.%m.%Y %H:%M}"]):
             each.take()
+            each.sentence.rest = re.sub(_INSTEAD_OF_CUT, CUT, each.sentence.rest)
         elif not says(words.REPLY, each.clause):
             new.append(each)
     if moved != old and not new:

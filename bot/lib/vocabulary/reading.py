@@ -44,7 +44,7 @@ They are never part of a title or a place, and need not be shown as left out.
 FIELD_WORDS = (
     "дата|время|начало|когда|место|адрес|где|тема|ссылка|ссылке|проведения|срок|собрани[ея]"
     "|заседание|встреч[ау]|опрос|голосование|варианты|кандидаты|дорожную|карту|то|прежнее|там"
-    "|подключени[ея]|подключиться|вход|вместо|instead"
+    "|подключени[ея]|подключиться|вход"
     "|date|time|when|where|venue|location|address|topic|subject|link|meeting|poll|vote|ballot"
     "|options|candidates|same|milestones?|road ?map|due|starts?|starting|back"
 )
@@ -180,6 +180,7 @@ PLACE_TO_NOMINATIVE = (
     ),
     (r"^в ((?:\w+[ыио]й )?(?:\w+-)?(?:зал|кабинет|офис|технопарк))\b", r"\1"),  # after "move it"
     (r"^(?:в|на) (гостиниц|библиотек|площадк|переговорк)е\b", r"\1а"),
+    (r"^в (мэри|дирекци|администраци)и\b", r"\1я"),
     (r"^(?:в (?=кафе|каб\.|ауд\.|ДК|БЦ)|по адресу:? |(?:at|in) (?:the )?)", ""),
 )
 """The same for a place: «в технопарке» becomes «технопарк». Any other keeps its preposition."""

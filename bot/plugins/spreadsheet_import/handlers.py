@@ -62,7 +62,7 @@ def offer_in_register(request: Request) -> Screen:
         return screen()
     button = replace(views.import_button(), label=Text("directory-import"))
     if request.store.organisations.list_participants():
-        return screen(buttons=[button.as_rare()])
+        return screen(buttons=[button.as_common()])
     return screen(Text("import-register-hint"), buttons=[button.as_primary()])
 
 

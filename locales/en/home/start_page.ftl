@@ -8,7 +8,7 @@ greeting-by-name = { $greeting }, { $name }
 
 home-setting-up = The first meeting is a few steps away.
 home-quiet = No meeting or ballot is planned at the moment.
-home-running = Going on now
+home-running = Answers and turnout
 home-coming = Coming up
 home-milestone = Due on the road map
 

@@ -74,6 +74,7 @@ minutes-correct = Correct the minutes
 minutes-reissue = Include changed records
 minutes-fix-typo = Replace words
 minutes-reissue-hint = Correct attendance, notes or names in the meeting first, then include the changes here.
+minutes-change-records = Attendance, items, actions
 minutes-sign = Sign
 minutes-add-scan = Upload the signed scan
 minutes-scan-offer = <b>Is this a scan of the signed minutes?</b>
@@ -129,8 +130,6 @@ question-minutes_chair = <b>Who chaired the meeting?</b>
 question-minutes_remote_chair = <b>Whom should the minutes name as the chair?</b>
 label-minutes_chair = Chair
 question-minutes_signer = <b>Who will sign?</b>
-    
-    The list has those who have joined, except you.
 label-minutes_signer = Signer
 minutes-on-paper = On paper
 minutes-not-checked-in = { $name } (not checked in)
@@ -298,7 +297,7 @@ minutes-coming = The minutes await a signature
 minutes-coming-signer = to be signed by { $name }
 task-minutes-issue = It is time to issue the minutes
 task-minutes-issue-button = Issue the minutes
-task-minutes-reissue = The results have changed, so the minutes must be corrected
+task-minutes-reissue = The meeting’s records have changed, so the minutes must be corrected
 task-minutes-reissue-button = Correct the minutes
 task-minutes-scan = The scan of the signed minutes is missing
 task-minutes-scan-button = Upload the scan

@@ -151,7 +151,10 @@ invitation-is-over = This invitation has been used or is no longer valid. Ask wh
 listing-keeps-own-address = The shared mailbox { $email } cannot go on the card of somebody who has joined: they would lose their access. The email is unchanged. To send messages there too, add it to the organisation as a contact without a name.
 listing-same-mailbox = { $email } and { $listed } are the same mailbox, so the address stays as it is. Save again to keep your other changes.
 record-replaced-listing = Saved. Only the new address works now.
-listing-ended-moved = The place has moved to another record: { $name }. If that is you too, add your email in that account, and the two become one.
+listing-moved = { $name } now acts for { $organisation }
+listing-moved-body = If that is you, all is well. To go on getting emails and voting with this address, press “{ account-add-email }” in the new account’s settings.
+    
+    If it is not you, the organisation’s messages and vote have passed to somebody else.
 welcome-body-shared = This is a shared mailbox: meeting notices, ballots and announcements will come here, and you can reply to an invitation straight from the email. It cannot be used to sign in or vote. Representatives need personal invitations: ask the organisers for them.
 listing-name-required = Give a name.
 listing-address-of = The cluster knows this address under the name { $name }.

@@ -8,7 +8,7 @@ greeting-by-name = { $greeting }, { $name }
 
 home-setting-up = До первого собрания осталось несколько шагов.
 home-quiet = Собраний и голосований сейчас не назначено.
-home-running = Идёт сейчас
+home-running = Ответы и явка
 home-coming = Впереди
 home-milestone = Срок по дорожной карте
 

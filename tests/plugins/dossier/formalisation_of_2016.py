@@ -121,8 +121,8 @@ async def elect_council_and_fill_in_profile(world: World) -> None:
     await _move_to(world, "2016-12-01 11:00")
     await complete_milestone(world, HEAD, 12)
     await create_body(world, "Совет кластера")
-    await world.presses(ORGANISER, ru("body-elect"), "3")
-    await world.says(ORGANISER, "\n".join((*COUNCIL, "ООО «НейроШаг»")))
+    await world.presses(ORGANISER, ru("body-elect"))
+    await world.says(ORGANISER, "3", "\n".join((*COUNCIL, "ООО «НейроШаг»")))
     await world.presses(
         ORGANISER,
         ru("form-complete"),

@@ -27,6 +27,7 @@ from bot.framework.i18n import Language
 from bot.framework.permissions import Actor, Role
 from bot.framework.records import copies, responses
 from bot.framework.records.models import Subject
+from bot.framework.records.newcomers import tell_newcomers
 from bot.framework.request import JobContext, Request, Sender
 from bot.lib.address import EMAIL, TELEGRAM, telegram_address
 from storage.store import Store
@@ -69,6 +70,7 @@ def hold_meeting(request: Request) -> None:
     )
     store.agenda.add(AgendaItem(meeting_id=meeting.id, number=1, title="Отчёт за год"))
     meetings.update_invitations(job_at(request, START_TIME, str(meeting.id)))
+    tell_newcomers(job_at(request, START_TIME, Subject.of(meeting).key))
     remind_on_the_last_day(request, meeting)
     seats = [replace(seat, rsvp=Rsvp.COMING) for seat in list_seats(request, meeting)]
     store.seats.save(meeting.id, seats)

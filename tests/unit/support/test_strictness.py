@@ -35,8 +35,8 @@ async def test_a_button_under_more_is_pressed_only_after_more(menu: World) -> No
 async def test_a_field_under_edit_is_opened_only_after_edit(menu: World) -> None:
     await compose_announcement(menu)
     with pytest.raises(LookupError, match='under "Edit"'):
-        await menu.presses(ORGANISER, ru("label-announcement_send_at"))
-    await menu.presses(ORGANISER, EDIT, ru("label-announcement_send_at"))
+        await menu.presses(ORGANISER, ru("label-announcement_subject"))
+    await menu.presses(ORGANISER, EDIT, ru("label-announcement_subject"))
 
 
 @pytest.mark.essential

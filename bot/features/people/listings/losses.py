@@ -49,10 +49,13 @@ def tell_of_end(
     """
     if not is_to_be_told(context, listing, by_id=by_id):
         return
+    if successor and listing.email:
+        name = _organisation_name(context, listing)
+        heading = Heading(Text.of("listing-moved", organisation=name, name=successor))
+        _send(context, listing, screen(heading, Text("listing-moved-body"), _changed_by(context)))
+        return
     blocks: list[Block | None] = [_end_heading(context, listing), _changed_by(context)]
     buttons = []
-    if successor and listing.email:
-        blocks.append(Text.of("listing-ended-moved", name=successor))
     if listing.email is None and EMAIL in context.app.channels:
         blocks.append(Text("listing-ended-add-email"))
         buttons.append(Button(Text("listing-add-email"), callbacks.AddEmail()))

@@ -68,7 +68,7 @@ async def test_long_texts_are_kept_and_printed_whole_with_a_warning(world: World
     assert about in paper
     assert proposals in paper
     await press(world, ORGANISER, EditClusterProfile())
-    assert ru("form-send-cluster_profile") in world.labels(ORGANISER)
+    assert "О кластере: Кластер выпускает изделия" in world.screen(ORGANISER)
 
 
 async def test_two_organisers_keep_each_others_changes_and_a_conflict_is_asked_again(world: World):

@@ -189,7 +189,7 @@ async def test_meeting_change_and_cancellation(detector: RussianTextDetector) ->
 async def test_announcement_from_review_to_recall(detector: RussianTextDetector) -> None:
     world, since = detector.world, message_counts(detector.world)
     review = await world.says(ORGANISER, "/announce", "Doors open at ten")
-    assert "To all participants: 3 organisations" in review
+    assert "All participants: 3 organisations" in review
     await world.presses(ORGANISER, en("form-send-announcement"))
     assert world.screen(ANNA).startswith("Doors open at ten")
     await world.presses(

@@ -215,7 +215,7 @@ async def assert_look_the_same(
         await press(cluster, SECOND_ORGANISER, ShowPoll(1))
         await cluster.presses(SECOND_ORGANISER, ru("record-edit"), "3")  # the deadline
         review = await cluster.says(SECOND_ORGANISER, "11 марта")
-        await cluster.presses(SECOND_ORGANISER, ru("record-save-and-tell"))
+        await cluster.presses(SECOND_ORGANISER, ru("record-move-and-tell"))
         await advance_time(cluster, minutes=11)
         if is_closed:
             await advance_time(cluster, days=10)

@@ -360,3 +360,19 @@ async def test_moved_milestone_is_reviewed_only_if_people_are_told(
     assert ru("record-saved") in cluster.screen(ORGANISER)
     [messages] = await list_messages_of_days(cluster, 1, OWNER)
     assert len(messages) == message_count
+
+
+@pytest.mark.essential
+async def test_what_was_never_planned_is_told_as_done_in_one_form(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/menu")
+    await cluster.presses_keys(ORGANISER, "shortcut-milestone", "roadmap-something-else")
+    await cluster.says(ORGANISER, "Получен грант", "Пять миллионов")
+    review = await cluster.presses(ORGANISER, ru("action-yesterday"))
+    before = len(texts(cluster, OTHER))
+    await cluster.presses(ORGANISER, ru("form-send-reached_milestone"))
+    await wait(cluster, minutes=15)
+
+    [news] = texts(cluster, OTHER)[before:]
+    for words in ("Выполнено: Получен грант", "Пять миллионов"):
+        assert words in news
+        assert words in review

@@ -623,7 +623,7 @@ async def test_presses_at_full_speed_apply_in_their_order(world, meeting, is_red
         SILENT,
         NAMES[3],
         HAND_AGAINST,
-        "Записать остальных",
+        "Подсчитать, остальные",
     ]
     buttons = [await world._find_button(ORGANISER, label) for label in labels]
     for index, button in enumerate(buttons):
