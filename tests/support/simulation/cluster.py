@@ -24,6 +24,7 @@ from bot.features.assembly.counting.rules import count_box
 from bot.framework.callbacks import Callback, ShowPage
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import (
+    EditAnswer,
     LeaveForm,
     PickOption,
     ResumeForm,
@@ -299,7 +300,10 @@ class Cluster:
             reply = self._answer_further_questions(user, post, self.send(user, post))
         elif answers:
             reply = (self.say if isinstance(answers, str) else self.send)(user, answers)
-        if not _ends_form(reply) and self._find_form(reply):
+        is_unchanged = self.find_button(reply, EditAnswer) and not self.find_button(
+            reply, SubmitForm
+        )
+        if not _ends_form(reply) and self._find_form(reply) and not is_unchanged:
             submit = self.find_button(reply, SubmitForm)
             assert submit, f"{form.form_name} asks for more: {reply.rendered.html}"
             reply = self.press(user, submit)
