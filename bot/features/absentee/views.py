@@ -465,7 +465,7 @@ def result_notice(context: Context, vote: AbsenteeVote, outcomes: Mapping[int, O
         head = Heading(question_heading.title(first), email_kind(context, vote, title), summary)
         blocks = _describe_only_result(context, first, outcomes.get(first.id))
     if is_unsigned and len(vote.ballots) > MAX_FULL_RESULTS:  # a full result says that itself
-        blocks.append(Text("absentee-awaits-signature"))
+        blocks.append(Text("result-unsigned"))
     subject = Text.of("email-subject-results", questions=_name_questions(vote))
     return message.reworded_for_email(head, *blocks, subject=subject)
 

@@ -68,7 +68,7 @@ def ask_to_sign(message: Screen, edition: Edition, content: Content) -> Screen:
     """Add the request for a signature to a notice, and to the subject of its email."""
     subject = Text.of(
         "email-subject-minutes-to-sign",
-        minutes=title(edition, content.day),
+        number=str(edition.number),
         title=show_question(content.title),
     )
     request = Callout("warning", Text("minutes-you-are-asked"))

@@ -144,7 +144,6 @@ absentee-task-call = It is the last day of voting, and { $count ->
 
 absentee-results-title = Results of the remote ballot
 absentee-verdict = <b>{ $verdict }</b>
-absentee-awaits-signature = The result becomes final when the minutes are signed.
 absentee-next-round = { $count ->
         [1] Next round
        *[other] Next round: question { $number }

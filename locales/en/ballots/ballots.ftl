@@ -342,10 +342,10 @@ result-empty-seats = { $count ->
     } not filled.
 result-withheld = Fewer than a quorum voted in secret, so the votes are not published.
 result-check-code = Result check code <code>{ $code }</code>
-result-dissents = { $count ->
-        [one] There is one dissent
-       *[other] There are { $count } dissents
-    }; see the details.
+result-dissents = The details have { $count ->
+        [one] one dissent
+       *[other] { $count } dissents
+    }.
 result-no-dissents = None so far. If you disagree, say why here.
 
 # The details.

@@ -37,7 +37,7 @@ hall-secret-too-late = The meeting is over, so nobody can cast a secret vote now
        *[False] choose that with “Edit”.
     }
 hall-nobody-found = No such organisation votes in this ballot. Try another part of its name.
-hall-hint-hands = Mark who is against and who abstains. One button then enters the rest and counts.
+hall-hint-hands = Mark who is against and who abstains.
 hall-column-name = Organisation
 hall-column-vote = Vote
 hall-no-vote = Unmarked

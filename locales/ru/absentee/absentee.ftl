@@ -147,7 +147,6 @@ absentee-task-call = Идёт последний день голосования
 
 absentee-results-title = Итоги заочного голосования
 absentee-verdict = <b>{ $verdict }</b>
-absentee-awaits-signature = Итог станет окончательным, когда протокол подпишут.
 absentee-next-round = { $count ->
         [1] Следующий тур
        *[other] Следующий тур: вопрос { $number }

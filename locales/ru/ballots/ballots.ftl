@@ -365,11 +365,12 @@ result-empty-seats = { $count ->
     }.
 result-withheld = Тайно проголосовало меньше кворума, поэтому голоса не публикуются.
 result-check-code = Контрольный код итога <code>{ $code }</code>
-result-dissents = { $count ->
-        [one] Записано { $count } особое мнение
-        [few] Записано { $count } особых мнения
-       *[other] Записано { $count } особых мнений
-    }, они в подробностях.
+result-dissents = В подробностях есть { $count ->
+        [1] особое мнение
+        [one] { $count } особое мнение
+        [few] { $count } особых мнения
+       *[other] { $count } особых мнений
+    }.
 result-no-dissents = Пока нет. Не согласны — напишите почему.
 
 # The details.

@@ -189,7 +189,7 @@ def item_card(request: Request, state: ItemState, blocks: Sequence[Block | None]
             callbacks.AddNote(item.id),
             Text("item-note-field"),
             Text("item-note-save"),
-            is_first=True,
+            is_first=not state.ballots,  # a vote or its result comes first
         )
     else:
         leading = item_buttons.reading_buttons(request, state)

@@ -620,7 +620,7 @@ async def test_only_the_signers_email_asks_for_a_signature_in_its_subject(tmp_pa
         await issue_minutes(world, meeting)
 
         to_signer = world.mail.emails_to(ANNA_EMAIL)[-1]["Subject"]
-        assert to_signer.startswith("Просим подписать: Протокол № 1")
+        assert to_signer.startswith("Просим подписать протокол № 1")
         assert meeting.title in to_signer
         assert world.mail.emails_to(member_email)[-1]["Subject"].startswith("Протокол № 1")
 
