@@ -152,7 +152,7 @@ listing-keeps-own-address = The shared mailbox { $email } cannot go on the card 
 listing-same-mailbox = { $email } and { $listed } are the same mailbox, so the address stays as it is. Save again to keep your other changes.
 record-replaced-listing = Saved. Only the new address works now.
 listing-moved = { $name } now acts for { $organisation }
-listing-moved-body = If that is you, all is well. To go on getting emails and voting with this address, press “{ account-add-email }” in the new account’s settings.
+listing-moved-body = If that is you, all is well. To go on getting emails and voting with this address, add it in the new account’s settings.
     
     If it is not you, the organisation’s messages and vote have passed to somebody else.
 welcome-body-shared = This is a shared mailbox: meeting notices, ballots and announcements will come here, and you can reply to an invitation straight from the email. It cannot be used to sign in or vote. Representatives need personal invitations: ask the organisers for them.

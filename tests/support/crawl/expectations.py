@@ -354,7 +354,7 @@ class Checker:
             secret = CHOICES[table]
             if _drop_random_codes(flipped) != _drop_random_codes(visit.text):
                 self.seen_secrets.add(secret)
-                if visit.role not in READERS[secret]:
+                if visit.role not in READERS[secret] and not _is_counting_hands(table, visit):
                     lines = set(visit.text.splitlines()) ^ set(flipped.splitlines())
                     yield Finding("disclosure", f"{visit.role.name} sees {secret}: {lines}", visit)
         voters = {c.row["organisation_id"] for c in visit.changes if c.table == "votes"}
@@ -402,6 +402,13 @@ class Checker:
 def _drop_random_codes(text: str) -> str:
     """Remove a vote's tracking code and a sign-in link's token, which each attempt draws anew."""
     return TRACKING_CODE.sub("", re.sub(r"/login/link/[\w-]+", "", text))
+
+
+def _is_counting_hands(table: str, visit: Visit) -> bool:
+    """Return whether somebody who runs a meeting is looking at an open vote in its hall."""
+    motions = {"SharedMotion": STAFF | OFFICERS, "ForeignMotion": STAFF}
+    is_runner = any(word in visit.text and visit.role in roles for word, roles in motions.items())
+    return table == "votes" and is_runner and "RemoteQuestion" not in visit.text
 
 
 def _check_decisions(visit: Visit) -> Iterator[Finding]:
