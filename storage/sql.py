@@ -262,7 +262,7 @@ def _choose_converter(cls: type, annotation: str) -> Callable[[Any], object]:
         "datetime": from_micros,
         "date": date.fromisoformat,
     }
-    converters = vars(sys.modules[cls.__module__]) | basic_converters
+    converters: dict[str, Any] = {**vars(sys.modules[cls.__module__]), **basic_converters}
     type_name = annotation.removesuffix(" | None")
     converter: Callable[[Any], object] = converters.get(type_name, _raise_unsupported_type)
     return converter

@@ -547,7 +547,7 @@ def _call(
     function: Callable[..., T], request: Request, callback: Callback, draft: Draft | None = None
 ) -> T:
     """Call a declared function with the arguments that it names; see the module's docstring."""
-    values = {**vars(callback), "callback": callback, "answers": None}
+    values: dict[str, Any] = {**vars(callback), "callback": callback, "answers": None}
     if draft:
         values["answers"] = draft.answers
         values["initial_answers"] = draft.initial_answers

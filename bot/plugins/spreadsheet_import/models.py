@@ -174,7 +174,8 @@ class Entry:
         other_cells = []
         for cell in fields.get("other_cells", ()):
             other_cells.append(OtherCell(cell["column"], cell["text"], CellType(cell["type"])))
-        return cls(**fields | {"notes": notes, "other_cells": other_cells})
+        restored: dict[str, Any] = {**fields, "notes": notes, "other_cells": other_cells}
+        return cls(**restored)
 
 
 @dataclass(frozen=True)
