@@ -8,7 +8,12 @@ from bot.features.groups.callbacks import ShowGroupChats
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.text import plain_spaces
 from tests.support.labels import ru
-from tests.support.steps.announcements import ANNA, ORGANISER, SECOND_ORGANISER
+from tests.support.steps.announcements import (
+    ANNA,
+    ORGANISER,
+    SECOND_ORGANISER,
+    compose_announcement,
+)
 from tests.support.steps.assembly import add_body
 from tests.support.steps.callbacks import press
 from tests.support.steps.groups import (
@@ -21,7 +26,7 @@ from tests.support.steps.groups import (
 )
 from tests.support.steps.meetings import call_meeting, edit_meeting, open_meeting
 from tests.support.steps.polls import send_poll
-from tests.support.steps.records import NOTICE, announce, delete, edit, texts, wait
+from tests.support.steps.records import NOTICE, announce, delete, edit, open_card, texts, wait
 from tests.support.users import STRANGER
 from tests.support.world import MORE, World
 
@@ -235,6 +240,24 @@ async def test_a_disconnected_group_loses_its_cards_and_gets_only_recalls(
     assert list_posts(cluster, group) == [NOTICE]
     await delete(cluster)
     assert list_posts(cluster, group) == []
+
+
+async def test_scheduled_announcement_does_not_claim_a_group_that_was_disconnected_meanwhile(
+    cluster: World, group: int
+) -> None:
+    in_group = ru("announcement-in-groups", names=TITLE)
+    await compose_announcement(cluster)
+    await cluster.presses(ORGANISER, *IN_GROUP, ru("label-announcement_send_at"))
+    await cluster.says(ORGANISER, "завтра в 12:00")
+    assert in_group in await cluster.presses(ORGANISER, ru("form-send-announcement"))
+    await press(cluster, ORGANISER, ShowGroupChats())
+    await cluster.presses(ORGANISER, ru("group-chat-disconnect"))
+
+    await wait(cluster, days=2)
+
+    assert texts(cluster, ANNA, NOTICE)
+    assert list_posts(cluster, group) == []
+    assert in_group not in await open_card(cluster)
 
 
 @pytest.mark.parametrize("by", [ORGANISER, None], ids=["told", "update lost"])

@@ -27,7 +27,7 @@ from tests.support.steps.polls import (
     send_poll,
     write_poll,
 )
-from tests.support.steps.records import texts
+from tests.support.steps.records import delayed_delivery, texts
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.web_client import PUBLIC_URL, WebSite, telegram_user_browser
 from tests.support.world import World
@@ -365,6 +365,24 @@ async def test_later_deadline_reopens_a_poll_that_was_closed_by_mistake(cluster:
     assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
     await advance_time(cluster, days=10)
     assert "В зале — 2" in await cluster.presses(SECOND, "Где встретимся", "В зале")
+
+
+@pytest.mark.parametrize("is_reopened", [False, True])
+async def test_queued_news_of_the_close_goes_only_while_the_poll_is_closed(
+    cluster: World, is_reopened: bool
+):
+    await send_poll(cluster)
+    await cluster.presses(FIRST, "В зале")
+    earlier = len(cluster.messages(SECOND))
+    with delayed_delivery(cluster):
+        await cluster.presses(ORGANISER, ru("poll-close"))
+        if is_reopened:
+            await edit_poll(cluster, ru("label-poll_until"), "20 марта")
+
+    await let_cards_refresh(cluster)
+
+    news = [text for text in texts(cluster, SECOND)[earlier:] if ru("poll-state-closed") in text]
+    assert len(news) == (0 if is_reopened else 1)
 
 
 async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
