@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import itertools
 import time
+from collections.abc import Sequence
 
 from bot.features.assembly.callbacks import CastVote, ShowBallot
 from bot.framework.callbacks import CallbackCodec, make_stamp
@@ -70,6 +71,22 @@ async def cast_vote(api: StubApi, organisation_id: int) -> float:
     """Press "For"; return the milliseconds until the receipt, which follows the commit."""
     data = CODEC.encode(CastVote(BALLOT_ID, organisation_id, version=0, choice="for"))
     return await api.press(account_of(organisation_id), data + make_stamp([BALLOT_WORDING]))
+
+
+async def vote_in_turns(
+    apis: Sequence[StubApi], voters: range, per_second: float
+) -> dict[StubApi, list[float]]:
+    """Cast each vote in every bot; return the latencies of each bot's votes in milliseconds.
+
+    A bot gets `per_second` votes a second, whether or not it has answered the earlier ones.
+    """
+    votes = {api: [] for api in apis}
+    started_at = time.perf_counter()
+    for number, (voter, api) in enumerate(itertools.product(voters, apis)):
+        due_at = started_at + number / (per_second * len(apis))
+        await asyncio.sleep(due_at - time.perf_counter())
+        votes[api].append(asyncio.create_task(cast_vote(api, voter)))
+    return {api: await asyncio.gather(*votes[api]) for api in apis}
 
 
 async def compare_reply_latency(busy: StubApi, idle: StubApi, seconds: float) -> Pair:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
-import itertools
 import statistics
 import time
 from pathlib import Path
@@ -16,6 +14,7 @@ from tests.bench.actions import (
     check_still_broadcasting,
     compare_reply_latency,
     start_broadcast,
+    vote_in_turns,
     wait_for_arrivals,
 )
 from tests.bench.cluster import (
@@ -125,14 +124,10 @@ async def measure_crowd_vote(effort: Effort) -> list[Result]:
 
 
 async def _vote_in_crowd(folder: Path, effort: Effort) -> tuple[Pair, float]:
-    """Return the votes' p99 latencies with and without a broadcast, and the rate that it kept.
-
-    Votes arrive at a fixed rate, whether or not the earlier ones have been answered.
-    """
+    """Return the votes' p99 latencies with and without a broadcast, and the rate that it kept."""
     voters = range(ORGANISATIONS - effort.scale(CROWD_SIZE), ORGANISATIONS)
     busy = RateLimitedApi(LIMIT_PER_SECOND, burst=BURST)
     idle = RateLimitedApi(LIMIT_PER_SECOND, burst=BURST)
-    votes = {busy: [], idle: []}
     for name in ("busy", "idle"):
         await create_cluster(folder / name, ORGANISATIONS)
     async with run_bot(folder / "busy", api=busy), run_bot(folder / "idle", api=idle):
@@ -143,15 +138,10 @@ async def _vote_in_crowd(folder: Path, effort: Effort) -> tuple[Pair, float]:
         await start_broadcast(busy)
         arrived_before = len(broadcast_arrivals(busy))
         started_at = time.perf_counter()
-        for number, (voter, api) in enumerate(itertools.product(voters, votes)):
-            due_at = started_at + number / (VOTES_PER_SECOND * len(votes))
-            await asyncio.sleep(due_at - time.perf_counter())
-            votes[api].append(asyncio.create_task(cast_vote(api, voter)))
-        busy_latencies = await asyncio.gather(*votes[busy])
+        latencies = await vote_in_turns([busy, idle], voters, VOTES_PER_SECOND)
         arrived = len(broadcast_arrivals(busy)) - arrived_before
         broadcast_rate = arrived / (time.perf_counter() - started_at)
         await check_still_broadcasting(busy)
-        idle_latencies = await asyncio.gather(*votes[idle])
     for name in ("busy", "idle"):
         check_votes_saved(folder / name, WARM_UP_PRESSES + len(voters))
-    return (p99(busy_latencies), p99(idle_latencies)), broadcast_rate
+    return (p99(latencies[busy]), p99(latencies[idle])), broadcast_rate

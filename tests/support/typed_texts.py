@@ -98,23 +98,33 @@ async def open_cluster(folder: Path) -> World:
     return world
 
 
-async def score(world: World, case: Case) -> list[Finding]:
-    """Send a text, press its job, and judge the draft. The draft is then deleted."""
+async def return_to_menu(world: World) -> None:
+    """Delete the draft that the last text has left, and open the menu."""
+    if draft := await _find_draft(world):
+        await as_organiser(world, lambda r: r.store.drafts.delete(r.actor.id, draft))
     world.app.update_receiver._dispatcher._throttle._buckets.clear()
-    await world.says(ORGANISER, "/menu", case["text"])
+    await world.says(ORGANISER, "/menu")
+
+
+async def send_to_job(world: World, case: Case) -> None:
+    """Send a text, and press its job."""
+    await world.says(ORGANISER, case["text"])
     await world.presses(ORGANISER, *map(ru, _PRESSES[case["job"]]))
     if case["job"] == "move":
         await world.presses(ORGANISER, MOVED_TITLE)
+
+
+async def score(world: World, case: Case) -> list[Finding]:
+    """Send a text to its job, and judge the draft."""
+    await return_to_menu(world)
+    await send_to_job(world, case)
     draft = await _find_draft(world)
     wanted = {key.removesuffix("_words"): value for key, value in case["want"].items()}
     if draft is None:
         return [Finding(field, Verdict.MISSED, None, value) for field, value in wanted.items()]
     if case["job"] == "milestones":
-        findings = list(_judge_rows(draft, case["text"], wanted["rows"]))
-    else:
-        findings = list(_judge_fields(case, await _list_readings(world, draft), wanted))
-    await as_organiser(world, lambda request: request.store.drafts.delete(request.actor.id, draft))
-    return findings
+        return list(_judge_rows(draft, case["text"], wanted["rows"]))
+    return list(_judge_fields(case, await _list_readings(world, draft), wanted))
 
 
 async def _find_draft(world: World) -> Draft | None:
