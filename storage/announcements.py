@@ -20,35 +20,41 @@ class AnnouncementRepository(Repository):
         return int(self._sql.value("insert_announcement", **params))
 
     def update(self, announcement: Announcement) -> None:
-        """Overwrite an announcement and replace its audience."""
+        """Overwrite an announcement and its groups; `replace_recipients` stores the ticked."""
         params = asdict(announcement)
-        organisation_ids = json.dumps(params.pop("organisation_ids"))
+        del params["ticked_ids"]
         group_ids = json.dumps(params.pop("group_ids"))
         self._sql.change("update_announcement", **params)
-        self._delete_audience(announcement.id)
-        self._sql.change(
-            "insert_announcement_organisations", id=announcement.id, ids=organisation_ids
-        )
+        self._sql.change("delete_announcement_groups", id=announcement.id)
         self._sql.change("insert_announcement_groups", id=announcement.id, ids=group_ids)
 
-    def delete(self, announcement_id: int) -> None:
-        self._delete_audience(announcement_id)
-        self._sql.change("delete_announcement", id=announcement_id)
+    def replace_recipients(self, announcement_id: int, organisation_ids: Sequence[int]) -> None:
+        ids = json.dumps(organisation_ids)
+        self._sql.change("delete_announcement_organisations", id=announcement_id)
+        self._sql.change("insert_announcement_organisations", id=announcement_id, ids=ids)
 
-    def _delete_audience(self, announcement_id: int) -> None:
+    def list_recipient_ids(self, announcement_id: int) -> tuple[int, ...]:
+        """Return the ticked organisations or, once it is sent, its body's members at that time."""
+        ids = self._sql.value("list_announcement_organisations", id=announcement_id)
+        return tuple(sorted(json.loads(ids)))
+
+    def delete(self, announcement_id: int) -> None:
         self._sql.change("delete_announcement_organisations", id=announcement_id)
         self._sql.change("delete_announcement_groups", id=announcement_id)
+        self._sql.change("delete_announcement", id=announcement_id)
 
     def find(self, announcement_id: int) -> Announcement | None:
         row = self._sql.one("find_announcement", id=announcement_id)
         if row is None:
             return None
-        organisation_ids = self._sql.value("list_announcement_organisations", id=announcement_id)
+        ticked_ids: tuple[int, ...] = ()
+        if row["body_id"] is None:
+            ticked_ids = self.list_recipient_ids(announcement_id)
         groups = self._sql.all("list_announcement_groups", id=announcement_id)
         return from_row(
             Announcement,
             row,
-            organisation_ids=tuple(sorted(json.loads(organisation_ids))),
+            ticked_ids=ticked_ids,
             group_ids=tuple(group["group_chat_id"] for group in groups),
         )
 

@@ -272,7 +272,7 @@ def _add_announcements(request: Request, records: Records, council_id: int) -> N
             cancel_reason=None,
             files="",
             body_id=body_id,
-            organisation_ids=tuple(organisation_ids),
+            ticked_ids=(),
             group_ids=(),
             asks_acknowledgement=False,
             acknowledge_by=None,
@@ -280,6 +280,7 @@ def _add_announcements(request: Request, records: Records, council_id: int) -> N
         )
         announcement_id = request.store.announcements.add(announcement)
         request.store.announcements.update(replace(announcement, id=announcement_id, **fields))
+        request.store.announcements.replace_recipients(announcement_id, organisation_ids)
         records["announcement", announcement_id] = name
         return announcement_id
 

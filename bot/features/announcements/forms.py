@@ -159,7 +159,7 @@ def to_answers(announcement: Announcement) -> Answers:
     """
     if announcement.body_id is None:
         audience = TICKED
-        ticked_organisations = to_picked(announcement.organisation_ids)
+        ticked_organisations = to_picked(announcement.ticked_ids)
     else:
         audience = str(announcement.body_id)
         ticked_organisations = ""
@@ -180,13 +180,13 @@ def to_answers(announcement: Announcement) -> Answers:
 
 
 def from_answers(answers: Answers, now: datetime) -> Announcement:
-    """Return an unsaved announcement. If it is for a body, it has no organisations yet."""
+    """Return an unsaved announcement."""
     if answers[AUDIENCE] == TICKED:
         body_id = None
-        organisation_ids = tuple(picked_ids(answers[ORGANISATIONS]))
+        ticked_ids = tuple(picked_ids(answers[ORGANISATIONS]))
     else:
         body_id = int(answers[AUDIENCE])
-        organisation_ids = ()
+        ticked_ids = ()
 
     chosen_time = answers.get(SEND_AT, NOW)
     send_at = now if chosen_time == NOW else datetime.fromisoformat(chosen_time)
@@ -200,7 +200,7 @@ def from_answers(answers: Answers, now: datetime) -> Announcement:
         cancel_reason=None,
         files=answers[FILES],
         body_id=body_id,
-        organisation_ids=organisation_ids,
+        ticked_ids=ticked_ids,
         group_ids=tuple(picked_ids(answers.get(GROUPS, ""))),
         asks_acknowledgement=answers[ACKNOWLEDGE] == YES,
         acknowledge_by=None,
@@ -215,9 +215,6 @@ def apply_answers(old: Announcement, answers: Answers, now: datetime) -> Announc
         return new
 
     new = replace(new, is_sent=True, send_at=old.send_at, corrected_at=old.corrected_at)
-    if new.body_id is not None and new.body_id == old.body_id:
-        # The recipients stay the same, even if the body's members have changed since.
-        new = replace(new, organisation_ids=old.organisation_ids)
     if new.asks_acknowledgement:
         new = replace(new, acknowledge_by=old.acknowledge_by)
     if new.subject != old.subject or new.html != old.html or new.files != old.files:

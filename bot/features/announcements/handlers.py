@@ -252,7 +252,7 @@ def _list_meta(request: Request, announcement: Announcement) -> list[Meta]:
         return meta
 
     if announcement.body_id is None:
-        ticked = to_picked(announcement.organisation_ids)
+        ticked = to_picked(announcement.ticked_ids)
         recipients = in_words(request, forms.ORGANISATIONS_QUESTION, ticked)
     else:
         recipients = in_words(request, forms.AUDIENCE_QUESTION, str(announcement.body_id))
@@ -337,7 +337,7 @@ def announce_message(request: Request, inbox_item: InboxItem) -> Screen:
 
 
 def _list_what_goes(request: Request, announcement: Announcement) -> list[object]:
-    return [ANNOUNCEMENT.read_answers(request, announcement), sorted(announcement.organisation_ids)]
+    return [ANNOUNCEMENT.read_answers(request, announcement), sorted(announcement.ticked_ids)]
 
 
 @routes.button(

@@ -26,14 +26,18 @@ class Headline:
 
 @dataclass(frozen=True)
 class Announcement(Headline):
-    """An announcement with its files and its recipients."""
+    """An announcement with its files and to whom it is addressed.
+
+    The members that a body had at the sending are stored apart: there may be thousands, and the
+    announcement is loaded for each of their messages.
+    """
 
     files: str
     """The references of its files, separated by spaces."""
     body_id: int | None
     """The body that it is addressed to; None if staff ticked organisations instead."""
-    organisation_ids: tuple[int, ...]
-    """The recipients: the ticked organisations or, once it is sent, the body's members then."""
+    ticked_ids: tuple[int, ...]
+    """The organisations that staff ticked; none if it is addressed to a body."""
     group_ids: tuple[int, ...]
     """The group chats in which it is posted."""
     asks_acknowledgement: bool

@@ -17,7 +17,7 @@ def _may_read(request: Request, announcement: Announcement) -> bool:
         return False
     if announcement.is_for_everybody:
         return True
-    return not own_ids.isdisjoint(announcement.organisation_ids)
+    return not own_ids.isdisjoint(request.store.announcements.list_recipient_ids(announcement.id))
 
 
 POLICY = Policy(

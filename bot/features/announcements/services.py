@@ -43,7 +43,11 @@ def add(request: Request, answers: Answers) -> int:
 
 
 def save_edit(request: Request, announcement: Announcement, answers: Answers) -> None:
-    save(request, forms.apply_answers(announcement, answers, request.now))
+    """Store an edit. A body's recipients stay the same, even if its members have changed since."""
+    edited = forms.apply_answers(announcement, answers, request.now)
+    if edited.body_id != announcement.body_id:
+        request.store.announcements.replace_recipients(announcement.id, ())
+    save(request, edited)
 
 
 def save(context: Context, announcement: Announcement) -> Announcement:
@@ -59,18 +63,20 @@ def save(context: Context, announcement: Announcement) -> Announcement:
         else:
             announcement = _mark_sent(context, announcement)
 
-    if announcement.is_sent and not announcement.organisation_ids:
+    repository = context.store.announcements
+    recipient_ids = announcement.ticked_ids or repository.list_recipient_ids(announcement.id)
+    if announcement.is_sent and not recipient_ids:
         recipient_ids = list_recipient_ids(context, announcement)
-        announcement = replace(announcement, organisation_ids=recipient_ids)
+    repository.replace_recipients(announcement.id, recipient_ids)
 
     if announcement.is_sent and announcement.asks_acknowledgement:
         due_at = announcement.acknowledge_by or _acknowledgement_deadline(context)
         announcement = replace(announcement, acknowledge_by=due_at)
-        responses.ask(context, announcement, announcement.organisation_ids, due_at)
+        responses.ask(context, announcement, recipient_ids, due_at)
     else:
         responses.stop_asking(context, announcement)
 
-    context.store.announcements.update(announcement)
+    repository.update(announcement)
     return announcement
 
 
@@ -85,7 +91,7 @@ def _mark_sent(context: Context, announcement: Announcement) -> Announcement:
 def list_recipient_ids(context: Context, announcement: Announcement) -> tuple[int, ...]:
     """Return the organisations that it would go to now."""
     if announcement.body_id is None:
-        return announcement.organisation_ids
+        return announcement.ticked_ids
     members = context.store.bodies.list_members(announcement.body_id)
     return tuple(member.organisation_id for member in members)
 
@@ -104,11 +110,11 @@ def list_unsent_ids(context: Context) -> list[int]:
     return unsent_ids
 
 
-def audience(_context: Context, announcement: Announcement) -> Audience:
+def audience(context: Context, announcement: Announcement) -> Audience:
     """Return who should have the notice: nobody until the announcement is sent."""
     if not announcement.is_sent:
         return Audience()
-    return Audience(announcement.organisation_ids)
+    return Audience(context.store.announcements.list_recipient_ids(announcement.id))
 
 
 def correction_news(
@@ -148,7 +154,7 @@ def amend_correction(
     return message
 
 
-def list_asked_ids(_context: Context, announcement: Announcement) -> tuple[int, ...]:
+def list_asked_ids(context: Context, announcement: Announcement) -> tuple[int, ...]:
     """Return the organisations that are asked to confirm reading the announcement.
 
     Raises:
@@ -157,7 +163,7 @@ def list_asked_ids(_context: Context, announcement: Announcement) -> tuple[int, 
     refuse_if_cancelled(announcement)
     if announcement.acknowledge_by is None:
         return ()
-    return announcement.organisation_ids
+    return context.store.announcements.list_recipient_ids(announcement.id)
 
 
 def is_acknowledged(context: Context, announcement: Announcement) -> bool:
