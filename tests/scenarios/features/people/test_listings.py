@@ -494,6 +494,20 @@ async def test_an_invitation_moves_one_listing_and_joins_no_addresses(cluster: E
     assert "уже использовано" in await cluster.starts(COLLEAGUE, code)
 
 
+async def test_mailbox_that_an_invitation_leaves_behind_is_told_who_acts_now(
+    cluster: EmailWorld,
+) -> None:
+    await announce(cluster)
+
+    await take(cluster, STRANGER, await invite(cluster, LAD, ORLOVA))
+    await wait(cluster, minutes=1)
+
+    email = emails_to(cluster, ORLOVAS_EMAIL)[-1]
+    assert f"{LAD} теперь выступает {ORLOVA}" in " ".join(email.split())
+    assert "Если это вы" in email
+    assert "больше не в списке" not in email
+
+
 async def test_erasure_reaches_the_record_that_an_invitation_left_behind(
     cluster: EmailWorld,
 ) -> None:
