@@ -111,6 +111,7 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     old = datetime.fromisoformat(context.answers[START]).astimezone(context.now.tzinfo)
     sentences = to_sentences(split_lines(re.sub(f"(?i){SAME_TIME}", "", text)))
     _read_link(reading, sentences)
+    names_time = bool(list_dates(sentences))
     for sentence in sentences:  # a month's last day suits a deadline, but not a meeting
         sentence.dates = [each for each in sentence.dates if "period" not in each.tokens]
     starts, is_sure = spoken_dates.read_move(sentences, context.now, old)
@@ -123,8 +124,10 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     if reading.list_keys() & lacking_keys.get(MeetingFormat(context.answers[FORMAT]), set()):
         _offer_format(reading, sentences, reading.values)
     reading.unused = list_unused(sentences)
-    if starts or not reading.list_keys():
+    if names_time or starts or not reading.list_keys():
         reading.asked = [START]
+    else:  # "in room 5" is a whole answer to "When and where?"
+        reading.add(START, [f"{old:%d.%m.%Y %H:%M}"])
     reading.is_plain = not (starts and reading.list_keys() - {START})
     return reading
 
@@ -148,7 +151,7 @@ def _read_agenda(reading: Reading, lines: list[str]) -> list[str]:
     is_sure = bool(headings)
     marked = cut_marked_list(lines[start:])
     # Bullets may also mark the day, the hour and the place.
-    if marked and (headings or _names_start(marked.before + marked.after)):
+    if marked and (headings or not _holds_start(marked)):
         first = start + len(marked.before)
         cut = CutText(lines[:first], lines[first:], [])
     elif headings:
@@ -163,6 +166,11 @@ def _read_agenda(reading: Reading, lines: list[str]) -> list[str]:
         kept = [each for each in before if not _is_heading(each) or says(r"\d", each)]
         return [*kept, *agenda.left_out, *cut.after]
     return lines
+
+
+def _holds_start(marked: CutText) -> bool:
+    """Return whether only the list can say when the meeting is."""
+    return _names_start(marked.items) and not _names_start(marked.before + marked.after)
 
 
 def _names_start(lines: Sequence[str]) -> bool:

@@ -251,6 +251,33 @@ async def test_another_room_is_offered_at_the_old_address(cluster: World):
     assert cluster.labels(ORGANISER)[:2] == ["ул. Мира, 2, зал 5", "зал 5"]
 
 
+@pytest.mark.parametrize("text", ["зал 5", "время то же, но в зале 5"])
+async def test_a_move_may_name_only_the_place(cluster: World, text: str):
+    await call_meeting(cluster, place="ул. Мира, 2, зал 3")
+    await open_meeting(cluster, ORGANISER, ru("record-move", type="meeting"))
+    await cluster.says(ORGANISER, text)
+    await cluster.presses(ORGANISER, "ул. Мира, 2, зал 5", ru("record-save"))
+    await wait(cluster, minutes=10)
+    assert "16 марта, 10:00" in cluster.screen(MEMBER)
+    assert "ул. Мира, 2, зал 5" in cluster.screen(MEMBER)
+
+
+@pytest.mark.parametrize("text", ["на апрель, зал 5", "31 февраля, зал 5"])
+async def test_a_new_place_does_not_hide_an_unclear_day(cluster: World, text: str):
+    await call_meeting(cluster, title="Совет")
+    assert "На когда и куда" in await start(cluster, text, MOVE, "Совет")
+
+
+async def test_a_list_alone_is_offered_as_the_agenda(cluster: World):
+    await start(cluster, "1. Устав\n2. План работы", CALL)
+    await cluster.says(ORGANISER, "Совет", "19 марта в 11:00")
+    await cluster.presses(ORGANISER, ru("meeting-mode-hall"))
+    await cluster.says(ORGANISER, "зал 2")
+    review = await cluster.presses(ORGANISER, YES)
+    assert "2. План работы" in review
+    assert "Не вошло" not in review
+
+
 async def test_what_will_be_discussed_is_offered_as_the_agenda(cluster: World):
     text = "Совет 19 марта в 11:00 в офисе. Обсудим сертификацию и выставку."
     assert "2. Выставку" in await start(cluster, text, CALL, "Совет", "офис")
