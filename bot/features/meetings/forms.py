@@ -209,9 +209,9 @@ def _where_question(key: str, parse: Callable[[str], str], when: Condition) -> Q
     )
 
 
-def _ask_for_title(answers: Answers) -> Text | None:
-    """Do not suggest sending the whole invitation to somebody who has just done so."""
-    return Text("meeting-ask-title") if TEXTS_KEY in answers else None
+def _ask_for_title(answers: Answers) -> Text:
+    """Suggest sending the whole invitation, which only the chat reads, unless she has done so."""
+    return Text("meeting-ask-title" if TEXTS_KEY in answers else "meeting-ask-title-or-invitation")
 
 
 def _ask_where_to_move(answers: Answers) -> Text | None:

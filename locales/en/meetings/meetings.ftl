@@ -64,7 +64,9 @@ question-meeting_body = <b>Who is meeting?</b>
 
     The general assembly is all participants.
 label-meeting_title = Title
-question-meeting_title = <b>What is the meeting called?</b> You can also send the whole invitation.
+question-meeting_title = <b>What is the meeting called?</b>
+    For example: Discussion of the annual plan
+meeting-ask-title-or-invitation = <b>What is the meeting called?</b> You can also send the whole invitation.
     For example: Discussion of the annual plan
 meeting-ask-title = <b>What is the meeting called?</b>
 label-meeting_start = Start

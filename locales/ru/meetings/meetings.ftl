@@ -67,7 +67,9 @@ question-meeting_body = <b>Кто собирается?</b>
 
     Общее собрание — это все участники.
 label-meeting_title = Название
-question-meeting_title = <b>Как назовём собрание?</b> Можно прислать и всё приглашение.
+question-meeting_title = <b>Как назовём собрание?</b>
+    Например: Обсуждение плана работы на год
+meeting-ask-title-or-invitation = <b>Как назовём собрание?</b> Можно прислать и всё приглашение.
     Например: Обсуждение плана работы на год
 meeting-ask-title = <b>Как назовём собрание?</b>
 label-meeting_start = Начало

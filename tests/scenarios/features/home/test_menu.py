@@ -52,7 +52,7 @@ async def test_without_tasks_the_menu_names_the_next_meeting(cluster: World) -> 
     [
         ("shortcut-announce", "question-announcement_text"),
         ("absentee-new", "question-absentee_kind"),
-        ("shortcut-meeting", "question-meeting_title"),
+        ("shortcut-meeting", "meeting-ask-title-or-invitation"),
     ],
 )
 async def test_an_organiser_begins_a_job_with_one_press(

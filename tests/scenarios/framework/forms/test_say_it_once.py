@@ -98,6 +98,16 @@ async def test_a_letter_can_be_pasted_at_the_first_question(cluster: World):
     assert "2. План" in await cluster.presses(ORGANISER, ru("meeting-mode-both"))
 
 
+async def test_only_the_chat_suggests_sending_the_whole_invitation(cluster: World):
+    assert "всё приглашение" in await start(cluster, "/menu", CALL)
+    await cluster.presses(ORGANISER, ru("form-cancel"))
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens("/meetings")
+    form = await page.presses(ru("meeting-new"))
+    assert "Как назовём собрание?" in form
+    assert "всё приглашение" not in form
+
+
 async def test_labelled_lines_at_the_place_are_not_all_the_place(cluster: World):
     await cluster.says(ORGANISER, "/menu")
     await cluster.presses(ORGANISER, CALL)
