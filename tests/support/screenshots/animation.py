@@ -1,4 +1,4 @@
-"""The story in a few frames. Each has a caption, a director's chat and the secretary's screen."""
+"""The story in a few frames. Each has a caption, and under it screens side by side."""
 
 from __future__ import annotations
 
@@ -15,10 +15,12 @@ FONT = ROOT / "bot" / "lib" / "charts" / "fonts" / "DejaVuSans-Bold.ttf"
 FONT_SIZE_PX = 32
 CAPTION_HEIGHT_PX = 92
 GAP_PX = 24
-SITE_SCALE = 0.65
+SITE_WIDTH_PX = 830
+FRAME_WIDTH_PX = PHONE["width"] + SITE_WIDTH_PX + 3 * GAP_PX
+FRAME_HEIGHT_PX = CAPTION_HEIGHT_PX + PHONE["height"] + GAP_PX
 BACKGROUND_COLOUR = "#dfe8e3"
 CAPTION_COLOUR = "#113d32"
-FRAME_DURATION_MS = 3500
+FRAME_DURATION_MS = 4500
 WEBP_EFFORT = 4
 """From 0 to 6. The default, 0, makes the file three times as large."""
 MAX_BYTES = 2_000_000
@@ -26,10 +28,8 @@ MAX_BYTES = 2_000_000
 
 @dataclass(frozen=True)
 class Frame:
-    site: str
-    """The name of the picture on the right."""
-    chat: str
-    """The name of the picture on the left."""
+    pictures: tuple[str, ...]
+    """Their names, from the left: three phones, or a phone and the secretary's website."""
     english: str
     """The caption in English."""
     russian: str
@@ -38,52 +38,29 @@ class Frame:
 
 FRAMES = (
     Frame(
-        "application-site",
-        "apply-chat",
-        "An organisation applies",
-        "Организация подаёт заявку",
+        ("sentence-chat", "review-chat", "invitation-chat"),
+        "The secretary’s own words become the invitation",
+        "Слова секретаря становятся приглашением",
     ),
     Frame(
-        "register-site",
-        "accepted-chat",
-        "The secretary accepts it into the register",
-        "Секретарь принимает её в реестр",
+        ("answered-chat", "meeting-site"),
+        "The members answer, and she sees who will come",
+        "Участники отвечают, и видно, кто придёт",
     ),
     Frame(
-        "poll-site",
-        "poll-chat",
-        "The members choose a date",
-        "Участники выбирают дату",
-    ),
-    Frame(
-        "meeting-site",
-        "invitation-chat",
-        "The meeting is called, and the members answer",
-        "Собрание созвано, участники отвечают на приглашение",
-    ),
-    Frame(
-        "result-site",
-        "vote",
+        ("vote", "result-site"),
         "They vote on the legal form",
         "Собрание выбирает правовую форму",
     ),
     Frame(
-        "minutes-site",
-        "sign-chat",
+        ("sign-chat", "minutes-site"),
         "The chair signs the minutes",
         "Председатель подписывает протокол",
     ),
     Frame(
-        "road-map-site",
-        "milestone-chat",
+        ("milestone-chat", "road-map-site"),
         "Everybody hears that a milestone is reached",
         "Все узнают, что пункт плана выполнен",
-    ),
-    Frame(
-        "dossier-site",
-        "announcement-chat",
-        "The next step is announced, and the dossier is ready",
-        "Следующий шаг объявлен, досье можно скачать",
     ),
 )
 
@@ -106,14 +83,13 @@ def save_animation(language: Language) -> None:
 
 
 def _draw_frame(frame: Frame, number: int, language: Language) -> Image.Image:
-    chat = _load_screen(frame.chat, language)
-    site = ImageOps.scale(_load_screen(frame.site, language), SITE_SCALE)
-    site_left = PHONE["width"] + 2 * GAP_PX
-    width = site_left + site.width + GAP_PX
-    height = CAPTION_HEIGHT_PX + PHONE["height"] + GAP_PX
-    image = Image.new("RGB", (width, height), BACKGROUND_COLOUR)
-    image.paste(chat, (GAP_PX, CAPTION_HEIGHT_PX))
-    image.paste(site, (site_left, CAPTION_HEIGHT_PX + (chat.height - site.height) // 2))
+    screens = [_load_screen(name, language) for name in frame.pictures]
+    free_width = FRAME_WIDTH_PX - 2 * GAP_PX - sum(screen.width for screen in screens)
+    image = Image.new("RGB", (FRAME_WIDTH_PX, FRAME_HEIGHT_PX), BACKGROUND_COLOUR)
+    left = GAP_PX
+    for screen in screens:
+        image.paste(screen, (left, CAPTION_HEIGHT_PX + (PHONE["height"] - screen.height) // 2))
+        left += screen.width + free_width // (len(screens) - 1)
 
     caption = frame.english
     if language is Language.RU:
@@ -123,17 +99,13 @@ def _draw_frame(frame: Frame, number: int, language: Language) -> Image.Image:
     middle = CAPTION_HEIGHT_PX // 2
     draw.text((GAP_PX, middle), caption, CAPTION_COLOUR, font, anchor="lm")
     position = f"{number} / {len(FRAMES)}"
-    draw.text((width - GAP_PX, middle), position, CAPTION_COLOUR, font, anchor="rm")
+    draw.text((FRAME_WIDTH_PX - GAP_PX, middle), position, CAPTION_COLOUR, font, anchor="rm")
     return image
 
 
 def _load_screen(name: str, language: Language) -> Image.Image:
-    """Return a picture without its edge, at the height of a phone. Only a page may be cut."""
+    """Return a picture without its edge, at its size in a frame."""
     with Image.open(picture_path(name, language)) as saved:
         picture = ImageOps.crop(saved.convert("RGB"), 1)
-    if picture.width <= PHONE["width"]:
-        picture.thumbnail((PHONE["width"], PHONE["height"]))
-    background = picture.getpixel((0, picture.height - 1))
-    screen = Image.new("RGB", (picture.width, PHONE["height"]), background)
-    screen.paste(picture)
-    return screen
+    picture.thumbnail((SITE_WIDTH_PX, PHONE["height"]))
+    return picture

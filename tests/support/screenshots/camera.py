@@ -28,7 +28,7 @@ PAGE_END_JS = """(limit) => {
     .filter((element) => element.checkVisibility())
     .map((element) => element.getBoundingClientRect());
   const uncuttable = boxes("main :is(h2, h3, p, dd, li, tr, textarea, .button, .callout)");
-  const ends = boxes("main > .body > *, main :is(section, fieldset, tr, li, .chart, .email)")
+  const ends = boxes("main > .body > *, main :is(section, fieldset, tr, li, .chart)")
     .map((box) => box.bottom)
     .filter((end) => end <= limit)
     .filter((end) => !uncuttable.some((box) => box.top < end - 1 && end + 1 < box.bottom));
@@ -88,16 +88,18 @@ class SavingCamera(Camera):
         picture.paste(whole_page.crop((0, 0, whole_page.width, end + 1)))
         self._save(name, picture)
 
-    async def chat(self, name: str, message: Locator) -> None:
+    async def chat(self, name: str, message: Locator, *, first: Locator | None = None) -> None:
         """Picture a phone's screen that ends with the message and its buttons.
 
         The screen grows for a message that has to scroll, so that all of it is shown.
         """
         page = message.page
-        selector = f'#messages > [data-id="{await message.get_attribute("data-id")}"]'
         await page.mouse.move(0, 0)
         await page.evaluate(ADD_STYLE_JS, HIDE_SANDBOX_TOOLS_CSS)
-        await page.evaluate(ADD_STYLE_JS, f"{selector} ~ li {{ display: none }}")
+        await page.evaluate(ADD_STYLE_JS, f"{await _selector(message)} ~ li {{ display: none }}")
+        if first is not None:
+            earlier = f"#messages > li:has(~ {await _selector(first)})"
+            await page.evaluate(ADD_STYLE_JS, f"{earlier} {{ display: none }}")
         await page.evaluate(SHOW_FROM_THE_END_JS)
         size = page.viewport_size or PHONE
         height = size["height"] + await message.evaluate(MISSING_HEIGHT_JS)
@@ -117,6 +119,10 @@ class SavingCamera(Camera):
         small = edged.quantize(PALETTE_SIZE, Image.Quantize.MAXCOVERAGE, kmeans=1)
         small.save(picture_path(name, self.language), optimize=True)
         self.taken.add(name)
+
+
+async def _selector(message: Locator) -> str:
+    return f'li[data-id="{await message.get_attribute("data-id")}"]'
 
 
 def _to_image(png: bytes) -> Image.Image:

@@ -189,7 +189,7 @@ async def announcements(tour: Tour) -> None:
     )
     await site.presses("page-next")
     await site.sees(tour.texts.announcement)
-    await tour.camera.site("task-announcements", site, LONG_PAGE_PX)
+    await tour.camera.site("task-announcements", site)
     await site.presses("form-send-announcement")
 
 

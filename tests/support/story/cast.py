@@ -33,8 +33,8 @@ class Camera:
     async def site(self, name: str, site: Site) -> None:
         """Picture the page that is open."""
 
-    async def chat(self, name: str, message: Locator) -> None:
-        """Picture a chat that ends with this message."""
+    async def chat(self, name: str, message: Locator, *, first: Locator | None = None) -> None:
+        """Picture a chat that ends with this message, without those before `first`."""
 
     async def paper(self, name: str, docx: bytes) -> None:
         """Picture the first page of a Word file."""

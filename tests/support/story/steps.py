@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from datetime import time
 
+from babel.dates import format_date
 from playwright.async_api import expect
 
+from bot.sandbox.demo.cluster import ORGANISERS
 from tests.support.plugins import collect
 from tests.support.samples.calendar import CALENDAR
 from tests.support.shipped_demo import CODE
@@ -71,9 +73,8 @@ async def set_up_the_cluster(story: Story) -> None:
 
 
 async def connect_the_group(story: Story) -> Messenger:
-    """Return the secretary's tab, which now shows the group."""
-    chat = story.secretary_chat
-    await chat.send("/menu")
+    """Return a second tab of the secretary's, which shows the group."""
+    chat = await Messenger.open(story.demo, story.context, ORGANISERS[0])
     await chat.presses("more-button", "menu-preferences", "group-chats")
     await chat.screen.get_by_role("link").click()
     await chat.page.get_by_role("dialog").locator("button.main").click()
@@ -88,7 +89,7 @@ async def apply_in_the_chat(story: Story, director: ChatDirector) -> None:
     await chat.presses("newcomer-apply")
     await chat.send(person.short_name)
     await chat.presses(f"cluster-role-{person.cluster_role}")
-    await chat.write(f"{person.name}, {person.position}")  # the next buttons are under the field
+    await chat.write(f"{person.name}, {person.position}")  # the next question has no buttons
     await chat.receives(story.label("question-applicant_phone").splitlines()[0])
     await chat.send(person.phone)
     if director is story.director:
@@ -191,34 +192,33 @@ async def answer_the_poll(story: Story) -> None:
 
 
 async def call_the_meeting(story: Story) -> None:
-    secretary = story.secretary
+    """The secretary writes one message in the chat, and after that only presses buttons."""
+    chat = story.secretary_chat
     texts = story.texts
-    chair = story.chair.person.name
-    speaker = story.director.person.name
+    day = format_date(story.meeting_day, "d MMMM", locale=story.language.value)
+    await chat.send(texts.sentence.format(day=day))
+    sentence = chat.page.locator("#messages > li.own").last
+    await story.camera.chat("sentence-chat", chat.screen, first=sentence)
+    await chat.presses("shortcut-meeting")
+    await chat.takes_the_offer()  # of the title
+    await chat.takes_the_offer()  # of the hall
+    await story.camera.chat("review-chat", chat.screen, first=chat.screen)
+    await chat.press(story.label("meeting-invite", count=len(story.organisations)))
+    secretary = story.secretary
     await secretary.opens_section("menu-meetings")
-    await secretary.presses("meeting-new")
-    await secretary.chooses(secretary.demo.label("meeting-mode-hall"))
-    await secretary.fills(
-        meeting_title=texts.meeting,
-        meeting_start=f"{story.meeting_day}T{MEETING_START:%H:%M}",
-        meeting_place=story.demo_texts.meeting_place,
-        meeting_agenda=f"{texts.first_item} — {chair} — 30\n{texts.second_item} — {speaker} — 30",
-    )
-    await secretary.opens_more_settings()
-    await secretary.chooses(chair)
-    await story.camera.site("call-meeting-site", secretary)
-    await secretary.presses("page-next")
-    await secretary.clicks(secretary.main.locator(".form .primary"))
-    await secretary.sees(texts.meeting, texts.first_item, texts.second_item)
+    await secretary.follows(texts.meeting)
+    await secretary.sees(texts.first_item, texts.second_item)
 
 
 async def answer_the_invitation(story: Story, group: Messenger) -> None:
     meeting = story.texts.meeting
-    await story.camera.chat("invitation-chat", await story.director.chat.receives(meeting))
+    pictured = await story.director.chat.receives(meeting)
+    await story.camera.chat("invitation-chat", pictured, first=pictured)
     for director in story.chat_directors:
         await director.chat.answers(meeting, "rsvp-coming")
         invitation = await director.chat.receives(meeting)
         await expect(invitation.locator(".key.success")).to_have_text(story.label("rsvp-coming"))
+    await story.camera.chat("answered-chat", pictured, first=pictured)
     site = story.site_director.site
     await site.goes_home()
     await site.follows(meeting)
@@ -253,15 +253,14 @@ async def check_in(story: Story) -> None:
     )
     secretary = story.secretary
     await secretary.goes_home()
-    await secretary.follows(story.texts.meeting)
-    await secretary.presses("attendance-who-came-question")
+    await secretary.follows(story.texts.meeting)  # to "Who has come?", her next step
     await story.camera.site("attendance-site", secretary)
     await secretary.presses("attendance-all-promised", count=len(story.chat_directors))
 
 
 async def discuss_the_first_item(story: Story) -> None:
     secretary = story.secretary
-    await secretary.goes_home()
+    await secretary.opens_section("menu-meetings")
     await secretary.follows(story.texts.meeting)
     await secretary.presses("item-run")
     await secretary.fills(typed=story.texts.note)

@@ -29,6 +29,11 @@ class Messenger(Chat):
         for key in keys:
             await self.press(self.demo.label(key))
 
+    async def takes_the_offer(self) -> None:
+        """Press the first button, on which a form offers what it has read in a message."""
+        labels = await self.labels()
+        await self.press(labels[0])
+
     async def answers(self, text: str, key: str) -> None:
         """Press a button under the message that has both this text and that button."""
         messages = self.page.locator("#messages > li.theirs", has_text=text)

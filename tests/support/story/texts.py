@@ -15,12 +15,14 @@ class Texts:
     """The operator of personal data."""
     poll: str
     """The question of the poll on dates."""
+    sentence: str
+    """The message with which the secretary calls the meeting; `{day}` is such as "1 April"."""
     meeting: str
-    """The meeting's title."""
+    """The meeting's title, as the bot reads it from that message."""
     first_item: str
-    """The agenda item that is only discussed."""
+    """The agenda item that is only discussed, as the bot reads it."""
     second_item: str
-    """The agenda item that has the ballot."""
+    """The agenda item that has the ballot, as the bot reads it."""
     note: str
     """The secretary's note on the first item."""
     resolution: str
@@ -38,9 +40,11 @@ TEXTS = {
         cluster="Медико-технологический кластер",
         operator="АО «Обской медтехнопарк»",
         poll="Когда провести первое общее собрание?",
-        meeting="Первое общее собрание участников кластера",
-        first_item="Цели и задачи кластера",
-        second_item="Правовая форма специализированной организации",
+        sentence="Первое общее собрание кластера {day} в 11:00 в конференц-зале технопарка. "
+        "Повестка: цели и задачи; выбор правовой формы.",
+        meeting="Первое общее собрание кластера",
+        first_item="Цели и задачи",
+        second_item="Выбор правовой формы",
         note="Участники предложили начать с общего испытательного центра.",
         resolution="в форме ассоциации",
         subject="Создаём ассоциацию",
@@ -52,9 +56,11 @@ TEXTS = {
         cluster="Medical Technology Cluster",
         operator="Riverside Medical Park JSC",
         poll="When shall we hold the first general assembly?",
+        sentence="First general assembly of the cluster on {day} at 11:00 in the Medical Park. "
+        "Agenda: our aims; the choice of a legal form.",
         meeting="First general assembly of the cluster",
-        first_item="The aims of the cluster",
-        second_item="The legal form of the specialised organisation",
+        first_item="Our aims",
+        second_item="The choice of a legal form",
         note="The participants proposed to begin with a shared testing centre.",
         resolution="in the form of an association",
         subject="We are founding an association",
