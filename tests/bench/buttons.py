@@ -11,7 +11,6 @@ from functools import partial
 from itertools import product
 from pathlib import Path
 
-from bot.features.assembly.callbacks import ShowMinutes
 from bot.features.assembly.models import Ballot, Procedure
 from bot.runtime.inbound.events import InboundEvent, TextMessage
 from tests.bench.cluster import (
@@ -38,16 +37,10 @@ REPEATS = 5
 
 async def measure(effort: Effort) -> list[Result]:
     [costs] = await replace(effort, rounds=1).repeat(_time_all_ballots)
-    others = {button: pair for button, pair in costs.items() if ShowMinutes.__name__ not in button}
-    return [_worst("buttons.growth", costs), _worst("buttons.without_minutes", others)]
-
-
-def _worst(name: str, costs: dict[str, Pair]) -> Result:
     button = max(costs, key=lambda each: costs[each][0] / costs[each][1])
-    print(f"{name}: the worst of {len(costs)} is {button}", file=sys.stderr)
-    return compare(
-        name, [costs[button]], "ms", against=f"{SMALL_CLUSTER_SIZE} organisations", goal=3
-    )
+    print(f"buttons.growth: the worst of {len(costs)} is {button}", file=sys.stderr)
+    against = f"{SMALL_CLUSTER_SIZE} organisations"
+    return [compare("buttons.growth", [costs[button]], "ms", against=against, goal=3)]
 
 
 async def _time_all_ballots(folder: Path, effort: Effort) -> dict[str, Pair]:

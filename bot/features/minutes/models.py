@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
+from functools import cached_property
 
 from bot.features.assembly.models import (
     AgendaItem,
@@ -296,7 +297,7 @@ class Content:
             lines.append(join_filled("\n", texts))
         return "\n".join(lines)
 
-    @property
+    @cached_property
     def voters(self) -> list[Attendance]:
         return [each for each in self.attendance if each.votes]
 
@@ -305,7 +306,7 @@ class Content:
         """Those that took part, with a vote or without."""
         return [each for each in self.attendance if each.took_part]
 
-    @property
+    @cached_property
     def attending_voters(self) -> list[Attendance]:
         return [each for each in self.attending if each.votes]
 

@@ -68,7 +68,7 @@ def may_sign(context: Context, person_id: int | None, edition: Edition, content:
     if person_id == content.chair_id and not content.is_remote:
         return True
     ids = context.store.minutes.list_represented_ids(person_id)
-    return any(voter.took_part for voter in content.voters if voter.organisation_id in ids)
+    return any(voter.organisation_id in ids for voter in content.attending_voters)
 
 
 def identify(context: Context, person_id: int) -> str:

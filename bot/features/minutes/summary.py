@@ -24,6 +24,7 @@ from bot.framework.screen import (
     Block,
     Capitalised,
     ChatOnly,
+    Closing,
     Folded,
     Look,
     NotInChat,
@@ -40,6 +41,8 @@ MAX_EXCERPT_CHARS = 200
 """How much is shown of a question that decided nothing. The file has it all."""
 MAX_REFERENCE_CHARS = 60
 """How much of a question is quoted merely to say which one is meant."""
+MAX_NAMES_CHARS = 3000
+"""The longest list of those present that a chat shows, so that one message holds it and more."""
 
 
 def excerpt(text: str, limit: int = MAX_EXCERPT_CHARS) -> str:
@@ -123,14 +126,21 @@ def fold_assignments(content: Content) -> Folded:
 
 
 def describe_attendance(content: Content) -> list[Block]:
-    """Say how many voters took part, with their names folded, unless that is withheld."""
+    """Say how many voters took part, with their names folded, unless that is withheld.
+
+    If the names are too long for a chat, it refers to the minutes' file, whose first appendix lists
+    them. So the screen must have the button of that file (product rule 2).
+    """
     if content.is_turnout_withheld:
         return []
     turnout = Text.of("minutes-took-part", count=content.voter_count, of=len(content.voters))
     blocks: list[Block] = [NotInChat(turnout)]  # a chat has it under the title
-    if names := "; ".join(voter.name for voter in content.attending_voters):
+    names = "; ".join(voter.name for voter in content.attending_voters)
+    quoted = Text.of("minutes-present-names", names=names)
+    if len(names) > MAX_NAMES_CHARS:
+        blocks += [ChatOnly(Closing(Text("minutes-names-in-file"))), NotInChat(Folded(quoted))]
+    elif names:
         in_chat = Text.of("minutes-who-took-part", names=names, remote=int(content.is_remote))
-        quoted = Text.of("minutes-present-names", names=names)
         blocks.append(Folded(by_channel(chat=in_chat, elsewhere=quoted)))
     return blocks
 

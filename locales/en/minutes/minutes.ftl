@@ -247,6 +247,7 @@ minutes-final-when-signed = The results are final once the minutes are signed.
 minutes-asked-to-sign = Asked to sign: { $name }
 minutes-chair-may-sign = The chair may sign: { $name }
 minutes-present-names = <blockquote expandable>{ $names }</blockquote>
+minutes-names-in-file = To see who took part, download the minutes: the list is in the appendix.
 minutes-who-took-part = <b>{ $remote ->
         [1] Took part
        *[0] Present

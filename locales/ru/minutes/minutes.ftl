@@ -263,6 +263,7 @@ minutes-final-when-signed = Решения окончательны, когда 
 minutes-asked-to-sign = Кто подпишет: { $name }
 minutes-chair-may-sign = Подписать вправе председатель: { $name }
 minutes-present-names = <blockquote expandable>{ $names }</blockquote>
+minutes-names-in-file = Чтобы увидеть, кто участвовал, скачайте протокол: список — в приложении.
 minutes-who-took-part = <b>{ $remote ->
         [1] Участвовали
        *[0] Присутствовали

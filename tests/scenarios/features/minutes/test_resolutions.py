@@ -33,6 +33,7 @@ from bot.features.minutes.content import fingerprint
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import EditRecord
 from bot.lib.refusal import Refusal
+from bot.sandbox.telegram.text import plain_spaces
 from tests.support import engines
 from tests.support.labels import has_text, ru
 from tests.support.samples import minutes as samples
@@ -41,6 +42,7 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
 from tests.support.steps.agenda import list_items, open_item
 from tests.support.steps.callbacks import press
+from tests.support.steps.files import last_file
 from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.minutes import (
     issue_minutes,
@@ -57,6 +59,7 @@ from tests.support.steps.records import texts, wait
 from tests.support.steps.voters import add_representative
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
+from tests.support.word_text import text_lines
 from tests.support.world import World
 
 MEMBER = CHAIR + 1
@@ -546,6 +549,30 @@ async def test_signer_sees_a_whole_dissent_and_who_was_present(world: World, mee
         assert samples.name_of(7) not in world.unfolded(CHAIR)
         assert samples.name_of(8) not in world.screen(CHAIR)
         await open_minutes(world, meeting, CHAIR)
+
+
+async def test_names_that_do_not_fit_are_one_press_from_sign(world: World):
+    await samples.add_members(world)
+    ending = " с очень длинным названием" * 25
+    await world.execute("UPDATE organisations SET short_name = short_name || :end", end=ending)
+    meeting = await hold_meeting(world, "О плане работы")
+    await vote_by_hands(world, meeting, "Утвердить план", "+++++++")
+    await issue_minutes(world, meeting)
+    names = [samples.name_of(number) + ending for number in range(1, 8)]
+
+    for _way in ("the notice", "the card"):
+        assert {ru("minutes-sign"), ru("minutes-download")} <= set(world.labels(CHAIR))
+        assert "Присутствовали 7 из 8" in world.unfolded(CHAIR)
+        assert has_text(world.unfolded(CHAIR), "minutes-names-in-file")
+        assert samples.name_of(7) not in world.screen(CHAIR)
+        await world.presses(CHAIR, ru("minutes-download"))
+        printed = plain_spaces(" ".join(text_lines(last_file(world, CHAIR))))
+        assert [name for name in names if name not in printed] == []
+        await open_minutes(world, meeting, CHAIR)
+
+    browser = await telegram_user_browser(world, CHAIR)
+    page = await browser.opens(f"/minutes/{meeting.id}")
+    assert [name for name in names if name not in page] == []
 
 
 async def test_quorum_rule_is_fixed_once_business_has_begun(world: World):
