@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from html import unescape
 from html.parser import HTMLParser
 from typing import TYPE_CHECKING, Self
+from urllib.parse import urljoin
 
 import httpx
 from starlette.applications import Starlette
@@ -142,7 +143,7 @@ class WebClient:
         for name in values:
             _check_unfolded(f"the field {name!r}", form.input_folds.get(name, ()))
         if form.is_link:
-            return await self.opens(form.action)
+            return await self.opens(urljoin(self.url, form.action))
         return self._load(await self.client.post(form.action, data={**form.fields, **values}))
 
     async def posts(self, **values: str) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from urllib.parse import urlencode
 
 from bot.channels.web import urls
 from bot.channels.web.navigation import Viewer, is_waiting_applicant, load_viewer
@@ -53,6 +54,13 @@ class PageCard:
     """The title of the page that the first Back button leads to, in plain text."""
     task_count: int | None = None
     """See `Screen.task_count`."""
+    edit_link: str = ""
+    """Followed by a cell's anchor, it leads to this page with that cell's editor: "?page=2&edit=".
+
+    It is "" if the page is not loaded from an address. All its cells then have their editors.
+    """
+    edited_anchor: str = ""
+    """The anchor of the table's cell whose editor was asked for."""
 
     @property
     def targets(self) -> set[str]:
@@ -111,10 +119,15 @@ def load_card(request: Request, path: str, query: Mapping[str, str]) -> PageCard
     """Render the screen at a path with the sections that the user may see; see `load_screen`.
 
     The parameters `page` and `find` apply to the section named by `in`, or else to the main card.
+    `edit` names the cell of a table that comes with its editor.
     """
     request = replace(request, query=query.get("q", "").strip())
     screen = load_screen(request, path)
-    card = _render_card(request, screen, PageCard(RenderedScreen(""), path), query)
+    place = dict(query)
+    edited_anchor = place.pop("edit", "")
+    edit_link = "?" + urlencode(place | {"edit": ""})
+    card = PageCard(RenderedScreen(""), path, edit_link=edit_link, edited_anchor=edited_anchor)
+    card = _render_card(request, screen, card, query)
     if screen.source:
         card = replace(card, parent_title=_load_parent_title(request, card.rendered))
 

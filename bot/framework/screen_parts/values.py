@@ -161,7 +161,10 @@ class Choice:
     field: ChoiceField | None = None
     """Stands above the options, and needs `anchor`. A refused text stays in it, with the reason."""
     anchor: str = ""
-    """An HTML id that is unique on the page. After a change, the page returns to that place."""
+    """An HTML id that is unique on the page. After a change, the page returns to that place.
+
+    In a table, a cell that has one gets its field and options only when it is opened.
+    """
 
 
 Value = (

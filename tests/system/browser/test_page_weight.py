@@ -21,6 +21,8 @@ pytestmark = USES_BROWSER_LOOP
 
 MAX_FIRST_VISIT_BYTES = 250_000
 MAX_LATER_PAGE_BYTES = 30_000
+MAX_REGISTER_HTML_BYTES = 60_000
+"""Uncompressed, with the demo's 24 organisations and all the columns of staff."""
 LATER_PATHS = (
     *("/meetings", "/meetings/1", "/ballots", f"/ballots/{LEGAL_FORM_BALLOT_ID}", "/decisions"),
     *("/roadmap", "/participants", "/participants/1", "/announcements"),
@@ -63,4 +65,6 @@ async def test_fonts_and_styles_come_once_and_pages_are_small(
             transfers = await measure(page, url + path)
             assert list(transfers) == [url + path]
             assert transfers[url + path] <= MAX_LATER_PAGE_BYTES
+        register = await context.request.get(f"{url}/participants")
+        assert len(await register.body()) <= MAX_REGISTER_HTML_BYTES
         await page.close()

@@ -10,7 +10,7 @@ const searchUrl = (form) => Object.assign(new URL(form.action), { search: new UR
 let shownPath = currentPath();
 let navigationCount = 0;
 let refreshedVersion = ""; // the ETag of the last refresh; the server does not build that page again
-let typedAhead = null; // the keys pressed while a cell is being saved; null at other times
+let typedAhead = null; // `{ text }`: the keys pressed while a cell is being saved or opened; null at other times
 let firstClicked = null; // the identity of the control on which the latest series of clicks began
 
 // The answer is a page, a file, or a page that asks the browser to save a file as well.
@@ -108,12 +108,24 @@ function addOwnTimes() {
 }
 addOwnTimes();
 
+// A table's cell comes as a link to the page that has its editor. Make it a menu, which `loadEditor` fills.
+function prepareCells() {
+  for (const link of document.querySelectorAll("a.editable")) {
+    const cell = Object.assign(document.createElement("details"), { id: link.id, className: "menu editable", innerHTML: "<summary></summary>" });
+    cell.dataset.editor = link.href;
+    cell.firstChild.append(...link.childNodes);
+    link.replaceWith(cell);
+  }
+}
+prepareCells();
+
 function replacePage(page) {
   const shownTitle = document.title;
   document.title = page.title;
   document.documentElement.lang = page.documentElement.lang;
   const { scrollLeft, scrollTop } = (page.title === shownTitle && document.querySelector(".wide")) || {};
   document.body.replaceWith(page.body);
+  prepareCells();
   document.querySelector(".wide")?.scrollTo(scrollLeft, scrollTop);
   updateForm({ restore: true });
   addOwnTimes();
@@ -169,17 +181,36 @@ function rememberPlace(cell) {
   };
 }
 
-// Type into a cell, in place of its value. A line break saves it, and the rest goes into the cells below.
-function typeInCell(cell, text) {
+// Fetch a cell's editor, with its present value. Return `text` followed by what was typed meanwhile.
+async function loadEditor(cell, text) {
+  const url = cell.dataset.editor;
+  const keys = { text };
+  delete cell.dataset.editor;
+  typedAhead = keys;
+  try {
+    const [summary, editor] = (await fetchPage(url)).page.getElementById(cell.id).children;
+    cell.firstChild.replaceChildren(...summary.childNodes);
+    cell.append(editor);
+  } catch {
+    location.assign(url);
+  }
+  if (typedAhead === keys) typedAhead = null;
+  return keys.text;
+}
+
+// Open a cell and type into it, in place of its value. A line break saves it, and the rest goes into the cells below.
+async function typeInCell(cell, text) {
+  cell.open = true;
+  if (cell.dataset.editor) text = await loadEditor(cell, text);
   const field = cell.querySelector("[name=typed]");
   if (!field) return;
   const [line, ...laterLines] = text.split("\n");
-  cell.open = true;
   field.focus();
   if (line) field.value = line;
+  else field.select();
   if (!laterLines.length) return;
   field.form.requestSubmit(field.form.querySelector("button"));
-  typedAhead = laterLines.join("\n");
+  typedAhead = { text: laterLines.join("\n") };
 }
 
 // The receipt of a confirmed answer stands with the options, which may be below the top of the page.
@@ -196,7 +227,7 @@ async function navigate(url, options, button) {
   const segmentIndex = [...button?.closest(".segments")?.children ?? []].indexOf(button);
   const cell = button?.closest(".editable[id]"), returnToPlace = cell && rememberPlace(cell);
   let nextCell = null;
-  typedAhead = cell ? "" : null;
+  typedAhead = cell ? { text: "" } : null;
   const navigationNumber = ++navigationCount;
   document.body.setAttribute("aria-busy", "true");
   try {
@@ -234,7 +265,7 @@ async function navigate(url, options, button) {
   } catch {
     location.assign(options ? location.href : url);
   } finally {
-    const text = typedAhead;
+    const text = typedAhead?.text;
     typedAhead = null;
     if (nextCell && text) typeInCell(nextCell, text);
   }
@@ -323,10 +354,7 @@ document.addEventListener("keydown", (event) => {
 
 // A cell that is opened is ready for typing, and Escape returns to it.
 document.addEventListener("toggle", ({ target }) => {
-  const field = target.matches(".editable[open]") && target.querySelector("[name=typed]");
-  if (!field || field === document.activeElement) return;
-  field.focus();
-  field.select();
+  if (target.matches(".editable[id][open]") && !document.activeElement.matches(`#${target.id} [name=typed]`)) typeInCell(target, "");
 }, true);
 document.addEventListener("keydown", ({ key, target }) => {
   if (key === "Escape") target.closest(".menu[open]")?.querySelector("summary").focus();
@@ -339,9 +367,9 @@ document.addEventListener("keydown", (event) => {
   const cell = target.matches(".editable[id]:not([open]) > summary") && target.parentNode;
   const direction = { ArrowDown: "nextElementSibling", ArrowUp: "previousElementSibling" }[key];
   if (typedAhead !== null) {
-    if (key === "Backspace") typedAhead = typedAhead.replace(/.$/u, "");
-    else if (key === "ArrowDown" || (key === "Enter" && /.$/.test(typedAhead))) typedAhead += "\n";
-    else if (key.length === 1) typedAhead += key;
+    if (key === "Backspace") typedAhead.text = typedAhead.text.replace(/.$/u, "");
+    else if (key === "ArrowDown" || (key === "Enter" && /.$/.test(typedAhead.text))) typedAhead.text += "\n";
+    else if (key.length === 1) typedAhead.text += key;
     else return;
   } else if (cell && direction && findNeighbour(cell, direction)) focusCell(findNeighbour(cell, direction));
   else if (cell && /^\S$/.test(key)) typeInCell(cell, key);
@@ -355,9 +383,12 @@ document.addEventListener("pointerdown", () => { typedAhead = null; }); // later
 document.addEventListener("paste", (event) => {
   const cell = document.activeElement.closest(".numeric > .editable[id]");
   const text = event.clipboardData.getData("text").replaceAll("\r", "").trimEnd();
-  if (!cell || isBusy() || !text.includes("\n")) return;
+  const lines = text.includes("\n") ? `${text}\n` : text;
+  if (!cell || isBusy()) return;
+  if (typedAhead) typedAhead.text += lines; // its editor is on the way
+  else if (text.includes("\n")) typeInCell(cell, lines);
+  else return;
   event.preventDefault();
-  typeInCell(cell, `${text}\n`);
 });
 
 // A menu closes on Escape or a click elsewhere.
@@ -371,7 +402,7 @@ for (const type of ["click", "keydown"]) {
 addEventListener("popstate", () => { if (currentPath() !== shownPath) navigate(location.href); });
 
 setInterval(async () => {
-  const canRefresh = () => !document.hidden && !isTyping() && !isBusy() && !document.querySelector("#form") && document.querySelector("#callback-form");
+  const canRefresh = () => !document.hidden && !isTyping() && !isBusy() && !document.querySelector("#form, .editable[id][open]") && document.querySelector("#callback-form");
   if (!canRefresh()) return;
   const headers = refreshedVersion ? { "If-None-Match": refreshedVersion } : {};
   const { finalUrl, isRefused, isUnchanged, page, version } = await fetchPage(location.href, { headers }).catch(() => ({}));

@@ -91,7 +91,15 @@ async def open_page(world: World, path: str = "/participants") -> WebClient:
     return page
 
 
+async def open_cell(page: WebClient, anchor: str) -> None:
+    """Follow the link that a table has in place of a cell's editor. A card has the editor."""
+    for link in page.links:
+        if link.action.endswith(f"edit={anchor}"):
+            await page.submits(link)
+
+
 async def type_in_cell(page: WebClient, column_id: int, organisation_id: int, text: str) -> str:
+    await open_cell(page, f"value{column_id}-{organisation_id}")
     address = f"/press#value{column_id}-{organisation_id}"
     [form] = [form for form in page.forms if form.action == address and "typed" in form.inputs]
     return await page.submits(form, typed=text)
@@ -219,7 +227,7 @@ async def test_column_page_has_its_unit_in_the_head_and_its_year_among_others(
     page = await open_page(cluster, f"/p/col:{REVENUE}:0:n:a")
     assert f'aria-current="true">{ru("column-year", year="2024")}<' in page.html
     assert "<small>млн руб.</small>" in page.html
-    assert "<summary>1 250,5</summary>" in page.html
+    assert ">1 250,5</a>" in page.html
 
 
 async def test_percentages_are_counted_but_not_added_up(cluster: World) -> None:
@@ -237,17 +245,19 @@ async def test_page_keeps_its_place_order_and_year_through_a_change(cluster: Wor
     address = page.url
 
     await type_in_cell(page, REVENUE, LAD, "12,25")
-    assert page.url == address
+    assert page.url == f"{address}?edit=value{REVENUE}-{LAD}"
     assert await stored(cluster, REVENUE, LAD, 2025) == "12.25"
     await type_in_cell(page, FEE, IMPLANT, "")
     assert await stored(cluster, FEE, IMPLANT) is None
+    await open_cell(page, f"value{AGREEMENT}-{LUCH}")
     await page.presses(ru("cell-answer-yes"))
-    assert page.url == address
+    assert page.url == f"{address}?edit=value{AGREEMENT}-{LUCH}"
     for change in (SetClusterRole(LAD, "finance"), SetStatus(LAD, OrganisationStatus.OBSERVES)):
         data = cluster.app.context.renderer.codec.encode(change)
+        await open_cell(page, f"role{LAD}")
         [option] = [form for form in page.forms if form.fields.get("data") == data]
         await page.submits(option)
-        assert page.url == address
+        assert page.url == f"{address}?edit=role{LAD}"
 
 
 async def test_refused_value_stays_in_its_field_with_both_readings(cluster: World) -> None:

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import asyncio
+import re
 from pathlib import Path
 
 import pytest
-from playwright.async_api import Browser, Page, expect
+from playwright.async_api import Browser, Page, Route, expect
 
 from bot.sandbox.demo.cluster import ORGANISERS
 from tests.support.demo import open_demo
@@ -37,10 +39,9 @@ async def test_cell_is_changed_by_keyboard_and_stays_in_view(
         fee = page.locator("tbody tr").last.locator(".locked .editable").first
         field = fee.get_by_role("textbox")
 
-        await fee.locator("summary").press("Enter")
-        if not has_script:
-            await page.keyboard.press("Tab")
+        await (fee.locator("summary") if has_script else fee).press("Enter")
         await expect(field).to_be_focused()
+        await page.keyboard.press("Control+A")
         await page.keyboard.type("50 тыс.")
         await page.keyboard.press("Enter")
         await expect(field).to_have_attribute("aria-invalid", "true")
@@ -50,8 +51,10 @@ async def test_cell_is_changed_by_keyboard_and_stays_in_view(
         await fee.get_by_role("button", name=ru("cell-accept", value="")).press("Enter")
         await expect(fee.locator("summary")).to_have_text("50\xa0000")
         await expect(fee).to_be_in_viewport()
+        await expect(field).to_be_hidden()
         if has_script:
             await check_filling_down(page)
+            await check_typing_before_the_editor_arrives(page)
 
 
 async def check_filling_down(page: Page) -> None:
@@ -63,3 +66,20 @@ async def check_filling_down(page: Page) -> None:
         await expect(fees.nth(position)).to_have_text(text, timeout=20_000)
     await expect(fees.nth(4)).to_be_focused()
     await expect(fees.nth(4)).to_be_in_viewport()
+
+
+async def check_typing_before_the_editor_arrives(page: Page) -> None:
+    """On a slow line, a value is saved even if the user has already clicked elsewhere."""
+    may_answer = asyncio.Event()
+
+    async def hold(route: Route) -> None:
+        await may_answer.wait()
+        await route.continue_()
+
+    await page.route(re.compile("edit="), hold)
+    fee = page.locator("tbody tr > :nth-child(3) summary").nth(6)
+    await fee.press("4")
+    await page.keyboard.type("4000\n")
+    await page.locator("h1").click()
+    may_answer.set()
+    await expect(fee).to_have_text("44\xa0000")
