@@ -158,6 +158,13 @@ class WebClient:
         for fold in folds:
             fold.is_open = True
 
+    async def opens_cell(self, anchor: str) -> str:
+        """Follow the link that a table has in place of a cell's editor. A card has the editor."""
+        for link in self.links:
+            if link.action.endswith(f"edit={anchor}"):
+                return await self.submits(link)
+        return self.text
+
     async def searches(self, text: str) -> str:
         """Submit a text in the header's search box."""
         [form] = [form for form in self.forms if "q" in form.inputs]

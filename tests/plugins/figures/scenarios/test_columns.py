@@ -91,15 +91,8 @@ async def open_page(world: World, path: str = "/participants") -> WebClient:
     return page
 
 
-async def open_cell(page: WebClient, anchor: str) -> None:
-    """Follow the link that a table has in place of a cell's editor. A card has the editor."""
-    for link in page.links:
-        if link.action.endswith(f"edit={anchor}"):
-            await page.submits(link)
-
-
 async def type_in_cell(page: WebClient, column_id: int, organisation_id: int, text: str) -> str:
-    await open_cell(page, f"value{column_id}-{organisation_id}")
+    await page.opens_cell(f"value{column_id}-{organisation_id}")
     address = f"/press#value{column_id}-{organisation_id}"
     [form] = [form for form in page.forms if form.action == address and "typed" in form.inputs]
     return await page.submits(form, typed=text)
@@ -249,12 +242,12 @@ async def test_page_keeps_its_place_order_and_year_through_a_change(cluster: Wor
     assert await stored(cluster, REVENUE, LAD, 2025) == "12.25"
     await type_in_cell(page, FEE, IMPLANT, "")
     assert await stored(cluster, FEE, IMPLANT) is None
-    await open_cell(page, f"value{AGREEMENT}-{LUCH}")
+    await page.opens_cell(f"value{AGREEMENT}-{LUCH}")
     await page.presses(ru("cell-answer-yes"))
     assert page.url == f"{address}?edit=value{AGREEMENT}-{LUCH}"
     for change in (SetClusterRole(LAD, "finance"), SetStatus(LAD, OrganisationStatus.OBSERVES)):
         data = cluster.app.context.renderer.codec.encode(change)
-        await open_cell(page, f"role{LAD}")
+        await page.opens_cell(f"role{LAD}")
         [option] = [form for form in page.forms if form.fields.get("data") == data]
         await page.submits(option)
         assert page.url == f"{address}?edit=role{LAD}"

@@ -223,16 +223,18 @@ async def test_status_role_and_main_representative_change_in_the_row(cluster: Wo
     page = await telegram_user_browser(cluster, ORGANISER)
     codec = cluster.app.context.renderer.codec
     await page.opens("/participants")
-    for callback in (
-        callbacks.SetStatus(1, OrganisationStatus.OBSERVES),
-        callbacks.SetClusterRole(1, "finance"),
-        callbacks.MakeMain(3, callbacks.Place.TABLE),
+    for cell, callback in (
+        ("status1", callbacks.SetStatus(1, OrganisationStatus.OBSERVES)),
+        ("role1", callbacks.SetClusterRole(1, "finance")),
+        (None, callbacks.MakeMain(3, callbacks.Place.TABLE)),
     ):
+        if cell:
+            await page.opens_cell(cell)
         [option] = [
             each for each in page.forms if each.fields.get("data") == codec.encode(callback)
         ]
         await page.submits(option)
-        assert page.url.endswith("/participants")
+        assert page.url.partition("?")[0] == "/participants"
     row = await cluster.rows("SELECT status, cluster_role FROM organisations WHERE id = 1")
     assert row == [("observes", "finance")]
     assert [role for _, role, _ in await list_people(cluster, "Имплант")] == [
@@ -243,6 +245,7 @@ async def test_status_role_and_main_representative_change_in_the_row(cluster: Wo
     member = await telegram_user_browser(cluster, ANNA)
     await member.opens("/participants")
     assert "<details" not in member.html.partition("<table")[2]
+    assert "editable" not in member.html.partition("<table")[2]
 
 
 # Deleting

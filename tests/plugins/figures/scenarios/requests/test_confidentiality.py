@@ -23,6 +23,7 @@ from tests.plugins.figures.steps import (
     FIRST,
     OBSERVER,
     PARTICIPANTS,
+    REVENUE,
     SECOND,
     add_yearly_columns,
     ask_for_figures,
@@ -219,6 +220,8 @@ async def test_staff_are_told_which_values_the_organisation_will_see(cluster: Wo
     assert has_text(await press(cluster, ORGANISER, ShowOrganisation(1)), "cell-seen", text=...)
     assert not has_text(await press(cluster, ORGANISER, ShowOrganisation(2)), "cell-seen", text=...)
     page = await telegram_user_browser(cluster, ORGANISER)
-    assert has_text((await page.client.get("/participants")).text, "cell-seen-hint")
+    await page.opens("/participants")
+    [(column_id,)] = await cluster.rows(f"SELECT id FROM register_columns WHERE name = '{REVENUE}'")
+    assert has_text(await page.opens_cell(f"value{column_id}-1"), "cell-seen-hint")
     question = await press(cluster, ORGANISER, MergeOrganisations(2, 1))
     assert has_text(question, "column-merge-seen", names=...)
