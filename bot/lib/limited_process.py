@@ -27,6 +27,7 @@ from typing import Any
 
 from bot.lib.platform_support import (
     LIMIT_EXIT_CODES,
+    STOP_EXIT_CODES,
     connect_to_parent,
     limit_resources,
     start_child,
@@ -39,6 +40,11 @@ MAX_CPU_SECONDS = 30
 HANG_TIMEOUT_SECONDS = 600
 """The limit of wall time, which only ends a child that hangs without using the processor."""
 IDLE_TIMEOUT_SECONDS = 60
+MAX_RESTARTS = 3
+"""How often an input gets a new child after one was stopped from outside.
+
+If each of them is stopped too, the system is ending them for lack of memory.
+"""
 
 _INHERITED_VARIABLES = ("LD_LIBRARY_PATH", "PATH", "LANG", "LC_ALL", "TMPDIR", "TEMP", "SYSTEMROOT")
 
@@ -49,6 +55,10 @@ class ProcessFailedError(Exception):
 
 class LimitExceededError(ProcessFailedError):
     """The child needed too much memory or time, or its result is too long."""
+
+
+class StoppedError(LimitExceededError):
+    """Another process ended the child, as a restart of the service may. It is worth repeating."""
 
 
 class ChildProcess:
@@ -70,9 +80,11 @@ class ChildProcess:
         """Return what `function` returns in the child. Blocks: call it from a thread.
 
         Raises:
+            StoppedError: If another process ends the child.
             LimitExceededError: If the child exceeds a limit. It has ended then.
             ProcessFailedError: If `function` raises or the child dies. It has ended then too.
         """
+        deadline = time.monotonic() + HANG_TIMEOUT_SECONDS
         kill_timer = Timer(HANG_TIMEOUT_SECONDS, self.process.kill)
         kill_timer.start()
         error_name = ""
@@ -91,6 +103,8 @@ class ChildProcess:
             raise LimitExceededError(error_name)
         if error_name:
             raise ProcessFailedError(error_name)
+        if exit_code in STOP_EXIT_CODES and time.monotonic() < deadline:
+            raise StoppedError(signal.Signals(-exit_code).name)
         if exit_code in LIMIT_EXIT_CODES:
             raise LimitExceededError(signal.Signals(-exit_code).name)
         raise ProcessFailedError(exit_code)
@@ -107,6 +121,7 @@ async def run_limited(
     """Return `function(*arguments)`, computed in a new process without our secrets.
 
     The result passes through JSON, so dataclasses arrive as dictionaries and tuples as lists.
+    A child that is stopped from outside is replaced, so `function` may run more than once.
 
     Args:
         function: A module-level function. The child imports its module on every call.
@@ -117,6 +132,13 @@ async def run_limited(
         ProcessFailedError: If `function` raises or the child dies.
     """
     call = partial(_call_for_json, function, *arguments)
+    for _ in range(MAX_RESTARTS):
+        with suppress(StoppedError):
+            return await _run_in_new_child(call, cpu_seconds)
+    return await _run_in_new_child(call, cpu_seconds)
+
+
+async def _run_in_new_child(call: Callable[[], bytes], cpu_seconds: int) -> object:
     child = ChildProcess()
     thread = ThreadPoolExecutor(1, "parser")  # slow inputs must not use up the loop's few threads
     try:

@@ -58,6 +58,8 @@ if sys.platform != "win32":
     HAS_TERMINAL_COLOURS = True
     LIMIT_EXIT_CODES = {-signal.SIGABRT, -signal.SIGKILL, -signal.SIGXCPU, -signal.SIGSEGV}
     """How a child ends when it exceeds a limit."""
+    STOP_EXIT_CODES = {-signal.SIGHUP, -signal.SIGINT, -signal.SIGKILL, -signal.SIGTERM}
+    """How a child ends when another process stops it."""
 
     _NICENESS = 5
     """A lower priority than the bot's, so that replies to users come first.
@@ -131,6 +133,7 @@ else:
     GROUP_AND_WORLD_BITS = 0  # a file's mode says nothing about who can read it
     HAS_TERMINAL_COLOURS = False  # structlog would demand colorama
     LIMIT_EXIT_CODES: set[int] = set()
+    STOP_EXIT_CODES: set[int] = set()
 
     _LOCK_OFFSET_BYTES = 1024
 

@@ -6,6 +6,7 @@ import os
 import resource
 import signal
 import time
+from pathlib import Path
 
 
 def describe(content: bytes, options: object = None) -> dict[str, object]:
@@ -29,6 +30,15 @@ def misbehave(content: bytes) -> object:
     if content == b"wait":
         signal.pause()
     return "x" * int(content)
+
+
+def get_signal_once(signal_number: int, marker: str) -> str:
+    """Get the signal in the middle of the first call, which creates the file `marker`."""
+    if not Path(marker).exists():
+        Path(marker).touch()
+        signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job ignores it
+        signal.raise_signal(signal_number)
+    return "done"
 
 
 def refuse_memory_limit() -> bytes:

@@ -17,12 +17,14 @@ from bot.lib.limited_process import (
     ChildProcess,
     LimitExceededError,
     ProcessFailedError,
+    StoppedError,
     run_limited,
 )
 from bot.lib.threads import run_in_thread
 from bot.runtime.file_store import MAX_FILE_BYTES
 from tests.support.child_tasks import (
     describe,
+    get_signal_once,
     misbehave,
     outlast_processor_limit,
     session_and_group,
@@ -86,8 +88,21 @@ async def test_time_without_the_processor_does_not_count() -> None:
 
 async def test_hung_child_is_killed(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(limited_process, "HANG_TIMEOUT_SECONDS", 0)
-    with pytest.raises(LimitExceededError):
+    with pytest.raises(LimitExceededError) as raised:
         await run_limited(misbehave, b"wait")
+    assert not isinstance(raised.value, StoppedError), "it would hang again"
+
+
+@pytest.mark.parametrize("name", ["SIGTERM", "SIGINT", "SIGKILL"])
+async def test_input_is_read_although_its_child_is_stopped(name: str, tmp_path) -> None:
+    marker = str(tmp_path / "stopped")
+    assert await run_limited(get_signal_once, signal.Signals[name], marker) == "done"
+
+
+async def test_input_whose_every_child_is_killed_counts_as_too_large() -> None:
+    """That is what the system does when it has less memory than our limit."""
+    with pytest.raises(LimitExceededError):
+        await run_limited(signal.raise_signal, signal.SIGKILL)
 
 
 async def test_exception_is_named_without_the_input(capfd: pytest.CaptureFixture[str]) -> None:
