@@ -28,7 +28,7 @@ from bot.features.assembly.models import (
 from bot.framework.records.models import SearchEntry, Void
 from bot.lib.parsing.text_folding import pad_numbers
 from bot.lib.refusal import Refusal
-from storage.sql import Repository, from_micros, from_row, to_json_rows
+from storage.sql import Repository, from_micros, from_optional_micros, from_row, to_json_rows
 
 _CHARS_PER_SECRET_VOTE = 44
 """The length to which the row of a secret ballot is padded, for each vote in it.
@@ -130,6 +130,13 @@ class BallotRepository(Repository):
     def list_unfinished(self) -> list[Ballot]:
         """Return the ballots that are open or await a signature, oldest first."""
         return self._sql.list_of("list_unfinished_ballots", ballot_from_row)
+
+    def find_last_final_time(self) -> datetime | None:
+        """Return when a result last became final, or minutes were last signed.
+
+        A signature also makes final the resolutions that had no ballot.
+        """
+        return from_optional_micros(self._sql.value("find_last_final_time"))
 
     def list_prepared(self) -> list[Ballot]:
         """Return the ballots that are neither opened nor cancelled, oldest first."""

@@ -22,7 +22,7 @@ problem-files-lost = Stored files are missing or corrupt ({ $count }). Take them
 problem-erasures-unknown = A backup was restored without its erasure log, so people who were erased after it may be back. Put the file “erased” from the old backups folder beside the archive and restore again. If it is lost, let the organisers erase those people again, and delete { $marker }
 problem-backup-missing = There is no backup. The running bot makes one every day; start it, or run “veche backup”.
 problem-backup-overdue = The daily backup is overdue; the newest is of { $day }. Check that the bot is running, and run “veche backup” to make one or to see the error.
-problem-backup-failed = The daily backup failed and is retried every hour. Remove the cause: { $detail }
+problem-backup-failed = A backup failed and is retried every hour. Remove the cause: { $detail }
 
 ## Channels and queues
 

@@ -232,6 +232,13 @@ WHERE quorum IS NULL AND is_remote = 0 AND closed_at IS NULL
     AND (began_at IS NOT NULL OR id IN (SELECT meeting_id FROM agenda_items WHERE is_reached = 1));
 
 -- =============================================================================
+-- A backup follows a final result
+-- =============================================================================
+
+CREATE INDEX ballots_by_final_time ON ballots (final_at) WHERE final_at IS NOT NULL;
+CREATE INDEX minutes_by_signing_time ON minutes (signed_at) WHERE signed_at IS NOT NULL;
+
+-- =============================================================================
 -- A meeting can have its own reply date
 -- =============================================================================
 

@@ -93,6 +93,14 @@ SELECT * FROM ballots WHERE subject_kind = :kind AND subject_id = :id ORDER BY i
 -- List the ballots that are open or await a signature, oldest first.
 SELECT * FROM ballots WHERE opened_at IS NOT NULL AND final_at IS NULL AND cancel_reason IS NULL ORDER BY opened_at, id;
 
+-- name: find_last_final_time$
+-- Find when a result last became final or minutes were last signed; NULL if never.
+SELECT MAX(final.at) FROM (
+    SELECT MAX(final_at) AS at FROM ballots WHERE final_at IS NOT NULL
+    UNION ALL
+    SELECT MAX(signed_at) AS at FROM minutes WHERE signed_at IS NOT NULL
+) final;
+
 -- name: list_prepared_ballots
 -- List the ballots that are neither opened nor cancelled, oldest first.
 -- Full scan: it is asked only when a body's rules change.

@@ -13,9 +13,10 @@ from pathlib import Path
 
 import pytest
 
-from bot.app.admin.backups import ensure_daily_backup
+from bot.app.admin.backups import ensure_backup
 from bot.app.admin.engine import select_engine
-from bot.config.settings import allowed_env_names
+from bot.config.data_dir import exclusive_lock
+from bot.config.settings import allowed_env_names, read_settings
 from tests.support.labels import ru
 from tests.support.paths import ROOT
 from tests.support.programs import require_program
@@ -23,7 +24,7 @@ from tests.support.steps.absentee import reach_deadline, send_vote
 from tests.support.steps.voters import add_voters
 from tests.support.stopped_cluster import appoint, list_organisers
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
-from tests.support.world import World, make_settings
+from tests.support.world import TOKEN, World, make_settings
 
 pytestmark = pytest.mark.sqlite_only
 
@@ -56,6 +57,7 @@ class Server:
             "veche": f'exec "{sys.executable}" -m bot "$@"',
             "curl": "echo monitor pinged",
             "ssh": 'shift; echo "$@" | sed "s|$HOME|$HOME/new|" > remote; exec sh remote',
+            "sudo": '[ "$1" = chown ] || exec "$@"',
             "systemctl": "",
             "docker": "",
         }
@@ -90,12 +92,13 @@ class Server:
         """Let days pass, change the data, and return the bot's daily archive."""
         self.now += timedelta(days=days)
         appoint(self.settings, new_organiser)
-        ensure_daily_backup(self.settings, self.now)
+        ensure_backup(self.settings, self.now)
         return max(self.settings.backups_dir.glob("*.zip"))
 
     def set_up_copies(self) -> None:
         cluster_uid = select_engine(self.settings).find_cluster_uid()
-        self.run(read_recipe("restic init").replace("5f3a9c01", cluster_uid))
+        recipe = read_recipe("restic init").replace("5f3a9c01", cluster_uid)
+        self.run(recipe.replace("/var/lib/veche", f"/var/lib/{self.settings.data_dir.name}"))
         assert "monitor pinged" in self.run(read_recipe("restic backup"))
 
 
@@ -126,6 +129,17 @@ def test_the_real_cluster_is_recovered_after_three_nights_of_an_empty_one(server
     assert "monitor pinged" not in server.run(NIGHTLY_JOB, fails=True)
     os.utime(archive, (0, 0))
     assert "no recent backup of cluster" in server.run(NIGHTLY_JOB, fails=True)
+
+
+def test_recovery_follows_the_data_folder_that_the_operator_gave(server: Server):
+    server.settings = make_settings(server.root / "var/lib/veche-north")
+    server.settings.data_dir.mkdir(mode=0o700)
+    server.back_up_after(days=0, new_organiser=7)
+    server.set_up_copies()
+    appoint(server.settings, 8)
+
+    server.run(read_recipe("restic restore"))
+    assert list_organisers(server.settings) == [7]
 
 
 @pytest.mark.nightly
@@ -183,3 +197,26 @@ async def test_an_open_ballot_goes_on_after_a_move(
         assert await moved.rows("SELECT verdict FROM ballots") == [("adopted",)]
     finally:
         await moved.close()
+
+
+def test_a_trial_is_moved_only_when_it_is_stopped_and_the_service_has_no_data(server: Server):
+    trial = make_settings(server.root / "data")
+    trial.data_dir.mkdir(mode=0o700)
+    appoint(trial, 7)
+    (server.root / ".env").write_text(f"BOT_TOKEN={TOKEN}\n")
+    (server.root / "etc/veche").mkdir()
+    # An alias, as the guide sets it: the command runs in the service's folder.
+    recipe = "alias veche='env -C /etc/veche veche'\n" + read_recipe("mv -T data /var/lib/veche")
+
+    with exclusive_lock(trial.data_dir):
+        server.run(recipe, fails=True)
+    server.settings.database_path.touch()
+    server.run(recipe, fails=True)
+    server.settings.database_path.unlink()
+    server.run(recipe)
+
+    assert list_organisers(server.settings) == [7]
+    assert not trial.data_dir.exists()
+    settings = read_settings(server.root / "etc/veche/.env")
+    assert settings.data_dir == server.settings.data_dir
+    assert settings.cluster_created

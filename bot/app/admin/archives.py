@@ -100,6 +100,12 @@ def name_archive(now: datetime, cluster_uid: str) -> str:
     return f"veche-{now.astimezone(UTC):%Y-%m-%d-%H%M%S}-{cluster_uid}.zip"
 
 
+def read_archive_time(path: Path) -> datetime:
+    """Return the time in a name that `name_archive` gave, which has whole seconds."""
+    name_without_uid = path.name.rpartition("-")[0]
+    return datetime.strptime(name_without_uid, "veche-%Y-%m-%d-%H%M%S").replace(tzinfo=UTC)
+
+
 def list_backups(settings: Settings, cluster_uid: str | None = None) -> dict[Path, date]:
     """Return the backups folder's archives, or one cluster's, with UTC dates, newest first."""
     pattern = "*.zip" if cluster_uid is None else f"*-{cluster_uid}.zip"

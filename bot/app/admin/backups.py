@@ -1,4 +1,7 @@
-"""Making backups, on demand and daily, and expiring them. The bot may be running meanwhile."""
+"""Making backups (on demand, daily and after final results) and expiring them.
+
+The bot may be running meanwhile.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +13,7 @@ from pathlib import Path
 
 import structlog
 
-from bot.app.admin.archives import Archive, list_backups, name_archive
+from bot.app.admin.archives import Archive, list_backups, name_archive, read_archive_time
 from bot.app.admin.checks import find_backup_problems
 from bot.app.admin.engine import Engine, select_engine, select_unchecked_engine
 from bot.app.admin.erasure_log import LOST_LOG_MARKER, cluster_entry
@@ -33,6 +36,13 @@ MAX_BACKUP_AGE = timedelta(days=30)
 
 BACKUP_STUCK_AFTER_SECONDS = 1800.0
 BACKUP_CHECK_INTERVAL = timedelta(hours=1)
+MIN_BACKUP_INTERVAL = timedelta(hours=1)
+"""How long after any backup a final result can cause the next one."""
+RESULT_BACKUP_DELAY = timedelta(minutes=1)
+"""How much later than a result an archive must be to have it for certain.
+
+A result's time is taken before its transaction commits.
+"""
 
 log = structlog.get_logger("veche.backups")
 
@@ -70,21 +80,36 @@ def _update_erasure_log(engine: Engine, settings: Settings) -> None:
     settings.backups_dir.mkdir(mode=0o700, exist_ok=True)
 
 
-def ensure_daily_backup(settings: Settings, now: datetime) -> None:
-    """Make today's archive unless there is one, and then delete the expired ones.
+def ensure_backup(settings: Settings, now: datetime, final_at: datetime = EPOCH) -> datetime:
+    """Make an archive if one is due, delete the expired ones, and return the time of the newest.
+
+    One is due if there is none of today, or for the result that became final at `final_at`.
+    Archives expire by whole days, so a further one on the same day displaces no other.
 
     Raises FatalError if the backup fails. The old ones are then the only way to recover, and stay.
     """
     engine = select_unchecked_engine(settings)
     cluster_uid = engine.find_cluster_uid()
-    if now.astimezone(UTC).date() in list_backups(settings, cluster_uid).values():
+    today = now.astimezone(UTC).date()
+    backups = list_backups(settings, cluster_uid)
+    times = [read_archive_time(path) for path, day in backups.items() if day == today]
+    if times and not _is_due_for_result(final_at, max(times), now):
+        backed_up_at = max(times)
         _update_erasure_log(engine, settings)
     else:
+        backed_up_at = now
         archive = _back_up(engine, settings, None, now)
         log.info("backup created", path=str(archive.path), sha256=archive.sha256)
         if archive.missing_files:
             log.error("stored files are missing or corrupt", count=archive.missing_files)
     _delete_expired_backups(settings, cluster_uid, now)
+    return backed_up_at
+
+
+def _is_due_for_result(final_at: datetime, backed_up_at: datetime, now: datetime) -> bool:
+    """Return whether the newest archive may lack a final result, and the next may be made now."""
+    wanted_at = final_at.replace(microsecond=0) + RESULT_BACKUP_DELAY
+    return backed_up_at < wanted_at <= now and now - backed_up_at >= MIN_BACKUP_INTERVAL
 
 
 def _delete_expired_backups(settings: Settings, cluster_uid: str, now: datetime) -> None:
@@ -144,7 +169,7 @@ def days_to_retain(days: Collection[date], today: date) -> set[date] | None:
 
 
 class BackupWorker(SleepingWorker):
-    """Makes one backup a day, deletes old ones, and logs erasures and mail stops at once."""
+    """Makes backups when due, deletes old ones, and logs erasures and mail stops at once."""
 
     name = "backup"
 
@@ -164,6 +189,8 @@ class BackupWorker(SleepingWorker):
         self._files = files
         self._erasures_logged_until = EPOCH
         self._backup_checked_at = EPOCH
+        self._backed_up_at = EPOCH
+        self._last_final_at = EPOCH
         self._is_wal_clean = False
 
     def list_problems(self) -> list[Problem]:
@@ -173,13 +200,19 @@ class BackupWorker(SleepingWorker):
         return not self._is_wal_clean or self._is_backup_check_due()
 
     def _is_backup_check_due(self) -> bool:
-        return abs(self._now() - self._backup_checked_at) >= BACKUP_CHECK_INTERVAL
+        now = self._now()
+        is_hourly_check_due = abs(now - self._backup_checked_at) >= BACKUP_CHECK_INTERVAL
+        return is_hourly_check_due or _is_due_for_result(
+            self._last_final_at, self._backed_up_at, now
+        )
 
     async def _run_once(self) -> None:
         await self.finish_erasures()
+        final_at = await self._database.read(lambda store: store.ballots.find_last_final_time())
+        self._last_final_at = final_at or EPOCH
         if self._is_backup_check_due():
             self._backup_checked_at = self._now()
-            await run_in_thread(self._ensure_daily_backup)
+            await run_in_thread(self._ensure_backup)
 
     async def finish_erasures(self) -> None:
         """Log newly erased people, delete their files and truncate the WAL, which has old rows."""
@@ -205,12 +238,13 @@ class BackupWorker(SleepingWorker):
         if not self._is_wal_clean:
             self._is_wal_clean = await self._database.truncate_wal()
 
-    def _ensure_daily_backup(self) -> None:
+    def _ensure_backup(self) -> None:
         now = self._now()
+        self._backed_up_at = now  # after a failure, the hourly check tries again
         try:
-            ensure_daily_backup(self._settings, now)
+            self._backed_up_at = ensure_backup(self._settings, now, self._last_final_at)
         except (FatalError, OSError) as error:
-            log.error("daily backup failed", reason=str(error))  # noqa: TRY400 - the message needs no traceback
+            log.error("backup failed", reason=str(error))  # noqa: TRY400 - the message needs no traceback
             since = self._found_problems[0].since if self._found_problems else now
             text = Text.of("problem-backup-failed", detail=str(error))
             self._found_problems = [Problem(text, since)]

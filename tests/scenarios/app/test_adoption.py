@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from bot.app.admin.archives import list_backups, name_archive
-from bot.app.admin.backups import ensure_daily_backup
+from bot.app.admin.backups import ensure_backup
 from bot.app.admin.checks import find_damage
 from bot.app.admin.engine import select_engine
 from bot.app.admin.restore import rehearse_restore, restore_backup
@@ -189,7 +189,7 @@ def test_older_backup_in_the_folder_does_no_harm_and_expires(settings: Settings)
     settings.backups_dir.mkdir()
     old_backup = shutil.copy(TOO_OLD_DIR / "backup.zip", settings.backups_dir / name)
 
-    ensure_daily_backup(settings, START_TIME)
+    ensure_backup(settings, START_TIME)
     assert old_backup in list_backups(settings)
     assert find_damage(settings, build_app_context(settings), START_TIME) == []
 
@@ -197,5 +197,5 @@ def test_older_backup_in_the_folder_does_no_harm_and_expires(settings: Settings)
         day = START_TIME + timedelta(days=days)
         name = name_archive(day, select_engine(settings).find_cluster_uid())
         (settings.backups_dir / name).touch()
-    ensure_daily_backup(settings, day)
+    ensure_backup(settings, day)
     assert not old_backup.exists()

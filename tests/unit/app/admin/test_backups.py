@@ -13,7 +13,7 @@ import pytest
 from click.testing import CliRunner
 
 from bot.app.admin.archives import write_archive
-from bot.app.admin.backups import create_backup, ensure_daily_backup
+from bot.app.admin.backups import create_backup, ensure_backup
 from bot.app.admin.checks import check_cluster, find_backup_problems, verify_journal
 from bot.app.admin.engine import select_engine
 from bot.app.admin.restore import rehearse_restore, restore_backup
@@ -119,9 +119,9 @@ def test_a_restore_without_the_erasure_log_is_a_problem_until_it_is_repeated_wit
     new = make_settings(tmp_path / "new")
     appoint(new, 8)
     for _ in range(2):
-        ensure_daily_backup(new, START_TIME)
+        ensure_backup(new, START_TIME)
         assert not restore_backup(new, archive, force=True).has_erasure_log
-        ensure_daily_backup(new, START_TIME)
+        ensure_backup(new, START_TIME)
         assert "erasures-unknown" in by_code(find_backup_problems(new, START_TIME))
     shutil.copy(settings.backups_dir / "erased", tmp_path)
     assert restore_backup(new, archive).has_erasure_log
@@ -332,7 +332,7 @@ def test_restore_is_refused_with_instructions_while_the_bot_runs(
     backup = create_backup(settings, tmp_path).path
     with (
         data_dir.exclusive_lock(settings.data_dir),
-        pytest.raises(FatalError, match="systemctl stop") as raised,
+        pytest.raises(FatalError, match="the bot is running: stop it") as raised,
     ):
         restore_backup(settings, backup)
     assert "then restore again" in str(raised.value)
