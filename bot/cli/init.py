@@ -55,18 +55,16 @@ def set_up_cluster(
             bot_link = asyncio.run(setup.find_bot_link(settings))
     link = setup.invite_first_organiser(settings, bot_link)
     path = ENV_FILE.absolute()
-    start_command = os.environ.get("VECHE_START_COMMAND") or f"{program_name()} run"
     if as_json:
-        row = {
-            "settings": str(path),
-            "created": is_new,
-            "organiser_link": link,
-            "next": start_command,
-        }
+        row = {"settings": str(path), "created": is_new, "organiser_link": link}
         click.echo(json.dumps([row], ensure_ascii=False, indent=2))
         return 0
     click.echo(f"\nThe settings are in {path}. Keep a copy: backups do not include them.")
-    click.echo(f'Start the bot with "{start_command}", or restart it if it is running.')
+    start_command = os.environ.get("VECHE_START_COMMAND") or f"{program_name()} run"
+    click.echo(
+        "Start the bot, or restart it if it is running: "
+        f'with systemctl if you have installed the service, otherwise with "{start_command}".'
+    )
     if link:
         click.echo(f"Then, to become the first organiser, {link['instructions']}")
     return 0

@@ -11,6 +11,7 @@ import os
 import signal
 import sys
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import asdict
 from functools import partial
 from pathlib import Path
@@ -49,6 +50,34 @@ ONLY_SENDING_NOTE = (
     "Not checked: receiving updates, and the bot's profile. To check them, stop the bot and leave "
     "out CHAT_ID; with a webhook, press the menu button in the test message instead."
 )
+
+
+class FilePath(click.Path):
+    """A file argument, made absolute.
+
+    The service's commands run as its user and in its folder, which the operator may not expect.
+    """
+
+    def convert(
+        self,
+        value: str | os.PathLike[str],
+        param: click.Parameter | None,
+        ctx: click.Context | None,
+    ) -> Path:
+        path = Path(value).absolute()
+        try:
+            with suppress(FileNotFoundError):
+                path.stat()
+        except OSError as error:
+            self.fail(
+                f"the user who runs this command cannot open {path} ({error.strerror}): "
+                "use a path in the bot's data folder",
+                param,
+                ctx,
+            )
+        super().convert(path, param, ctx)
+        return path
+
 
 json_option = click.option("--json", "as_json", is_flag=True, help="Print JSON.")
 
@@ -243,7 +272,7 @@ def smoke_test(*, chat_id: int | None, as_json: bool) -> int:
 
 
 @veche.command()
-@click.argument("file", required=False, type=click.Path(path_type=Path))
+@click.argument("file", required=False, type=FilePath())
 @json_option
 def backup(*, file: Path | None, as_json: bool) -> int:
     """Back up all data into one archive. Safe while the bot is running.
@@ -259,7 +288,7 @@ def backup(*, file: Path | None, as_json: bool) -> int:
 
 
 @veche.command()
-@click.argument("file", type=click.Path(path_type=Path, exists=True, dir_okay=False))
+@click.argument("file", type=FilePath(exists=True, dir_okay=False))
 @click.option("--dry-run", is_flag=True, help="Only test the archive. Safe while the bot runs.")
 @click.option("--force", is_flag=True, help="Accept the archive of another cluster.")
 @json_option
@@ -318,7 +347,7 @@ def organiser(*, as_json: bool) -> int:
 
 @veche.command("export")
 @click.argument("name")
-@click.argument("file", type=click.Path(path_type=Path, dir_okay=False))
+@click.argument("file", type=FilePath(dir_okay=False))
 @json_option
 def export(*, name: str, file: Path, as_json: bool) -> int:
     """Export a table, such as participants, to FILE: CSV if its name ends in .csv, else XLSX.
@@ -365,7 +394,7 @@ def ballot() -> None:
 
 @ballot.command("export")
 @click.argument("number", type=click.IntRange(1, 10**9))
-@click.argument("file", type=click.Path(path_type=Path, dir_okay=False))
+@click.argument("file", type=FilePath(dir_okay=False))
 @json_option
 def export_ballot(*, number: int, file: Path, as_json: bool) -> int:
     """Write the file of ballot NUMBER, which must have been counted."""
@@ -377,7 +406,7 @@ def export_ballot(*, number: int, file: Path, as_json: bool) -> int:
 
 
 @ballot.command("verify")
-@click.argument("file", type=click.Path(path_type=Path, exists=True, dir_okay=False))
+@click.argument("file", type=FilePath(exists=True, dir_okay=False))
 @json_option
 def verify_ballot(*, file: Path, as_json: bool) -> int:
     """Recount a ballot's file and print its SHA-256. Needs no database or settings."""

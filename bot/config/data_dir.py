@@ -24,13 +24,7 @@ WEB_SECRET_FILE = "page_secret"  # noqa: S105 - a file name
 
 
 class DataDirLockedError(FatalError):
-    """Another process holds the data folder's lock; `pid` is its id or "unknown"."""
-
-    def __init__(self, folder: Path, pid: str) -> None:
-        super().__init__(
-            f"another Veche (process {pid}) is using {folder}: stop it, or {FOLDER_HINT}"
-        )
-        self.pid = pid
+    """Another process holds the data folder's lock."""
 
 
 @contextmanager
@@ -118,6 +112,7 @@ def _acquire_lock(lock_fd: int, folder: Path) -> None:
         lock_file(lock_fd)
     except OSError:
         pid = os.read(lock_fd, 20).decode("ascii", "replace").strip() or "unknown"
-        raise DataDirLockedError(folder, pid) from None
+        message = f"another Veche (process {pid}) is using {folder}: stop it first"
+        raise DataDirLockedError(message) from None
     os.ftruncate(lock_fd, 0)
     os.write(lock_fd, f"{os.getpid()}\n".encode())

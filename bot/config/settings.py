@@ -415,7 +415,7 @@ def sandbox_settings(
     if not validators.is_loopback(settings.http_host):
         raise SettingsError(
             "HTTP_HOST: the sandbox has no login and opens on this computer only; "
-            "allowed: 127.0.0.1, ::1 or localhost, or set up a cluster with `veche init`"
+            "allowed: 127.0.0.1, ::1 or localhost, or set up a cluster with `init`"
         )
     http_port = port or settings.http_port
     folder = EMPTY_SANDBOX_DIR if empty else SANDBOX_DIR

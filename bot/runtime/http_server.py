@@ -15,7 +15,7 @@ from starlette.datastructures import Headers
 from starlette.responses import PlainTextResponse
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from bot.config.errors import FatalError
+from bot.config.errors import FatalError, program_name
 from bot.lib.platform_support import allow_rebinding
 
 SHUTDOWN_TIMEOUT_SECONDS = 1
@@ -124,6 +124,9 @@ def bind_socket(host: str, port: int) -> socket.socket:
 
 def _bind_error_message(error: OSError, *, host: str, port: int) -> str:
     if error.errno == errno.EADDRINUSE:
-        setting = f"HTTP_PORT={port % MAX_PORT + 1}"
-        return f"port {port} is taken: put {setting} into .env or the environment"
+        next_port = port % MAX_PORT + 1
+        return (
+            f'port {port} is taken: for the demo, run "{program_name()} sandbox --port '
+            f'{next_port}"; for the real bot, put HTTP_PORT={next_port} into .env'
+        )
     return f"HTTP_HOST or HTTP_PORT: {host} port {port} cannot be listened on ({error.strerror})"

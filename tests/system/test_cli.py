@@ -34,6 +34,7 @@ from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import START_TIME, make_settings
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
+NOBODY = 65534
 
 
 @dataclass(frozen=True)
@@ -339,15 +340,17 @@ def test_a_second_bot_on_the_same_folder_is_refused_in_one_line(console):
     console.start_sandbox("--empty")
     result = console.run("sandbox", "--empty", "--port", str(console.port + 1))
     assert result.returncode == 1
-    assert "DATA_DIR=" in result.stderr
+    assert "stop it" in result.stderr
+    assert ".env" not in result.stderr, "a change there would move the real bot's data"
     assert len(result.stderr.splitlines()) == 1
 
 
 def test_port_in_use_gives_a_one_line_error_with_a_hint(console):
     with socket.create_server(("127.0.0.1", 0)) as taken:
-        result = console.run("sandbox", "--port", str(taken.getsockname()[1]))
+        port = taken.getsockname()[1]
+        result = console.run("sandbox", "--port", str(port))
     assert result.returncode == 1
-    assert "put HTTP_PORT=" in result.stderr
+    assert f'for the demo, run "veche sandbox --port {port + 1}"' in result.stderr
     assert len(result.stderr.splitlines()) == 1
 
 
@@ -374,6 +377,46 @@ def test_backup_can_be_restored_only_while_the_bot_is_stopped(console):
     assert list_organisers(settings) == [7]
     files = [path for path in (console.folder / "data").rglob("*") if path.is_file()]
     assert {path.name for path in files if path.stat().st_mode & 0o077} == set()
+
+
+def run_without_root(*argv: str) -> int:
+    """Run a command as a user whom the modes of files restrict."""
+    if os.geteuid() == 0:
+        os.seteuid(NOBODY)
+    return fork_server.run_cli(*argv)
+
+
+@pytest.mark.parametrize(
+    "command", ["backup", "restore", "export participants", "ballot export 1", "ballot verify"]
+)
+def test_a_file_in_a_closed_folder_is_refused_with_the_reason(console, command: str):
+    file = console.folder / "home" / "copy.zip"
+    file.parent.mkdir()
+    file.touch()
+    file.parent.chmod(0)
+    console.bot = run_without_root
+    result = console.run(*command.split(), str(file))
+    file.parent.chmod(0o700)
+    assert result.returncode == 2
+    assert f"cannot open {file} (Permission denied)" in result.stderr
+
+
+@pytest.mark.parametrize("command", ["backup", "export participants"])
+def test_a_written_file_is_named_with_its_folder(console, command: str):
+    settings = make_settings(console.folder / "data")
+    settings.data_dir.mkdir(mode=0o700)
+    appoint(settings, 7)
+    assert console.run(*command.split(), "copy").stdout.startswith(str(console.folder / "copy"))
+
+
+def test_a_first_start_without_telegram_names_the_proxy_and_the_operators_contact(console):
+    settings = {"TELEGRAM_API_URL": "http://127.0.0.1:9", "HTTP_PORT": str(console.port)}
+    program = console.start("run", BOT_TOKEN=TOKEN, **settings)
+    program.output.touch()
+    asyncio.run(wait_until(lambda: "set PROXY_URL" in program.output.read_text()))
+    output = program.terminate().stdout
+    assert "OPERATOR_CONTACT" in output
+    assert "serves" not in output
 
 
 def test_check_reports_a_telegram_failure_without_creating_data(console):

@@ -177,7 +177,7 @@ async def test_a_second_process_in_the_same_folder_refuses_to_start(
     deployment: ProcessHarness,
 ) -> None:
     deployment.start()
-    await wait_until(lambda: "Veche serves" in deployment.read_output())
+    await wait_until(lambda: "Starting the cluster" in deployment.read_output())
     before = len(deployment.read_output())
     second = deployment.start(HTTP_PORT="29999")
     assert await wait_for_exit(second) == 1

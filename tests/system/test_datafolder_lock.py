@@ -33,7 +33,7 @@ def other_process(tmp_path):
 
 def test_second_process_is_refused_with_the_holders_pid(tmp_path, other_process):
     with (
-        pytest.raises(FatalError, match=f"process {other_process.pid}.*DATA_DIR="),
+        pytest.raises(FatalError, match=f"process {other_process.pid}.*stop it"),
         data_dir.exclusive_lock(tmp_path / "data"),
     ):
         pytest.fail("two processes hold one folder")

@@ -254,7 +254,7 @@ def _describe_failure(error: DeliveryError) -> str:
 
 
 def list_missing_safeguards(settings: Settings) -> list[str]:
-    """Return English notes on what the bot could not protect by itself: `.env` and the marker."""
+    """Return English notes on the safeguards that only the operator can set up."""
     notes = []
     if exposes_secrets(ENV_FILE, secret_field_names()):
         notes.append(
@@ -267,17 +267,18 @@ def list_missing_safeguards(settings: Settings) -> list[str]:
             "lost data could be replaced with an empty cluster: after the first start, put "
             f"CLUSTER_CREATED={day} beside BOT_TOKEN or MAIL_URL, in .env or the host's variables"
         )
+    can_reach_operator = any(to.channel in settings.channels for to in settings.operator_contact)
+    if settings.has_channel and not can_reach_operator:
+        notes.append(
+            "no operator is told of problems: OPERATOR_CONTACT has no address that can be "
+            "reached; put your Telegram id there or, if MAIL_URL is set, your email address"
+        )
     return notes
 
 
 def list_advice(settings: Settings) -> list[str]:
     """Return English notes on a set-up that works but could be safer."""
     notes = list_missing_safeguards(settings)
-    can_reach_operator = any(to.channel in settings.channels for to in settings.operator_contact)
-    if settings.has_channel and not can_reach_operator:
-        notes.append(
-            "nobody is told of problems: OPERATOR_CONTACT has no address that can be reached"
-        )
     if is_local_url(settings.public_url):
         notes.append(
             f"PUBLIC_URL is {settings.public_url}, which opens only on this computer or network. "

@@ -111,12 +111,7 @@ def restore_backup(settings: Settings, file: Path, *, force: bool = False) -> Re
     try:
         with engine.lock():
             return _restore_locked(engine, settings, file, force=force)
-    except data_dir.DataDirLockedError as error:
-        raise FatalError(
-            f'the bot is running (process {error.pid}): stop it, for example with "systemctl stop '
-            'veche", then restore again'
-        ) from None
-    except ClusterOwnedError:
+    except (data_dir.DataDirLockedError, ClusterOwnedError):
         raise FatalError(
             "the bot is running: stop it and any standby process, then restore again"
         ) from None

@@ -29,6 +29,7 @@ from bot.channels.telegram.webhook import RawUpdate, webhook_route
 from bot.channels.web.unavailable import unavailable_page
 from bot.config import data_dir, keys
 from bot.config.cluster_marker import write_marker
+from bot.config.errors import program_name
 from bot.config.logs import Redactor
 from bot.config.settings import Settings
 from bot.lib.address import TELEGRAM
@@ -207,15 +208,13 @@ async def _bootstrap_and_print_status(app: App) -> str:
     """Print URLs, warnings and, if there is no organiser, a link; return its code or ""."""
     settings = app.settings
     code = await startup.bootstrap_cluster(app.database, app.context, settings, app.now())
-    readiness_url = f"http://{settings.http_host}:{settings.http_port}/readyz"
-    _print_line(
-        f"Veche serves {app.context.cluster_name}; {readiness_url} tells whether it is ready."
-    )
+    _print_line(f'Starting the cluster "{app.context.cluster_name}".')
     if await startup.is_sqlite_data_left_behind(app.database, settings):
         _print_line(
             f"WARNING: the data in {settings.database_path} are not served: DATABASE_URL names "
             "PostgreSQL, and nothing was restored there. Stop the bot and either clear "
-            f'DATABASE_URL or move the data with "veche restore --force {settings.database_path}".'
+            "DATABASE_URL or move the data with "
+            f'"{program_name()} restore --force {settings.database_path}".'
         )
     if app.context.public_url:
         _print_line(f"The members' pages: {app.context.public_url}")

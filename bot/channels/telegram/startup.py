@@ -36,6 +36,11 @@ UNAUTHORISED_HINT = (
     "BOT_TOKEN: Telegram refuses it; take the right one from BotFather (/mybots, API Token). "
     "If you have set TELEGRAM_API_URL, check that too"
 )
+CONNECT_FAILED_WARNING = (
+    "cannot connect to Telegram, and will keep trying: check BOT_TOKEN and the network; "
+    "if Telegram is blocked here, set PROXY_URL"
+)
+PROFILE_FAILED_WARNING = "Telegram start-up call failed"
 
 log = structlog.get_logger("veche.startup")
 
@@ -86,7 +91,9 @@ class TelegramStartup:
         Raises:
             FatalError: If Telegram rejects the token, and there is no website to keep serving.
         """
-        await _retry_until_done(self._connect, stop, interval_seconds=CONNECT_RETRY_SECONDS)
+        await _retry_until_done(
+            self._connect, stop, CONNECT_FAILED_WARNING, interval_seconds=CONNECT_RETRY_SECONDS
+        )
 
     async def publish_profile_with_retries(self, stop: asyncio.Event) -> None:
         """Set the default commands and the profile, retrying until done or `stop`.
@@ -94,7 +101,12 @@ class TelegramStartup:
         This is separate from connecting because Telegram can rate-limit these calls for hours.
         For the same reason, only what differs is set.
         """
-        await _retry_until_done(self._publish_profile, stop, interval_seconds=PROFILE_RETRY_SECONDS)
+        await _retry_until_done(
+            self._publish_profile,
+            stop,
+            PROFILE_FAILED_WARNING,
+            interval_seconds=PROFILE_RETRY_SECONDS,
+        )
 
     async def keep_profile_current(self, stop: asyncio.Event) -> None:
         """Publish the profile, and again after each change of the cluster's name or language."""
@@ -255,16 +267,20 @@ def find_webhook_fault(info: WebhookInfo, webhook_url: str) -> str:
 
 
 async def _retry_until_done(
-    call: Callable[[], Awaitable[None]], stop: asyncio.Event, *, interval_seconds: float
+    call: Callable[[], Awaitable[None]],
+    stop: asyncio.Event,
+    warning: str,
+    *,
+    interval_seconds: float,
 ) -> None:
-    """Retry until success or `stop`, logging an error only if it differs from the last."""
+    """Retry until success or `stop`, logging `warning` whenever the error differs from the last."""
     last_error = ""
     while not stop.is_set():
         try:
             await call()
         except DeliveryError as error:
             if last_error != str(error):
-                log.warning("Telegram start-up call failed", reason=str(error))
+                log.warning(warning, reason=str(error))
             last_error = str(error)
             await wait_for_event(stop, max(interval_seconds, error.failure.retry_after or 0))
         else:
