@@ -412,11 +412,11 @@ def test_a_written_file_is_named_with_its_folder(console, command: str):
 def test_a_first_start_without_telegram_names_the_proxy_and_the_operators_contact(console):
     settings = {"TELEGRAM_API_URL": "http://127.0.0.1:9", "HTTP_PORT": str(console.port)}
     program = console.start("run", BOT_TOKEN=TOKEN, **settings)
-    program.output.touch()
-    asyncio.run(wait_until(lambda: "set PROXY_URL" in program.output.read_text()))
-    output = program.terminate().stdout
-    assert "OPERATOR_CONTACT" in output
-    assert "serves" not in output
+    program.errors.touch()
+    asyncio.run(wait_until(lambda: "set PROXY_URL" in program.errors.read_text()))
+    result = program.terminate()
+    assert "OPERATOR_CONTACT" in result.stderr
+    assert "serves" not in result.stdout
 
 
 def test_check_reports_a_telegram_failure_without_creating_data(console):
@@ -488,4 +488,4 @@ def test_a_database_of_a_development_version_is_refused_unchanged(console, comma
 def test_export_prints_json(demo_console):
     command = ("export", "participants", "list.csv", "--json")
     [row] = json.loads(demo_console.run(*command, DATA_DIR="data/sandbox").stdout)
-    assert row["path"] == "list.csv"
+    assert row["path"] == str(demo_console.folder / "list.csv")
