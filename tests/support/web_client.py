@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from html import unescape
 from html.parser import HTMLParser
 from typing import TYPE_CHECKING, Self
+from urllib.parse import urljoin
 
 import httpx
 from starlette.applications import Starlette
@@ -142,7 +143,7 @@ class WebClient:
         for name in values:
             _check_unfolded(f"the field {name!r}", form.input_folds.get(name, ()))
         if form.is_link:
-            return await self.opens(form.action)
+            return await self.opens(urljoin(self.url, form.action))
         return self._load(await self.client.post(form.action, data={**form.fields, **values}))
 
     async def posts(self, **values: str) -> str:
@@ -156,6 +157,13 @@ class WebClient:
         assert folds, f"no fold {label!r} among {[fold.label for fold in self._folds]}"
         for fold in folds:
             fold.is_open = True
+
+    async def opens_cell(self, anchor: str) -> str:
+        """Follow the link that a table has in place of a cell's editor. A card has the editor."""
+        for link in self.links:
+            if link.action.endswith(f"edit={anchor}"):
+                return await self.submits(link)
+        return self.text
 
     async def searches(self, text: str) -> str:
         """Submit a text in the header's search box."""
