@@ -1,4 +1,4 @@
-# The targets create .venv and install the Python packages they need. None needs root.
+# The targets create .venv and install the Python packages they need. Only test-deploy needs root.
 #
 #   make run           start the bot; ARGS="sandbox --port 8081" is passed to python -m bot
 #   make quick         the tests of one area, such as AREA=meetings
@@ -6,6 +6,7 @@
 #   make test-all      the unit tests and all scenarios but the `nightly`; with either, ARGS=tests/unit runs just those
 #   make test-system   route crawl, browser, subprocess and fuzz tests; docs/contributing/checks.md lists what they need
 #   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
+#   make test-deploy   install the service and Compose by the operator's guide; only on a throw-away machine
 #   make check         size, formatting, lint, types, import contracts, coverage of the rules, dependency audit
 #   make ci            check, docs-site, test-all, test-postgres-essential and test-system, each with its time
 #   make ci-full       the same, then test-nightly, test-postgres-rest and test-plugins
@@ -21,7 +22,7 @@
 
 SHELL := /bin/sh
 .DEFAULT_GOAL := run
-.PHONY: run quick test test-all test-system test-nightly test-plugins ci ci-full
+.PHONY: run quick test test-all test-system test-nightly test-plugins test-deploy ci ci-full
 .PHONY: test-postgres test-postgres-essential test-postgres-rest
 .PHONY: wheel coverage check audit bench screenshots lock
 
@@ -77,6 +78,11 @@ test-postgres-rest: .venv/.dev
 
 test-plugins: .venv/.dev
 	@$(PYTEST) --dist=worksteal tests/plugins/test_deletion.py $(ARGS)
+
+# One process, because the installations take turns on the machine. After a failure, each further
+# test would wait for a bot that may be gone.
+test-deploy: .venv/.test
+	@$(IN_VENV) pytest --deploy --exitfirst --verbose tests/deploy $(ARGS)
 
 ci:
 	$(call run_stages,$(CI_STAGES))

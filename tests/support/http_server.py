@@ -20,15 +20,15 @@ class NoSignalsServer(uvicorn.Server):
 
 
 @asynccontextmanager
-async def serve_asgi(application: Any) -> AsyncIterator[str]:
+async def serve_asgi(application: Any, host: str = "127.0.0.1") -> AsyncIterator[str]:
     """Serve an ASGI application on a free port and yield its base URL."""
-    with socket.create_server(("127.0.0.1", 0)) as listener:
+    with socket.create_server((host, 0)) as listener:
         listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         config = uvicorn.Config(application, log_config=None, ws="none")
         server = NoSignalsServer(config)
         server_task = asyncio.create_task(server.serve(sockets=[listener]))
         try:
-            yield f"http://127.0.0.1:{listener.getsockname()[1]}"
+            yield f"http://{host}:{listener.getsockname()[1]}"
         finally:
             server.should_exit = True
             await server_task
