@@ -38,15 +38,15 @@ def find_obstacles() -> list[str]:
         obstacles.append("systemd is not running")
     elif _run_quietly("systemctl cat veche.service").returncode == 0:
         obstacles.append("veche.service is installed")
+    return obstacles + _find_obstacles_of_compose()
 
+
+def _find_obstacles_of_compose() -> list[str]:
     if _run_quietly("docker compose version && docker info && getent group docker").returncode:
-        obstacles.append("they need Docker Compose, a running engine and the group docker")
-    else:
-        listing = "docker volume ls --quiet; docker ps --all --format '{{.Names}}'"
-        for name in _run_quietly(listing).stdout.split():
-            if name.startswith(("veche_", "veche-")):
-                obstacles.append(f"the volume or container {name} exists")
-    return obstacles
+        return ["they need Docker Compose, a running engine and the group docker"]
+    names = _run_quietly("docker volume ls --quiet; docker ps --all --format '{{.Names}}'").stdout
+    ours = [name for name in names.split() if name.startswith(("veche_", "veche-"))]
+    return [f"the volume or container {name} exists" for name in ours]
 
 
 def _run_quietly(command: str) -> subprocess.CompletedProcess[str]:
