@@ -22,3 +22,13 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - run: .ci/run ci-full
+
+  # Not in a container: the runner itself is a throw-away machine with systemd and Docker.
+  deploy:
+    name: The service and Compose, by the operator's guide
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends python3-venv
+      - run: sudo make test-deploy

@@ -139,7 +139,7 @@ class Operator:
 def create_operator() -> Iterator[Operator]:
     """Add the user, with a copy of the files that git tracks; delete both on leaving."""
     sudoers = Path("/etc/sudoers.d") / OPERATOR
-    as_root(f"useradd --create-home --groups docker {OPERATOR}")
+    as_root(f"useradd --create-home --skel /dev/null --groups docker {OPERATOR}")
     try:
         sudoers.write_text(f"{OPERATOR} ALL=(ALL) NOPASSWD: ALL\n", encoding="utf-8")
         operator = Operator()

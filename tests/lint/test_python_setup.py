@@ -45,3 +45,9 @@ def collect(*arguments: str) -> set[str]:
 def test_bare_pytest_runs_the_essential_tests_and_a_named_file_runs_whole():
     path = "tests/scenarios/features/ballots/test_secret_ballots.py"
     assert collect("--override-ini", f"testpaths={path}") < collect(path)
+
+
+def test_pytest_collects_nothing_that_installs_veche_on_the_machine():
+    with pytest.raises(subprocess.CalledProcessError) as failure:
+        collect("tests/deploy")
+    assert failure.value.returncode == pytest.ExitCode.NO_TESTS_COLLECTED
