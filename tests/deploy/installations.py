@@ -8,7 +8,7 @@ from pathlib import Path
 from tests.deploy.guide import block, quoted
 from tests.deploy.machine import SERVICE_FOLDERS, Operator, as_root
 
-LINK_CODE = re.compile(r"start[ =]([\w-]+)")
+LINK_CODE = re.compile(r"[?/]start[ =]([\w-]+)")
 """Finds the code of the first organiser's link, or of the /start command printed in its place."""
 NO_ORGANISER = "No organiser yet"
 
