@@ -85,7 +85,7 @@ class Compose:
 
     async def export_participants(self) -> Path:
         export = block("veche export participants").splitlines()[0]
-        await self.operator.runs(f"{export}\n{quoted('docker compose cp')}")
+        await self.operator.runs(f"{export}\n{block('docker compose cp')}")
         return self.operator.home / "participants.xlsx"
 
     async def restore(self, archive: str) -> None:
