@@ -382,6 +382,5 @@ async def test_the_import_leads_the_register_only_while_it_is_empty(cluster: Wor
 
     await import_list(cluster, LIST)
     await cluster.says(ORGANISER, "/participants")
-    assert ru("directory-import") not in cluster.labels(ORGANISER)
-    await cluster.presses(ORGANISER, ru("more-button"))
-    assert ru("directory-import") in cluster.labels(ORGANISER)
+    labels = cluster.labels(ORGANISER)
+    assert labels.index(ru("directory-import")) > labels.index(ru("organisation-new"))

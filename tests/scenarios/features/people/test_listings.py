@@ -456,7 +456,7 @@ async def test_merging_people_moves_listings_but_no_address_or_staff_rights(
     await send_callback(cluster, SECOND_ORGANISER, callbacks.MergePeople(3, 3))
     await cluster.presses(SECOND_ORGANISER, ru("merge-yes"))
     assert await list_people(cluster, "Имплант") == [(IMPLANT.name, "main", None)]
-    assert "Вы больше не в списке" in cluster.screen(ORGANISER)
+    assert f"теперь выступает {IMPLANT.name}" in cluster.screen(ORGANISER)
     await open_organisation(cluster, LAD, person=ANNA)
     assert ru("organisation-change-status") not in await cluster.all_labels(ANNA)
 

@@ -71,6 +71,7 @@ ACTS = {
     merge: "Вы больше не в списке",
     expire_power: "отмечена как истёкшая",
 }
+ACTS_BY_EMAIL = ACTS | {merge: f"теперь выступает Человек {OTHER}"}
 
 
 @pytest.mark.parametrize("act", ACTS)
@@ -88,7 +89,7 @@ async def test_a_director_who_never_signed_in_is_told(cluster: EmailWorld, act):
     await act(cluster, await load_main(cluster, 3))
     await cluster.settle()
     [email] = cluster.mail.emails_to(EMAIL)
-    assert ACTS[act] in email["Subject"] + " ".join(email_text(email).split())
+    assert ACTS_BY_EMAIL[act] in email["Subject"] + " ".join(email_text(email).split())
     assert await cluster.rows("SELECT address FROM account_messages") == []
 
 

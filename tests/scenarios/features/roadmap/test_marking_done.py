@@ -45,7 +45,8 @@ async def test_expected_result_is_announced_only_if_she_chooses_it(
 
     assert "Выполнено: Каталог" in planned.screen(OTHER)
     assert (EXPECTED in planned.screen(OTHER)) is is_told
-    assert ru("menu-roadmap") in await press(planned, ORGANISER, ShowMilestonesInProgress())
+    await press(planned, ORGANISER, ShowMilestonesInProgress())
+    assert "Каталог" not in str(planned.labels(ORGANISER))
 
 
 async def test_page_does_not_fill_in_the_expected_result(planned: World) -> None:
