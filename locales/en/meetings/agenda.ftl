@@ -90,6 +90,7 @@ item-not-running = This meeting is not in progress.
 
 item-notes = Notes
 item-notes-hint = Type what was said or decided.
+item-notes-none = No notes yet.
 item-note-field = Note for the minutes
 item-note-save = Add the note
 item-noted = Noted under item { $number }.

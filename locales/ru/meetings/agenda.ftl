@@ -91,6 +91,7 @@ item-not-running = Это собрание сейчас не идёт.
 
 item-notes = Записи
 item-notes-hint = Напишите, что сказали или решили.
+item-notes-none = Записей пока нет.
 item-note-field = Запись для протокола
 item-note-save = Записать
 item-noted = Записано в вопрос { $number }.

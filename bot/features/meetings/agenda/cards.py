@@ -292,7 +292,8 @@ def notes_blocks(request: Request, state: ItemState) -> list[Block]:
     if notes:
         return [caption, Facts(notes)]
     if state.is_minuting:
-        return [caption, Text("item-notes-hint")]
+        hint = by_channel(chat=Text("item-notes-hint"), elsewhere=Text("item-notes-none"))
+        return [caption, hint]
     return []
 
 
