@@ -124,10 +124,11 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     if reading.list_keys() & lacking_keys.get(MeetingFormat(context.answers[FORMAT]), set()):
         _offer_format(reading, sentences, reading.values)
     reading.unused = list_unused(sentences)
-    if names_time or starts or not reading.list_keys():
+    if reading.list_keys() and not (starts or list_dates(sentences)):
+        # "In room 5" keeps the time. If she has repeated the old date, that is only offered.
+        reading.add(START, [f"{old:%d.%m.%Y %H:%M}"], is_sure=not names_time)
+    if names_time or START not in reading.values:
         reading.asked = [START]
-    else:  # "in room 5" is a whole answer to "When and where?"
-        reading.add(START, [f"{old:%d.%m.%Y %H:%M}"])
     reading.is_plain = not (starts and reading.list_keys() - {START})
     return reading
 

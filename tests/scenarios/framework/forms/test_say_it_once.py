@@ -272,6 +272,15 @@ async def test_a_move_may_name_only_the_place(cluster: World, text: str):
     assert "ул. Мира, 2, зал 5" in cluster.screen(MEMBER)
 
 
+async def test_a_move_to_another_room_may_repeat_the_old_date(cluster: World):
+    await call_meeting(cluster, place="ул. Мира, 2, зал 3")
+    await open_meeting(cluster, ORGANISER, ru("record-move", type="meeting"))
+    await cluster.says(ORGANISER, "16 марта в 10:00, зал 5")
+    await cluster.presses(ORGANISER, "16 марта", "ул. Мира, 2, зал 5", ru("record-save"))
+    await wait(cluster, minutes=10)
+    assert "ул. Мира, 2, зал 5" in cluster.screen(MEMBER)
+
+
 @pytest.mark.parametrize("text", ["на апрель, зал 5", "31 февраля, зал 5"])
 async def test_a_new_place_does_not_hide_an_unclear_day(cluster: World, text: str):
     await call_meeting(cluster, title="Совет")
