@@ -271,7 +271,7 @@ def list_missing_safeguards(settings: Settings) -> list[str]:
     if settings.has_channel and not can_reach_operator:
         notes.append(
             "no operator is told of problems: OPERATOR_CONTACT has no address that can be "
-            "reached; put your Telegram id there or, if MAIL_URL is set, your email address"
+            'reached; put yours there, as the operator\'s guide says under "Monitor"'
         )
     return notes
 
