@@ -233,7 +233,9 @@ def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cl
             "export participants list.csv",
             *collect("installation", "READING_COMMAND"),
         ):
-            assert demo.run(*command.split()) == reference.run(*command.split())
+            expected = reference.run(*command.split())
+            expected = expected.replace(str(reference.folder), str(demo.folder))
+            assert demo.run(*command.split()) == expected
         [problem] = json.loads(demo.run("check", "--json", exit_code=1))
         assert problem["code"] == "jobs-late"  # the lock is held, but no bot is running
         assert "Verified" in demo.run("backup")
