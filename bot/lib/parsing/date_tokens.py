@@ -17,6 +17,16 @@ def any_of(options: Iterable[str]) -> str:
 
 _SPELLED_HOUR = rf"(?P<spelled>{any_of(words.NUMBER_WORDS.keys() - {'a', 'an'})})"
 _ORDINAL_STEM = rf"(?P<stem>{any_of(words.ORDINAL_STEMS)})(?:{words.ORDINAL_ENDING})?"
+_SPELLED_DAY = (
+    rf"(?:(?P<tens>{any_of(words.TENS)})[ -])?"
+    rf"(?P<stem>{any_of(words.DAY_ORDINAL_STEMS)})(?:{words.ORDINAL_ENDING})?"
+)
+_BEFORE_MONTH = rf"(?= (?:of |(?![a-z]))(?:{any_of(words.MONTHS)})\b)"
+"""English needs "of" here: "the first may be late" names no day."""
+
+
+def _write_day_in_digits(match: re.Match[str]) -> str:
+    return str(words.TENS.get(match["tens"], 0) + words.DAY_ORDINAL_STEMS[match["stem"]])
 
 
 def _write_in_digits(match: re.Match[str]) -> str:
@@ -47,6 +57,8 @@ _REPLACEMENTS: tuple[tuple[str, str | Callable[[re.Match[str]], str]], ...] = (
     (rf"([0-9] ?(?:{words.YEAR_IN_A_DATE})\.?|,)(?=[0-9]|{words.AT_AFTER_YEAR} )", r"\1 "),
     (rf"\b(?:{words.PADDING})(?!\w):?", " "),
     (r"\b(?:tonight|this evening)\b", "today evening"),
+    # Days in words: «двадцать пятого января», "the ninth of May".
+    (rf"\b{_SPELLED_DAY}{_BEFORE_MONTH}", _write_day_in_digits),
     # Hours in words: «в три часа», «в половине одиннадцатого», "half past ten".
     (rf"\b{_SPELLED_HOUR}\b", _write_in_digits),
     (rf"\b(?:{words.HALF_TO_HOUR}){_ORDINAL_STEM}\b", _write_half_past),

@@ -164,6 +164,35 @@ ORDINAL_STEMS = _expand_synonyms(
 )
 """The ordinals of quarters, and of hours in «половина второго», which is half past one."""
 
+DAY_ORDINAL_STEMS = _expand_synonyms(
+    {
+        "перв|first": 1,
+        "втор|second": 2,
+        "трет|third": 3,
+        "четверт|fourth": 4,
+        "пят|fifth": 5,
+        "шест|sixth": 6,
+        "седьм|seventh": 7,
+        "восьм|eighth": 8,
+        "девят|ninth": 9,
+        "десят|tenth": 10,
+        "одиннадцат|eleventh": 11,
+        "двенадцат|twelfth": 12,
+        "тринадцат|thirteenth": 13,
+        "четырнадцат|fourteenth": 14,
+        "пятнадцат|fifteenth": 15,
+        "шестнадцат|sixteenth": 16,
+        "семнадцат|seventeenth": 17,
+        "восемнадцат|eighteenth": 18,
+        "девятнадцат|nineteenth": 19,
+        "двадцат|twentieth": 20,
+        "тридцат|thirtieth": 30,
+    }
+)
+"""The days of a month in words. One of TENS may stand before them."""
+
+TENS = _expand_synonyms({"двадцать|twenty": 20, "тридцать|thirty": 30})
+
 PARTS_OF_DAY = _expand_synonyms(
     {
         "утра|утром": frozenset(range(3, 12)),
