@@ -66,6 +66,7 @@ _NAMED_ROOM = rf"(?:{_DESCRIBING_WORDS}|(?-i:[A-Z]\w+ )){_ROOM}"
 _PLACE_START = (
     # "in the small hall", "at 12 Mill Lane"
     rf"\b(?:{words.AT_PLACE}):? (?:the |our )?(?:{_NAMED_ROOM}|(?:\d+ )?{_NAME})"
+    rf"|\b{words.AT_ADDRESS}:? \w"
     # A clause that begins with a room, also after a name in quotes: «, «Гармония», зал 2».
     rf"|(?:^|(?<=[,(—])) ?(?:the )?(?:{_NAMED_ROOM}|«[^»]*», ?{_NAMED_ROOM})"
     # A name right after the date: "at 10, Riverside"
@@ -345,7 +346,7 @@ def _find_places(prose: str) -> list[str]:
 
 def _is_part_of_address(clause: str) -> bool:
     is_short_name = says(rf"^ ?(?:\d|{_NAME})\S*(?: \S+){{0,2}}$|^ ?\w\. ", clause)
-    is_other = says(f"{_EVENT}|{words.REPLY}|{words.ONLINE}", clause)
+    is_other = says(f"{_EVENT}(?! {_ROOM})|{words.REPLY}|{words.ONLINE}", clause)
     return (is_short_name or says(_ROOM, clause)) and not is_other
 
 
