@@ -70,6 +70,8 @@ def _build_review(
     warnings = list(review.warnings)
     able_ids = request.store.organisations.filter_answering(voter_ids, request.app.channels)
     warnings += warn_of_missed(request, voter_ids - able_ids)
+    if ballot.question in [each.question for each in request.store.ballots.list_unfinished()]:
+        warnings.append(Text("absentee-review-same-question"))
 
     rules = {
         forms.DEADLINE: Text("label-absentee_open_until"),

@@ -79,6 +79,7 @@ absentee-review = Start { $count ->
         [1] the ballot
        *[other] a vote on each of { $count } motions
     }?
+absentee-review-same-question = <b>A ballot on this question has already begun,</b> and is not final yet. This would be a second one.
 absentee-review-addition = Add this question?
 absentee-review-body = { $body }, remote and { $procedure ->
         [open] open

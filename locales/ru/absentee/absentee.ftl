@@ -79,6 +79,7 @@ absentee-review = Начать { $count ->
         [1] голосование
        *[other] голосование по { $count } вопросам
     }?
+absentee-review-same-question = <b>По этому вопросу уже начато голосование,</b> и итог ещё не окончательный. Это будет второе.
 absentee-review-addition = Добавить этот вопрос?
 absentee-review-body = { $body }, заочно и { $procedure ->
         [open] открыто

@@ -290,6 +290,18 @@ async def test_prefilled_form_is_sent_unchanged_from_the_website(cluster: World)
     assert [option.key for option in ballot.options] == ["ano", "existing_organisation", "1"]
 
 
+async def test_review_warns_of_a_second_ballot_on_the_same_question(cluster: World):
+    page = await telegram_user_browser(cluster, ORGANISER)
+    warned = []
+    for _ in range(2):
+        await page.opens("/legal-forms")
+        await page.presses(ru("guide-put-to-vote"))
+        review = await page.fills(offered_legal_forms=["2", "7"])
+        warned.append(ru("absentee-review-same-question") in review)
+        await page.presses(ru("absentee-start-choice"))
+    assert warned == [False, True]
+
+
 # Who votes
 
 
