@@ -32,7 +32,11 @@ record-save = Save
 record-saved = Saved.
 record-edit-sure = <b>Save the change?</b>
     { $title }
-record-move-sure = <b>Move it?</b>
+record-move-sure = { $type ->
+        [absentee_vote] <b>Move the deadline?</b>
+        [poll] <b>Move the deadline?</b>
+       *[other] <b>Move it?</b>
+    }
 record-goes = { $count ->
         [one] { $count } person
        *[other] { $count } people

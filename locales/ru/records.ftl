@@ -32,7 +32,11 @@ record-save = Сохранить
 record-saved = Сохранено.
 record-edit-sure = <b>Сохранить правку?</b>
     { $title }
-record-move-sure = <b>Переносим?</b>
+record-move-sure = { $type ->
+        [absentee_vote] <b>Переносим срок?</b>
+        [poll] <b>Переносим срок?</b>
+       *[other] <b>Переносим?</b>
+    }
 record-goes = { $count ->
         [one] Получит { $count } человек
         [few] Получат { $count } человека

@@ -75,7 +75,7 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
         question_text = Text.of("record-edit-sure", title=record_type.title(record))
         label = Text("record-save-and-tell" if messages else "record-save")
         if is_told_of_move:
-            question_text = Text("record-move-sure")
+            question_text = Text.of("record-move-sure", type=record_type.name)
             label = Text("record-move-and-tell")
         buttons = [Button(label, submit, row=1).as_primary()]
     if is_told_of_move:

@@ -26,7 +26,7 @@ rsvp-count-colleague = { $count } sending a colleague
 rsvp-count-not_coming = { $count } not coming
 rsvp-count-silent = { $count } yet to reply
 rsvp-saved = Answer recorded
-rsvp-own = Your reply for { $name } is “{ $answer }”.
+rsvp-own = Your reply to the invitation, for { $name }: “{ $answer }”.
 rsvp-by-colleague = { $answer ->
         [online] Joining online for your organisation: { $name }
        *[coming] Coming in person for your organisation: { $name }
