@@ -28,6 +28,7 @@ form-hour-hint = You can type “at 15” or “9:30”.
 form-hour-as-before = As before, { $time }
 form-review = Is everything right?
 form-what-to-change = <b>What should change?</b>
+form-which-answer = <b>Where does “{ $text }” go?</b>
 form-review-question = <b>{ $question }</b>
 form-correct-rest = Edit the rest
 review-group-post = With a copy to the { $count ->

@@ -28,6 +28,7 @@ form-hour-hint = Можно написать: «в 15» или «9:30».
 form-hour-as-before = Как было, { $time }
 form-review = Всё верно?
 form-what-to-change = <b>Что изменить?</b>
+form-which-answer = <b>Куда записать «{ $text }»?</b>
 form-review-question = <b>{ $question }</b>
 form-correct-rest = Изменить другое
 review-group-post = Копия — в { $count ->

@@ -70,6 +70,12 @@ class EditAnswer(StepCallback, tag="fc"):
     question_key: Annotated[str, 40]
 
 
+class UseCorrection(StepCallback, tag="ft"):
+    """Answer a question with the text that was typed at the review."""
+
+    question_key: Annotated[str, 40]
+
+
 class ChangeAnswer(StepCallback, tag="fg"):
     """Give a question another of its choices, straight from the review."""
 

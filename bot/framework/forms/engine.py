@@ -35,6 +35,9 @@ TYPED_DAY_KEY = "typed_day"
 ADDED_KEY = "added"
 """The entry of `Draft.answers` with what was last added to a formatted text at the review."""
 
+CORRECTION_KEY = "correction"
+"""The entry of `Draft.answers` with a text that was typed at the review, until the next move."""
+
 ASKED_KEY = "asked"
 """The entry of `Draft.answers` that lists `Reading.asked`. A default does not skip them."""
 
@@ -719,7 +722,7 @@ def _applicable_keys(form: Form, answers: Answers) -> list[str]:
 
 
 def _move_to(draft: Draft, step: str) -> Draft:
-    answers = merge(draft.answers, {TYPED_DAY_KEY: None})
+    answers = merge(draft.answers, {TYPED_DAY_KEY: None, CORRECTION_KEY: None})
     return replace(draft, step=step, answers=answers, version=draft.version + 1)
 
 

@@ -11,6 +11,7 @@ from bot.framework.confirmation import Confirmation
 from bot.framework.feature import FormRoute
 from bot.framework.forms import (
     callbacks,
+    corrections,
     engine,
     pickers,
     reading,
@@ -164,6 +165,11 @@ def edit_answer(request: Request, callback: callbacks.EditAnswer) -> Screen:
     return services.continue_form(request, draft)
 
 
+@routes.button(callbacks.UseCorrection, refresh=services.show_open_form)
+def use_correction(request: Request, callback: callbacks.UseCorrection) -> Screen:
+    return corrections.use_correction(request, _get_draft(request, callback), callback.question_key)
+
+
 @routes.button(callbacks.ChangeAnswer, refresh=services.show_open_form)
 def change_answer(request: Request, callback: callbacks.ChangeAnswer) -> Screen:
     draft = _get_draft(request, callback)
@@ -243,7 +249,8 @@ def resume_form(request: Request, callback: callbacks.ResumeForm) -> Screen:
     if draft is None:
         raise Refusal("form-out-of-date")
     authorise_form(request, draft.form, draft.subject)
-    draft = replace(draft, answers=engine.merge(draft.answers, {engine.WAITING_KEY: None}))
+    declined = {engine.WAITING_KEY: None, engine.CORRECTION_KEY: None}
+    draft = replace(draft, answers=engine.merge(draft.answers, declined))
     return services.save_and_show_step(request, services.fit_to_form(request, draft))
 
 

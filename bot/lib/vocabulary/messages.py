@@ -1,4 +1,4 @@
-"""The courtesies with which a message begins and ends, in lower case."""
+"""The courtesies and remarks with which a message begins and ends, in lower case."""
 
 SALUTATION_PATTERN = (
     # "Dear" and whoever is addressed.
@@ -15,3 +15,12 @@ CLOSING_PATTERN = (
     r"|(?:with )?(?:kind |best |warm )?regards|best wishes|yours (?:sincerely|faithfully)|sincerely"
 )
 """The words that begin a signature, without the punctuation."""
+
+REMARK_PATTERN = (
+    # "Yes", "all correct", "send it", "thanks".
+    r"да|ок|ага|хорошо|вс[её] (?:верно|так|правильно)|верно|отправ(?:ь|ляй)(?:те)?|отправить"
+    r"|спасибо|yes|ok(?:ay)?|(?:all )?correct|looks good|send(?: it)?|go ahead|thanks|please"
+    # "No", "oh", "sorry", "better".
+    r"|нет|ой|стоп|извини(?:те)?|лучше|точнее|no|oh|oops|wait|sorry|actually|make (?:it|that)"
+)
+"""What people say to a review, alone or before a correction, without the punctuation."""

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.framework.forms import engine, reading
+from bot.framework.forms import corrections, engine, reading
 from bot.framework.forms.callbacks import ResumeForm, StepCallback
 from bot.framework.forms.engine import (
     Answers,
@@ -195,12 +195,22 @@ def _apply_message(request: Request, event: InboundEvent, form: Form, draft: Dra
     text_question = _find_text_to_continue(form, draft)
     if text_question and isinstance(event, FileMessage) and event.caption:
         return _apply_file_and_caption(request, event, form, draft, continued=text_question)
-    is_new_review = draft.step == engine.REVIEW_STEP and not form.is_edit
-    if text_question and is_new_review and isinstance(event, TextMessage):
-        if next_screen := _follow_typed_navigation(request, draft, event):
-            return next_screen
-        return _continue_text(request, form, draft, text_question, event.html)
+    if draft.step == engine.REVIEW_STEP and isinstance(event, TextMessage):
+        return _apply_at_review(request, event, form, draft)
     return _apply_answer(request, event, form, draft)
+
+
+def _apply_at_review(request: Request, event: TextMessage, form: Form, draft: Draft) -> Screen:
+    """Add a message to a new record's formatted text, or else take it for a correction."""
+    if next_screen := _follow_typed_navigation(request, draft, event):
+        return next_screen
+    text_question = _find_text_to_continue(form, draft)
+    if text_question and not form.is_edit:
+        return _continue_text(request, form, draft, text_question, event.html)
+    text = write_out_links(event.text, event.html)
+    if form.has_single_question:
+        return handle_answer(request, draft, text)
+    return corrections.ask_which_answer(request, draft, text)
 
 
 def _attach_all(request: Request, files: Sequence[FileMessage], form: Form, draft: Draft) -> Draft:
@@ -276,15 +286,23 @@ def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draf
             return next_screen
 
     question = engine.current_question(form, draft)
-    input_kind = question.input_kind if question else InputKind.TEXT
+    if question is None:
+        raise WrongKindError(_wrong_input_key(question))
+    return _answer_question(request, event, question, draft)
+
+
+def _answer_question(
+    request: Request, event: InboundEvent, question: Question, draft: Draft
+) -> Screen:
+    input_kind = question.input_kind
     match event:
-        case TextMessage() | FileMessage() if question and input_kind is InputKind.MESSAGE:
+        case TextMessage() | FileMessage() if input_kind is InputKind.MESSAGE:
             return _apply_message_answer(request, event, question, draft)
         case TextMessage() if input_kind is InputKind.FORMATTED:
             return handle_answer(request, draft, event.html)
         case TextMessage() if input_kind is not InputKind.FILE:
             return handle_answer(request, draft, _to_plain_answer(event, question))
-        case FileMessage() as file if question is not None and input_kind is InputKind.FILE:
+        case FileMessage() as file if input_kind is InputKind.FILE:
             check_file(file, question.file_extensions)
             queue_download(request, file, owner_id=request.actor.id)
             return handle_answer(request, draft, file.reference)
@@ -293,8 +311,8 @@ def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draf
     raise WrongKindError(_wrong_input_key(question))
 
 
-def _to_plain_answer(event: TextMessage, question: Question | None) -> str:
-    if question is None or question.widget in _FREE_TEXT_WIDGETS:
+def _to_plain_answer(event: TextMessage, question: Question) -> str:
+    if question.widget in _FREE_TEXT_WIDGETS:
         return write_out_links(event.text, event.html)
     return event.text
 

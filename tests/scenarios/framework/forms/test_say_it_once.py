@@ -142,6 +142,31 @@ async def test_editing_the_message_reads_it_again_and_keeps_her_answers(cluster:
         assert words in review
 
 
+@pytest.mark.parametrize(
+    ("text", "label", "words"),
+    [
+        ("нет, в 16:00", "Начало", "19 марта, 16:00"),
+        ("Место: зал 5", "Место", "\nзал 5\n"),
+        ("+ Выборы совета", "Повестка", "4. Выборы совета"),
+    ],
+)
+async def test_a_correction_at_the_review_is_not_typed_again(cluster, text, label, words):
+    await start(cluster, SENTENCE, CALL, "Общее собрание", YES)
+    await start(cluster, text, label, "Пригласить")
+    assert words in cluster.screen(MEMBER)
+
+
+async def test_a_correction_that_she_takes_back_changes_nothing(cluster: World):
+    review = await start(cluster, SENTENCE, CALL, "Общее собрание", YES)
+    assert await start(cluster, "в 16:00", ru("form-back")) == review
+
+
+async def test_a_typed_yes_at_the_review_points_to_its_button(cluster: World):
+    review = await start(cluster, SENTENCE, CALL, "Общее собрание", YES)
+    answer = await cluster.says(ORGANISER, "Да, отправляй")
+    assert answer == f"{ru('form-review-takes-buttons')}\n\n{review}"
+
+
 async def test_an_earlier_draft_is_replaced_only_if_she_says_so(cluster: World):
     await start(cluster, LETTER, CALL)
     await cluster.says(ORGANISER, "/menu")
@@ -285,6 +310,17 @@ async def test_a_move_to_another_room_may_repeat_the_old_date(cluster: World):
 async def test_a_new_place_does_not_hide_an_unclear_day(cluster: World, text: str):
     await call_meeting(cluster, title="Совет")
     assert "На когда и куда" in await start(cluster, text, MOVE, "Совет")
+
+
+@pytest.mark.parametrize(
+    ("lead", "place"),
+    [
+        ("по адресу:", "г. Бердск, ул. Мира, 12, конференц-зал"),
+        ("in the", "Medical Park, conference hall"),
+    ],
+)
+async def test_a_place_is_offered_whole(cluster: World, lead: str, place: str):
+    assert place in await start(cluster, f"Совет 19 марта в 11:00 {lead} {place}", CALL, "Совет")
 
 
 async def test_a_list_alone_is_offered_as_the_agenda(cluster: World):
