@@ -11,13 +11,11 @@ from typing import TypeVar
 
 from bot.features.people.accounts.rules import RemovedAddress
 from storage.database import load_queries
-from storage.files import FileRepository
 from storage.migrate import (
     UnsupportedSchemaError,
     check_schema,
     schema_version,
 )
-from storage.people.accounts import AccountRepository
 from storage.sql import EPOCH, RawConnection, Sql
 from storage.store import Store
 
@@ -48,7 +46,20 @@ def read_database(path: Path, unit: Callable[[Store], T]) -> T:
     with connect_read_only(path) as connection:
         connection.execute("BEGIN")  # one snapshot, even while the bot writes
         check_schema(connection)
-        return unit(Store(Sql(connection, load_queries())))
+        return unit(_store(connection))
+
+
+def _store(connection: RawConnection) -> Store:
+    return Store(Sql(connection, load_queries()))
+
+
+def _read_or(path: Path, query: Callable[[RawConnection], T], default: T) -> T:
+    """Run a query on a file of any schema version; return `default` if the file is unreadable."""
+    try:
+        with connect_read_only(path) as connection:
+            return query(connection)
+    except sqlite3.Error:
+        return default
 
 
 def find_unsupported_schema(path: Path) -> UnsupportedSchemaError | None:
@@ -69,44 +80,30 @@ def read_cluster_uid(connection: RawConnection) -> str:
 
 def find_cluster_uid(path: Path) -> str:
     """Return `read_cluster_uid` of a database file; "" if it is unreadable."""
-    try:
-        with connect_read_only(path) as connection:
-            return read_cluster_uid(connection)
-    except sqlite3.Error:
-        return ""
+    return _read_or(path, read_cluster_uid, "")
 
 
 def read_log_entries(connection: RawConnection) -> list[str]:
     """Return the erasure log's entries for all erased people and stopped addresses."""
-    store = Store(Sql(connection, load_queries()))
+    store = _store(connection)
     return [*store.people.list_erased_refs(EPOCH), *store.email_stops.list_log_entries()]
 
 
 def list_log_entries(path: Path) -> list[str]:
     """Return `read_log_entries` of a database file; [] if it is unreadable."""
-    try:
-        with connect_read_only(path) as connection:
-            return read_log_entries(connection)
-    except sqlite3.Error:
-        return []
+    return _read_or(path, read_log_entries, [])
 
 
 def list_removed_addresses(path: Path) -> list[RemovedAddress]:
     """Return the addresses that people removed; [] if the database is unreadable."""
-    try:
-        with connect_read_only(path) as connection:
-            return AccountRepository(Sql(connection, load_queries())).list_removed_addresses()
-    except sqlite3.Error:
-        return []
+    return _read_or(
+        path, lambda connection: _store(connection).accounts.list_removed_addresses(), []
+    )
 
 
 def list_file_digests(path: Path) -> list[str]:
     """Return the hashes of the stored files that the database needs; [] if it is unreadable."""
-    try:
-        with connect_read_only(path) as connection:
-            return FileRepository(Sql(connection, load_queries())).list_digests()
-    except sqlite3.Error:
-        return []
+    return _read_or(path, lambda connection: _store(connection).files.list_digests(), [])
 
 
 def copy_database(path: Path, destination: Path) -> None:
