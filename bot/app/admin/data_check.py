@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bot.app.admin.database_errors import unsupported_schema_message
+from bot.app.admin.database_errors import describe_schema_error
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.lib.plugins import list_installed
@@ -23,7 +23,7 @@ class RefusedDataError(FatalError):
 def check_data_file(path: Path, settings: Settings) -> None:
     """Run `check_data` on an SQLite file, after refusing one that no migration can upgrade."""
     if error := find_unsupported_schema(path):
-        raise RefusedDataError(unsupported_schema_message(str(path), error))
+        raise RefusedDataError(describe_schema_error(str(path), error))
     with connect_read_only(path) as connection:
         check_data(connection, settings)
 

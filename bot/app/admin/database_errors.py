@@ -15,19 +15,19 @@ from storage.readonly import find_corruption
 def describe_database_error(error: Exception, settings: Settings) -> str:
     """Return an English explanation of a schema, write or corruption error, with the remedy."""
     path = settings.database_path
-    if isinstance(error, migrate.NewerSchemaError):
-        return f"{path} was written by a newer version: install that version or newer"
-    if isinstance(error, migrate.OlderSchemaError):
-        return f"{path} was written by an older version: start the bot to upgrade it"
-    if isinstance(error, migrate.UnsupportedSchemaError):
-        return unsupported_schema_message(str(path), error)
+    if isinstance(error, migrate.SchemaError):
+        return describe_schema_error(str(path), error)
     if is_unavailable(error):
         return unwritable_database_message(path, error)
     return _corruption_message(str(error), settings)
 
 
-def unsupported_schema_message(name: str, error: migrate.UnsupportedSchemaError) -> str:
-    """Return the refusal of a database or backup that no migration can upgrade."""
+def describe_schema_error(name: str, error: migrate.SchemaError) -> str:
+    """Return the refusal of a database, schema or backup of another version, with the remedy."""
+    if isinstance(error, migrate.NewerSchemaError):
+        return f"{name} was written by a newer version: install that version or newer"
+    if isinstance(error, migrate.OlderSchemaError):
+        return f"{name} was written by an older version: start the bot to upgrade it"
     if isinstance(error, migrate.ObsoleteSchemaError):
         return (
             f"{name} is older than version 1.3.0: first start that version (commit 651f7c659) "

@@ -12,7 +12,7 @@ from typing import TypeVar
 
 from bot.app.admin.archives import DATABASE_NAME, FILES_DIR, UNSAVED_MESSAGE, Archive, write_archive
 from bot.app.admin.data_check import check_data
-from bot.app.admin.database_errors import check_folder_is_unused, unsupported_schema_message
+from bot.app.admin.database_errors import check_folder_is_unused, describe_schema_error
 from bot.app.admin.erasure_log import append_to_log, read_log
 from bot.config.data_dir import ensure_private_dir
 from bot.config.errors import FatalError
@@ -20,7 +20,7 @@ from bot.config.settings import POSTGRES_SCHEMA, Settings
 from bot.features.people.accounts.rules import RemovedAddress
 from storage.database import Database, DatabaseUnavailableError, ReadOnlyError, load_queries
 from storage.file_contents import FolderContents
-from storage.migrate import NewerSchemaError, OlderSchemaError, UnsupportedSchemaError
+from storage.migrate import SchemaError
 from storage.postgresql import erasures, transfer
 from storage.postgresql.adapter import Adapter, Location, SqlError, connect
 from storage.postgresql.database import BEGIN_SNAPSHOT, open_postgres
@@ -58,10 +58,8 @@ async def open_database(settings: Settings, *, owner_name: str) -> Database:
             before_create=lambda: check_folder_is_unused(settings, schema),
             before_upgrade=lambda connection: check_data(connection, settings),
         )
-    except NewerSchemaError:
-        raise FatalError(f"{schema} was written by a newer version: install it") from None
-    except UnsupportedSchemaError as error:
-        raise FatalError(unsupported_schema_message(schema, error)) from None
+    except SchemaError as error:
+        raise FatalError(describe_schema_error(schema, error)) from None
     except SqlError as error:
         raise FatalError(f"{schema} cannot be set up ({error})") from None
 
@@ -180,12 +178,8 @@ class PostgresEngine:
                 yield connection
         except (DatabaseUnavailableError, ReadOnlyError) as error:
             problem = describe_unavailable(error)
-        except NewerSchemaError:
-            problem = f"the {self.name} was written by a newer version: install it"
-        except OlderSchemaError:
-            problem = f"the {self.name} is from an older version: start the bot to upgrade it"
-        except UnsupportedSchemaError as error:
-            problem = unsupported_schema_message(f"the {self.name}", error)
+        except SchemaError as error:
+            problem = describe_schema_error(f"the {self.name}", error)
         except (SqlError, transfer.IncompleteCopyError) as error:
             problem = f"the command failed in the {self.name} ({error}); its data are unchanged"
         else:

@@ -21,7 +21,7 @@ from bot.app.admin.archives import (
 )
 from bot.app.admin.checks import count_missing_files, find_damage
 from bot.app.admin.data_check import check_data_file
-from bot.app.admin.database_errors import unsupported_schema_message
+from bot.app.admin.database_errors import describe_schema_error
 from bot.app.admin.engine import Engine, SqliteEngine, select_unchecked_engine
 from bot.app.admin.erasure_log import LOST_LOG_MARKER, cluster_entry, read_log
 from bot.app.registry import build_app_context
@@ -149,7 +149,7 @@ def _unpack_own_backup(engine: Engine, file: Path, folder: Path, *, force: bool)
         backup = unpack_backup(file, folder)
     finally:  # such a backup may also fail to unpack, with a less helpful message
         if error := find_unsupported_schema(folder / DATABASE_NAME):
-            raise FatalError(unsupported_schema_message("the backup", error)) from None
+            raise FatalError(describe_schema_error("the backup", error)) from None
     present_uid = engine.find_cluster_uid()
     backup_uid = find_cluster_uid(backup.path)
     if present_uid not in {"", backup_uid} and not force:
