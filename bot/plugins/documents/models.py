@@ -108,9 +108,6 @@ class AdoptedDocument:
     file: str
     """The reference of the adopted file."""
     decision_id: int
-    decided_on: date
-    is_in_force: bool
-    """False once a later version is adopted or the decision is repealed."""
 
 
 @dataclass(frozen=True)

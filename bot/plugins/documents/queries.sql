@@ -19,11 +19,11 @@ SELECT d.*, o.short_name AS drafter FROM documents d LEFT JOIN organisations o O
 -- Full scan: the library shows every document.
 SELECT d.*, o.short_name AS drafter FROM documents d LEFT JOIN organisations o ON o.id = d.drafter_id ORDER BY d.id DESC;
 
--- name: list_adopted_documents
--- List every version that was ever adopted, oldest decision first.
-SELECT a.version_id, v.title, v.file, a.decision_id, a.decided_on, 1 - v.is_outdated AS is_in_force
+-- name: list_documents_in_force
+-- List the adopted versions that are neither replaced nor repealed, oldest decision first.
+SELECT a.version_id, v.title, v.file, a.decision_id
 FROM document_adoptions a JOIN titled_document_versions v ON v.id = a.version_id
-ORDER BY a.decided_on, a.decision_id;
+WHERE v.is_outdated = 0 ORDER BY a.decided_on, a.decision_id;
 
 -- name: insert_document_version$
 -- Insert a version under the document's next number, and return its id.

@@ -38,9 +38,9 @@ class DocumentRepository(Repository):
         """Return all documents, newest first, including drafts and cancelled ones."""
         return self._sql.list_of("list_documents", Document)
 
-    def list_adopted(self) -> list[AdoptedDocument]:
-        """Return every version that was ever adopted, oldest decision first."""
-        return self._sql.list_of("list_adopted_documents", AdoptedDocument)
+    def list_in_force(self) -> list[AdoptedDocument]:
+        """Return the adopted versions that are neither replaced nor repealed, oldest first."""
+        return self._sql.list_of("list_documents_in_force", AdoptedDocument)
 
     def add_version(
         self, document_id: int, file: str, note: str, now: datetime, *, is_sent: bool

@@ -271,8 +271,7 @@ def _document_annexes(
     context: Context, decisions: Mapping[int, Decision], translate: Translate
 ) -> list[Annex]:
     """Return the documents in force."""
-    adopted = context.store.use(DocumentRepository).list_adopted()
-    documents = [document for document in adopted if document.is_in_force]
+    documents = context.store.use(DocumentRepository).list_in_force()
     files = _load_files(context, [document.file for document in documents])
     annexes = []
     for document in documents:

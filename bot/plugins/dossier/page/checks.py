@@ -103,10 +103,9 @@ def _list_lost_files(request: Request) -> list[GapItem]:
         name = Text.of("gap-files-scan", title=show_question(scan.title))
         for reference in scan.files.split():
             items_by_file[reference] = _item(name, label, ShowMinutes(scan.meeting_id))
-    for document in request.store.use(DocumentRepository).list_adopted():
-        if document.is_in_force:
-            target = ShowVersion(document.version_id)
-            items_by_file[document.file] = _item(document.title, label, target)
+    for document in request.store.use(DocumentRepository).list_in_force():
+        target = ShowVersion(document.version_id)
+        items_by_file[document.file] = _item(document.title, label, target)
     if not items_by_file:
         return []
 

@@ -246,9 +246,9 @@ async def test_the_ballot_adopts_its_own_version_whatever_came_later(cluster: Wo
 
     await cluster.app.file_fetcher.download_pending()
     [adopted] = await cluster.app.database.read(
-        lambda store: store.use(DocumentRepository).list_adopted()
+        lambda store: store.use(DocumentRepository).list_in_force()
     )
-    assert (adopted.title, adopted.is_in_force) == (STRATEGY_TITLE, True)
+    assert adopted.title == STRATEGY_TITLE
     stored = await cluster.app.database.read(lambda s: s.files.find(adopted.file, channel=""))
     assert stored.sha256 == sha256(strategy_file()).hexdigest()
     assert "Приём замечаний завершён" in await show_review(cluster, MEMBER)
