@@ -9,7 +9,7 @@ from itertools import groupby
 from typing import Any
 
 from bot.features.assembly.models import Body, Member, VotingTerms
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import require_target
 from storage.sql import Repository, from_row
 
 
@@ -35,10 +35,7 @@ class BodyRepository(Repository):
         return bodies[0] if bodies else None
 
     def get(self, body_id: int) -> Body:
-        body = self.find(body_id)
-        if body is None:
-            raise Refusal("button-expired")
-        return body
+        return require_target(self.find(body_id))
 
     def list_all(self) -> list[Body]:
         """Return the general assembly and then the others, dissolved ones too."""

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from bot.features.groups.models import GroupChat
 from bot.framework.records.models import Subject
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import require_target
 from storage.sql import Repository
 
 
@@ -20,10 +20,7 @@ class GroupChatRepository(Repository):
 
     def get(self, chat_id: int) -> GroupChat:
         """Return the chat; raise Refusal if it is unknown."""
-        chat = self.find(chat_id)
-        if chat is None:
-            raise Refusal("button-expired")
-        return chat
+        return require_target(self.find(chat_id))
 
     def save(self, chat: GroupChat) -> None:
         """Insert or overwrite a chat, whose id must exist in `people`."""

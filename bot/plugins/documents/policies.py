@@ -8,6 +8,7 @@ from __future__ import annotations
 from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
 from bot.framework.request import Request
+from bot.lib.refusal import require_target
 from bot.plugins.documents.models import Comment, Document, DocumentVersion
 from bot.plugins.documents.repository import DocumentRepository, ReviewRepository
 
@@ -44,17 +45,16 @@ def _may_edit_version(request: Request, version: DocumentVersion) -> bool:
 
 def _may_read_comment(request: Request, comment: Comment) -> bool:
     """Hide the comments of a cancelled review from members: they may quote a recalled file."""
-    review = request.store.use(ReviewRepository).find(comment.review_id)
-    is_review_valid = review is not None and not review.cancel_reason
-    return request.actor.is_organiser or is_review_valid
+    review = require_target(request.store.use(ReviewRepository).find(comment.review_id))
+    return request.actor.is_organiser or not review.cancel_reason
 
 
 def _may_edit_comment(request: Request, comment: Comment) -> bool:
     """Let an organisation change its comment until that is answered or the review is closed."""
     if request.actor.is_organiser:
         return True
-    review = request.store.use(ReviewRepository).find(comment.review_id)
-    if review is None or not review.is_open or comment.conclusion:
+    review = require_target(request.store.use(ReviewRepository).find(comment.review_id))
+    if not review.is_open or comment.conclusion:
         return False
     return request.may_act_for(comment.organisation_id)
 

@@ -12,7 +12,7 @@ from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Audience, Record, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, require_target
 from bot.plugins.documents import forms, views
 from bot.plugins.documents.models import Document, DocumentVersion, VersionStatus
 from bot.plugins.documents.repository import DocumentRepository, ReviewRepository
@@ -21,9 +21,8 @@ from bot.plugins.documents.review import services as reviews
 
 def get_version(context: Context, version_id: int | None) -> DocumentVersion:
     """Return a version without authorising; raise Refusal if it was deleted."""
-    if version_id is None:
-        raise Refusal("button-expired")
-    version: DocumentVersion = access.load(context, Subject("document_version", version_id))
+    subject = Subject("document_version", require_target(version_id))
+    version: DocumentVersion = access.load(context, subject)
     return version
 
 

@@ -22,7 +22,7 @@ from bot.framework.screen import (
     Text,
     screen,
 )
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, require_target
 from bot.plugins.documents import callbacks, forms
 from bot.plugins.documents.models import Comment, Conclusion, DocumentVersion, Review
 from bot.plugins.documents.repository import DocumentRepository, ReviewRepository
@@ -79,8 +79,8 @@ def find_latest(context: Context, document_id: int) -> Review | None:
 
 def is_undecided(context: Context, review: Review) -> bool:
     """Return whether the review is not cancelled, and its version can still be adopted."""
-    version = context.store.use(DocumentRepository).find_version(review.version_id)
-    return version is not None and version.is_undecided and not review.cancel_reason
+    version = require_target(context.store.use(DocumentRepository).find_version(review.version_id))
+    return version.is_undecided and not review.cancel_reason
 
 
 def may_reopen(context: Context, review: Review) -> bool:
