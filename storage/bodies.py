@@ -66,10 +66,9 @@ class BodyRepository(Repository):
         self,
         body_id: int,
         organisation_ids: Collection[int],
-        election_ids: Mapping[int, int] | None = None,
+        election_ids: Mapping[int, int] = {},
     ) -> None:
         """Store a body's list. `election_ids` has the ballot of each member that was elected."""
-        election_ids = election_ids or {}
         rows = []
         for organisation_id in sorted(set(organisation_ids)):
             election_id = election_ids.get(organisation_id)

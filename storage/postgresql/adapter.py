@@ -68,12 +68,10 @@ class Location:
 class Adapter:
     """One connection, with `:name` parameters, SQLite's value types and our exceptions."""
 
-    def __init__(self, location: Location, settings: Mapping[str, str] | None = None) -> None:
+    def __init__(self, location: Location, settings: Mapping[str, str] = {}) -> None:
         """Prepare to `connect`. `settings` are server parameters for the session."""
         self.location = location
-        self._settings = {"search_path": f'"{location.schema}"'}
-        if settings is not None:
-            self._settings.update(settings)
+        self._settings = {"search_path": f'"{location.schema}"', **settings}
         self._driver: psycopg.Connection[Any] | None = None
         self._statements: dict[object, _Statement] = {}
         self._lock = threading.Lock()  # only `ping` is called from another thread
@@ -149,11 +147,9 @@ class Adapter:
     def in_transaction(self) -> bool:
         return self.is_connected and self.driver.pgconn.transaction_status != TransactionStatus.IDLE
 
-    def execute(self, sql: str, params: Mapping[str, Any] | None = None, /) -> Cursor:
+    def execute(self, sql: str, params: Mapping[str, Any] = {}, /) -> Cursor:
         """Run one statement; see `translate_errors` for its exceptions."""
         text, names = translate_statement(sql)
-        if params is None:
-            params = {}
         values = [to_parameter(params[name]) for name in names]
         with self._lock:
             try:
@@ -274,7 +270,7 @@ def _describe(error: psycopg.Error) -> str:
 
 
 @contextmanager
-def connect(location: Location, settings: Mapping[str, str] | None = None) -> Iterator[Adapter]:
+def connect(location: Location, settings: Mapping[str, str] = {}) -> Iterator[Adapter]:
     """Yield a new connection and close it afterwards; see `Adapter.connect`."""
     with closing(Adapter(location, settings)) as connection:
         connection.connect()

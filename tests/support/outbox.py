@@ -20,6 +20,7 @@ from bot.framework.screen import Screen
 from bot.lib.address import telegram_address
 from bot.runtime.delivery.outbox import OutboxWorker
 from bot.runtime.delivery.rate_limit import RateLimiter
+from bot.runtime.delivery.retry import OutageTracker
 from bot.runtime.failpoints import FailPoints
 from bot.runtime.metrics import ClusterMetrics, Metrics
 from bot.sandbox.telegram.fake import FakeTelegram
@@ -92,7 +93,7 @@ class OutboxHarness:
             jitter=lambda: 0.5,
             failpoints=options.get("failpoints", FailPoints()),
             metrics=self.metrics,
-            outages=options.get("outages"),
+            outages=options.get("outages", OutageTracker()),
         )
         return self.worker
 

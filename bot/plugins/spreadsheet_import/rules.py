@@ -306,7 +306,7 @@ def plan_import(
     entries: Sequence[Entry],
     register: Register,
     shared_mailboxes: Mapping[str, bool],
-    same_organisations: Mapping[str, bool] | None = None,
+    same_organisations: Mapping[str, bool] = {},
 ) -> Plan:
     """Return what importing the entries would do.
 
@@ -314,7 +314,7 @@ def plan_import(
         shared_mailboxes: Staff's answers by lower-case address; the others get a default.
         same_organisations: Their answers by the digest of a `SamenessQuestion` or `DoubtfulRow`.
     """
-    grouping = _Grouping(register, same_organisations or {})
+    grouping = _Grouping(register, same_organisations)
     grouping.add_rows(entries)
     plans = sorted(grouping.plans.values(), key=lambda plan: plan.rows[0].row)
     ended = defaultdict(list)

@@ -87,7 +87,7 @@ class OutboxWorker(SleepingWorker):
         jitter: Callable[[], float] = random.random,
         failpoints: FailPoints,
         metrics: ClusterMetrics,
-        outages: OutageTracker | None = None,
+        outages: OutageTracker,
         on_sent: Callable[[int, int], None] = lambda _chat, _message: None,
         uploading_files: Collection[str] = (),
     ) -> None:
@@ -104,7 +104,7 @@ class OutboxWorker(SleepingWorker):
         self._app = app_context
         self._jitter = jitter
         self._failpoints = failpoints
-        self._outages = outages or OutageTracker()
+        self._outages = outages
         self._on_sent = on_sent
         self._uploading_files = uploading_files
         self._failure_counters = metrics.failure_counters(channel.name, FAILED_OUTCOMES)
