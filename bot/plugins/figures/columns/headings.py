@@ -10,13 +10,18 @@ from bot.plugins.figures.columns.models import NO_YEAR, RegisterColumn
 from bot.plugins.figures.vocabulary.headings import HEADING_SYNONYMS
 
 
-def join_label(column: RegisterColumn, year: int) -> str:
-    parts = [column.name]
+def list_unit_and_year(column: RegisterColumn, year: int) -> list[str]:
+    """Return ["million roubles", "2025"], or as much of that as there is."""
+    parts = []
     if column.unit:
         parts.append(column.unit)
     if year != NO_YEAR:
         parts.append(str(year))
-    return ", ".join(parts)
+    return parts
+
+
+def join_label(column: RegisterColumn, year: int) -> str:
+    return ", ".join([column.name, *list_unit_and_year(column, year)])
 
 
 def to_heading(

@@ -115,8 +115,7 @@ def set_values(
         if new.value != old.value:
             edits.append(_describe_edit(old, new))
 
-    if new_cells:
-        repository.save_cells(new_cells)
+    repository.save_cells(new_cells)
     if edits:
         request.store.changes.add_edits(edits, request.actor.id, request.now)
         column_ids = sorted({edit.subject.id for edit in edits})
@@ -137,9 +136,8 @@ def merge_values(request: Request, duplicate_id: int, survivor_id: int) -> Text 
     for _own, dropped in merged.conflicts:
         values[dropped.key] = None
     repository = request.store.use(RegisterColumnRepository)
-    if values:
-        set_values(request, values)
-        repository.save_cells(merged.survivor_cells)  # with their limits
+    set_values(request, values)
+    repository.save_cells(merged.survivor_cells)  # with their limits
     repository.delete_cells_of_organisation(duplicate_id)
     if merged.conflicts:
         return Text("column-merge-kept")

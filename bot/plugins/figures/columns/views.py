@@ -15,8 +15,8 @@ from bot.framework.screen import Button, Choice, ChoiceField, Figure, Status, Te
 from bot.lib.parsing import decimals
 from bot.plugins.figures.columns import labels, rules
 from bot.plugins.figures.columns.callbacks import EditCell, Origin
+from bot.plugins.figures.columns.headings import list_unit_and_year
 from bot.plugins.figures.columns.models import (
-    NO_YEAR,
     CellFilter,
     CellValue,
     ColumnKind,
@@ -116,11 +116,7 @@ def total_figure(participants: Sequence[Organisation], shown: ColumnValues) -> F
 
 def head_label(shown: ColumnValues) -> Value:
     """Return a column's name, and in a second line its unit and year."""
-    notes = []
-    if shown.column.unit:
-        notes.append(shown.column.unit)
-    if shown.year != NO_YEAR:
-        notes.append(str(shown.year))
+    notes = list_unit_and_year(shown.column, shown.year)
     return f"{shown.column.name}\n{', '.join(notes)}".rstrip()
 
 
