@@ -234,8 +234,10 @@ def find_way_back(rendered: RenderedScreen) -> RenderedButton | None:
 def _load_parent_title(request: Request, rendered: RenderedScreen) -> str:
     """Name the page that a screen's way back leads to; "" if it has none, or no title."""
     back = find_way_back(rendered)
-    parent = request.app.renderer.codec.find(back.data) if back else None
-    if back is None or parent is None or not request.app.routes[type(parent)].is_read_only:
+    if back is None:
+        return ""
+    parent = request.app.renderer.codec.find(back.data)
+    if parent is None or not request.app.routes[type(parent)].is_read_only:
         return ""
     title: Value = None
     if tab := find_tab(request, type(parent)):  # a long list need not be loaded for its name

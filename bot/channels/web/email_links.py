@@ -31,7 +31,7 @@ from bot.channels.web.cards import (
     without_offered,
 )
 from bot.channels.web.double_clicks import new_form_nonce
-from bot.channels.web.files import download_response, failure_text
+from bot.channels.web.files import download_response, failure_text, read_content
 from bot.channels.web.limits import QueuedResponse
 from bot.channels.web.login import OLD_LINK_PARAMETER, EmailLogin
 from bot.channels.web.redirects import to_status
@@ -51,7 +51,7 @@ from bot.lib.refusal import Refusal
 from bot.lib.reports.render_process import RenderError
 from bot.runtime.delivery.channel import DeliveryError
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate, derive_update_id
-from bot.runtime.inbound.reply import Reply, render_download
+from bot.runtime.inbound.reply import Reply
 from bot.runtime.link_tokens import LINK_PATH, STOP_PATH, EmailLink, LinkTokens
 from storage.database import DatabaseUnavailableError, ReadOnlyError
 
@@ -217,9 +217,7 @@ class EmailLinkPages:
 
         After the code, a pressed button takes effect; otherwise the link's page is opened.
         """
-        callback = self._codec.find(data)
-        is_action = callback is not None and not self._app.routes[type(callback)].is_read_only
-        pending_data = data if is_action else ""
+        pending_data = "" if self.actions.dispatcher.is_read_only_callback(data) else data
         return await self.login.ask_for_code(
             request,
             link.recipient.address,
@@ -241,10 +239,7 @@ class EmailLinkPages:
         find = partial(_find_file, link=link, data=data, query=dict(request.query_params))
         try:
             file = await self._read_as(sender, find)
-            if isinstance(file, StoredFile):
-                content = await self.actions.file_store.read_or_download(file.reference)
-            else:
-                content = await render_download(file, sender.address)
+            content = await read_content(self.actions.file_store, file, sender.address)
             return download_response(file.name, content, SECURITY_HEADERS)
         except Refusal as refusal:
             message = refusal_text(refusal)

@@ -10,8 +10,12 @@ from urllib.parse import quote
 
 from starlette.responses import Response
 
-from bot.framework.screen import Text
+from bot.framework.records.models import StoredFile
+from bot.framework.screen import LazyFile, Text, TextFile
+from bot.lib.address import Address
 from bot.runtime.delivery.channel import DeliveryError
+from bot.runtime.file_store import FileStore
+from bot.runtime.inbound.reply import render_download
 
 _IMAGE_SIGNATURES = {
     b"\xff\xd8\xff": "image/jpeg",
@@ -32,6 +36,15 @@ _RECORDING_TYPES = {
 _BYTE_RANGE = re.compile(r"bytes=([0-9]{1,12})-([0-9]{0,12})")
 _MAX_PHOTO_BYTES = 10 * 1024 * 1024
 """Telegram's size limit for photos."""
+
+
+async def read_content(
+    file_store: FileStore, file: StoredFile | TextFile | LazyFile, requester: Address
+) -> bytes:
+    """Read a stored file or render a generated one; `failure_text` explains the errors."""
+    if isinstance(file, StoredFile):
+        return await file_store.read_or_download(file.reference)
+    return await render_download(file, requester)
 
 
 def detect_image_type(content: bytes) -> str:

@@ -22,6 +22,7 @@ from bot.channels.web.files import (
     detect_image_type,
     download_response,
     failure_text,
+    read_content,
     recording_response,
     recording_type,
     start_download,
@@ -243,10 +244,7 @@ class WebRoutes:
         load = partial(_find_record_file, data=request.path_params["data"])
         try:
             file = await self.pages.read_as(visitor, load)
-            if isinstance(file, StoredFile):
-                content = await self.actions.file_store.read_or_download(file.reference)
-            else:
-                content = await render_download(file, visitor.address)
+            content = await read_content(self.actions.file_store, file, visitor.address)
         except Refusal as refusal:
             return await self._show_refusal(visitor, request.scope["path"], refusal)
         except (DeliveryError, RenderError) as error:
