@@ -193,10 +193,8 @@ class ControlApi:
     async def download_transcript(self, request: Request) -> Response:
         """Return a chat as a text file."""
         person_id = request.path_params["person"]
-        chat_id = _int_query_param(request, "chat")
+        chat_id = self.telegram.get_chat(person_id, _int_query_param(request, "chat")).id
         text = format_transcript(self.telegram.history(person_id, chat_id), ZoneInfo(self.zone))
-        if chat_id is None:
-            chat_id = person_id  # a private chat has its user's id
         disposition = f'attachment; filename="chat-{chat_id}.txt"'
         return PlainTextResponse(text, headers={"Content-Disposition": disposition})
 

@@ -59,8 +59,8 @@ class UserViews(TelegramState):
         unread_count = 0
         last_message = None
         for message_id in chat.message_ids:
-            message = self.data.messages.get(message_id)
-            if message is None or message.deleted:
+            message = self.data.messages[message_id]
+            if message.deleted:
                 continue
             last_message = message
             if message_id > last_read_id and message.sender_id != person_id:
