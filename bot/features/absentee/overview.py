@@ -21,6 +21,7 @@ from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.policies import may_see
 from bot.features.assembly.views import join_texts
 from bot.features.ballots import status_and_terms
+from bot.features.home.my_tasks import staff_only
 from bot.features.home.views import menu_button
 from bot.features.polls.models import Poll
 from bot.framework import dates
@@ -240,10 +241,9 @@ def _list_screen(request: Request, tab: Callback, blocks: Sequence[Block]) -> Sc
     return screen(Heading(Text("menu-ballots")), *blocks, buttons=buttons, source=tab)
 
 
+@staff_only
 def _list_staff_tasks(request: Request) -> list[Task]:
     """Ask for the next round of a run-off or a tie, and for calls on a vote's last day."""
-    if not request.actor.is_organiser:
-        return []
     tasks = []
     for ballot in request.store.absentee_votes.list_undecided():
         text = Text("absentee-task-next-round")

@@ -6,6 +6,7 @@ from collections import Counter
 from datetime import timedelta
 
 from bot.features.home import callbacks
+from bot.features.home.my_tasks import staff_only
 from bot.features.home.views import menu_button
 from bot.framework.feature import Feature, Task
 from bot.framework.messages import MessageKind
@@ -127,10 +128,10 @@ def _check_decision_pending(request: Request, restore_timestamp: int) -> None:
         raise Refusal("restored-decided")
 
 
+@staff_only
 def list_restore_tasks(request: Request) -> list[Task]:
     """Return an organiser's task of deciding on messages held after a restore, if any."""
-    may_decide = request.has_permission(Permission.MANAGE)
-    if not (may_decide and request.store.held_messages.find_pending_restore_time()):
+    if not request.store.held_messages.find_pending_restore_time():
         return []
     button = Button(Text("task-restored-open"), callbacks.ShowHeldMessages())
     return [Task(None, Text("task-restored"), button, icon=Icon.ALERT)]

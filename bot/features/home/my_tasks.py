@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime
-from functools import partial
+from functools import partial, wraps
 
 from bot.features.home import callbacks
 from bot.features.home.views import menu_button
 from bot.framework.callbacks import Callback
 from bot.framework.dates import by_deadline, local_day, short_day, until_time, was_due
-from bot.framework.feature import PRIORITY_AT_RISK, Task
+from bot.framework.feature import PRIORITY_AT_RISK, Task, TaskProvider
 from bot.framework.forms.engine import Draft, Form
 from bot.framework.forms.services import list_resumable_drafts
 from bot.framework.forms.views import delete_draft_button, resume_draft_button
@@ -42,6 +42,18 @@ def list_tasks(request: Request) -> list[Task]:
     for list_feature_tasks in request.app.features.tasks:
         tasks += list_feature_tasks(request)
     return tasks
+
+
+def staff_only(provider: TaskProvider) -> TaskProvider:
+    """Make a function that lists the tasks of organisers return none for anybody else."""
+
+    @wraps(provider)
+    def list_staff_tasks(request: Request) -> list[Task]:
+        if not request.actor.is_organiser:
+            return []
+        return provider(request)
+
+    return list_staff_tasks
 
 
 def count_tasks(request: Request) -> int:

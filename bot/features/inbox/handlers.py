@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import cache, partial
 
+from bot.features.home.my_tasks import staff_only
 from bot.features.home.views import menu_button
 from bot.features.inbox import callbacks, confidential, filing, forms, services, views
 from bot.features.inbox.callbacks import Topic
@@ -229,9 +230,8 @@ def submit_answer(request: Request, inbox_item: InboxItem, answers: Answers) -> 
     return services.answer(request, inbox_item, forms.answer(answers))
 
 
+@staff_only
 def list_tasks(request: Request) -> list[Task]:
-    if not request.actor.is_organiser:
-        return []
     oldest = request.store.inbox.find_oldest_open()
     if oldest is None:
         return []

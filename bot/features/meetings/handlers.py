@@ -11,6 +11,7 @@ from bot.features.assembly.models import Body, Meeting
 from bot.features.assembly.operations.meetings import has_final_result
 from bot.features.assembly.policies import MEETING_POLICY, limiting_guest_id
 from bot.features.assembly.views import body_name
+from bot.features.home.my_tasks import staff_only
 from bot.features.home.views import menu_button
 from bot.features.meetings import forms, keys, lists, menu_part, papers, services, typed_text, views
 from bot.features.meetings.action_items import handlers as action_item_handlers
@@ -310,10 +311,9 @@ def start_from_poll(request: Request, poll: Poll, start: Annotated[str, 32]) -> 
     return open_form_with_defaults(request, forms.MEETING_FORM, answers=answers)
 
 
+@staff_only
 def _list_tasks(request: Request) -> list[Task]:
     """List the places and links of which an organiser has said "I will say later"."""
-    if not request.has_permission(Permission.MANAGE):
-        return []
     tasks = []
     for meeting in services.list_upcoming(request):
         if meeting.lacks_place:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from bot.features.home.my_tasks import staff_only
 from bot.features.roadmap import callbacks, lifecycle, views
 from bot.features.roadmap.models import ActionItem, ActionItemStage
 from bot.framework.dates import was_due
@@ -13,13 +14,12 @@ from bot.framework.request import Request
 from bot.framework.screen import Button, Icon, Row, Text
 
 
+@staff_only
 def list_tasks(request: Request) -> list[Task]:
     """Return the staff's and observers' items, late ones, and those to close or reassign.
 
     A distant milestone is on the road map, and becomes a task when it is near.
     """
-    if not request.actor.is_organiser:
-        return []
     tasks = []
     for item in request.store.action_items.list_open():
         if task := _find_task(request, item):

@@ -6,6 +6,7 @@ from dataclasses import replace
 from functools import partial
 
 from bot.features.home.front_page import APPLY_START_CODE
+from bot.features.home.my_tasks import staff_only
 from bot.features.home.views import menu_button
 from bot.features.inbox import forms as inbox_forms
 from bot.features.inbox.services import write_first
@@ -353,9 +354,8 @@ def write_to_applicant(request: Request, application: Application, answers: Answ
     return write_first(request, application.person_id, Subject.of(application), content)
 
 
+@staff_only
 def list_tasks(request: Request) -> list[Task]:
-    if not request.actor.is_organiser:
-        return []
     tasks = []
     for application in request.store.applications.list_pending():
         text = Text.of("task-application", name=application.organisation_name)

@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
+from bot.features.home.my_tasks import staff_only
 from bot.features.people.callbacks import ShowListing
 from bot.framework.feature import Feature, Task
 from bot.framework.request import Request
 from bot.framework.screen import Button, Icon, Text, joined
 
 
+@staff_only
 def list_tasks(request: Request) -> list[Task]:
     """Return a task for each closed address. It lasts until its listing ends or is corrected."""
-    if not request.actor.is_organiser:
-        return []
     tasks = []
     for closed in request.store.emails.list_closed_addresses():
         if closed.is_stopped:
