@@ -210,10 +210,10 @@ def submit_issue(request: Request, minutes: Meeting, answers: Answers) -> Screen
 @routes.page(CorrectMinutes, permission=Permission.RUN_MEETING)
 def offer_corrections(request: Request, minutes: Meeting) -> Screen:
     state = load_state(request, minutes)
-    if not (state.edition and state.content):
+    if state.edition is None:
         raise Refusal("minutes-line-not-issued")
     services.check_may_issue(request, state)
-    return views.correction_screen(state, state.edition, state.content)
+    return views.correction_screen(state, state.edition, state.issued_content)
 
 
 @routes.form(

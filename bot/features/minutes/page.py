@@ -53,8 +53,8 @@ from bot.framework.screen import (
 
 def minutes_screen(request: Request, meeting: Meeting) -> Screen:
     state = load_state(request, meeting)
-    if state.edition and state.content:
-        result = _issued_screen(request, state, state.edition, state.content)
+    if state.edition:
+        result = _issued_screen(request, state, state.edition, state.issued_content)
     else:
         result = _draft_screen(request, state)
     return replace(result, source=callbacks.ShowMinutes(meeting.id))

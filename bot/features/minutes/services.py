@@ -44,12 +44,12 @@ def _restate_reminder(request: Request, subject: Subject, key: str) -> Screen | 
     authorise_callback(request, ShowMinutes(subject.id))
     state = load_state(request, request.store.meetings.get(subject.id))
     edition = state.edition
-    if not (edition and state.content and key.startswith(f"{edition.edition}:")):
+    if not (edition and key.startswith(f"{edition.edition}:")):
         return None
     if edition.is_signed or state.meeting.cancel_reason:
         return None
     if state.is_outdated:
-        return messages.outdated_request(state, edition, state.content)
+        return messages.outdated_request(state, edition, state.issued_content)
     return _build_reminder(request, edition, request.actor.id)
 
 
@@ -194,13 +194,12 @@ def signature_due_at(context: Context, edition: Edition) -> datetime:
 def is_asked_to_sign(context: Context, state: MinutesState, person_id: int) -> bool:
     """Return whether the latest edition awaits this person's signature, and they can give it."""
     edition = state.edition
-    content = state.content
-    if not (edition and content) or not state.is_current:
+    if edition is None or not state.is_current:
         return False
     if not edition.awaits_signature or edition.asked_id != person_id:
         return False
     has_access = may_see(context.as_person(person_id), state.meeting)
-    return has_access and signers.may_sign(context, person_id, edition, content)
+    return has_access and signers.may_sign(context, person_id, edition, state.issued_content)
 
 
 def _schedule_reminder(context: Context, edition: Edition) -> None:

@@ -25,11 +25,11 @@ SCAN_CHECK_INTERVAL = timedelta(seconds=5)
 def get_signable(state: MinutesState, number: int) -> tuple[Edition, Content]:
     """Return the edition with this number; raise Refusal unless it is the latest, and current."""
     state.meeting.check_is_not_cancelled()
-    if not (state.edition and state.content) or state.edition.edition != number:
+    if state.edition is None or state.edition.edition != number:
         raise Refusal("minutes-are-replaced")
     if state.is_outdated:
         raise Refusal("minutes-are-outdated", topics=name_topics(state.differences))
-    return state.edition, state.content
+    return state.edition, state.issued_content
 
 
 def sign(request: Request, meeting: Meeting, number: int, seen: int) -> None:

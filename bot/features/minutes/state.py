@@ -11,7 +11,7 @@ from bot.features.minutes.content import compose, list_results
 from bot.features.minutes.differences import list_differences
 from bot.features.minutes.models import AwaitedScan, Content, Edition, Result, Topic
 from bot.framework.request import Context
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, require_target
 
 _UNDECIDED = {Verdict.NO_QUORUM, Verdict.RUN_OFF, Verdict.TIE}
 
@@ -36,6 +36,11 @@ class MinutesState:
     """What outdates the edition. Once it awaits no signature, only other results do."""
     has_next_round: bool = False
     """Whether a later round rests on a result that awaits these minutes."""
+
+    @property
+    def issued_content(self) -> Content:
+        """`content`, for a caller that knows there is an `edition`."""
+        return require_target(self.content)
 
     @property
     def open_ballot(self) -> Ballot | None:
@@ -81,11 +86,11 @@ class MinutesState:
         The first one must, and so must one with other resolutions, results or attendance. So must
         one that gives unsigned minutes another chair, who could then make them final unseen.
         """
-        if self.edition is None or self.content is None:
+        if self.edition is None:
             return True
-        if self.edition.awaits_signature and new_content.chair_id != self.content.chair_id:
+        if self.edition.awaits_signature and new_content.chair_id != self.issued_content.chair_id:
             return True
-        return new_content.differs_in_substance(self.content)
+        return new_content.differs_in_substance(self.issued_content)
 
     def find_obstacle(self, now: datetime) -> Refusal | None:
         """Return why nobody can issue the minutes now, or None."""

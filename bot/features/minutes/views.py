@@ -245,11 +245,11 @@ def card_part(request: Request, meeting: Meeting) -> Screen:
     if meeting.is_remote and not meeting.closed_at:
         return screen()
     state = load_state(request, meeting)
-    if state.edition is None or state.content is None:
+    if state.edition is None:
         return _unissued_card_part(request, state)
 
     callout = state_callout(request, state, state.edition)
-    text = lines(title(state.edition, state.content.day), callout.text)
+    text = lines(title(state.edition, state.issued_content.day), callout.text)
     callout = replace(callout, text=text)
     show = open_button(meeting.id)
     if state.is_outdated and may_issue_now(request, state):
