@@ -13,10 +13,15 @@ from bot.framework.request import Context
 
 def find_current(items: Sequence[AgendaItem], meeting: Meeting) -> AgendaItem | None:
     """Return the current item among a meeting's items; None only if the agenda is empty."""
+    return get_current(items, meeting) if items else None
+
+
+def get_current(items: Sequence[AgendaItem], meeting: Meeting) -> AgendaItem:
+    """Return the current item of an agenda that is not empty."""
     for item in items:
         if item.id == meeting.current_item_id:
             return item
-    return items[0] if items else None
+    return items[0]
 
 
 def list_considered_ids(

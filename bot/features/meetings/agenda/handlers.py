@@ -6,7 +6,11 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AgendaItem, Meeting, MeetingStage, filter_open
-from bot.features.assembly.operations.agenda import find_current, list_considered_ids, make_current
+from bot.features.assembly.operations.agenda import (
+    get_current,
+    list_considered_ids,
+    make_current,
+)
 from bot.features.assembly.operations.cards import redraw_minutes
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.assembly.operations.times import record_business, record_finish
@@ -123,8 +127,8 @@ def submit_item(request: Request, meeting: Meeting, answers: Answers) -> Screen:
 
 def show_current_item(request: Request, agenda_item: AgendaItem) -> Screen:
     meeting = services.get_meeting(request, agenda_item)
-    current = find_current(request.store.agenda.list_for(meeting.id), meeting)
-    return cards.item_screen(request, current or agenda_item)
+    current = get_current(request.store.agenda.list_for(meeting.id), meeting)
+    return cards.item_screen(request, current)
 
 
 @routes.button(GoToItem, refresh=show_current_item)
@@ -136,7 +140,7 @@ def go_to_item(request: Request, agenda_item: AgendaItem, number: int) -> Screen
             meeting on since then, the press is refused.
     """
     meeting = _get_minuted_meeting(request, agenda_item)
-    current = find_current(request.store.agenda.list_for(meeting.id), meeting) or agenda_item
+    current = get_current(request.store.agenda.list_for(meeting.id), meeting)
     if current.number != number:
         raise Refusal("item-moved-on")
     if agenda_item.number == number + 1 and current.id != meeting.current_item_id:

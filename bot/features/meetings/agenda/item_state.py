@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingStage
-from bot.features.assembly.operations.agenda import find_current
+from bot.features.assembly.operations.agenda import get_current
 from bot.features.assembly.policies import runs_meeting
 from bot.features.meetings.action_items.services import list_visible
 from bot.features.meetings.agenda import services
@@ -69,7 +69,7 @@ def load_item_state(request: Request, item: AgendaItem) -> ItemState:
         meeting=meeting,
         agenda=agenda,
         item=item,
-        current=find_current(agenda, meeting) or item,
+        current=get_current(agenda, meeting),
         ballots=ballots,
         ballots_left_open=ballots_left_open,
         action_items=list_visible(request, meeting, item.id),
