@@ -23,7 +23,7 @@ from bot.features.assembly.models import (
     filter_standing,
 )
 from bot.features.assembly.operations.ballots import may_add_next_round
-from bot.features.assembly.views import body_name, covering_text, join_texts, lines
+from bot.features.assembly.views import body_name, covering_text, join_texts
 from bot.features.ballots import question_heading, status_and_terms, verdict_and_bars
 from bot.features.ballots.links import (
     details_button,
@@ -61,6 +61,7 @@ from bot.framework.screen import (
     Text,
     by_channel,
     joined,
+    lines,
     screen,
 )
 from bot.lib.refusal import Refusal

@@ -90,14 +90,6 @@ def body_as_object(name: str) -> Text:
     return Text.of("in-own-language", ru=name[0].lower() + name[1:], en=quoted)
 
 
-def lines(*texts: Text | None) -> Text | None:
-    """Return the texts that are not None as one paragraph; None if there are none."""
-    present = tuple(text for text in texts if text is not None)
-    if not present:
-        return None
-    return Text.of("lines", lines=present)
-
-
 def sentences(*texts: Text | None) -> Text | None:
     """Return the texts that are not None, separated by spaces; None if there are none."""
     paragraph = None

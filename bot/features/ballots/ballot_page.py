@@ -11,7 +11,7 @@ from bot.features.assembly.counting.rules import is_unsettled, may_have_next_rou
 from bot.features.assembly.models import AbsenteeVote, Ballot, BallotBox, Meeting, MeetingStage
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import body_name, covering_text, lines
+from bot.features.assembly.views import body_name, covering_text
 from bot.features.ballots import question_heading, status_and_terms
 from bot.features.ballots.callbacks import EnterVote
 from bot.features.ballots.links import (
@@ -56,6 +56,7 @@ from bot.framework.screen import (
     Text,
     by_channel,
     joined,
+    lines,
     screen,
 )
 

@@ -5,13 +5,12 @@ from __future__ import annotations
 from bot.features.assembly.counting.tracking_codes import find_tracking_code, looks_like_only_a_code
 from bot.features.assembly.models import Ballot
 from bot.features.assembly.operations.ballots import check_may_be_shown, count
-from bot.features.assembly.views import lines
 from bot.features.ballots import status_and_terms
 from bot.features.ballots.links import card_button
 from bot.framework.feature import FreeMessage
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
-from bot.framework.screen import Marker, Screen, Text, screen
+from bot.framework.screen import Marker, Screen, Text, lines, screen
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
 

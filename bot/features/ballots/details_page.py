@@ -25,7 +25,7 @@ from bot.features.assembly.operations.ballots import get_body_terms, get_summary
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.operations.votes import load_own_box
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import altered_callout, body_name, lines
+from bot.features.assembly.views import altered_callout, body_name
 from bot.features.ballots import (
     downloads,
     question_heading,
@@ -60,6 +60,7 @@ from bot.framework.screen import (
     Text,
     TextInput,
     Value,
+    lines,
     screen,
 )
 from bot.lib.batches import BATCH_SIZE, load_by_position

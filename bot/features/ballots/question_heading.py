@@ -10,7 +10,7 @@ from bot.features.assembly.ballot_words import show_question, show_title, show_t
 from bot.features.assembly.counting.majorities import needs_more_than_simple_majority
 from bot.features.assembly.models import Ballot, Meeting, Option, Procedure
 from bot.features.assembly.operations.absentee import shorten
-from bot.features.assembly.views import covering_text, lines
+from bot.features.assembly.views import covering_text
 from bot.features.ballots import status_and_terms
 from bot.features.ballots.callbacks import ShowResolutions
 from bot.features.ballots.links import (
@@ -47,6 +47,7 @@ from bot.framework.screen import (
     Value,
     by_channel,
     joined,
+    lines,
     screen,
 )
 
@@ -111,7 +112,7 @@ def list_remarks(ballot: Ballot) -> list[Text]:
     return remarks
 
 
-def summary(ballot: Ballot) -> Text | None:
+def summary(ballot: Ballot) -> Text:
     return lines(*list_remarks(ballot))
 
 
@@ -233,9 +234,8 @@ def _fold(meeting: Meeting, ballot: Ballot, roll: RollNotes) -> Block | None:
         if option.hint and not option.typed_resolution:
             hint = status_and_terms.describe_option(option)
             hints.append(Text.of("ballot-captioned", caption=show_title(option), text=hint))
-    paragraphs.append(lines(*hints))
-    if any(paragraphs):
-        return Folded(*paragraphs, roll.terms)
+    if hints or any(paragraphs):
+        return Folded(*paragraphs, lines(*hints), roll.terms)
     if always_states_rules(meeting, ballot) or needs_more_than_simple_majority(ballot.terms):
         return roll.terms
     return None

@@ -17,7 +17,7 @@ from bot.features.assembly.models import (
     Outcome,
 )
 from bot.features.assembly.operations.ballots import check_may_be_shown, get_summary
-from bot.features.assembly.views import altered_callout, lines, sentences
+from bot.features.assembly.views import altered_callout, sentences
 from bot.features.ballots import question_heading, status_and_terms, verdict_and_bars
 from bot.features.ballots.callbacks import ShowBallotVotes
 from bot.features.ballots.links import card_button, details_button
@@ -46,6 +46,7 @@ from bot.framework.screen import (
     Text,
     Value,
     joined,
+    lines,
     screen,
 )
 from bot.lib.batches import load_by_position

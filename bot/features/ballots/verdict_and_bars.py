@@ -22,7 +22,7 @@ from bot.features.assembly.models import (
     Threshold,
     Verdict,
 )
-from bot.features.assembly.views import altered_callout, join_texts, lines, sentences
+from bot.features.assembly.views import altered_callout, join_texts, sentences
 from bot.features.ballots import question_heading, status_and_terms
 from bot.features.decisions.wording import voted_resolution
 from bot.framework.screen import (
@@ -37,6 +37,7 @@ from bot.framework.screen import (
     Text,
     by_channel,
     joined,
+    lines,
 )
 
 MAX_RESULT_OPTIONS = 7

@@ -8,7 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.models import Ballot, BallotBox, BallotKind, Meeting
 from bot.features.assembly.operations import votes
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import lines, show_meeting
+from bot.features.assembly.views import show_meeting
 from bot.features.ballots import question_heading, status_and_terms, voting_section
 from bot.features.ballots.callbacks import Choose, TakeBackVote
 from bot.features.ballots.links import compare_button, details_button, reading_row
@@ -35,6 +35,7 @@ from bot.framework.screen import (
     Screen,
     Text,
     by_channel,
+    lines,
     screen,
 )
 

@@ -20,7 +20,6 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.corrections import changing_facts
-from bot.features.assembly.views import lines
 from bot.features.ballots import (
     ballot_page,
     question_heading,
@@ -63,6 +62,7 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
+    lines,
     screen,
 )
 from bot.lib.refusal import Refusal, require_target

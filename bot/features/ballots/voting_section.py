@@ -9,7 +9,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Ballot, BallotBox, Meeting, Vote, VoteSource
 from bot.features.assembly.operations import votes
-from bot.features.assembly.views import covering_text, lines, sentences
+from bot.features.assembly.views import covering_text, sentences
 from bot.features.ballots import question_heading, status_and_terms
 from bot.features.ballots.callbacks import Choose, ReplaceVote
 from bot.features.ballots.links import details_button
@@ -40,6 +40,7 @@ from bot.framework.screen import (
     Text,
     Value,
     by_channel,
+    lines,
     screen,
 )
 
@@ -151,7 +152,7 @@ def code_line(vote: Vote) -> Text:
     return Text.of("ballot-code-line", code=vote.tracking_code)
 
 
-def _describe_receipt(request: Request, ballot: Ballot, vote: Vote, name: str) -> Text | None:
+def _describe_receipt(request: Request, ballot: Ballot, vote: Vote, name: str) -> Text:
     on_page = Text.of(
         "ballot-panel-receipt",
         source=vote.source.value,

@@ -20,7 +20,6 @@ from bot.features.announcements.models import Announcement
 from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meeting, MeetingStage
 from bot.features.assembly.operations import ballots
-from bot.features.assembly.views import lines
 from bot.features.ballots.status_and_terms import round_note
 from bot.features.groups.models import GroupChat
 from bot.features.meetings.attendance.quorum import quorum_sentence
@@ -56,6 +55,7 @@ from bot.framework.screen import (
     Text,
     Value,
     describe_rest,
+    lines,
     screen,
 )
 from bot.lib.parsing.text import shorten
@@ -126,8 +126,8 @@ def _with_public_options(record: WithOptions) -> WithOptions:
     return replace(record, options=options)
 
 
-def _numbered(titles: Sequence[str | Text]) -> Text | None:
-    """Return the first MAX_LINES titles as a numbered list; None if there are none."""
+def _numbered(titles: Sequence[str | Text]) -> Text:
+    """Return the first MAX_LINES titles as a numbered list."""
     entries = []
     for number, title in enumerate(titles[:MAX_LINES], 1):
         entries.append(Text.of("group-numbered", number=number, text=title))
@@ -343,7 +343,7 @@ def milestone_news(context: Context, news: News) -> Screen:
     return screen(*blocks, buttons=[button]).marked(Marker.MILESTONE)
 
 
-def _describe_milestone(context: Context, event: Event, item: ActionItem) -> Text | None:
+def _describe_milestone(context: Context, event: Event, item: ActionItem) -> Text:
     """Return a milestone's project, and its near or new date, or its result if it is reached."""
     project = None
     if item.project:

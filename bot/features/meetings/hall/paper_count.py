@@ -10,7 +10,6 @@ from bot.features.assembly.callbacks import EnterPaperCount
 from bot.features.assembly.models import Ballot, PaperCount
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.corrections import changing_facts
-from bot.features.assembly.views import lines
 from bot.features.ballots.status_and_terms import choice_text, key_text
 from bot.features.meetings.agenda import services
 from bot.features.meetings.agenda.item_state import is_on_web
@@ -33,7 +32,7 @@ from bot.framework.forms.reviews import Review
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Marker, Screen, Text
+from bot.framework.screen import Marker, Screen, Text, lines
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, paragraph_parser
 from bot.lib.refusal import Refusal
 
