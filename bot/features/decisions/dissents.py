@@ -187,6 +187,65 @@ def _announce(
     )
 
 
+def _find_changeable(
+    request: Request, subject: Ballot | AgendaItem, organisation_id: int
+) -> Dissent | None:
+    """Return an organisation's dissent, if it has one, after checking that the user may change it.
+
+    Raises:
+        Refusal: If the organisation wrote it itself, and the user is neither its author nor a
+            colleague who may change it.
+    """
+    dissent = _find_dissent(request, subject, organisation_id)
+    if dissent is None or not dissent.is_written_by_another(request.actor.id):
+        return dissent
+    if isinstance(subject, Ballot):
+        _check_has_own_vote(request, subject, dissent)
+    else:
+        _check_was_listed(request, dissent)
+    return dissent
+
+
+def _check_has_own_vote(request: Request, ballot: Ballot, dissent: Dissent) -> None:
+    """Refuse unless the user could cast the organisation's own vote and is not staff.
+
+    So staff cannot remove a dissent, even by listing themselves or somebody new.
+    """
+    box = request.store.votes.load_part(ballot.id, [dissent.organisation_id], request.actor.id)
+    [entry] = box.roll
+    is_colleague = find_source(request, ballot, box, entry) is VoteSource.OWN
+    if not is_colleague or is_staff_in(request, ballot, request.actor.id):
+        raise Refusal("dissent-is-own", name=dissent.organisation)
+
+
+def _check_was_listed(request: Request, dissent: Dissent) -> None:
+    """Refuse unless the user was listed when a dissent was written, and has not been staff since.
+
+    This is the rule where there is no ballot to say whose vote would be own.
+    """
+    is_staff = request.store.votes.has_been_organiser(request.actor.id, since=dissent.at)
+    for listing in request.list_own_listings():
+        is_colleague = (
+            listing.organisation_id == dissent.organisation_id and listing.listed_at <= dissent.at
+        )
+        if is_colleague and not is_staff:
+            return
+    raise Refusal("dissent-to-item-is-own", name=dissent.organisation)
+
+
+def _prefill(request: Request, subject: Ballot | AgendaItem, acting_for: ActingFor) -> Answers:
+    dissent = _find_changeable(request, subject, acting_for.organisation_id)
+    return {"text": dissent.text} if dissent else {}
+
+
+def _withdraw(request: Request, subject: Ballot | AgendaItem, organisation_id: int) -> None:
+    if dissent := _find_changeable(request, subject, organisation_id):
+        request.store.dissents.delete(dissent)
+        redraw_business(request, subject.meeting_id)
+        about = {Subject.of(subject).type: subject.id}
+        request.audit("dissent withdrawn", **about, organisation=organisation_id)
+
+
 # To a ballot
 
 
@@ -194,30 +253,8 @@ def show_ballot(request: Request, ballot: Ballot) -> Screen:
     return _show(request, callbacks.ShowBallot(ballot.id))
 
 
-def _find_changeable(request: Request, ballot: Ballot, organisation_id: int) -> Dissent | None:
-    """Return an organisation's dissent, if it has one, after checking that the user may change it.
-
-    A dissent that the organisation wrote itself can be changed by its author, and by whoever could
-    cast the organisation's own vote and is not staff. So staff cannot remove it, even by listing
-    themselves or somebody new.
-
-    Raises:
-        Refusal: If the user may not change it.
-    """
-    dissent = _find_dissent(request, ballot, organisation_id)
-    if dissent is None or not dissent.is_written_by_another(request.actor.id):
-        return dissent
-    box = request.store.votes.load_part(ballot.id, [organisation_id], request.actor.id)
-    [entry] = box.roll
-    is_colleague = find_source(request, ballot, box, entry) is VoteSource.OWN
-    if not is_colleague or is_staff_in(request, ballot, request.actor.id):
-        raise Refusal("dissent-is-own", name=dissent.organisation)
-    return dissent
-
-
 def prefill_dissent(request: Request, ballot: Ballot, acting_for: ActingFor) -> Answers:
-    dissent = _find_changeable(request, ballot, acting_for.organisation_id)
-    return {"text": dissent.text} if dissent else {}
+    return _prefill(request, ballot, acting_for)
 
 
 def review_dissent(
@@ -250,12 +287,7 @@ def save_dissent(
 
 @routes.button(WithdrawDissent, refresh=show_ballot, acting=_ON_ROLL)
 def withdraw_dissent(request: Request, ballot: Ballot, acting_for: ActingFor) -> Screen:
-    if dissent := _find_changeable(request, ballot, acting_for.organisation_id):
-        request.store.dissents.delete(dissent)
-        redraw_business(request, ballot.meeting_id)
-        request.audit(
-            "dissent withdrawn", ballot=ballot.id, organisation=acting_for.organisation_id
-        )
+    _withdraw(request, ballot, acting_for.organisation_id)
     return show_ballot(request, ballot).prepend(Text("dissent-withdrawn"))
 
 
@@ -266,32 +298,10 @@ def show_minutes(request: Request, agenda_item: AgendaItem) -> Screen:
     return _show(request, callbacks.ShowMinutes(agenda_item.meeting_id))
 
 
-def _find_changeable_on_item(
-    request: Request, item: AgendaItem, organisation_id: int
-) -> Dissent | None:
-    """Do what `_find_changeable` does, where there is no ballot to say whose vote would be own.
-
-    Apart from its author, a dissent can be changed by those who were listed when it was written,
-    unless they have been staff since.
-    """
-    dissent = _find_dissent(request, item, organisation_id)
-    if dissent is None or not dissent.is_written_by_another(request.actor.id):
-        return dissent
-    is_staff = request.store.votes.has_been_organiser(request.actor.id, since=dissent.at)
-    for listing in request.list_own_listings():
-        is_colleague = (
-            listing.organisation_id == organisation_id and listing.listed_at <= dissent.at
-        )
-        if is_colleague and not is_staff:
-            return dissent
-    raise Refusal("dissent-to-item-is-own", name=dissent.organisation)
-
-
 def prefill_item_dissent(
     request: Request, agenda_item: AgendaItem, acting_for: ActingFor
 ) -> Answers:
-    dissent = _find_changeable_on_item(request, agenda_item, acting_for.organisation_id)
-    return {"text": dissent.text} if dissent else {}
+    return _prefill(request, agenda_item, acting_for)
 
 
 def review_item_dissent(
@@ -312,7 +322,7 @@ def save_item_dissent(
     request: Request, agenda_item: AgendaItem, acting_for: ActingFor, answers: Answers
 ) -> Screen:
     organisation_id = acting_for.organisation_id
-    _find_changeable_on_item(request, agenda_item, organisation_id)
+    _find_changeable(request, agenda_item, organisation_id)
     dissent = replace(_new_dissent(request, acting_for, answers), agenda_item_id=agenda_item.id)
     request.store.dissents.save(dissent)
     redraw_business(request, agenda_item.meeting_id)
@@ -325,11 +335,7 @@ def save_item_dissent(
 def withdraw_item_dissent(
     request: Request, agenda_item: AgendaItem, acting_for: ActingFor
 ) -> Screen:
-    organisation_id = acting_for.organisation_id
-    if dissent := _find_changeable_on_item(request, agenda_item, organisation_id):
-        request.store.dissents.delete(dissent)
-        redraw_business(request, agenda_item.meeting_id)
-        request.audit("dissent withdrawn", agenda_item=agenda_item.id, organisation=organisation_id)
+    _withdraw(request, agenda_item, acting_for.organisation_id)
     return show_minutes(request, agenda_item).prepend(Text("dissent-withdrawn"))
 
 
