@@ -273,7 +273,7 @@ def describe_open_questions(context: Context, awaited: Sequence[Response]) -> Te
             context.store.votes.list_awaited_ballot_ids(vote_id, response.organisation_id)
         )
     ballots = context.store.ballots.list_for_meeting(vote_id)
-    if all(ballot.id in open_ids or ballot.cancel_reason for ballot in ballots):
+    if all(ballot.id in open_ids for ballot in filter_standing(ballots)):
         return None
     questions = []
     for number, ballot in enumerate(ballots, 1):

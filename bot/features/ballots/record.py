@@ -8,7 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     show_wording,
 )
-from bot.features.assembly.models import Ballot, Meeting, select_voter_ids
+from bot.features.assembly.models import Ballot, Meeting, filter_standing, select_voter_ids
 from bot.features.assembly.operations import absentee, ballots
 from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.assembly.policies import PART_POLICY, limiting_guest_id
@@ -93,7 +93,7 @@ def _update_or_cancel(request: Request, meeting: Meeting, lost: Ballot, reason: 
     A vote that has been counted is never cancelled here, so that it keeps its minutes.
     """
     questions = request.store.ballots.list_for_meeting(meeting.id)
-    if all(ballot.cancel_reason for ballot in questions) and not meeting.closed_at:
+    if not filter_standing(questions) and not meeting.closed_at:
         editing.cancel_record(request, meeting, reason or str(questions[-1].cancel_reason))
     else:
         _update_absentee_vote(request, meeting)

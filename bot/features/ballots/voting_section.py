@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.majorities import quorum_needed
-from bot.features.assembly.models import Ballot, BallotBox, Meeting, Vote, VoteSource
+from bot.features.assembly.models import Ballot, BallotBox, Meeting, Vote, VoteSource, filter_open
 from bot.features.assembly.operations import votes
 from bot.features.assembly.views import covering_text, sentences
 from bot.features.ballots import question_heading, status_and_terms
@@ -193,7 +193,7 @@ def _offer_next_question(request: Request, vote: Meeting, voter: Voter) -> Callo
     if not awaited_ids:
         return None
     ballots = request.store.ballots.list_for_meeting(vote.id)
-    remaining = [ballot for ballot in ballots if ballot.is_open and ballot.id in awaited_ids]
+    remaining = [ballot for ballot in filter_open(ballots) if ballot.id in awaited_ids]
     if not remaining:
         return None
     go_on = Button(Text("ballot-next-question"), callbacks.ShowBallot(remaining[0].id))

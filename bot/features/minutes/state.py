@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.features.assembly.models import Ballot, Meeting, MeetingStage, Verdict
+from bot.features.assembly.models import Ballot, Meeting, MeetingStage, Verdict, filter_open
 from bot.features.assembly.operations.roll import list_roll
 from bot.features.minutes.content import compose, list_results
 from bot.features.minutes.differences import list_differences
@@ -44,10 +44,7 @@ class MinutesState:
 
     @property
     def open_ballot(self) -> Ballot | None:
-        for ballot in self.ballots:
-            if ballot.is_open:
-                return ballot
-        return None
+        return next(iter(filter_open(self.ballots)), None)
 
     @property
     def is_all_final(self) -> bool:
@@ -151,7 +148,7 @@ def _compare(
     current = compose(context, meeting, issued, results=results, seats=list_roll(context, meeting))
     topics = list_differences(context, issued, current)
     ballots = context.store.ballots.list_for_meeting(meeting.id)
-    if any(ballot.is_open for ballot in ballots) and Topic.RESULTS not in topics:
+    if filter_open(ballots) and Topic.RESULTS not in topics:
         topics += (Topic.RESULTS,)  # no edition is issued while a ballot is open
     return topics
 

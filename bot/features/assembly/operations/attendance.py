@@ -5,7 +5,14 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from bot.features.assembly.models import Ballot, Meeting, MeetingFormat, Seat, filter_open
+from bot.features.assembly.models import (
+    Ballot,
+    Meeting,
+    MeetingFormat,
+    Seat,
+    filter_open,
+    filter_standing,
+)
 from bot.features.assembly.operations import ballots, integrity
 from bot.features.assembly.operations.cards import redraw_attendance
 from bot.features.assembly.operations.hall_numbers import fix_numbers
@@ -85,10 +92,10 @@ def remove_attendance(context: Context, meeting: Meeting, seats: Sequence[Seat])
         for seat in seats:
             if seat.votes:
                 raise Refusal("attendance-is-final", name=seat.name)
-    for ballot in store.ballots.list_for_meeting(meeting.id):
+    for ballot in filter_standing(store.ballots.list_for_meeting(meeting.id)):
         box = store.votes.load_box(ballot)
         present = [entry for entry in box.roll if entry.is_present and entry.organisation_id in ids]
-        if ballot.cancel_reason or not present:
+        if not present:
             continue
         for entry in present:
             if ballot.final_at:

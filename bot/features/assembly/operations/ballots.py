@@ -23,6 +23,7 @@ from bot.features.assembly.models import (
     Outcome,
     Procedure,
     VotingTerms,
+    filter_standing,
 )
 from bot.features.assembly.operations import integrity, times
 from bot.features.assembly.operations.cards import redraw_business
@@ -59,7 +60,7 @@ def get_summary(context: Context, ballot: Ballot) -> CountSummary:
 
 def list_counted(ballots: Sequence[Ballot]) -> list[Ballot]:
     """Return those that were counted and not cancelled, in the order of their counts."""
-    counted = [ballot for ballot in ballots if ballot.closed_at and not ballot.cancel_reason]
+    counted = [ballot for ballot in filter_standing(ballots) if ballot.closed_at]
     return sorted(counted, key=lambda ballot: (ballot.closed_at, ballot.id))
 
 

@@ -265,7 +265,7 @@ def item_aside(request: Request, state: ItemState, *more: Block) -> Aside:
 def _last_result(request: Request, state: ItemState) -> list[Block]:
     """Return the result of the ballot that was counted last; nothing while another is open."""
     counted = list_counted(state.ballots)
-    if not counted or any(ballot.is_open for ballot in state.ballots):
+    if not counted or filter_open(state.ballots):
         return []
     last = counted[-1]
     verdict, numbers = worded_result(last, count(request, last))

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingStage
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingStage, filter_standing
 from bot.features.assembly.operations.agenda import find_current, list_considered_ids
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import name_meeting
@@ -108,8 +108,8 @@ def _find_last_ballots(request: Request, meeting: Meeting) -> dict[int, Ballot]:
     if request.actor.link_subject:
         return {}
     last_ballots = {}
-    for ballot in request.store.ballots.list_for_meeting(meeting.id):
-        if not (ballot.cancel_reason or ballot.is_procedural):
+    for ballot in filter_standing(request.store.ballots.list_for_meeting(meeting.id)):
+        if not ballot.is_procedural:
             last_ballots[ballot.agenda_item_id] = ballot
     return last_ballots
 

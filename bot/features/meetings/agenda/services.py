@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingStage
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingStage, filter_standing
 from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.assembly.operations.times import record_business
@@ -112,7 +112,7 @@ def save_edit(request: Request, item: AgendaItem, answers: Answers) -> None:
     ):
         edited = replace(edited, is_reached=True)
     ballots = list_ballots(request, item)
-    was_voted_on = any(ballot.opened_at and not ballot.cancel_reason for ballot in ballots)
+    was_voted_on = any(ballot.opened_at for ballot in filter_standing(ballots))
     if was_voted_on and not edited.is_reached:
         raise Refusal("item-was-voted-on")
     with changing_facts(request, meeting):
