@@ -232,8 +232,13 @@ def name_person(context: Context, person_id: int) -> Participant:
 
 def list_results(context: Context, meeting: Meeting) -> list[Result]:
     """Return the counted ballots as they stand, by agenda item, without their voters."""
+    return [_to_result(context, ballot) for ballot in list_minuted_ballots(context, meeting)]
+
+
+def list_minuted_ballots(context: Context, meeting: Meeting) -> list[Ballot]:
+    """Return the ballots that minutes print: those counted, even if cancelled since."""
     ballots = context.store.ballots.list_for_meeting(meeting.id)
-    return [_to_result(context, ballot) for ballot in ballots if ballot.verdict]
+    return [ballot for ballot in ballots if ballot.verdict]
 
 
 def list_dissents(context: Context, meeting_id: int, content: Content) -> list[Dissent]:
@@ -277,8 +282,8 @@ def fingerprint(content: Content, dissents: Sequence[Dissent]) -> int:
 
 
 def _load_counted(context: Context, meeting: Meeting) -> list[tuple[Ballot, BallotBox]]:
-    ballots = context.store.ballots.list_for_meeting(meeting.id)
-    return [(ballot, context.store.votes.load_box(ballot)) for ballot in ballots if ballot.verdict]
+    ballots = list_minuted_ballots(context, meeting)
+    return [(ballot, context.store.votes.load_box(ballot)) for ballot in ballots]
 
 
 def _with_voters(result: Result, box: BallotBox) -> Result:

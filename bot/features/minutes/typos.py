@@ -13,6 +13,7 @@ from bot.features.assembly.models import AgendaItem, Ballot, Bilingual, Meeting,
 from bot.features.assembly.operations import absentee, ballots
 from bot.features.ballots.resolutions import is_same_title
 from bot.features.decisions.typed import save_item
+from bot.features.minutes.content import list_minuted_ballots
 from bot.framework.request import Context
 
 T = TypeVar("T", Meeting, AgendaItem, Seat)
@@ -51,11 +52,6 @@ def _mend_record(record: T, wrong: str, right: str) -> T:
     return replace(record, **changes)
 
 
-def _list_counted(context: Context, meeting: Meeting) -> list[Ballot]:
-    all_ballots = context.store.ballots.list_for_meeting(meeting.id)
-    return [ballot for ballot in all_ballots if ballot.verdict]
-
-
 def _list_winners(context: Context, ballot: Ballot) -> tuple[Option, ...]:
     return winning_options(ballot, ballots.count(context, ballot))
 
@@ -78,7 +74,7 @@ def list_matches(context: Context, meeting: Meeting, wrong: str, right: str = ""
     texts: list[str] = []
     for record in records:
         texts += _list_fields(record).values()
-    for ballot in _list_counted(context, meeting):
+    for ballot in list_minuted_ballots(context, meeting):
         texts.append(ballot.words_to_reuse)
         texts += ballot.option_titles
         texts += _list_resolutions(ballot, _list_winners(context, ballot))
@@ -103,7 +99,7 @@ def list_mended_ballots(context: Context, meeting: Meeting, wrong: str, right: s
     """Return the counted ballots that have `wrong`, as `mend` would save them."""
     fix = partial(_replace_words, wrong, right)
     mended = []
-    for ballot in _list_counted(context, meeting):
+    for ballot in list_minuted_ballots(context, meeting):
         wording = ballot.words_to_reuse
         winners = _list_winners(context, ballot)
         changes = []
