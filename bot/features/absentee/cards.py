@@ -73,7 +73,7 @@ def _part_for_ballot(request: Request, vote: AbsenteeVote) -> Screen:
 
 
 def _is_open(request: Request, vote: AbsenteeVote) -> bool:
-    return vote.stage(request.now) is MeetingStage.RUNNING and not vote.cancel_reason
+    return vote.stage(request.now) is MeetingStage.RUNNING
 
 
 def _describe_delivery(request: Request, vote_card: Screen) -> list[Block]:

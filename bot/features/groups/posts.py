@@ -185,7 +185,7 @@ def _new_meeting_date(context: Context, meeting: Meeting) -> Screen | None:
 
 
 def _new_vote_deadline(context: Context, vote: AbsenteeVote) -> Screen | None:
-    if vote.cancel_reason or not absentee_views.list_standing(vote):
+    if not absentee_views.list_standing(vote):  # as after its cancellation
         return None
     news = Text.of("group-new-vote-deadline", at=Deadline(vote.ends_at))
     return _new_date_post(context, vote, news, _vote_title(vote))
@@ -206,7 +206,7 @@ def _vote_title(vote: AbsenteeVote) -> Value:
 
 def _vote_card(context: Context, vote: AbsenteeVote) -> Screen | None:
     standing = absentee_views.list_standing(vote)
-    if vote.cancel_reason or not standing:
+    if not standing:  # as after its cancellation
         return None
 
     questions: list[str | Text] = []
