@@ -56,7 +56,7 @@ def list_choices(context: Context, item: InboxItem) -> list[FilingChoice]:
     return choices
 
 
-def _find_filing(context: Context, subject: Subject) -> tuple[Any, Filing[Any]] | None:
+def find_filing(context: Context, subject: Subject) -> tuple[Any, Filing[Any]] | None:
     """Return a record and the way to file under it; None if it is gone or takes nothing."""
     record_type = context.app.features.record_types.get(subject.type)
     if record_type is None or record_type.responding.filing is None:
@@ -71,7 +71,7 @@ def find_guest_options(context: Context, item: InboxItem) -> Options | None:
     """Return the buttons that enter the sender's answer as a guest of the item's subject."""
     if item.subject is None or not item.message_count:
         return None
-    found = _find_filing(context, item.subject)
+    found = find_filing(context, item.subject)
     if found is None:
         return None
     record, filing = found
@@ -106,7 +106,7 @@ def _choices_for(
 
     An organisation is left out if it was not asked, or has itself answered since the item came.
     """
-    found = _find_filing(context, subject)
+    found = find_filing(context, subject)
     if found is None:
         return []
     record, filing = found

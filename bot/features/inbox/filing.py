@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import Any, NamedTuple
 
 from bot.features.inbox.callbacks import ChoiceKey
-from bot.features.inbox.choices import FilingChoice
+from bot.features.inbox.choices import FilingChoice, find_filing
 from bot.features.inbox.models import InboxItem
 from bot.framework.records import access, editing, responses
 from bot.framework.records.declaration import type_of
@@ -49,10 +49,10 @@ def list_replaced_answer(context: Context, choice: ChoiceKey) -> list[object]:
     organisation_id = int(found[3])
 
     def load() -> list[object]:
-        record = _find(context, subject)
-        filing = record and type_of(context, subject).responding.filing
-        if not (record and filing):
+        target = find_filing(context, subject)
+        if target is None:
             return []
+        record, filing = target
         answer = _read_answer(
             context, filing.find_request(context, record) or record, organisation_id
         )

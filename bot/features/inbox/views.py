@@ -120,17 +120,18 @@ def sender(item: InboxItem) -> Text:
         name=person_name(item.name),
         organisation=item.organisation or Text("inbox-no-organisation"),
     )
-    if item.is_unverified:
-        return Text.of("inbox-sender-unverified", sender=text)
-    return text
+    return _mark_if_unverified(item, text)
 
 
 def sender_name(item: InboxItem) -> Value:
     """Name the sender without their organisation, for a line of a chat's list."""
-    name = person_name(item.name or item.organisation)
+    return _mark_if_unverified(item, person_name(item.name or item.organisation))
+
+
+def _mark_if_unverified(item: InboxItem, name: str | Text) -> Text:
     if item.is_unverified:
         return Text.of("inbox-sender-unverified", sender=name)
-    return name
+    return Text.of("as-is", text=name)
 
 
 def status(item: InboxItem) -> Status:
