@@ -55,10 +55,14 @@ def result_blocks(ballot: Ballot, outcome: Outcome) -> list[Block]:
     """Return the verdict, bars and numbers, for a message or a hall's screen with the question."""
     blocks: list[Block] = [verdict_callout(ballot, outcome), *bar_blocks(ballot, outcome)]
     numbers = [_describe_turnout(ballot, outcome), *list_turnout_notes(ballot, outcome)]
-    if ballot.file_sha256:
-        numbers.append(Text.of("result-check-code", code=check_code(ballot.file_sha256)))
-    blocks.append(Text.of("lines", lines=tuple(numbers)))
+    blocks.append(lines(*numbers, _describe_check_code(ballot)))
     return blocks
+
+
+def _describe_check_code(ballot: Ballot) -> Text | None:
+    if not ballot.file_sha256:
+        return None
+    return Text.of("result-check-code", code=check_code(ballot.file_sha256))
 
 
 def count_towards_quorum(outcome: Outcome) -> int:
@@ -123,10 +127,7 @@ def chat_numbers(ballot: Ballot, outcome: Outcome, *, if_final: Text | None = No
     numbers = lines(
         _describe_turnout(ballot, outcome), *list_turnout_notes(ballot, outcome), *explanations
     )
-    code = None
-    if ballot.file_sha256:
-        code = Text.of("result-check-code", code=check_code(ballot.file_sha256))
-    force = lines(_describe_force(ballot, outcome) or if_final, code)
+    force = lines(_describe_force(ballot, outcome) or if_final, _describe_check_code(ballot))
     return ChatOnly(*blocks, numbers, force)
 
 
@@ -327,7 +328,7 @@ def _votes_bar(ballot: Ballot, outcome: Outcome, key: str, *, is_first: bool) ->
 def _place_bar(ballot: Ballot, outcome: Outcome, key: str) -> Figure:
     """Return an option's place. Its bar is the share of the other options that are below it."""
     place = _find_place(outcome, key)
-    same_place = next(keys for keys in outcome.order if key in keys)
+    same_place = outcome.order[_find_tier(outcome, key)]
     options_below = len(ballot.options) - (place - 1) - len(same_place)
     return Figure(
         status_and_terms.key_text(ballot, key),
@@ -339,8 +340,12 @@ def _place_bar(ballot: Ballot, outcome: Outcome, key: str) -> Figure:
 
 
 def _find_place(outcome: Outcome, key: str) -> int:
-    index = next(index for index, keys in enumerate(outcome.order) if key in keys)
-    return sum(len(keys) for keys in outcome.order[:index]) + 1
+    return sum(len(keys) for keys in outcome.order[: _find_tier(outcome, key)]) + 1
+
+
+def _find_tier(outcome: Outcome, key: str) -> int:
+    """Return the index in `Outcome.order` of the equally ranked options that include this one."""
+    return next(index for index, keys in enumerate(outcome.order) if key in keys)
 
 
 def _choose_bar_tone(outcome: Outcome, key: str) -> StatusTone:
