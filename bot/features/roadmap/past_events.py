@@ -32,10 +32,10 @@ def is_general_meeting(context: Context, meeting: Meeting) -> bool:
 
 def list_general_meetings(context: Context) -> list[Meeting]:
     """Return the general meetings, held or called, that are not cancelled."""
-    assembly_ids = {body.id for body in context.store.bodies.list_all() if body.is_assembly}
+    bodies = context.store.bodies.load_by_id()
     meetings = []
     for meeting in context.store.meetings.list_all(is_remote=False):
-        if meeting.body_id in assembly_ids and not meeting.cancel_reason:
+        if bodies[meeting.body_id].is_assembly and not meeting.cancel_reason:
             meetings.append(meeting)
     return meetings
 

@@ -28,10 +28,11 @@ def review_item(request: Request, answers: Answers) -> Review:
     if forms.is_list(answers):
         return _review_rows(request, answers[forms.TEXT])
     item = forms.from_answers(request, answers)
-    owner_ids = [item.organisation_id] if item.organisation_id else []
+    owner_ids = []
     quoted_keys = [forms.TEXT, forms.DUE, forms.RESULT]
-    if item.organisation_id:  # the name says that the owner is an organisation or a person
-        quoted_keys.append(forms.ASSIGNEE)
+    if item.organisation_id:
+        owner_ids.append(item.organisation_id)
+        quoted_keys.append(forms.ASSIGNEE)  # the name says that it is an organisation or a person
     return Review(
         Text.of("roadmap-item-review", text=item.text),
         cards=commonest_notice,
