@@ -311,6 +311,12 @@ def _open(request: Request, hall: Hall) -> Hall:
     return load_hall(request, hall.meeting, ballot)
 
 
+def _open_if_prepared(request: Request, hall: Hall) -> Hall:
+    if hall.ballot.opened_at:
+        return hall
+    return _open(request, hall)
+
+
 def open_for_totals(request: Request, ballot: Ballot) -> Ballot:
     """Open a show of hands if it is only prepared, as its first hand would."""
     if ballot.opened_at:
@@ -329,16 +335,14 @@ def enter_hand(
     """Tick or untick one mark for the organisation whose id is `voter`."""
     hall = _load(request, ballot)
     _check_mark(ballot, mark)
-    if not ballot.opened_at:
-        hall = _open(request, hall)
+    hall = _open_if_prepared(request, hall)
     if mark == rules.ABSENT:
         votes.mark_absent(request, hall.ballot, voter)
         return _show_after_hand(request, ballot)
 
-    vote = hall.box.votes.get(voter)
     if hall.box.has_pressed(voter):
         raise Refusal("hall-has-pressed")
-    old_choice = vote.choice if vote else None
+    old_choice = hall.get_choice(hall.box.get_voter(voter))
     choice = rules.apply_mark(ballot, old_choice, mark, is_ticked=bool(is_ticked))
     votes.enter_hands(request, hall.ballot, {voter: choice})
     return _show_after_hand(request, ballot)
@@ -400,8 +404,7 @@ def enter_selected_hands(request: Request, ballot: Ballot, mark: HandMark) -> Sc
         return show_voters(request, ballot).with_toast(Text("hall-nobody-selected"))
     try:
         with request.savepoint(), changing_facts(request, ballot):
-            if not ballot.opened_at:
-                hall = _open(request, hall)
+            hall = _open_if_prepared(request, hall)
             ballot = _write_selected(request, hall, mark)
     except UnconfirmedError as error:  # it would leave the record impossible
         save_selection(request, ballot, Selection(silent=hall.selection.silent))
