@@ -1,4 +1,4 @@
--- All changes of release 1.4, by subject. It may be edited until that release; see docs/contributing/changing-the-schema.md.
+-- All changes of release 1.4, by subject. Change only its comments; see docs/contributing/changing-the-schema.md.
 
 -- =============================================================================
 -- The annual report is gone

@@ -127,7 +127,7 @@ def test_adopted_database_has_all_its_rows_and_the_schema_of_a_new_one(
     after = read_rows(settings)
     for table in ("journal", "jobs"):
         assert after[table] == before[table], table
-    del before["annual_report_texts"]  # the table is dropped
+    before.pop("annual_report_texts", None)  # 1.4 drops the table
     for table, rows in before.items():
         assert after[table].total() >= rows.total(), table
     last_ids = dict(after["sqlite_sequence"].keys())

@@ -24,6 +24,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.counting.ballot_file import file_sha256, recount_ballot_file
 from bot.features.assembly.models import FOR, Ballot
 from bot.features.assembly.operations import integrity
+from bot.features.inbox.services import is_held
 from bot.features.meetings.hall.callbacks import CloseInHall
 from bot.features.minutes.callbacks import SignMinutes
 from bot.features.polls.callbacks import ClosePoll, ShowPollAnswers
@@ -148,8 +149,8 @@ async def test_news_that_has_not_changed_keeps_its_words_when_it_is_redrawn(upgr
 
 
 async def test_polls_keep_their_kinds(upgraded: World):
-    """The demo's poll is on dates, and the one that was added to it asks an opinion."""
-    for poll_id, button in ((1, "poll-grid"), (2, "poll-answers")):
+    for question, button in (("Когда%", "poll-grid"), ("Где обедать?", "poll-answers")):
+        [(poll_id,)] = await upgraded.rows(f"SELECT id FROM polls WHERE question LIKE '{question}'")
         await upgraded.says(SECRETARY, "/menu")
         await upgraded.all_trigger({SECRETARY: callbacks.ShowPoll(poll_id)})
         assert ru(button) in upgraded.labels(SECRETARY)
@@ -159,7 +160,7 @@ async def test_poll_that_hid_names_goes_on_as_an_anonymous_one(upgraded: World, 
     if release == RELEASE:
         pytest.skip("1.2.0 hid no names")
     world = upgraded
-    [(poll_id,)] = await world.rows("SELECT id FROM polls WHERE is_anonymous = 1")
+    [(poll_id,)] = await world.rows("SELECT id FROM polls WHERE question LIKE 'Где аренда%'")
     await deliver_queue(world)
     assert "Технопарк" not in await press(world, SECRETARY, ShowPollAnswers(poll_id))
     assert "Ваш ответ: Технопарк" in await press(world, CHAIR, callbacks.ShowPoll(poll_id))
@@ -180,6 +181,8 @@ async def test_closed_poll_counts_those_who_were_members_at_its_close(
     release: Path, tmp_path: Path
 ):
     """Of two that did not answer the demo's poll, one left before its close and one after."""
+    if "1.3.0" not in release.name:
+        pytest.skip("later versions store whom a poll asked at its close")
     settings, facts = install_release(release, tmp_path)
     closed_at = to_micros(facts.saved_at)
     with closing(sqlite3.connect(settings.database_path)) as old, old:
@@ -374,7 +377,7 @@ def list_buttons(request: Request) -> tuple[list[Callback], list[Callback], list
     for name, record_type in request.app.features.record_types.items():
         for record_id in range(1, MAX_RECORD_ID):
             record = record_type.load(request, record_id)
-            if record is None:
+            if record is None or is_held(record):  # an unsent message is only its writer's
                 continue
             cards += [record_type.show(record_id), ShowHistory.of(record)]
             for file in request.store.files.list_by_reference(record_type.files(record)):

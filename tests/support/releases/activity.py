@@ -32,7 +32,7 @@ from bot.features.polls.callbacks import AnswerPoll
 from bot.features.roadmap.callbacks import MarkReached, NewRoadmapItem
 from bot.framework.callbacks import Callback
 from bot.framework.forms import engine
-from bot.framework.forms.questions import NOW, YES, to_picked
+from bot.framework.forms.questions import MOVE_REASON, NOW, YES, to_picked
 from bot.framework.forms.services import submit_draft
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.request import Request
@@ -229,6 +229,9 @@ class Activity:
         paper = await self._put_to_vote(first_item, "Утвердить смету", "paper")
         count = PaperCount(issued=6, invalid=1, totals={FOR: 4, AGAINST: 1})
         await as_person(self.world, SECRETARY, lambda r: votes.enter_paper_count(r, paper, count))
+        hands = await self._put_to_vote(first_item, "Утвердить смету", "open")
+        totals = PaperCount(issued=6, invalid=0, totals={FOR: 5, AGAINST: 1})
+        await as_person(self.world, SECRETARY, lambda r: votes.enter_paper_count(r, hands, totals))
         await self.submit(callbacks.NewMotion(first_item), {"text": "Продлить аренду"})
         by_hands = await self._find_latest_ballot()
         for organisation_id, mark in zip(self.member_ids[:6], cycle((FOR, AGAINST, FOR))):
@@ -282,6 +285,7 @@ class Activity:
         answers = {
             "meeting_title": title,
             "meeting_start": self._in(minutes=30),
+            "meeting_reply_by": self._in(minutes=20),
             "meeting_format": "hall",
             "meeting_place": "Технопарк, зал 2",
             "meeting_agenda": "О площадках\nРазное",
@@ -375,6 +379,8 @@ class Activity:
         await self.press(AnswerPoll(poll_id, 0, 1, 1), CHAIR)
         await self.press(AnswerPoll(poll_id, 0, 3, 1), DISSENTER)
         await self.submit(EditRecord(poll_id, "poll"), {"poll_options": "Технопарк\nУниверситет"})
+        moved = {"poll_until": self._in(days=12), MOVE_REASON: "Ответили не все"}
+        await self.submit(EditRecord(poll_id, "poll"), moved)
 
     async def _add_anonymous_poll(self) -> None:
         answers = {"poll_question": "Где аренда слишком дорога?", "poll_options": PLACES}
@@ -398,9 +404,14 @@ class Activity:
     # Unfinished work
 
     async def _leave_drafts(self) -> None:
-        """Leave an edit, a proposal and, as the open form, a new announcement with a file."""
+        """Leave a meeting that was read from a message, an edit, a proposal and an announcement.
+
+        The announcement has a file, and is the open form.
+        """
         for leave_drafts in collect("release", "leave_drafts"):
             await leave_drafts(self)
+        await self.world.says(SECOND_SECRETARY, "/menu", "Совет через две недели в 11:00 в офисе")
+        await self.world.presses_keys(SECOND_SECRETARY, "shortcut-meeting")
         await self.press(EditRecord(1, "announcement.announcement_text"), SECOND_SECRETARY)
         await self.world.says(SECOND_SECRETARY, "Исправленный текст объявления.")
         await self.press(NewLegalFormBallot(), SECOND_SECRETARY)

@@ -18,6 +18,7 @@ from bot.app.admin.startup import open_configured_database
 from bot.config.settings import Settings
 from bot.framework.i18n import Language
 from bot.lib.address import telegram_address
+from bot.lib.version import VERSION
 from bot.runtime.delivery.rate_limit import EMAILS_PER_SECOND, RateLimiter
 from bot.sandbox.demo import cluster as demo
 from bot.sandbox.demo.content import load_content
@@ -44,9 +45,17 @@ TOO_OLD = r"is older than version 1\.3\.0: first start that version \(commit 651
 SAVED_PLUGINS = set(read_owners().values())
 """The saved data have rows of these plug-ins, and are refused without them."""
 needs_saved_plugins = needs_plugins(*sorted(SAVED_PLUGINS))
-every_release = pytest.mark.parametrize(
-    "release", [pytest.param(each, id=each.name, marks=needs_saved_plugins) for each in RELEASES]
-)
+
+
+def _to_parameter(release: Path) -> object:
+    """The present version's own data need no upgrade, so they are tested only in the long run."""
+    marks = [needs_saved_plugins]
+    if release.name == VERSION:
+        marks.append(pytest.mark.nightly)
+    return pytest.param(release, id=release.name, marks=marks)
+
+
+every_release = pytest.mark.parametrize("release", list(map(_to_parameter, RELEASES)))
 
 
 @dataclass(frozen=True)
