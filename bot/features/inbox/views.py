@@ -353,18 +353,15 @@ def offer(request: Request, held: InboxItem) -> Screen:
     if parts.primary_button:
         blocks = list(parts.blocks)
         buttons = list(map(_as_job, sorted(parts.buttons, key=_place_of_job)))
-        marker = Marker.ANNOUNCEMENT
     else:
         blocks = [Text("inbox-offer"), *parts.blocks]
         buttons = [send_button(held).as_primary(), *parts.buttons]
-        marker = Marker.MESSAGE
     questions = parts.option_blocks
     if questions:
         blocks = [questions[0]]
         for question in questions[1:]:
             buttons = [*question.buttons, *buttons]
         buttons = [button.demoted() for button in buttons]
-        marker = Marker.MESSAGE
 
     task_count = count_tasks(request) if request.has_permission(Permission.READ) else 0
     if task_count:
@@ -374,7 +371,7 @@ def offer(request: Request, held: InboxItem) -> Screen:
     if task_count and not parts.blocks:
         blocks.append(Text("inbox-offer-tasks"))
     source = callbacks.SendToOrganisers(held.id)
-    return screen(*blocks, buttons=buttons, source=source).marked(marker)
+    return screen(*blocks, buttons=buttons, source=source).marked(Marker.MESSAGE)
 
 
 def receipt(request: Request, item: InboxItem) -> Screen:
