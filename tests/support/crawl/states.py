@@ -8,6 +8,7 @@ from bot.features.assembly import callbacks as assembly
 from bot.features.ballots.callbacks import ReplaceVote, ShowBallotSubject
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
+from bot.features.inbox.callbacks import FillForm
 from bot.features.meetings.agenda.callbacks import MarkNoteDecided, UndoNote
 from bot.features.meetings.attendance.callbacks import AddToCounts, SetGuestPresence, TickAttendance
 from bot.features.meetings.callbacks import NoteMessage, SendAndChangeAnswer
@@ -65,6 +66,11 @@ _MISS_VOTE = (
 )
 _ALL_ALONG = AddToCounts(RUNNING, NEIGHBOUR)
 _FIND_DRAFT = people.NewOrganisation(), "ООО «Преемник»", people.NewOrganisation()
+_READ_LETTER = (
+    assembly.CallMeeting(COUNCIL),
+    "Тема: Экспорт\nДата: через месяц в 11:00\nМесто: зал 2\nПовестка: отчёт; план. Берите папку.",
+    forms.ChooseAnswer,
+)
 
 STATES = (
     State([_REMOTE_VOTES[0], ReplaceVote(REMOTE_BALLOT, 0, 0, "for")]),
@@ -101,7 +107,7 @@ STATES = (
         )
         for id_ in (RUNNING, FOREIGN)
     ),
-    State([NoteMessage], [home.ShowMenu(), "Запись"]),
+    State([NoteMessage, FillForm], [home.ShowMenu(), "Запись"]),
     State([SendAndChangeAnswer], [Role.EMAIL_MEMBER, home.ShowMenu(), "Не приду"]),
     State([EnterSelectedHands(HALL_BALLOTS[0], "for")], [SelectVoter(HALL_BALLOTS[0], NEIGHBOUR)]),
     State([EnterOtherHands], [assembly.ShowHands(HALL_BALLOTS[0]), AskForHands]),
@@ -155,6 +161,9 @@ STATES = (
         sql="""INSERT INTO jobs (id, kind, key, due_at, not_before, state, finished_at)
             VALUES (9000, 'update poll members', '999', 0, 0, 'failed', 0)""",
     ),
+    State([forms.TakeOffer], [assembly.CallMeeting(COUNCIL), "Совет через месяц в 11:00"]),
+    State([forms.AddUnusedWords], _READ_LETTER),
+    State([forms.UseCorrection], [*_READ_LETTER, "нет, в 12:00"]),
     State([forms.RestartForm], _FIND_DRAFT),
     State([forms.RestoreDraft], [*_FIND_DRAFT, forms.LeaveForm]),
     State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
