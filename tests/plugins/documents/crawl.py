@@ -41,7 +41,10 @@ async def _add_documents(cluster: Cluster) -> None:
         await act(documents.NewDocument(), title, file, SubmitForm)
     await cluster.execute(f"UPDATE documents SET drafter_id = {OWN}")
     sent = word.word_file("ReviewedWording")
-    for name, content in (("ReviewedFile", sent), ("NextFile", word.word_file("Текст"))):
+    for name, content in (
+        ("ReviewedFile ReviewedWording", sent),
+        ("NextFile", word.word_file("Текст")),
+    ):
         file = await cluster.file(f"{name}.docx", content=content)
         await cluster.act(Role.MAIN, documents.NewVersion(2), file, "Правки", SubmitForm)
     await act(documents.NewReview(3), SubmitForm)

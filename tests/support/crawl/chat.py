@@ -9,6 +9,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import copy_context
+from copy import copy
 from dataclasses import replace
 from functools import cached_property, partial
 from itertools import chain, islice, product
@@ -427,9 +428,12 @@ class ChatCrawler:
     def _rolled_back(self) -> Iterator[None]:
         history = self._history
         task_lists = self._task_lists
+        viewports = self._cluster.dispatcher._viewports
+        pages = copy(viewports._pages)  # or a turned page would look like another text
         try:
             with self._cluster.rolled_back():
                 yield
         finally:
             self._history = history
             self._task_lists = task_lists
+            viewports._pages = pages

@@ -88,6 +88,7 @@ STATES = (
             WHERE id IN (SELECT person_id FROM organisers WHERE ended_at IS NULL)""",
     ),
     State([people.StartApplication()], sql="UPDATE cluster_settings SET requires_identifiers = 0"),
+    State([forms.ShowAnswers], [Role.OUTSIDER, forms.ResumeForm(0, "application"), "+73830007711"]),
     State([home.ChangeTimeZone(option_id("Europe/Moscow"))]),
     State([home.ShowChecklist()], sql="UPDATE listings SET ended_at = 1"),
     # Meetings, ballots and minutes
