@@ -221,9 +221,21 @@ class WebCrawler:
         return visits
 
     async def _get_form(self, role: Role, route: str, path: str) -> Visit:
-        """GET a form's page. A review rehearses its sending, of which nothing may remain."""
+        """GET a form's page. A review rehearses its sending, of which nothing may remain.
+
+        Only the draft notes which review was shown.
+        """
         visit = await self._visit(role, route, path, {})
-        assert self._changes.is_empty(), path
+        changes = self._changes.take()
+        old, new = (
+            [
+                (change.table, {**change.row, "review_digest": None, "reviewed_at": None})
+                for change in changes
+                if change.is_added == is_added
+            ]
+            for is_added in (False, True)
+        )
+        assert old == new, path
         return visit
 
     async def _press(self, role: Role, route: str, action: Callback | Command) -> Visit:
