@@ -9,6 +9,7 @@ person may have several, but only one is open in the chat and takes what they ty
 * `text_keys`: the keys of the messages that are named after a form or a question.
 * `services`: opening, answering, submitting and leaving a form.
 * `reading`: filling a draft from a whole message.
+* `corrections`: a text that is typed at the review.
 * `handlers`, `callbacks`: the buttons that all forms share.
 * `views`, `pickers`, `hour_step`: the screens of the steps in a chat.
 * `reviews`: the last screen, which a form can word with a `Review`, and the list behind "Edit".

@@ -177,7 +177,10 @@ async def ask_and_get_answers(page: WebClient, world: World) -> None:
     await page.presses(ru("form-send-figure_request"))
     for number in NUMBERS[2:]:
         await press(world, VOTER_BASE + number, GiveFigures(1, 0))
-        await world.says(VOTER_BASE + number, "9")
+        review = await world.says(VOTER_BASE + number, "9")
+        if number != NUMBERS[-1]:  # its value is known, so the form opens at the review
+            review = await world.presses(VOTER_BASE + number, "Штат")
+        assert "Штат: 9" in review
         await world.presses(VOTER_BASE + number, ru("form-send-figure_answer"))
 
 

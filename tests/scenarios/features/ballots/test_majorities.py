@@ -126,7 +126,7 @@ async def test_form_offers_neither_a_ranking_nor_most_votes(cluster: World, is_i
         [item] = await list_items(cluster, await assembly.add_meeting(cluster, "Об уставе"))
         await press(cluster, ORGANISER, callbacks.NewBallot(item.id))
         await cluster.presses_keys(ORGANISER, "ballot-kind-choice")
-        await cluster.says(ORGANISER, "Устав\nПринять\nОтклонить", "По уставу решено:")
+        await cluster.says(ORGANISER, "Устав\nПринять\nОтклонить")
     else:
         await compose_choice(cluster, "Устав", "Принять\nОтклонить")
 
@@ -159,7 +159,7 @@ async def test_ranking_is_among_the_first_choices_while_the_rules_allow_it(clust
     await press(cluster, ORGANISER, callbacks.NewAbsenteeVote())
     assert ru("ballot-kind-ranking") in cluster.labels(ORGANISER)
     await cluster.presses_keys(ORGANISER, "ballot-kind-ranking")
-    await cluster.says(ORGANISER, "Где провести форум?\nТомск\nОмск", "Место форума:")
+    await cluster.says(ORGANISER, "Где провести форум?\nТомск\nОмск")
     await cluster.presses_keys(ORGANISER, "form-send-absentee_vote")
     [ballot] = (await latest_vote(cluster)).ballots
     assert (ballot.kind, ballot.max_marks) == (BallotKind.RANKING, 2)

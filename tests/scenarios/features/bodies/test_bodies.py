@@ -97,7 +97,7 @@ async def test_meeting_called_from_the_card_invites_only_the_members(cluster: Wo
     await open_body(cluster, "Рабочая группа")
     assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
     await cluster.presses(ORGANISER, ru("body-repeat-meeting"))
-    review = await cluster.says(ORGANISER, "20 апреля 10:00", "О взносах")
+    review = await cluster.says(ORGANISER, "20 апреля 10:00")
     assert "Рабочая группа" in review
     assert "Зал 2" in review
 
