@@ -24,9 +24,12 @@ from bot.framework.screen import Button, Screen, Text, screen
 from bot.lib.parsing.datetimes import HourNeededError
 from bot.lib.parsing.text import shorten_line
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.messages import REMARK_PATTERN
+from bot.lib.vocabulary.messages import AGREEMENT_PATTERN, OBJECTION_PATTERN
 
-_LEADING_REMARKS = re.compile(rf"(?i)^(?:(?:{REMARK_PATTERN})(?:[\s,.!:—–]+|$))+")
+_ONLY_AGREEMENT = re.compile(rf"(?i)^(?:(?:{AGREEMENT_PATTERN})(?:[ ,.!]+|$))+$")
+"""Matches the whole of "Yes, send it", but nothing of "Send the report"."""
+_OBJECTION = re.compile(rf"(?i)^(?:{OBJECTION_PATTERN})(?:, |$)")
+"""Matches the start of "No, at 4 pm", but not of "No. 5 Mill Lane"."""
 _MAX_QUOTED_CHARS = 200
 
 
@@ -36,7 +39,7 @@ def ask_which_answer(request: Request, draft: Draft, typed: str) -> Screen:
     Raises:
         Refusal: If there are none, or the text only says something like "yes, send it".
     """
-    text = _LEADING_REMARKS.sub("", typed)
+    text = _ONLY_AGREEMENT.sub("", _OBJECTION.sub("", typed))
     answers = {**draft.answers, CORRECTION_KEY: text}
     draft = replace(draft, answers=answers, version=draft.version + 1)
     questions = _list_accepting(request, draft)

@@ -16,11 +16,12 @@ CLOSING_PATTERN = (
 )
 """The words that begin a signature, without the punctuation."""
 
-REMARK_PATTERN = (
+AGREEMENT_PATTERN = (
     # "Yes", "all correct", "send it", "thanks".
     r"да|ок|ага|хорошо|вс[её] (?:верно|так|правильно)|верно|отправ(?:ь|ляй)(?:те)?|отправить"
     r"|спасибо|yes|ok(?:ay)?|(?:all )?correct|looks good|send(?: it)?|go ahead|thanks|please"
-    # "No", "oh", "sorry", "better".
-    r"|нет|ой|стоп|извини(?:те)?|лучше|точнее|no|oh|oops|wait|sorry|actually|make (?:it|that)"
 )
-"""What people say to a review, alone or before a correction, without the punctuation."""
+"""What people type to a review in place of pressing its button, without the punctuation."""
+
+OBJECTION_PATTERN = "нет|ой|стоп|извини(?:те)?|точнее|no|oh|oops|wait|sorry|actually"
+"""The word before the comma in a correction such as "no, at 4 pm"."""
