@@ -172,16 +172,17 @@ async def enter_confirmation(page: WebClient, _world: World) -> None:
     await page.presses(ru("link-confirm"), participant(3).short_name)
 
 
-async def ask_and_get_answers(page: WebClient, world: World) -> None:
-    """Send the request with its defaults, which have the column ticked."""
-    await page.presses(ru("form-send-figure_request"))
-    for number in NUMBERS[2:]:
-        await press(world, VOTER_BASE + number, GiveFigures(1, 0))
-        review = await world.says(VOTER_BASE + number, "9")
-        if number != NUMBERS[-1]:  # its value is known, so the form opens at the review
-            review = await world.presses(VOTER_BASE + number, "Штат")
-        assert "Штат: 9" in review
-        await world.presses(VOTER_BASE + number, ru("form-send-figure_answer"))
+def asking_and_getting_answers(*numbers: int) -> Mend:
+    """Send the request with its defaults, which have the column ticked; these members answer."""
+
+    async def mend(page: WebClient, world: World) -> None:
+        await page.presses(ru("form-send-figure_request"))
+        for number in numbers:
+            await press(world, VOTER_BASE + number, GiveFigures(1, 0))
+            assert "Штат: 9" in await world.says(VOTER_BASE + number, "9")
+            await world.presses(VOTER_BASE + number, ru("form-send-figure_answer"))
+
+    return mend
 
 
 @dataclass(frozen=True)
@@ -266,13 +267,13 @@ CASES = {
     GapKind.TOTALS: Case(
         by_service(lambda request: add_column(request, 2)),
         "figures-ask",
-        ask_and_get_answers,
+        asking_and_getting_answers(4, 5),
         "Штат",
     ),
     GapKind.VALUES: Case(
         by_service(lambda request: add_column(request, 3)),
         "figures-ask",
-        ask_and_get_answers,
+        asking_and_getting_answers(5),
         "Штат — нет у 1 из 4",
     ),
     GapKind.CONTRACTS: Case(
