@@ -24,12 +24,12 @@ from bot.framework.screen import Button, Screen, Text, screen
 from bot.lib.parsing.datetimes import HourNeededError
 from bot.lib.parsing.text import shorten_line
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.messages import AGREEMENT_PATTERN, OBJECTION_PATTERN
+from bot.lib.vocabulary.messages import AGREEMENT_PATTERN, OBJECTION_PATTERN, PREFERENCE_PATTERN
 
 _ONLY_AGREEMENT = re.compile(rf"(?i)^(?:(?:{AGREEMENT_PATTERN})(?:[ ,.!]+|$))+$")
 """Matches the whole of "Yes, send it", but nothing of "Send the report"."""
-_OBJECTION = re.compile(rf"(?i)^(?:{OBJECTION_PATTERN})(?:, |$)")
-"""Matches the start of "No, at 4 pm", but not of "No. 5 Mill Lane"."""
+_OBJECTION = re.compile(rf"(?i)^(?:(?:{OBJECTION_PATTERN})(?:, |$))?(?:(?:{PREFERENCE_PATTERN}) )?")
+"""Matches all but the time in "No, make it 4 pm", and nothing of "No. 5 Mill Lane"."""
 _MAX_QUOTED_CHARS = 200
 
 
@@ -52,7 +52,8 @@ def ask_which_answer(request: Request, draft: Draft, typed: str) -> Screen:
     ]
     back = Button(Text("form-back"), ResumeForm(draft.subject, draft.form))
     prompt = Text.of("form-which-answer", text=shorten_line(text, _MAX_QUOTED_CHARS))
-    return screen(prompt, buttons=[*buttons, back.as_fallback()])
+    marker = services.load_route(request, draft).marker(request)
+    return screen(prompt, buttons=[*buttons, back.as_fallback()]).marked(marker)
 
 
 def use_correction(request: Request, draft: Draft, key: str) -> Screen:

@@ -25,3 +25,6 @@ AGREEMENT_PATTERN = (
 
 OBJECTION_PATTERN = "нет|ой|стоп|извини(?:те)?|точнее|no|oh|oops|wait|sorry|actually"
 """The word before the comma in a correction such as "no, at 4 pm"."""
+
+PREFERENCE_PATTERN = "лучше|давай(?:те)?|make (?:it|that)"
+"""The words before the new value in a correction such as "make it 4 pm"."""
