@@ -25,7 +25,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import EditRecord, ShowCallList
 from tests.support import users
 from tests.support.labels import ru
-from tests.support.plugins import ALL_FEATURES
+from tests.support.plugins import ALL_FEATURES, INSTALLED
 from tests.support.steps.callbacks import dispatch_callbacks, press, press_old
 from tests.support.steps.emails import (
     ANNA_EMAIL,
@@ -118,8 +118,9 @@ async def read_pages(
         else:
             browser._load(response, response.status_code)
             seen[f"{page} on the site"] = read_page(browser)
-    await browser.opens("/")
-    seen["search"] = await browser.searches("парке")
+    if "search" in INSTALLED:
+        await browser.opens("/")
+        seen["search"] = await browser.searches("парке")
     return seen
 
 
