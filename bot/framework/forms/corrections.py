@@ -28,8 +28,13 @@ from bot.lib.vocabulary.messages import AGREEMENT_PATTERN, OBJECTION_PATTERN, PR
 
 _ONLY_AGREEMENT = re.compile(rf"(?i)^(?:(?:{AGREEMENT_PATTERN})(?:[ ,.!]+|$))+$")
 """Matches the whole of "Yes, send it", but nothing of "Send the report"."""
-_OBJECTION = re.compile(rf"(?i)^(?:(?:{OBJECTION_PATTERN})(?:, |$))?(?:(?:{PREFERENCE_PATTERN}) )?")
-"""Matches all but the time in "No, make it 4 pm", and nothing of "No. 5 Mill Lane"."""
+_OBJECTION = re.compile(rf"(?i)^(?:{OBJECTION_PATTERN})(?:, |$)")
+"""Matches the start of "No, at 4 pm", but not of "No. 5 Mill Lane"."""
+_PREFERENCE = re.compile(rf"(?i)^(?:{PREFERENCE_PATTERN}) (?=(?:\w\w? )?\d)")
+"""Matches the start of "Make it 4 pm", but not of the title "Make it happen".
+
+A number must follow, at once or after a short preposition such as "at".
+"""
 _MAX_QUOTED_CHARS = 200
 
 
@@ -39,7 +44,9 @@ def ask_which_answer(request: Request, draft: Draft, typed: str) -> Screen:
     Raises:
         Refusal: If there are none, or the text only says something like "yes, send it".
     """
-    text = _ONLY_AGREEMENT.sub("", _OBJECTION.sub("", typed))
+    text = _OBJECTION.sub("", typed)
+    text = _PREFERENCE.sub("", text)
+    text = _ONLY_AGREEMENT.sub("", text)
     answers = {**draft.answers, CORRECTION_KEY: text}
     draft = replace(draft, answers=answers, version=draft.version + 1)
     questions = _list_accepting(request, draft)
