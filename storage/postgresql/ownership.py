@@ -21,11 +21,16 @@ OTHER_ROLE = "another role"
 _LOCK_CLASS = int.from_bytes(b"vech")
 """The upper half of a lock's key. The lower half is the OID of the cluster's schema."""
 
+# The server reads its locks and its sessions at different moments. The subquery makes it read the
+# sessions last: in a join, a new holder could still have the name that it connected with.
 _FIND_OWNER = """
-SELECT CASE a.usename WHEN session_user THEN a.application_name ELSE :other_role END
+SELECT (
+    SELECT CASE a.usename WHEN session_user THEN a.application_name ELSE :other_role END
+    FROM pg_stat_activity a WHERE a.pid = l.pid
+)
 FROM pg_locks l
 JOIN pg_namespace n ON n.oid = l.objid AND n.nspname = :name
-JOIN pg_stat_activity a ON a.pid = l.pid AND a.datname = current_database()
+JOIN pg_database d ON d.oid = l.database AND d.datname = current_database()
 WHERE l.locktype = 'advisory' AND l.granted AND CAST(l.classid AS BIGINT) = :lock_class
 """
 _CAN_USE = """
@@ -78,7 +83,7 @@ def find_owner(connection: Adapter) -> str | None:
         "other_role": OTHER_ROLE,
     }
     row = connection.execute(_FIND_OWNER, params).fetchone()
-    return str(row[0]) if row else None
+    return row[0] if row else None
 
 
 def can_use_schema(connection: Adapter) -> bool:
