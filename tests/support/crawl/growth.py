@@ -11,7 +11,9 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator
 from graphlib import TopologicalSorter
 from sqlite3 import Connection
+from unittest.mock import patch
 
+from bot.framework.forms import services as form_services
 from bot.runtime.inbound.reply import Reply
 from tests.support.crawl.cluster import Cluster, ignore_journal_mismatches
 from tests.support.plugins import collect_items
@@ -75,7 +77,11 @@ class GrowthCheck:
         with self._cluster.rolled_back(), ignore_journal_mismatches():
             for statement in self._copy_statements:
                 self._cluster.copy.execute(statement, {"copies": copies})
-            with count_statements() as counts:
+            # The copies change a review's number of recipients, which would stop every submission.
+            with (
+                patch.object(form_services, "_reads_the_same", return_value=True),
+                count_statements() as counts,
+            ):
                 send()
         return counts
 
