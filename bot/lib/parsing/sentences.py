@@ -202,8 +202,12 @@ def split_lines(text: str) -> list[str]:
         text = re.sub(rf"(?m)^(\d\d?) (?={_CAPITAL})", r"\1. ", text)
     lines = []
     for line in map(normalise_text, text.splitlines()):
-        if re.search(r"(?<!\S)1([.)]) \D.* 2\1 ", line):
-            lines += re.split(r" (?=\d\d?[.)] \D)", line)
+        # The list begins at the "1." that is nearest to its "2.". A number before that is no
+        # marker, as in "Room 1. Agenda: 1. Charter 2. Fees".
+        if first_item := re.search(r"(?<!\S)1([.)]) \D(?:(?! 1\1 \D).)* 2\1 ", line):
+            before, items = line[: first_item.start()], line[first_item.start() :]
+            lines += normalise_filled([before])
+            lines += re.split(r" (?=\d\d?[.)] \D)", items)
         else:
             lines.append(line)
     first_characters = [line[:1] for line in lines]

@@ -327,6 +327,15 @@ async def test_a_place_is_offered_whole(cluster: World, lead: str, place: str):
     assert place in await start(cluster, f"Совет 19 марта в 11:00 {lead} {place}", CALL, "Совет")
 
 
+@pytest.mark.parametrize("room", ["зал 1", "зал 2", "каб. 14"])
+async def test_a_room_keeps_its_number_before_an_agenda_in_one_line(cluster: World, room: str):
+    text = f"Совет 19 марта в 11:00 в Технопарке, {room}. Повестка: 1. Устав 2. Взносы"
+    await start(cluster, text, CALL, "Совет")
+    review = await cluster.presses(ORGANISER, f"{ru('meeting-mode-hall')} · Технопарк, {room}")
+    assert f"Технопарк, {room}\n" in review
+    assert "1. Устав\n2. Взносы" in review
+
+
 async def test_a_list_alone_is_offered_as_the_agenda(cluster: World):
     await start(cluster, "1. Устав\n2. План работы", CALL)
     await cluster.says(ORGANISER, "Совет", "19 марта в 11:00")
