@@ -40,6 +40,7 @@ SCENARIOS := tests/scenarios $(wildcard tests/plugins/*/scenarios)
 SYSTEM_TESTS := tests/system $(wildcard tests/plugins/*/system)
 FAST_TESTS := tests/unit $(PLUGIN_UNIT_TESTS) $(SCENARIOS)
 RULES_TESTS := tests/unit/features tests/unit/lib/test_work_calendar.py $(PLUGIN_UNIT_TESTS)
+UNCHECKED_TESTS := $(filter-out $(CHECKED_TESTS),$(FAST_TESTS)) $(CHECKED_TESTS:%=--ignore=%)
 POSTGRES_TESTS := tests/unit/storage $(SCENARIOS)
 CI_STAGES := check docs-site test-all test-postgres-essential test-system
 
@@ -57,7 +58,7 @@ test: .venv/.test
 	@echo 'To run the other scenarios too, use "make test-all".'
 
 test-all: .venv/.test
-	@$(PYTEST) $(or $(ARGS),-m 'not nightly' $(FAST_TESTS))
+	@$(PYTEST) $(or $(ARGS),-m 'not nightly' $(UNCHECKED_TESTS))
 
 # A few system tests take minutes each, so a worker that is done takes over tests from another.
 test-system: .venv/.dev
@@ -84,6 +85,8 @@ test-plugins: .venv/.dev
 test-deploy: .venv/.test
 	@$(IN_VENV) pytest --deploy --exitfirst --verbose tests/deploy $(ARGS)
 
+# `check` runs the tests of the rules, so `test-all` does not repeat them here.
+ci: export CHECKED_TESTS := $(RULES_TESTS)
 ci:
 	$(call run_stages,$(CI_STAGES))
 
