@@ -12,7 +12,8 @@ from contextlib import asynccontextmanager, closing, contextmanager
 from dataclasses import dataclass, replace
 from datetime import date
 from enum import Enum, auto
-from functools import partial
+from functools import lru_cache, partial
+from inspect import ismethod
 from itertools import count
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -60,6 +61,7 @@ from bot.runtime.inbound.events import (
 )
 from bot.sandbox.demo.cluster import requisites_text
 from bot.sandbox.demo.driver import encode_press
+from storage import sql
 from storage.store import Store
 from tests.support import users
 from tests.support.crawl.assembly import add_assembly
@@ -157,7 +159,7 @@ class Cluster(World):
                 original.backup(cluster.copy)
             cluster.copy.row_factory = sqlite3.Row
             cluster.copy.execute("PRAGMA foreign_keys = ON")
-            with _render_once():
+            with _render_once(), _convert_rows_once():
                 yield cluster
         finally:
             cluster.copy.close()
@@ -299,6 +301,21 @@ def _render_once() -> Iterator[None]:
         return rendered[key]
 
     with patch.object(Renderer, "render", render_cached):
+        yield
+
+
+@contextmanager
+def _convert_rows_once() -> Iterator[None]:
+    """Make a record of equal rows only once: a crawl reads the same few again and again."""
+    convert_afresh = sql._convert
+    convert_once = lru_cache(maxsize=20_000)(convert_afresh)
+
+    def convert(converter: sql.RowConverter[object], row: sqlite3.Row) -> object:
+        if ismethod(converter):  # a repository's method may run further queries
+            return convert_afresh(converter, row)
+        return convert_once(converter, row)
+
+    with patch.object(sql, "_convert", convert):
         yield
 
 
