@@ -15,6 +15,8 @@ from tests.support.crawl.minutes import MinutesCrawler
 from tests.support.crawl.roles import Role
 from tests.support.plugins import ALL_FEATURES
 
+pytestmark = pytest.mark.nightly
+
 ACTIONS = [route for route in ALL_FEATURES.routes if not route.is_read_only]
 OTHER_ROLES = (Role.CHAIR, Role.SECRETARY, Role.MAIN, Role.GUEST)
 
@@ -45,13 +47,11 @@ def test_no_action_of_staff_leaves_untrue_minutes_to_be_signed(cluster: Cluster)
     }
 
 
-@pytest.mark.nightly
 def test_nor_does_any_action_of_the_officers_or_members(cluster: Cluster):
     crawler = crawl(cluster, OTHER_ROLES, ACTIONS)
     assert not crawler.findings, "\n".join(map(str, sorted(crawler.findings)))
 
 
-@pytest.mark.nightly
 def test_edits_are_found_if_the_edition_is_not_compared(cluster: Cluster, monkeypatch):
     monkeypatch.setattr(state, "list_differences", lambda *_arguments: ())
     edits = [route for route in ACTIONS if route_name(route) == "EditRecord"]

@@ -92,11 +92,11 @@ async def find_harm(world: World, person: int, limit: int) -> AsyncIterator[str]
                 seen.add(step)
 
 
-@pytest.mark.parametrize("limit", [60, pytest.param(1000, marks=pytest.mark.nightly)])
+@pytest.mark.nightly
 @pytest.mark.parametrize("person", [ORGANISERS[0], MEMBER])
-async def test_second_tap_changes_no_record(tmp_path: Path, person: int, limit: int) -> None:
+async def test_second_tap_changes_no_record(tmp_path: Path, person: int) -> None:
     async with open_demo(tmp_path) as world:
-        assert [harm async for harm in find_harm(world, person, limit)] == []
+        assert [harm async for harm in find_harm(world, person, 1000)] == []
 
 
 @pytest.mark.nightly

@@ -12,12 +12,13 @@ import pytest
 from tests.support.simulation.machine import simulate
 from tests.support.simulation.timing import simulate_timing
 
+pytestmark = pytest.mark.nightly
+
 STEPS = 20_000
 PARTS = 4
 CARD_STEPS = 600
 EXTRA_STEPS = 1500
 MAX_EXTRA_RUNS = 4
-NIGHTLY_PARTS = [pytest.param(part, marks=pytest.mark.nightly) for part in range(2, PARTS + 1)]
 ACTIONS = (
     *("list_person", "remove_person", "merge_people", "merge_organisations", "save_body"),
     *("call_meeting", "send_absentee_vote", "finish_meeting", "cancel_meeting"),
@@ -48,7 +49,6 @@ MUST_BE_REACHED = (
 
 
 @pytest.mark.parametrize("part", range(1, PARTS + 1))
-@pytest.mark.nightly
 def test_rules_hold_in_a_long_simulation(part: int):
     counters = simulate(STEPS // PARTS, first_seed=part)
     # The rarest states come only two or three times in a part, and any change of the code
@@ -60,12 +60,11 @@ def test_rules_hold_in_a_long_simulation(part: int):
     assert [name for name in MUST_BE_REACHED if not counters[name]] == []
 
 
-@pytest.mark.nightly
 def test_cards_stay_true_while_edits_fail_at_random():
     assert simulate(CARD_STEPS, follows_cards=True)["sign accepted"]
 
 
-@pytest.mark.parametrize("part", [1, *NIGHTLY_PARTS])
+@pytest.mark.parametrize("part", range(1, PARTS + 1))
 def test_people_hear_in_time_through_nights_weekends_and_the_new_year(part: int):
     counters = sum((simulate_timing(10 * part + run) for run in range(5)), Counter())
     assert counters.keys() == {"by day", "in quiet hours", "reminders", "moved", "cancelled"}

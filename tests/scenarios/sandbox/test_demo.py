@@ -144,6 +144,7 @@ def test_guide_mentions_only_demo_users():
         assert {hint.person for hint in list_hints(is_empty=is_empty).values()} <= people
 
 
+@pytest.mark.nightly
 async def test_things_to_try_work_repeatedly_during_the_new_year_holidays(tmp_path: Path):
     expected = {
         "vote": ru("guide-question"),

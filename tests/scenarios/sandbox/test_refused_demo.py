@@ -40,6 +40,7 @@ def start(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[], Await
     return start
 
 
+@pytest.mark.nightly
 async def test_script_stops_at_a_deadline_that_has_passed(start, monkeypatch):
     def plan_past_deadline(*arguments: object) -> DemoDates:
         dates = plan_dates(*arguments)

@@ -64,7 +64,7 @@ every_type = pytest.mark.parametrize(
 )
 
 
-def _parametrise_by_field(*, is_sampled: bool) -> pytest.MarkDecorator:
+def _parametrise_by_field() -> pytest.MarkDecorator:
     params = []
     seen_kinds = set()
     for name, record_type in ALL_FEATURES.record_types.items():
@@ -73,7 +73,7 @@ def _parametrise_by_field(*, is_sampled: bool) -> pytest.MarkDecorator:
                 continue
             kind = (question.widget, question.input_kind, question.is_picker)
             marks = []
-            if is_sampled and position > 0 and kind in seen_kinds:
+            if position > 0 and kind in seen_kinds:
                 marks.append(pytest.mark.nightly)
             seen_kinds.add(kind)
             params.append(
@@ -82,8 +82,7 @@ def _parametrise_by_field(*, is_sampled: bool) -> pytest.MarkDecorator:
     return pytest.mark.parametrize(("record_type", "question"), params)
 
 
-every_field = _parametrise_by_field(is_sampled=False)
-every_kind_of_field = _parametrise_by_field(is_sampled=True)
+every_kind_of_field = _parametrise_by_field()
 """The first field of each type of record and of each kind of input. The others are `nightly`."""
 
 

@@ -138,6 +138,7 @@ async def check_start_page(shipped: Demo, context: BrowserContext) -> None:
     await context.clear_cookies()
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("shipped", [""], indirect=True, ids=["make run"])
 async def test_every_menu_button_answers_and_everybody_gets_in(shipped, context):
     await check_start_page(shipped, context)

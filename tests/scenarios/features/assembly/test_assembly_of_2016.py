@@ -38,7 +38,9 @@ async def cluster(tmp_path: Path) -> AsyncIterator[World]:
     await world.app.close()
 
 
+@pytest.mark.nightly
 async def test_2016_from_the_notice_to_the_road_map(cluster: World) -> None:
+    """The dossier's replay of the whole year has all these steps, but needs the plug-ins."""
     minutes = await play_until_august(cluster)
     await check_september_roadmap(cluster)
 

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+import pytest
+
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import StepCallback
@@ -103,6 +105,7 @@ def list_chat_buttons(client: Client, subject: Subject) -> set[Callback]:
     return {button for button in buttons if button and is_about(client, button, subject)}
 
 
+@pytest.mark.nightly
 @every_type
 async def test_old_buttons_say_that_the_record_was_deleted_and_reach_nothing_else(
     world: World, connect: Connect, record_type: RecordType

@@ -13,7 +13,7 @@ from tests.support.records.every_type import (
     FIXED_FIELDS,
     Connect,
     Create,
-    every_field,
+    every_kind_of_field,
     in_words,
     list_other_answers,
     plan_change,
@@ -26,7 +26,7 @@ def list_changed_keys(before: dict[str, str], after: dict[str, str]) -> set[str]
     return {key for key in {*before, *after} if before.get(key) != after.get(key)}
 
 
-@every_field
+@every_kind_of_field
 @pytest.mark.parametrize(
     "is_full", [pytest.param(False, marks=pytest.mark.nightly), True], ids=["defaults", "full"]
 )
