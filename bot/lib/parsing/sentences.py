@@ -207,7 +207,7 @@ def split_lines(text: str) -> list[str]:
         if first_item := re.search(r"(?<!\S)1([.)]) \D(?:(?! 1\1 \D).)* 2\1 ", line):
             before, items = line[: first_item.start()], line[first_item.start() :]
             lines += normalise_filled([before])
-            lines += re.split(r" (?=\d\d?[.)] \D)", items)
+            lines += _split_items(items, sign=first_item[1])
         else:
             lines.append(line)
     first_characters = [line[:1] for line in lines]
@@ -216,6 +216,18 @@ def split_lines(text: str) -> list[str]:
         marker = "• " if is_bullet else _PICTURE_LABELS.get(line[:1], "")
         lines[index] = marker + normalise_text(re.sub(_PICTURE, " ", line))
     return lines
+
+
+def _split_items(line: str, sign: str) -> list[str]:
+    """Cut a line that begins with a list, whose numbers are followed by `sign`: "." or ")".
+
+    A number that a list of this length cannot reach is no marker, as in "2. Fees. Room 14. Thanks".
+    The list may skip one number by a typo.
+    """
+    after_number = rf"{re.escape(sign)} \D"
+    length = len(re.findall(rf"(?<!\S)\d\d?{after_number}", line))
+    numbers = "|".join(map(str, range(1, length + 2)))
+    return re.split(rf" (?=(?:{numbers}){after_number})", line)
 
 
 @dataclass(frozen=True)

@@ -336,6 +336,14 @@ async def test_a_room_keeps_its_number_before_an_agenda_in_one_line(cluster: Wor
     assert "1. Устав\n2. Взносы" in review
 
 
+@pytest.mark.parametrize("last_marker", ["3.", "4."], ids=["in order", "with a typo"])
+@pytest.mark.parametrize("item", ["Взносы (приложение 2) и смета", "Аренда зала 14. Договор"])
+async def test_a_number_inside_an_item_begins_no_other(cluster: World, item: str, last_marker: str):
+    text = f"Совет 19 марта в 11:00, зал 5. Повестка: 1. Устав 2. {item} {last_marker} Разное"
+    review = await start(cluster, text, CALL, "Совет", ru("meeting-mode-hall"))
+    assert f"1. Устав\n2. {item}\n3. Разное" in review
+
+
 async def test_a_list_alone_is_offered_as_the_agenda(cluster: World):
     await start(cluster, "1. Устав\n2. План работы", CALL)
     await cluster.says(ORGANISER, "Совет", "19 марта в 11:00")
