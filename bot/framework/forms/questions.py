@@ -27,6 +27,8 @@ from bot.lib.parsing.rich_text import html_text_length, sanitise_html
 from bot.lib.parsing.sentences import list_dates, to_sentences
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.dates import UNTIL
+from bot.lib.vocabulary.reading import LIMIT
 
 YES = "yes"
 NO = "no"
@@ -39,6 +41,9 @@ NOW = "now"
 
 END_OF_WORKING_DAY = time(18)
 """The time of a deadline for which only a day is given."""
+
+_BEFORE_DEADLINE = re.compile(rf"(?i)^(?:(?:{LIMIT}|{UNTIL}):? )+")
+"""Matches the start of "no later than Friday", which as a deadline says no more than "Friday"."""
 
 MAX_FILES = 10
 """The most files in one answer: as many as fit in a Telegram album."""
@@ -323,6 +328,7 @@ def _display_deadline(value: str) -> Text:
 
 def parse_future_date_answer(text: str, context: ParseContext) -> str:
     """Parse text such as "tomorrow" to an ISO date; raise Refusal unless it is today or later."""
+    text = _BEFORE_DEADLINE.sub("", text)
     return parse_future_date(text, context.now, _zone(context)).isoformat()
 
 
@@ -339,9 +345,9 @@ def _parse_past_date_answer(text: str, context: ParseContext) -> str:
 
 def parse_deadline(key: str, text: str, context: ParseContext) -> str:
     """Parse a future time to UTC in ISO format. A day alone means the end of its working hours."""
-    zone = _zone(context)
+    text = _BEFORE_DEADLINE.sub("", text)
     with suppress(Refusal):
-        day = parse_future_date(text, context.now, zone)
+        day = parse_future_date(text, context.now, _zone(context))
         text = f"{day:%d.%m.%Y} {END_OF_WORKING_DAY:%H:%M}"
     return _parse_future_time(key, text, context)
 
