@@ -89,7 +89,8 @@ def point_to_meetings(request: Request, inbox_item_id: int) -> Screen:
         for seat in list_seats(request, meeting, request.list_own_ids()):
             if seat.rsvp and takes_rsvps(meeting, request.now):
                 day = local_day(request, meeting.starts_at)
-                note = Text.of("typed-keeps-rsvp", day=day, answer=RSVP_LABELS[seat.rsvp])
+                answer = RSVP_LABELS[seat.rsvp]
+                note = Text.of("typed-keeps-rsvp", title=meeting.title, day=day, answer=answer)
                 send = SendAndChangeAnswer(meeting.id, inbox_item_id)
                 change = Button(Text("typed-change-rsvp"), send)
                 return screen(Options(lines(Text("inbox-offer"), note), [change]))

@@ -565,7 +565,7 @@ async def test_typed_apology_leads_to_the_answer_that_still_stands(cluster: Worl
     await call_meeting(cluster)
     await cluster.presses(FIRST, ru("rsvp-coming"))
     offer = await cluster.says(FIRST, "Извините, не смогу")
-    assert ru("typed-keeps-rsvp", day="16 марта", answer=ru("rsvp-coming")) in offer
+    assert ru("typed-keeps-rsvp", title=TITLE, day="16 марта", answer=ru("rsvp-coming")) in offer
     assert cluster.labels(FIRST)[:2] == [ru("typed-change-rsvp"), ru("inbox-send")]
     assert "primary" not in str(cluster.messages(FIRST)[-1]["buttons"])
 
