@@ -27,7 +27,7 @@ from bot.lib.parsing.sentences import (
     to_sentences,
 )
 from bot.lib.parsing.spoken_dates import read_closing
-from bot.lib.parsing.text import filled_lines, strip_list_markers
+from bot.lib.parsing.text import strip_list_markers
 from bot.lib.vocabulary import reading as words
 
 DEADLINE = "absentee_open_until"
@@ -45,7 +45,12 @@ def read_ballot(_request: Request, text: str, context: ParseContext) -> Reading:
         return _read_motions(text, context.now)
     if forms.has_options(answers):
         return read_choice(text, context.now, ChoiceKeys(forms.QUESTION, forms.OPTIONS, DEADLINE))
-    return Reading(unused=filled_lines(text), is_plain=forms.KIND in answers)
+    # A ready-made ballot, such as that on the legal form, has its own words and options.
+    reading = Reading(is_plain=forms.KIND in answers)
+    sentences = to_sentences(split_lines(text))
+    read_closing(reading, DEADLINE, sentences, context.now)
+    reading.unused = list_unused(sentences)
+    return reading
 
 
 def _read_motions(text: str, now: datetime) -> Reading:

@@ -10,6 +10,7 @@ import pytest
 from tests.support import typed_texts
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
+from tests.support.steps.absentee import tick_legal_forms
 from tests.support.steps.meetings import call_meeting, open_meeting
 from tests.support.steps.records import texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
@@ -214,6 +215,20 @@ async def test_options_between_commas_are_offered_and_a_poll_says_that_it_takes_
     assert "очно\nонлайн\nсмешанный" in asked
     review = await cluster.presses(ORGANISER, YES, ru("poll-anonymity-named"))
     assert "Файлы не войдут" in review
+
+
+async def test_the_ready_made_ballot_takes_the_deadline(cluster: World):
+    await start(cluster, "Ассоциация или АНО? До 25 марта", VOTE, ru("ballot-kind-legal_form"))
+    review = await tick_legal_forms(cluster)
+    assert "до 25 марта, 18:00" in review
+    assert "Ассоциация или АНО?" in review.partition("Не вошло")[2]
+
+
+async def test_a_date_in_a_motion_is_not_the_deadline_of_its_ballot(cluster: World):
+    motion = "Провести аудит. Срок: до 25 марта"
+    review = await start(cluster, motion, VOTE, ru("ballot-kind-motion"))
+    assert motion in review
+    assert "25 марта, 18:00" not in review
 
 
 @pytest.mark.parametrize(("answer", "count"), [("separate", 2), ("whole", 1)])
