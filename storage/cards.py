@@ -199,7 +199,10 @@ class CardRepository(Repository):
         return bool(self._sql.value("is_card_unchanged", id=card.id, version=card.version))
 
     def save_drawing(self, card: ChatCard) -> None:
-        """Save `digest`, `due_at` and `is_watched`. A card that was marked again stays stale."""
+        """Save `digest` and `due_at`; a drawing can only end `is_watched` and begin `is_live`.
+
+        A card that was marked again stays stale.
+        """
         self._sql.change(
             "save_card_drawing",
             id=card.id,
@@ -207,6 +210,7 @@ class CardRepository(Repository):
             digest=card.digest,
             due_at=card.due_at,
             is_watched=card.is_watched,
+            is_live=card.is_live,
         )
 
     def delete(self, card: ChatCard) -> None:

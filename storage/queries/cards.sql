@@ -139,6 +139,7 @@ UPDATE cards SET
     digest = CASE WHEN version = :version THEN :digest ELSE '' END,
     due_at = CASE WHEN version = :version THEN :due_at ELSE due_at END,
     is_watched = CASE WHEN version = :version AND :is_watched = 0 THEN 0 ELSE is_watched END,
+    is_live = CASE WHEN version = :version AND :is_live = 1 THEN 1 ELSE is_live END,
     has_marks = CASE WHEN version = :version THEN 0 ELSE has_marks END
 WHERE id = :id;
 

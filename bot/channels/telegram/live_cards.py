@@ -163,6 +163,7 @@ class LiveCardUpdater(SleepingWorker):
         content = await self._read_as(reader, partial(draw_card, card=card))
         is_watched = card.is_watched and bool(content.live) and now - card.shown_at < LIVE_CARD_TTL
         drawn = replace(card, digest=content.content_hash(), due_at=None, is_watched=is_watched)
+        drawn = replace(drawn, is_live=bool(content.live))  # a notice may become a card of staff
         if drawn.digest != card.digest:
             await self._update_message(drawn, content)
         elif drawn != card:

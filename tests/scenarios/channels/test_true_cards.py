@@ -367,6 +367,17 @@ async def test_the_note_on_the_roll_names_a_new_organiser_at_once(cluster):
     assert "Заречный" in await cluster.presses(OTHER, AGAINST)
 
 
+async def test_a_notice_that_has_become_a_card_of_staff_follows_the_turnout(cluster):
+    await add_representative(cluster, 3, COLLEAGUE)
+    colleague_id = await person_id(cluster, COLLEAGUE)
+    await cluster.execute(f"INSERT INTO organisers (person_id, since) VALUES ({colleague_id}, 0)")
+    await send_vote(cluster)
+    for voter in (BEN, OTHER, OTHER + 1):
+        await cluster.presses(voter, FOR)
+        await advance_time(cluster, seconds=5)
+    assert "Проголосовали 3 из" in cluster.screen(COLLEAGUE)
+
+
 async def test_a_result_and_its_minutes_keep_every_remark(cluster):
     vote = await send_vote(cluster)
     await cluster.presses(BEN, FOR)
