@@ -460,7 +460,9 @@ class Actions:
         if not (must_accept and ballot.procedure == "secret"):
             reply = cluster.press(user, cast)
             replace_vote = cluster.find_button(reply, ReplaceVote)
-            if is_against_colleague and (must_accept or replace_vote):
+            # A refusal shows her own card, whose buttons are for another organisation.
+            is_asked = replace_vote and replace_vote.acting_for == organisation
+            if is_against_colleague and (must_accept or is_asked):
                 reply = cluster.press(user, replace_vote)
             self._agree(reply, must_accept)
             return
@@ -625,11 +627,18 @@ class Actions:
         self.cluster.run_workers()
         now = self.model.now
         for meeting in self.model.meetings:
+            meeting.attendees = self._read_attendees(meeting)
             if meeting.is_owed_a_day and now > meeting.ends_at and not meeting.is_over:
                 least = now.replace(second=0) + timedelta(days=1)
                 meeting.ends_at = self._read_deadline(meeting.id, not_before=least)
                 meeting.is_owed_a_day, meeting.is_extended = False, True
         self.model.settle()
+
+    def _read_attendees(self, meeting: Meeting) -> dict[int, int]:
+        """A check-in that is removed and entered again may name somebody else."""
+        query = "SELECT * FROM seats WHERE meeting_id = ? AND is_present AND attendee_id"
+        seats = self.cluster.rows(query, meeting.id)
+        return {seat["organisation_id"]: seat["attendee_id"] for seat in seats}
 
     def restart(self, hours_off: int) -> None:
         """An absentee vote that loses over an hour of its last day is extended, once.

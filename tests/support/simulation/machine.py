@@ -560,7 +560,8 @@ class Simulation(RuleBasedStateMachine):
         self.counters["restarts"] += 1
 
     def pick_body(self) -> int:
-        return self.pick([ASSEMBLY, *self.model.bodies])
+        """A form offers no body that has no members (product rule 5)."""
+        return self.pick([ASSEMBLY, *filter(self.model.list_members, self.model.bodies)])
 
     def send_absentee_vote(self) -> None:
         proposal, motions = self.pick_proposal("open", "open", "secret"), self.pick([1, 1, 2])

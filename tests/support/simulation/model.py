@@ -124,8 +124,8 @@ class Edition:
     """The words of all its resolutions, voted or typed, which a signer must be shown."""
     signers: set[int] = field(default_factory=set)
     """Those who could sign at the issue."""
-    attendance: tuple[set[int], ...] = ()
-    """Who had come and who had left, at the issue."""
+    attendance: tuple[Collection[object], ...] = ()
+    """Who had come and who had left, and `Meeting.attendees`, at the issue."""
     place: str = ""
     was_considered: bool = False
     needs_signature: bool = True
@@ -158,6 +158,8 @@ class Meeting:
     first_voters: set[int] = field(default_factory=set)
     came: set[int] = field(default_factory=set)
     left: set[int] = field(default_factory=set)
+    attendees: dict[int, int] = field(default_factory=dict)
+    """The id of the person who is named for an organisation. It is read, and not predicted."""
     closed_roll: dict[int, bool] | None = None
     """As `Model.list_invited` when it was closed."""
     closed_at: datetime | None = None
@@ -188,7 +190,7 @@ class Meeting:
         has_other_words |= edition.was_considered != self.was_considered
         has_other_words |= edition.typed != self.list_typed()
         has_other_words |= bool(self.list_ballots("open"))
-        has_other_words |= edition.attendance != (self.came, self.left)
+        has_other_words |= edition.attendance != (self.came, self.left, self.attendees)
         has_other_words |= (edition.place, edition.chair) != (self.place, self.chair)
         if has_other_words and edition.needs_signature and not edition.is_signed:
             return True
@@ -1135,7 +1137,7 @@ class Model:
             if ballot.is_counted:
                 edition.voted[ballot.id] = (ballot.words, ballot.list_named_votes())
         edition.signers = self._list_witnesses(edition) - {issuer}
-        edition.attendance = (set(meeting.came), set(meeting.left))
+        edition.attendance = (set(meeting.came), set(meeting.left), meeting.attendees)
         edition.place = meeting.place
         edition.was_considered = meeting.was_considered
         edition.corrections = meeting.list_corrections()
