@@ -6,6 +6,7 @@ What is offered depends on the person's meetings alone, never on the words (prod
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 
 from bot.features.assembly.models import AgendaItem, Meeting
@@ -104,9 +105,12 @@ def check_may_send(request: Request, meeting_id: int, inbox_item_id: int) -> Non
 
 @routes.button(SendAndChangeAnswer, refresh=meeting_card, authorise=check_may_send)
 def send_and_change_answer(request: Request, meeting: Meeting, inbox_item: InboxItem) -> Screen:
-    """Send the message, which may name who comes instead, and show the meeting's answers."""
+    """Send the message as one about the meeting, and show its answers.
+
+    The message may name who comes instead.
+    """
     if inbox_item.state is ItemState.HELD:
-        send_item(request, inbox_item)
+        send_item(request, replace(inbox_item, subject_type="meeting", subject_id=meeting.id))
     card = meeting_card(request, meeting).marked(Marker.MEETING)
     return card.append(Closing(Text("typed-sent-change-rsvp")))
 

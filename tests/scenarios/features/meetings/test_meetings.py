@@ -573,6 +573,19 @@ async def test_typed_apology_leads_to_the_answer_that_still_stands(cluster: Worl
     assert await cluster.rows("SELECT rsvp FROM seats") == [("not_coming",)]
 
 
+async def test_typed_apology_is_filed_only_for_its_own_meeting(cluster: World) -> None:
+    await call_meeting(cluster)
+    await cluster.presses(FIRST, ru("rsvp-coming"))
+    await call_meeting(cluster, title="Совет", when="17.03.2026 10:00")
+    await cluster.says(FIRST, "Извините, не смогу")
+    await cluster.presses_keys(FIRST, "typed-change-rsvp")
+    await wait(cluster, minutes=10)
+    notice = "\n".join([cluster.screen(ORGANISER), *cluster.labels(ORGANISER)])
+    assert "Извините, не смогу" in notice
+    assert TITLE in notice
+    assert "Совет" not in notice
+
+
 async def test_changing_an_answer_does_not_lose_the_typed_words(cluster: World) -> None:
     await call_meeting(cluster)
     await cluster.presses(FIRST, ru("rsvp-coming"))
