@@ -6,6 +6,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 
 from bot.features.absentee import rules
 from bot.features.assembly.models import (
@@ -210,6 +211,7 @@ ABSENTEE_FORM = Form(
     find_unusable_choices=_find_unusable_choices,
     read=reading.read_ballot,
 )
+EDITED_FORM = replace(ABSENTEE_FORM, read=partial(questions.read_new_deadline, DEADLINE))
 PROPOSAL_FORM = Form(
     "proposal",
     (

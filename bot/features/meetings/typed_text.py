@@ -7,7 +7,6 @@ What is offered depends on the person's meetings alone, never on the words (prod
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date
 
 from bot.features.assembly.models import AgendaItem, Meeting
 from bot.features.assembly.operations.roll import list_seats
@@ -26,12 +25,14 @@ from bot.features.meetings.callbacks import ChangeAfterMessage, NoteMessage, Sen
 from bot.features.meetings.card import meeting_card
 from bot.features.meetings.menu_part import find_running
 from bot.features.roadmap.forms import ITEM_FORM
-from bot.features.roadmap.models import ActionItem, select_open
+from bot.features.roadmap.models import select_open
 from bot.framework.callbacks import Callback
 from bot.framework.dates import local_day, short_day
+from bot.framework.forms.engine import ParseContext
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise
 from bot.framework.records.declaration import type_of
+from bot.framework.records.models import Record
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
@@ -127,13 +128,14 @@ def _for_staff(request: Request, inbox_item_id: int) -> Screen:
     return screen(buttons=buttons)
 
 
-def _list_movable(request: Request) -> list[tuple[Meeting | ActionItem, date]]:
-    """Return the coming meetings and then the open milestones, each with its day."""
-    meetings = services.list_upcoming(request)
-    milestones = select_open(request.store.action_items.list_milestones())
+def _list_movable(request: Request) -> list[Record]:
+    """Return the coming meetings, the open ballots and polls, and the open milestones."""
+    store = request.store
     return [
-        *((meeting, local_day(request, meeting.starts_at)) for meeting in meetings),
-        *((milestone, milestone.due) for milestone in milestones),
+        *services.list_upcoming(request),
+        *store.absentee_votes.list_running(),
+        *store.polls.list_open(request.now),
+        *select_open(store.action_items.list_milestones()),
     ]
 
 
@@ -141,15 +143,17 @@ def _list_movable(request: Request) -> list[tuple[Meeting | ActionItem, date]]:
 def choose_what_moves(
     request: Request, inbox_item: InboxItem, callback: ChangeAfterMessage
 ) -> Screen:
-    """Ask which meeting or milestone a message moves. One that is cancelled opens its card."""
+    """Ask which record a message moves or extends. One that is cancelled opens its card."""
 
-    def to_row(movable: tuple[Meeting | ActionItem, date]) -> Row:
-        record, day = movable
+    def to_row(record: Record) -> Row:
         record_type = type_of(request, record)
+        editing = record_type.editing
+        day = ParseContext(editing.to_answers(record), request.local_now).day_of(editing.move_key)
         link: Callback = FillForm(inbox_item.id, record.id, record_type.edit_form_name)
         if callback.is_cancelling:
             link = record_type.show(record.id)
-        return Row(record_type.title(record), [short_day(request, day)], link=link)
+        details = [short_day(request, day)]
+        return Row(record_type.title(record), details, link=link, group=record_type.label)
 
     heading = Text("typed-what-moves")
     other = Button(Text("typed-cancel-instead"), ChangeAfterMessage(inbox_item.id, 1))

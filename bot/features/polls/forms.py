@@ -276,6 +276,7 @@ POLL_FORM = Form(
     echo=_echo,
     read=_read,
 )
+EDITED_FORM = replace(POLL_FORM, read=partial(questions.read_new_deadline, DEADLINE))
 
 
 def to_answers(poll: Poll) -> Answers:

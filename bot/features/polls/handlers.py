@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import partial
 
 from bot.features.assembly import callbacks
@@ -100,7 +99,7 @@ POLL = RecordType[Poll](
     show_list=callbacks.ShowBallots(),
     editing=Editing(
         permission=Permission.MANAGE,
-        form=replace(forms.POLL_FORM, read=None),
+        form=forms.EDITED_FORM,
         to_answers=forms.to_answers,
         editable=forms.list_editable,
         save=_save_edit,

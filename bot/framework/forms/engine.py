@@ -138,7 +138,7 @@ class ParseContext:
             answer = datetime.fromisoformat(self.answers[key])
         except (KeyError, ValueError):
             return self.today
-        return answer.astimezone(self.now.tzinfo).date()
+        return answer.astimezone(self.now.tzinfo).date() if answer.tzinfo else answer.date()
 
 
 @dataclass(frozen=True)

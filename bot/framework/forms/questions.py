@@ -24,7 +24,8 @@ from bot.framework.screen import Markup, Text, by_channel, date_with_weekday
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_past_date
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.rich_text import html_text_length, sanitise_html
-from bot.lib.parsing.sentences import list_dates, to_sentences
+from bot.lib.parsing.sentences import Reading, list_dates, list_unused, split_lines, to_sentences
+from bot.lib.parsing.spoken_dates import read_move
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.dates import UNTIL
@@ -350,6 +351,19 @@ def parse_deadline(key: str, text: str, context: ParseContext) -> str:
         day = parse_future_date(text, context.now, _zone(context))
         text = f"{day:%d.%m.%Y} {END_OF_WORKING_DAY:%H:%M}"
     return _parse_future_time(key, text, context)
+
+
+def read_new_deadline(key: str, _request: Request, text: str, context: ParseContext) -> Reading:
+    """Read where a message moves a deadline: "until Friday", or "three more days"."""
+    try:
+        old = datetime.fromisoformat(context.answers[key]).astimezone(_zone(context))
+    except (KeyError, ValueError):  # it is over, or is the usual one and so no time yet
+        return Reading(is_plain=True)
+    sentences = to_sentences(split_lines(text))
+    deadlines, is_sure = read_move(sentences, context.now, old)
+    reading = Reading(unused=list_unused(sentences), asked=[key], is_plain=True)
+    reading.add(key, deadlines, is_sure=is_sure)
+    return reading
 
 
 def _parse_future_time(key: str, text: str, context: ParseContext) -> str:

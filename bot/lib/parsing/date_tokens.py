@@ -59,6 +59,8 @@ _REPLACEMENTS: tuple[tuple[str, str | Callable[[re.Match[str]], str]], ...] = (
     (r"\b(?:tonight|this evening)\b", "today evening"),
     # Days in words: «двадцать пятого января», "the ninth of May".
     (rf"\b{_SPELLED_DAY}{_BEFORE_MONTH}", _write_day_in_digits),
+    # A number of days alone is no time, although it is after a day: «на пятницу на два дня».
+    (rf"^{words.FOR_DAYS}\W*$", ""),
     # Hours in words: «в три часа», «в половине одиннадцатого», "half past ten".
     (rf"\b{_SPELLED_HOUR}\b", _write_in_digits),
     (rf"\b(?:{words.HALF_TO_HOUR}){_ORDINAL_STEM}\b", _write_half_past),
@@ -107,7 +109,7 @@ _RANGE_DASH = r"[ -](?=\d+(?P=gap))|(?<=[m.])[ -]|[ -](?=[0-9:.]+ [ap]\.?m)|-(?!
 """What joins two times in place of "to". «10-15» is left alone, since it may be 10:15."""
 _ZONE = rf"(?P<place>{any_of(words.ZONES)})"
 _UNIT = rf"(?P<unit>{any_of(words.DURATION_UNITS)})"
-_LENGTH = rf"(?:{_COUNT} )?{_UNIT}"
+_LENGTH = rf"(?:{_COUNT} (?:more )?)?{_UNIT}"
 
 _TOKEN_PATTERNS = (
     # "msk", "utc+7"

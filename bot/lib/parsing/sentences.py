@@ -51,8 +51,9 @@ _DATE_WORD = re.compile(
 )
 _NUMBERED = re.compile(
     rf"(?i)(?:{words.NUMBERED_THINGS})\.? \d(?!\d* (?:{MONTH}))|(?:{words.NAMED_AFTER_DAYS})\.? \d"
+    rf"|{date_words.FOR_DAYS}"
 )
-"""Matches "room 2.14", and «ул. 8 Марта», which is a street."""
+"""Matches a number that begins no date: "room 2.14", the street «ул. 8 Марта», «на два дня»."""
 _DAY_SPAN_IN_WORDS = re.compile(
     rf"(?i)\b(?:{date_words.FROM}) (\d\d?) (?:{date_words.UNTIL}) (\d\d?)(?= (?:{MONTH})\b)"
 )

@@ -264,6 +264,8 @@ ORDINAL_ENDING = "ь?(?:ого|его|ому|ему|ый|ой|ий|ом|ем|о�
 """What follows one of the Russian ORDINAL_STEMS."""
 FOR_DURATION = "на|for"
 """The preposition of "for two hours"."""
+FOR_DAYS = "на (?:[2-4]|два|три|четыре) дня"
+"""The words "for two days", which can also mean "to 2 pm"."""
 BEFORE_PERIOD = "во?|ко?|до|на|in|by|for|during"
 """The prepositions before a month or a quarter."""
 END_OF = "кон(?:ец|ца|цу|це)|(?:the )?end(?: of)?(?: the)?"

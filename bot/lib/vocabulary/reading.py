@@ -234,7 +234,7 @@ REPLY = (
 INSTEAD_OF = "не|вместо|not|instead of|rather than"
 """What stands before the old time in "at 3, not 2.30"."""
 BROUGHT_FORWARD = r"раньше|earlier|sooner|bring\b.*\bforward|brought forward"
-PUT_OFF = r"по[зж]же|позднее|впер[её]д|later|отлож|отклад|postpone|delay|\bback\b"
+PUT_OFF = r"по[зж]же|позднее|впер[её]д|later|отлож|отклад|postpone|delay|продл|extend|\bback\b"
 
 # Polls and ballots
 

@@ -10,8 +10,9 @@ import pytest
 from tests.support import typed_texts
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
-from tests.support.steps.absentee import tick_legal_forms
+from tests.support.steps.absentee import QUESTION, latest_vote, send_vote, tick_legal_forms
 from tests.support.steps.meetings import call_meeting, open_meeting
+from tests.support.steps.polls import send_poll
 from tests.support.steps.records import texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.typed_texts import Verdict
@@ -203,6 +204,24 @@ async def test_a_move_is_said_as_to_a_colleague(cluster: World, text: str, start
     await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster, minutes=10)
     assert start_words in cluster.screen(MEMBER).splitlines()[0]
+
+
+async def test_a_message_extends_an_open_ballot(cluster: World):
+    await send_vote(cluster)
+    await start(cluster, "Продли голосование до 25 марта", MOVE, QUESTION[:20], ru("record-save"))
+    deadline = (await latest_vote(cluster)).ends_at
+    assert deadline.isoformat() == "2026-03-25T11:00:00+00:00"
+
+
+@pytest.mark.parametrize("text", ["three more days", "на три дня", "ещё на 3 дня"])
+async def test_more_days_count_from_the_old_deadline_of_a_poll(cluster: World, text: str):
+    await send_poll(cluster)
+    await start(cluster, "до 20 марта, 17:00", MOVE, "Где встретимся?", ru("record-save"))
+    await cluster.presses(ORGANISER, ru("record-move", type="poll"))
+    await cluster.says(ORGANISER, text)
+    await cluster.presses(ORGANISER, "23 марта, 17:00", ru("record-save"))
+    await wait(cluster, minutes=10)
+    assert "23 марта, 17:00" in cluster.screen(MEMBER)
 
 
 async def test_options_between_commas_are_offered_and_a_poll_says_that_it_takes_no_file(cluster):
