@@ -47,7 +47,7 @@ _MIN_SHARE_POSTED_FORMS = 0.5
 async def crawl(
     cluster: Cluster,
     channel: Channel,
-    growth: GrowthCheck,
+    growth: GrowthCheck | None,
     samples: PageSamples | None = None,
     layout: LayoutCheck | None = None,
     *,
@@ -77,17 +77,25 @@ async def assert_crawl_finds_nothing(
     """Fail on any finding, and if the crawl reached too little for that to mean anything.
 
     `samples` gets the pages that the web crawl sees. With only some `chat_roles`, not every route
-    is accepted and not every secret is seen, so the crawl need only reach most routes.
+    is accepted and not every secret is seen, so the crawl need only reach most routes. Such a
+    short crawl does not look for growing cost either.
     """
     routes = {route_name(route) for route in ALL_FEATURES.routes}
     routes |= {f"form {route.form.name}" for route in ALL_FEATURES.forms}
     accepted, changed_tables, layout = set(), set(), LayoutCheck()
+    is_full = chat_roles == CRAWLED_ROLES
     async with Cluster.build(folder, is_imported=is_imported) as cluster:
         findings, checker = list(Checker(cluster).check_setup()), Checker(cluster)
         growth = GrowthCheck(cluster)
-        presses = PressCheck(cluster, is_thorough=chat_roles == CRAWLED_ROLES and not is_imported)
+        presses = PressCheck(cluster, is_thorough=is_full and not is_imported)
         async for visit in crawl(
-            cluster, channel, growth, samples, layout, chat_roles=chat_roles, observer=presses
+            cluster,
+            channel,
+            growth if is_full else None,
+            samples,
+            layout,
+            chat_roles=chat_roles,
+            observer=presses,
         ):
             findings += checker.check(visit)
             changed_tables.update(change.table for change in visit.changes)
@@ -103,7 +111,7 @@ async def assert_crawl_finds_nothing(
     faults = [*examples.values(), *sorted(presses.findings)]
     faults += [f"{name} grows with the cluster: {sql}" for name, sql in growth.findings.items()]
     faults += [f"{name} does not fit a phone: {fault}" for name, fault in layout.findings.items()]
-    if chat_roles != CRAWLED_ROLES:
+    if not is_full:
         assert not faults, "\n".join(faults)
         assert len(accepted) >= _MIN_SHARE_ACCEPTED_ROUTES * len(routes)
         return

@@ -48,9 +48,9 @@ needs_saved_plugins = needs_plugins(*sorted(SAVED_PLUGINS))
 
 
 def _to_parameter(release: Path) -> object:
-    """The present version's own data need no upgrade, so they are tested only in the long run."""
+    """The oldest data, and the present version's own, are tested only in the long run."""
     marks = [needs_saved_plugins]
-    if release.name == VERSION:
+    if release.name in {RELEASE.name, VERSION}:
         marks.append(pytest.mark.nightly)
     return pytest.param(release, id=release.name, marks=marks)
 

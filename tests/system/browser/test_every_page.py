@@ -40,6 +40,7 @@ async def follow_links(browser: WebClient, samples: PageSamples) -> None:
                 paths.append(target)
 
 
+@pytest.mark.nightly
 async def test_linked_pages_of_the_demo(browser: Browser, tmp_path: Path) -> None:
     samples = PageSamples()
     async with open_demo(tmp_path) as world:

@@ -54,6 +54,7 @@ async def cluster(tmp_path: Path) -> AsyncIterator[World]:
     await world.app.close()
 
 
+@pytest.mark.nightly
 async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Path) -> None:
     dossier = await formalisation.play_2016(cluster)
 
