@@ -460,8 +460,8 @@ class Actions:
         if not (must_accept and ballot.procedure == "secret"):
             reply = cluster.press(user, cast)
             replace_vote = cluster.find_button(reply, ReplaceVote)
-            # A refusal shows her own card, whose buttons are for another organisation.
-            is_asked = replace_vote and replace_vote.acting_for == organisation
+            # A refusal shows her card, whose buttons may be for another choice or organisation.
+            is_asked = replace_vote and not reply.refused
             if is_against_colleague and (must_accept or is_asked):
                 reply = cluster.press(user, replace_vote)
             self._agree(reply, must_accept)
