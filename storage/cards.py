@@ -199,9 +199,10 @@ class CardRepository(Repository):
         return bool(self._sql.value("is_card_unchanged", id=card.id, version=card.version))
 
     def save_drawing(self, card: ChatCard) -> None:
-        """Save `digest` and `due_at`; a drawing can only end `is_watched` and begin `is_live`.
+        """Save `digest`, `due_at`, `is_watched` and `is_live` after a card has been redrawn.
 
-        A card that was marked again stays stale.
+        `is_watched` can only be switched off here, and `is_live` only on. A card that was marked
+        again meanwhile stays stale.
         """
         self._sql.change(
             "save_card_drawing",

@@ -357,7 +357,8 @@ def read_new_deadline(key: str, _request: Request, text: str, context: ParseCont
     """Read where a message moves a deadline: "until Friday", or "three more days"."""
     try:
         old = datetime.fromisoformat(context.answers[key]).astimezone(_zone(context))
-    except (KeyError, ValueError):  # it is over, or is the usual one and so no time yet
+    except (KeyError, ValueError):
+        # There is no time to count from: the ballot has closed, or the answer is "as usual".
         return Reading(is_plain=True)
     sentences = to_sentences(split_lines(text))
     deadlines, is_sure = read_move(sentences, context.now, old)

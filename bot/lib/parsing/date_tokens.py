@@ -59,7 +59,8 @@ _REPLACEMENTS: tuple[tuple[str, str | Callable[[re.Match[str]], str]], ...] = (
     (r"\b(?:tonight|this evening)\b", "today evening"),
     # Days in words: «двадцать пятого января», "the ninth of May".
     (rf"\b{_SPELLED_DAY}{_BEFORE_MONTH}", _write_day_in_digits),
-    # A number of days alone is no time, although it is after a day: «на пятницу на два дня».
+    # By itself «на два дня» means "for two days", so it is not read as a time.
+    # After a day, as in «на пятницу на два дня», it still means 2 pm.
     (rf"^{words.FOR_DAYS}\W*$", ""),
     # Hours in words: «в три часа», «в половине одиннадцатого», "half past ten".
     (rf"\b{_SPELLED_HOUR}\b", _write_in_digits),
