@@ -6,6 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import chain, repeat
+from typing import TypeVar
 from zlib import crc32
 
 from bot.features.assembly.models import AgendaItem
@@ -17,6 +18,8 @@ from bot.lib.parsing.text import filled_lines
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary import ballots as ballot_words
 from bot.lib.vocabulary import meetings as vocabulary
+
+Key = TypeVar("Key")
 
 _BULLET = r"[-–—•*]\s+"
 _LIST_MARK = re.compile(rf"{_BULLET}|\w{{1,2}}[.)]\s+")
@@ -121,18 +124,20 @@ def _describe_mark(line: str) -> str | None:
     return re.sub(r"[^\W0-9]+", "a", without_numbers)
 
 
-def match_resolutions(earlier: Mapping[str, str], texts: Sequence[str]) -> dict[int, str]:
+def match_resolutions(earlier: Mapping[Key, str], texts: Mapping[int, str]) -> dict[int, Key]:
     """Find which of the present texts are earlier resolutions, unchanged or rewritten in place.
 
     Args:
-        earlier: The earlier words, by the number of their clause.
+        earlier: The earlier words, by clause or by place.
+        texts: The present words, by their place in the notes.
 
     Returns:
-        {index in `texts`: clause}. A text that is missing from it is a new resolution.
+        {place: key in `earlier`}. A text that is missing from it is a new resolution.
     """
-    clauses = list(earlier)
-    matches = match_lines(list(earlier.values()), texts)
-    return {index: clauses[old_index] for index, old_index in matches.items()}
+    keys = list(earlier)
+    places = list(texts)
+    matches = match_lines(list(earlier.values()), list(texts.values()))
+    return {places[index]: keys[old_index] for index, old_index in matches.items()}
 
 
 def list_typed(item: AgendaItem) -> list[tuple[str, int]]:
@@ -182,10 +187,10 @@ def _check_keeps_final(context: Context, item: AgendaItem) -> None:
 
     before = content.filter_quorate(list_typed(store.agenda.get(item.id)))
     after = content.filter_quorate(list_typed(item))
-    new_places = {old: new for new, old in match_lines(before, after).items()}
+    new_places = {old: new for new, old in match_resolutions(before, after).items()}
     clause_places = {clause: index for index, clause in match_resolutions(issued, after).items()}
     for index, clause in match_resolutions(issued, before).items():
         # The next edition must find the clause on the very line that has had it so far.
         is_followed = index in new_places and new_places[index] == clause_places.get(clause)
-        if clause in final_clauses and not is_followed and issued[clause] not in after:
+        if clause in final_clauses and not is_followed and issued[clause] not in after.values():
             raise Refusal("decision-typed-is-final", clause=clause, text=issued[clause])

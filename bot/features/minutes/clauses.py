@@ -21,14 +21,19 @@ def add_resolutions(
         previous: The last edition.
         final_texts: The signed words of the typed resolutions that are final, by clause.
     """
+    last_edition = content
     earlier_sections = {}
     if previous and previous.format == FORMAT:
+        last_edition = previous
         earlier_sections = {section.item.id: section for section in previous.sections}
 
     sections = []
     for section in content.sections:
         earlier = earlier_sections.get(section.item.id, MinutedItem(section.item))
-        typed = _list_typed(content.filter_quorate(list_typed(section.item)), earlier, final_texts)
+        lines = list_typed(section.item)
+        # A line that has gained its quorum since the last edition is no rewording of a clause.
+        clauses = match_resolutions(earlier.typed_texts, last_edition.filter_quorate(lines))
+        typed = _list_typed(content.filter_quorate(lines), clauses, earlier, final_texts)
         resolutions = _add_voted(content, section, earlier, typed)
         sections.append(_number_new(section, resolutions, earlier))
     return replace(content, sections=tuple(sections))
@@ -88,14 +93,22 @@ def _add_voted(
 
 
 def _list_typed(
-    texts: Sequence[str], earlier: MinutedItem, final_texts: Mapping[str, str]
+    texts: Mapping[int, str],
+    clauses: Mapping[int, str],
+    earlier: MinutedItem,
+    final_texts: Mapping[str, str],
 ) -> list[Resolution]:
-    """Return the typed resolutions. One that is new has no number yet."""
-    clauses = match_resolutions(earlier.typed_texts, texts)
+    """Return the typed resolutions. One that is new has no number yet.
+
+    Args:
+        texts: Their words, by their place in the notes.
+        clauses: The numbers that the earlier edition gave them, by the same places.
+    """
+    unplaced_finals = dict(final_texts)
     resolutions = []
-    for index, text in enumerate(texts):
-        clause = clauses.get(index, "")
-        signed_text = final_texts.get(clause, text)
+    for place, text in texts.items():
+        clause = clauses.get(place, "")
+        signed_text = unplaced_finals.pop(clause, text)
         if text == signed_text:
             resolutions.append(Resolution(clause, text=text))
         else:
@@ -103,7 +116,7 @@ def _list_typed(
 
     # No edit of the notes or of the attendance can take a final resolution out of the minutes.
     for resolution in earlier.resolutions:
-        if resolution.clause in final_texts and resolution.clause not in clauses.values():
+        if resolution.clause in unplaced_finals:
             resolutions.append(replace(resolution, next_ballot_id=None))
     return resolutions
 

@@ -337,9 +337,13 @@ class Content:
             rolls.append((self.as_of(version - 1), newcomers))
         return rolls
 
-    def filter_quorate(self, typed: Sequence[tuple[str, int]]) -> list[str]:
-        """Return the words of those of `list_typed` whose own roll had a quorum."""
-        return [text for text, version in typed if self.as_of(version).has_quorum]
+    def filter_quorate(self, typed: Sequence[tuple[str, int]]) -> dict[int, str]:
+        """Return the words, by place, of those of `list_typed` whose own roll had a quorum."""
+        return {
+            place: text
+            for place, (text, version) in enumerate(typed)
+            if self.as_of(version).has_quorum
+        }
 
     def was_away(self, attendance: Attendance, result: Result) -> bool:
         """Return whether it is a voter that came to the meeting and missed this vote."""

@@ -169,6 +169,22 @@ async def test_newcomers_give_a_quorum_only_to_what_is_decided_with_them(cluster
     assert decisions == [PLAN]
 
 
+async def test_resolution_that_gains_its_quorum_is_no_correction_of_another(cluster: World):
+    meeting = await begin(cluster, 1, 2)
+    await add_voters(cluster, 6, 7)
+    await tick(cluster, meeting, 6, 7)
+    await resolve(cluster, meeting, PLAN)
+    await sign(cluster, meeting)
+    await edit_resolutions(cluster, meeting, FEE, f"{PLAN} работы")
+    await steps.check_in(cluster, meeting, [3])
+
+    minutes, decisions = await sign(cluster, meeting)
+
+    assert f"1.1.\t{PLAN}.\nРедакционная поправка: {PLAN} работы." in minutes
+    assert f"1.2.\t{FEE}." in minutes
+    assert decisions == [PLAN, FEE]
+
+
 async def test_newcomer_votes_at_a_meeting_that_overruns(cluster: World):
     meeting = await begin(cluster, 1, 2, 3)
     cluster.clock.tick(hours=2, minutes=30)

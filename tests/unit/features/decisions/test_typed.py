@@ -58,7 +58,7 @@ EARLIER = {"1.1": "Утвердить план работы", "1.2": "Собра
 def test_a_resolution_is_recognised_by_its_exact_words_or_its_place(
     texts: list[str], expected: dict
 ):
-    assert match_resolutions(EARLIER, texts) == expected
+    assert match_resolutions(EARLIER, dict(enumerate(texts))) == expected
 
 
 @pytest.mark.parametrize(
