@@ -152,8 +152,8 @@ def choose_what_moves(
         link: Callback = FillForm(inbox_item.id, record.id, record_type.edit_form_name)
         if callback.is_cancelling:
             link = record_type.show(record.id)
-        details = [short_day(request, day)]
-        return Row(record_type.title(record), details, link=link, group=record_type.label)
+        title = record_type.title(record)
+        return Row(title, status=short_day(request, day), link=link, group=record_type.label)
 
     heading = Text("typed-what-moves")
     other = Button(Text("typed-cancel-instead"), ChangeAfterMessage(inbox_item.id, 1))
