@@ -444,7 +444,7 @@ class Actions:
     def put_to_vote(self, user: int, ballot: Ballot) -> None:
         reply = self.cluster.press(user, PutToVote(ballot.id))
         if anyway := self.cluster.find_button(reply, SendAnyway):
-            reply = self.cluster.press(user, anyway)
+            reply = self.cluster.press_under(user, reply, anyway)
         self._agree(reply, self.model.put_to_vote(user, ballot))
 
     def vote(self, user: int, ballot: Ballot, organisation: int, choice: str, version: int) -> None:

@@ -262,6 +262,13 @@ class Cluster:
         self.agreed_to.append(reply.rendered.html)
         return self.press(user, confirm)
 
+    def press_under(self, user: int, reply: Reply, callback: Callback) -> Reply:
+        """Press a button of a reply, whose message the answer then replaces."""
+        contents = self.chats.contents
+        for key in [key for key, rendered in contents.items() if rendered is reply.rendered]:
+            del contents[key]
+        return self.press(user, callback)
+
     def read_pages(self, user: int, callback: Callback) -> list[RenderedScreen]:
         """Open a screen, and turn its pages to the last."""
         pages = [self.press(user, callback).rendered]

@@ -760,7 +760,9 @@ async def test_a_secret_ballot_names_who_cannot_vote_before_it_opens_and_closes(
     assert await list_informed(world) == []
     assert NAMES[6] in await world.presses_keys(ORGANISER, "hall-invite")
 
+    assert ru("hall-paper-instead") in str(world.messages(ORGANISER))
     await world.presses(ORGANISER, ru("hall-send-anyway", able=5, present=6))
+    assert ru("hall-paper-instead") not in str(world.messages(ORGANISER))
     ballot = await assembly.load_ballot(world, 1)
     await assembly.cast_vote(world, ballot, MEMBER, "for")
     await open_hands(world, ballot)
