@@ -128,7 +128,7 @@ def match_resolutions(earlier: Mapping[Key, str], texts: Mapping[int, str]) -> d
     """Find which of the present texts are earlier resolutions, unchanged or rewritten in place.
 
     Args:
-        earlier: The earlier words, by clause or by place.
+        earlier: The earlier words, by the number of their clause or by their place in the notes.
         texts: The present words, by their place in the notes.
 
     Returns:

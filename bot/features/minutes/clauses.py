@@ -31,7 +31,8 @@ def add_resolutions(
     for section in content.sections:
         earlier = earlier_sections.get(section.item.id, MinutedItem(section.item))
         lines = list_typed(section.item)
-        # A line that has gained its quorum since the last edition is no rewording of a clause.
+        # Only a line that had a quorum in the last edition can be one of its clauses. A line
+        # that has gained its quorum since then is a new resolution, not a rewording of another.
         clauses = match_resolutions(earlier.typed_texts, last_edition.filter_quorate(lines))
         typed = _list_typed(content.filter_quorate(lines), clauses, earlier, final_texts)
         resolutions = _add_voted(content, section, earlier, typed)

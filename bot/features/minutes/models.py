@@ -338,7 +338,11 @@ class Content:
         return rolls
 
     def filter_quorate(self, typed: Sequence[tuple[str, int]]) -> dict[int, str]:
-        """Return the words, by place, of those of `list_typed` whose own roll had a quorum."""
+        """Return the typed resolutions that had a quorum, as {index in `typed`: words}.
+
+        Args:
+            typed: Each one's words and the version of the roll on which it rests.
+        """
         return {
             place: text
             for place, (text, version) in enumerate(typed)
