@@ -77,7 +77,8 @@ def report(root: Path) -> int:
             sys.stdout.write(f"{figure}, of at most {limit:,}.\n")
     if is_over:
         sys.stdout.write(
-            "The limits in pyproject.toml are never raised: remove cases elsewhere.\n"
+            "The limits in pyproject.toml are a budget. A bug fix may raise one in the same\n"
+            "commit: give the reason in its message. A feature should make room instead.\n"
             "docs/contributing/checks.md says what is counted.\n"
         )
     return int(is_over)

@@ -61,3 +61,10 @@ def test_one_more_fails_and_is_named(tmp_path, capsys, name, text, figure):
 )
 def test_dense_code_has_as_many_branches_as_plain_code(source):
     assert size.count_branches(ast.parse(source)) == 3
+
+
+def test_the_failure_says_that_a_bug_fix_may_raise_the_limit(tmp_path, capsys):
+    size.report(write_project(tmp_path, FULL_PROJECT | {"bot/more.py": "a = b or c\n"}))
+    advice = capsys.readouterr().out
+    assert "A bug fix may raise one" in advice
+    assert "A feature should make room" in advice
