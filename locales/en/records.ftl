@@ -32,6 +32,8 @@ record-save = Save
 record-saved = Saved.
 record-edit-sure = <b>Save the change?</b>
     { $title }
+record-edit-drops = ⚠️ <b>This will be deleted:</b>
+    { $answers }
 record-move-sure = { $type ->
         [absentee_vote] <b>Move the deadline?</b>
         [poll] <b>Move the deadline?</b>

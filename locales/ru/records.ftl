@@ -32,6 +32,8 @@ record-save = Сохранить
 record-saved = Сохранено.
 record-edit-sure = <b>Сохранить правку?</b>
     { $title }
+record-edit-drops = ⚠️ <b>Будет удалено:</b>
+    { $answers }
 record-move-sure = { $type ->
         [absentee_vote] <b>Переносим срок?</b>
         [poll] <b>Переносим срок?</b>

@@ -9,7 +9,7 @@ from typing import Any
 
 from bot.framework.forms import engine, pickers, reading, views
 from bot.framework.forms.callbacks import EditAnswer, ShowAnswers, SubmitForm, SubmitSilently
-from bot.framework.forms.engine import Draft, Question
+from bot.framework.forms.engine import Draft, InputKind, Question
 from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.forms.rehearsal import (
     Rehearsal,
@@ -77,7 +77,10 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
         if is_told_of_move:
             question_text = Text.of("record-move-sure", type=record_type.name)
             label = Text("record-move-and-tell")
-        buttons = [Button(label, submit, row=1).as_primary()]
+        save = Button(label, submit, row=1).as_primary()
+        if not messages and _describe_dropped(record_type, request, draft):
+            save = save.as_confirmation()
+        buttons = [save]
     if is_told_of_move:
         give_reason = Button(Text("move-give-reason"), EditAnswer(draft.version, MOVE_REASON))
         buttons.append(give_reason.in_row(3).chat_only())
@@ -112,7 +115,37 @@ def _list_warnings(record_type: RecordType[Any], request: Request, draft: Draft)
     notes = list_notes(_list_changed_questions(record_type, request, draft), in_words)
     changed = editing.find_changes(request, record, draft)
     answers = {**record_type.read_answers(request, record), **changed}
-    return [*notes, *record_type.editing.warn_of_edit(request, record, answers)]
+    dropped = _describe_dropped(record_type, request, draft)
+    return [*notes, *dropped, *record_type.editing.warn_of_edit(request, record, answers)]
+
+
+def _describe_dropped(record_type: RecordType[Any], request: Request, draft: Draft) -> list[Text]:
+    """Return the warning that quotes the other answers and the files which an edit drops, if any.
+
+    For example, turning off "Power of attorney" drops its number, its dates and its scan. An answer
+    that is only its question's default is no loss.
+    """
+    record = record_type.get(request, draft.subject)
+    old = record_type.read_answers(request, record)
+    new = {**old, **editing.find_changes(request, record, draft)}
+    dropped = []
+    for question in record_type.editing.form.questions:
+        answer = old.get(question.key, "")
+        if answer in {"", question.default} or not question.when(old):
+            continue
+        if not question.when(new):
+            lost = answer
+        elif question.input_kind is InputKind.FILE:
+            kept = new[question.key].split()
+            lost = " ".join(reference for reference in answer.split() if reference not in kept)
+        else:
+            continue
+        if lost:
+            in_words = pickers.in_words(request, question, lost, draft.subject)
+            dropped.append(views.answer_line(question, in_words))
+    if not dropped:
+        return []
+    return [Text.of("record-edit-drops", answers=lines(*dropped))]
 
 
 def _quote_messages(request: Request, draft: Draft, *, is_silent: bool = False) -> list[Block]:

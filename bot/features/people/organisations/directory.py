@@ -24,6 +24,7 @@ from bot.features.people.organisations.partners import find_by_words
 from bot.features.people.organisations.rules import CLUSTER_ROLES
 from bot.features.people.register_columns import RegisterView
 from bot.framework.callbacks import Callback
+from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace, Feature, FreeMessage, MenuSection
 from bot.framework.menu import list_tabs
 from bot.framework.parts import page_parts
@@ -288,7 +289,18 @@ def show_my_organisation(request: Request) -> Screen:
     )
 
 
-@routes.button(callbacks.SetStatus, refresh=show_directory)
+def _confirm_status(
+    _request: Request, organisation: Organisation, status: OrganisationStatus
+) -> Confirmation | None:
+    """Ask first if the present status has a reason, which goes with it."""
+    warnings = views.warn_of_dropped_reason(organisation, new_reason="")
+    if status is organisation.status or not warnings:
+        return None
+    question = Heading(Text.of("status-review", name=organisation.name, status=str(status)))
+    return Confirmation([question, *warnings], Text("organisation-change-status"))
+
+
+@routes.button(callbacks.SetStatus, refresh=show_directory, confirm=_confirm_status)
 def set_status(request: Request, organisation: Organisation, status: OrganisationStatus) -> Screen:
     if status is not organisation.status:
         services.set_status(request, organisation, status)

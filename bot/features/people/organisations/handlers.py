@@ -235,6 +235,7 @@ def review_status(_request: Request, organisation: Organisation, answers: Answer
         Text.of("status-review", name=organisation.name, status=new),
         edits=[{forms.REASON: Text("label-organisation_reason")}],
         quoted_keys=[forms.STATUS],
+        warnings=views.warn_of_dropped_reason(organisation, answers[forms.REASON]),
     )
     if new == old:
         return replace(review, question=Text.of("status-review-same", name=organisation.name))
@@ -243,7 +244,7 @@ def review_status(_request: Request, organisation: Organisation, answers: Answer
         summary=Text.of("status-review-change", old=_STATUS_WORDS[old], new=_STATUS_WORDS[new]),
         cards=commonest_notice,
         quoted_keys=[forms.STATUS, forms.REASON],
-        warnings=[Text.of("status-review-effect", old=old, new=new)],
+        warnings=[*review.warnings, Text.of("status-review-effect", old=old, new=new)],
     )
     if organisation.votes:
         return replace(review, loss=Loss(Text("status-remove-vote"), Text("status-keep-vote")))

@@ -82,6 +82,14 @@ def describe_votes(voting_count: int, total: int) -> Text:
     return Text.of("directory-totals", voting=voting_count, observing=total - voting_count)
 
 
+def warn_of_dropped_reason(organisation: Organisation, new_reason: str) -> list[Text]:
+    """Quote the reason for the present status, if a change of the status would delete it."""
+    if organisation.status_reason in {None, new_reason}:
+        return []
+    reason = Text.of("record-reason", reason=organisation.status_reason)
+    return [Text.of("record-edit-drops", answers=reason)]
+
+
 def card_heading(
     organisation: Organisation,
     bodies: Sequence[Text],
