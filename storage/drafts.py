@@ -8,7 +8,7 @@ from sqlite3 import Row
 
 from bot.framework.forms.engine import Draft, ShownReview
 from storage.message_retention import UNCHANGED_DRAFT_TTL
-from storage.sql import Repository, from_row
+from storage.sql import Repository, from_micros, from_row
 
 
 class DraftRepository(Repository):
@@ -95,9 +95,17 @@ class DraftRepository(Repository):
         """Return the encoded `TextInput.target` of the person's last chat screen, or ""."""
         return str(self._sql.value("find_text_target", person_id=person_id))
 
-    def set_text_target(self, person_id: int, target: str | None) -> None:
+    def find_text_target_time(self, person_id: int) -> datetime | None:
+        """Return when that screen was shown; None if there is none, or 1.4 showed it."""
+        return self._sql.find(
+            "find_text_target_time", lambda row: from_micros(row["asked_at"]), person_id=person_id
+        )
+
+    def set_text_target(self, person_id: int, target: str | None, now: datetime) -> None:
         if target:
-            self._sql.change("upsert_text_target", person_id=person_id, callback_data=target)
+            self._sql.change(
+                "upsert_text_target", person_id=person_id, callback_data=target, now=now
+            )
         else:
             self._sql.change("delete_text_target", person_id=person_id)
 

@@ -100,6 +100,11 @@ class FreeMessage:
     """When its author wrote it in Telegram, which for a forwarded message may be days ago."""
     is_from_field: bool = False
     """Whether the text was typed into the web field of a `TextInput`, so its purpose is certain."""
+    is_late: bool = False
+    """Whether it came more than an hour after the chat's screen with the `TextInput`.
+
+    A handler that asked for a value must then save it only through a review (product rule 6).
+    """
 
 
 MessageHandler = Callable[[Request, FreeMessage], Screen | None]

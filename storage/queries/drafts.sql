@@ -71,10 +71,14 @@ ORDER BY is_open DESC, changed_at DESC, form, subject;
 -- Return the encoded callback that receives the person's next chat text.
 SELECT COALESCE((SELECT callback_data FROM text_targets WHERE person_id = :person_id), '');
 
+-- name: find_text_target_time^
+-- Find when the screen that receives the person's next chat text was shown.
+SELECT asked_at FROM text_targets WHERE person_id = :person_id AND asked_at IS NOT NULL;
+
 -- name: upsert_text_target!
 -- Record which callback receives the person's next chat text, because they were shown a screen that takes text.
-INSERT INTO text_targets (person_id, callback_data) VALUES (:person_id, :callback_data)
-ON CONFLICT (person_id) DO UPDATE SET callback_data = excluded.callback_data;
+INSERT INTO text_targets (person_id, callback_data, asked_at) VALUES (:person_id, :callback_data, :now)
+ON CONFLICT (person_id) DO UPDATE SET callback_data = excluded.callback_data, asked_at = excluded.asked_at;
 
 -- name: delete_text_target!
 -- Forget which callback receives the person's chat text, because they were shown a screen that takes none.

@@ -45,6 +45,12 @@ WAITING_KEY = "waiting"
 """The entry of `Draft.answers` with those from a new message, as JSON, while she is asked whether
 they replace the draft."""
 
+LATE_KEY = "late"
+"""The entry of `Draft.answers` that marks a draft which has got a message long after its question.
+
+Such a draft is submitted only from a review, because the message may be about something else.
+"""
+
 REVIEW_STEP = "review"
 """The step after the last question, where the user checks the answers before submitting."""
 
@@ -430,11 +436,12 @@ class Draft:
     initial_answers: Mapping[str, str] = field(default_factory=dict)
     """The initial answers, prefilled from existing data."""
     changed_at: datetime | None = field(default=None, compare=False)
+    """When it was last saved, which is when its present question was asked."""
 
     @property
     def has_changes(self) -> bool:
         """Whether the answers differ from the initial ones, so that deleting would lose input."""
-        return self.answers != self.initial_answers
+        return merge(self.answers, {LATE_KEY: None}) != self.initial_answers
 
 
 @dataclass(frozen=True)

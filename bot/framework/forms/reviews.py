@@ -7,16 +7,19 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
+from bot.framework.feature import FormRoute
 from bot.framework.forms import callbacks, engine, pickers, text_keys, views
 from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
 from bot.framework.forms.questions import YES
 from bot.framework.forms.rehearsal import CardChooser, Outgoing, QuotedCard
 from bot.framework.i18n import restore_links
+from bot.framework.policies import form_object_ids
 from bot.framework.request import Request
 from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    Capitalised,
     ChatOnly,
     Closing,
     Markup,
@@ -131,6 +134,23 @@ def review_screen(
         Closing(ChatOnly(hint), *list_notes(questions, in_words), *review.warnings),
         buttons=_list_buttons(form, draft, review, submit),
     )
+
+
+def review_late_answer(request: Request, route: FormRoute, draft: Draft) -> Review:
+    """Word the review of a form that has one only because its answer came late.
+
+    The question may be days old, so the review names the form and the record that it is about.
+    """
+    form = route.form
+    titles: list[Value] = [Capitalised(form.title)]
+    for name, record_id in form_object_ids(route, draft.subject).items():
+        if record_type := request.app.features.record_types.get(name):
+            titles.append(record_type.title(record_type.get(request, record_id)))
+    first = form.questions[0]
+    in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
+    answer = Text.of("form-late-answer", answer=views.display_answer(first, in_words))
+    summary = lines(joined(*titles), answer)
+    return Review(Text("form-late-review"), summary=summary, quoted_keys=[first.key])
 
 
 def quote_card(card: QuotedCard) -> list[Block]:

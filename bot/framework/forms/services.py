@@ -328,6 +328,8 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
         preview = preview.append_buttons(views.leave_button(form, draft))
     elif route.warning:
         preview = route.warning(request, draft)
+    elif not form.needs_review and engine.LATE_KEY in draft.answers:
+        preview = reviews.review_late_answer(request, route, draft)
     consequences = rehearse_consequences(request, route, draft)
     if isinstance(preview, Screen):
         preview = reading.add_to_review(form, draft, preview).append(Closing(*consequences))
@@ -375,7 +377,9 @@ def _reads_the_same(request: Request, draft: Draft, shown: engine.ShownReview, d
 
 def submit_button(request: Request, draft: Draft) -> Button:
     route = load_route(request, draft)
-    label = route.form.submit_label or Text(text_keys.submit_key(route.form))
+    translator = request.app.renderer.translator
+    key = translator.choose_key(text_keys.submit_key(route.form), "record-save")
+    label = route.form.submit_label or Text(key)
     if route.submit_label:
         label = route.submit_label(request, draft.answers)
     button = Button(label, SubmitForm(draft.version, draft.subject, draft.form))
@@ -543,8 +547,9 @@ def apply_transition(
 def continue_form(request: Request, draft: Draft) -> Screen:
     """Save the draft and show its step, or submit it if it is complete and needs no review."""
     route = load_route(request, draft)
-    is_unfinished = draft.step != engine.REVIEW_STEP
-    if is_unfinished or route.form.needs_review or route.form.is_reviewed_if(request, draft):
+    if draft.step != engine.REVIEW_STEP or engine.LATE_KEY in draft.answers:
+        return save_and_show_step(request, draft)
+    if route.form.needs_review or route.form.is_reviewed_if(request, draft):
         return save_and_show_step(request, draft)
     return _submit_without_review(request, route, draft)
 

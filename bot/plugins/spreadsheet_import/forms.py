@@ -13,7 +13,8 @@ from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, InputKind, ParseContext, Question, Widget
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
-from bot.lib.parsing.rich_text import RichText, html_text_length
+from bot.lib.parsing.rich_text import RichText, html_text_length, strip_html
+from bot.lib.parsing.text import shorten_line
 from bot.lib.refusal import Refusal
 from bot.plugins.spreadsheet_import.models import OWN_COLUMN, Import, Layout, ParsedList
 from bot.plugins.spreadsheet_import.parser import MAX_ROWS
@@ -21,6 +22,7 @@ from bot.plugins.spreadsheet_import.repository import ImportRepository
 
 EXTENSIONS = (".xlsx", ".xls", ".xlsm", ".ods", ".csv")
 MAX_PASTED_CHARS = 60_000
+_MAX_QUOTED_CHARS = 200
 
 SOURCE = "import_source"
 _SHEET = "import_sheet"
@@ -42,12 +44,21 @@ def _parse_source(answer: str, _context: ParseContext) -> str:
     raise Refusal("import-source-missing")
 
 
+def _display_source(answer: str) -> Text | str:
+    """Return the beginning of a pasted list, or say that it is a file."""
+    message = RichText.from_json(answer)
+    if message.file:
+        return Text("form-file-attached")
+    return shorten_line(strip_html(message.html), _MAX_QUOTED_CHARS)
+
+
 IMPORT_FORM = Form(
     "import",
     (
         Question(
             SOURCE,
             _parse_source,
+            display=_display_source,
             input_kind=InputKind.MESSAGE,
             widget=Widget.TEXTAREA,
             file_extensions=EXTENSIONS,

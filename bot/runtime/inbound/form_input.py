@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from bot.framework.forms import corrections, engine, reading
 from bot.framework.forms.callbacks import ResumeForm, StepCallback
@@ -18,6 +18,7 @@ from bot.framework.forms.engine import (
     Question,
     Widget,
 )
+from bot.framework.forms.questions import YES
 from bot.framework.forms.services import (
     handle_answer,
     handle_typed_navigation,
@@ -43,11 +44,27 @@ from bot.runtime.inbound.free_messages import to_free_message
 from storage.files import NewFile
 
 FORGOTTEN_REVIEW_AGE = timedelta(days=1)
+LATE_ANSWER_AGE = timedelta(hours=1)
 _FREE_TEXT_WIDGETS = frozenset({Widget.LINE, Widget.TEXTAREA, Widget.URL})
 
 
 class WrongKindError(Refusal):
     """The form cannot take this kind of message at its present step, but the inbox can."""
+
+
+def is_late(request: Request, asked_at: datetime | None) -> bool:
+    """Return whether a chat message comes so long after a question that it may not answer it.
+
+    It is then saved only through a review (product rule 6). So is one whose question has no time.
+    """
+    return asked_at is None or request.now - asked_at > LATE_ANSWER_AGE
+
+
+def mark_if_late(request: Request, draft: Draft) -> Draft:
+    """Return the stored draft as a message finds it: with `LATE_KEY` if the message `is_late`."""
+    if is_late(request, draft.changed_at):
+        return replace(draft, answers={**draft.answers, engine.LATE_KEY: YES})
+    return draft
 
 
 def leave_forgotten_review(request: Request, draft: Draft | None, *, is_new: bool) -> Draft | None:

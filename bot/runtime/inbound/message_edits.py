@@ -47,6 +47,7 @@ def handle_edit(request: Request, message: TextMessage) -> Screen:
         draft = get_resumable_draft(request, typed.form, typed.subject or 0)
     except Refusal:  # it has been discarded
         raise Refusal("edit-ignored") from None
+    draft = form_input.mark_if_late(request, draft)
     index = reading.find_index(typed.step)
     if index is not None:
         response = _read_again(request, typed, draft, message, index)

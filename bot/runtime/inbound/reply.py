@@ -204,7 +204,7 @@ def track_text_target(request: Request, incoming: IncomingUpdate, response: Scre
     target = None
     if response.text_input is not None:
         target = request.app.renderer.codec.encode(response.text_input.target)
-    request.store.drafts.set_text_target(request.actor.id, target)
+    request.store.drafts.set_text_target(request.actor.id, target, request.now)
 
 
 def exceeds_message_limit(rendered: RenderedScreen) -> bool:

@@ -251,6 +251,7 @@ class Router:
         draft = fit_to_form(request, draft)
         if not is_new:
             return show_step(request, draft)
+        draft = form_input.mark_if_late(request, draft)
         if draft.step != stored_step:  # the message does not answer what is asked now
             return save_and_show_step(request, draft)
         form = load_route(request, draft).form
@@ -325,7 +326,9 @@ class Router:
         if isinstance(event, TextMessage) and not message.quote:
             target = request.store.drafts.find_text_target(request.actor.id)
             if target:
-                yield self._run_text_handler(request, target, message)
+                asked_at = request.store.drafts.find_text_target_time(request.actor.id)
+                answer = replace(message, is_late=form_input.is_late(request, asked_at))
+                yield self._run_text_handler(request, target, answer)
         for handle in self._app.features.message_handlers:
             yield handle(request, message)
 

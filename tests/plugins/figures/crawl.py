@@ -109,6 +109,7 @@ STATES = (
             callbacks.EditCell(4, OWN, 2025, callbacks.Origin.COLUMN),
             callbacks.EditCell(4, OWN, 2025, callbacks.Origin.ORGANISATION, value="-"),
             callbacks.EditCell(5, OWN, 0, callbacks.Origin.PAGE, value="yes"),
+            callbacks.ReviewCell(4, OWN, 2025),
         ]
     ),
 )

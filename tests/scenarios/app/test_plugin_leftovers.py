@@ -70,7 +70,9 @@ async def leave_input(world: World, person_id: int) -> None:
         id=person_id,
     )
     await world.execute(
-        "INSERT INTO text_targets VALUES (:id, :data)", id=person_id, data=OLD_BUTTON
+        "INSERT INTO text_targets (person_id, callback_data) VALUES (:id, :data)",
+        id=person_id,
+        data=OLD_BUTTON,
     )
     undo = filing._Undo(
         asked=[RECIPE.type, RECIPE.id], organisation_id=1, before={}, after={}, copy=None

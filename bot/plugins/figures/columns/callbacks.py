@@ -84,6 +84,14 @@ class EditCell(Callback, tag="ce"):
         return CellKey(self.register_column_id, self.organisation_id, self.year)
 
 
+class ReviewCell(Callback, tag="cellrev"):
+    """The subject of the form that reviews a value which was typed long after its question."""
+
+    register_column_id: int
+    organisation_id: int
+    year: int
+
+
 class ShowValueHistory(Callback, tag="valhist"):
     """Show an organisation's values of all years, and who changed them."""
 

@@ -8,6 +8,11 @@ from bot.features.people.callbacks import ShowDirectory
 from bot.features.people.models import Organisation
 from bot.features.people.organisations.handlers import ORGANISATION
 from bot.framework.feature import Feature, FreeMessage
+from bot.framework.forms.engine import LATE_KEY, Answers, Widget
+from bot.framework.forms.questions import YES, single_question_form
+from bot.framework.forms.reviews import Review
+from bot.framework.forms.services import open_form_with_defaults
+from bot.framework.forms.subjects import pack_callback
 from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -20,6 +25,7 @@ from bot.framework.screen import (
     Screen,
     Text,
     TextInput,
+    lines,
     screen,
 )
 from bot.lib.parsing.rich_text import strip_html
@@ -29,6 +35,7 @@ from bot.plugins.figures.columns.callbacks import (
     MAX_VALUE_BYTES,
     EditCell,
     Origin,
+    ReviewCell,
     ShowColumn,
     ShowValueHistory,
 )
@@ -41,6 +48,7 @@ _PROMPTS = {
     ColumnKind.YES_NO: Text("cell-ask-yes-no"),
     ColumnKind.TEXT: Text("cell-ask-text"),
 }
+_LATE_VALUE_FORM = single_question_form("cell_value", str.strip, Widget.LINE)
 
 routes = Routes(Permission.MANAGE, section=ShowDirectory, marker=Marker.ORGANISATION)
 
@@ -77,8 +85,12 @@ def edit_cell(
     return _question_screen(request, register_column, organisation, callback)
 
 
-def take_typed_value(request: Request, edit: EditCell, message: FreeMessage) -> Screen:
-    """Store a typed value. If it cannot be read, say why, and offer what may have been meant."""
+def take_typed_value(request: Request, edit: EditCell, message: FreeMessage) -> Screen | None:
+    """Store a typed value. If it cannot be read, say why, and offer what may have been meant.
+
+    A value that comes late is reviewed first. A late text that is no value is about something else:
+    None leaves it to the other handlers.
+    """
     column = REGISTER_COLUMN.get(request, edit.register_column_id)
     organisation = ORGANISATION.get(request, edit.organisation_id)
     _check_year(request, column, edit)
@@ -86,12 +98,55 @@ def take_typed_value(request: Request, edit: EditCell, message: FreeMessage) -> 
         value = rules.parse_value(strip_html(message.content.html), column)
         _check_size(request, column, edit, value)
     except Refusal as refusal:
+        readings = _list_readings(column, edit, refusal)
+        if message.is_late and not readings:
+            return None
         response = screen()
         if edit.origin is not Origin.PAGE:
             response = _question_screen(request, column, organisation, edit)
-        response = response.prepend_buttons(*_list_readings(column, edit, refusal))
+        response = response.prepend_buttons(*readings)
         return replace(response.prepend(refusal_text(refusal)), is_refusal=True)
+    if message.is_late:
+        subject = pack_callback(ReviewCell(*edit.key))
+        answers = {"text": strip_html(message.content.html), LATE_KEY: YES}
+        return open_form_with_defaults(request, _LATE_VALUE_FORM, subject, answers)
     return _save(request, column, organisation, edit, value)
+
+
+def _show_column_of(request: Request, register_column: RegisterColumn, year: int) -> Screen:
+    return show_column(request, register_column, ShowColumn(register_column.id, year))
+
+
+def _review_value(
+    request: Request,
+    register_column: RegisterColumn,
+    organisation: Organisation,
+    year: int,
+    answers: Answers,
+) -> Review:
+    [shown] = services.load_values(request, [register_column], year)
+    label = labels.column_label(register_column, year)
+    change = Text.of(
+        "history-was-now",
+        label=views.mark_if_seen(label, shown, organisation.id),
+        old=labels.value_text(shown.values.get(organisation.id), register_column.unit),
+        new=answers["text"],
+    )
+    return Review(Text("form-late-review"), summary=lines(organisation.name, change))
+
+
+@routes.form(ReviewCell, _LATE_VALUE_FORM, refresh=_show_column_of, preview=_review_value)
+def submit_value(
+    request: Request,
+    register_column: RegisterColumn,
+    organisation: Organisation,
+    year: int,
+    answers: Answers,
+) -> Screen:
+    edit = EditCell(register_column.id, organisation.id, year, Origin.COLUMN)
+    _check_year(request, register_column, edit)
+    value = rules.parse_value(answers["text"], register_column)
+    return _save(request, register_column, organisation, edit, value)
 
 
 def _check_size(

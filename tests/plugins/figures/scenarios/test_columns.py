@@ -21,6 +21,7 @@ from bot.plugins.figures.columns import services
 from bot.plugins.figures.columns.callbacks import (
     ArrangeRegister,
     EditCell,
+    NewColumn,
     Origin,
     ShowColumn,
     ShowValueHistory,
@@ -165,6 +166,45 @@ async def test_chat_offers_the_conversion_and_another_year(cluster: World) -> No
     assert await stored(cluster, REVENUE, LAD, 2023) is None
     await cluster.presses(ORGANISER, "1 500 млн руб.")
     assert await stored(cluster, REVENUE, LAD, 2023) == "1500"
+
+
+async def test_a_late_text_enters_a_cell_only_from_its_review(cluster: World) -> None:
+    await press(cluster, ORGANISER, EditCell(NOTE, IMPLANT, 0, Origin.COLUMN))
+    cluster.clock.tick(days=5)
+    review = await cluster.says(ORGANISER, "Позвонить в министерство")
+
+    assert "Было: Просит рассрочку\nСтало: Позвонить в министерство" in review
+    assert await stored(cluster, NOTE, IMPLANT) == "Просит рассрочку"
+    await cluster.presses(ORGANISER, ru("form-send-cell_value"))
+    assert await stored(cluster, NOTE, IMPLANT) == "Позвонить в министерство"
+
+
+async def test_a_late_text_that_is_no_value_ends_the_cells_question(cluster: World) -> None:
+    await press(cluster, ORGANISER, EditCell(FEE, IMPLANT, 0, Origin.COLUMN))
+    cluster.clock.tick(days=5)
+    await cluster.says(ORGANISER, "Позвонить в министерство", "70000")
+
+    assert await stored(cluster, FEE, IMPLANT) == "73000"
+
+
+async def test_a_late_name_of_a_column_is_reviewed_after_the_next_press(cluster: World) -> None:
+    await press(cluster, ORGANISER, NewColumn())
+    cluster.clock.tick(days=5)
+    await cluster.says(ORGANISER, "Позвонить в министерство")
+    review = await cluster.presses(ORGANISER, ru("column-content-text"))
+
+    assert "Позвонить в министерство" in review
+    assert await cluster.rows("SELECT COUNT(*) FROM register_columns") == [(4,)]
+
+
+async def test_a_new_kind_shows_the_unit_that_it_drops(cluster: World) -> None:
+    await add_column(cluster, "Площадь", unit="кв. м")
+    await press(cluster, ORGANISER, ShowColumn(5))
+    labels = (ru("record-edit"), ru("label-column_content"), ru("column-content-text"))
+    review = await cluster.presses(ORGANISER, *labels)
+
+    assert "Будет удалено:\nЕдиница измерения: кв. м" in review
+    assert await cluster.rows("SELECT unit FROM register_columns WHERE id = 5") == [("кв. м",)]
 
 
 async def test_a_filter_leaves_the_total_of_a_column_as_it_is(cluster: World) -> None:
