@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.inbox.callbacks import Topic, WriteToOrganisers
+from bot.features.inbox.callbacks import WriteToOrganisers
 from bot.features.people.callbacks import EditOwnName
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
@@ -110,14 +110,14 @@ async def test_a_late_line_does_not_go_out_as_a_scheduled_announcement(cluster: 
 
 
 async def test_a_members_late_message_is_shown_before_it_is_sent(cluster: World) -> None:
-    await press(cluster, APPLICANT, WriteToOrganisers(Topic.GENERAL, 0))
+    await press(cluster, APPLICANT, WriteToOrganisers())
     cluster.clock.tick(hours=2)
     review = await cluster.says(APPLICANT, STRAY)
 
     assert f"Сообщение организаторам\n{STRAY}" in review
-    assert STRAY not in cluster.screen(ORGANISER)
+    assert await cluster.rows("SELECT html FROM inbox_items") == []
     await cluster.presses(APPLICANT, ru("form-send-inbox_item"))
-    assert STRAY in cluster.screen(ORGANISER)
+    assert await cluster.rows("SELECT html FROM inbox_items") == [(STRAY,)]
 
 
 async def test_a_late_press_costs_nothing_more(cluster: World) -> None:
