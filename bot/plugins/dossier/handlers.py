@@ -15,6 +15,7 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
+    Callout,
     Folded,
     Heading,
     LazyFile,
@@ -40,7 +41,8 @@ routes.tab(MenuSection.DOCUMENTS, callbacks.ShowDossier(), "dossier", 2)
 
 @routes.part(ExportParticipants)
 def recommend_annexes(_request: Request) -> Screen:
-    return screen(Text("dossier-instead-of-tables"))
+    dossier = Button(Text("dossier-title"), callbacks.ShowDossier())
+    return screen(Callout("neutral", Text("dossier-instead-of-tables"), buttons=[dossier]))
 
 
 @routes.page(callbacks.ShowDossier, path="/dossier")

@@ -3,8 +3,9 @@
 tables = Spreadsheets
 search-words-tables = export download excel xlsx table
 tables-details = These are working tables with confidential values.
-table-participants = Participants
-table-tasks = Open tasks
+# These two also name the file and its sheet, which has room for 31 characters.
+table-participants = Participants (do not pass on)
+table-tasks = Open tasks (do not pass on)
 table-ready = The table “{ $title }” has { $rows ->
         [0] only its headings so far
         [one] { $rows } row

@@ -3,8 +3,9 @@
 tables = Таблицы Excel
 search-words-tables = выгрузить выгрузка экспорт скачать эксель xlsx
 tables-details = Это рабочие таблицы, в них есть конфиденциальные сведения.
-table-participants = Участники
-table-tasks = Открытые задачи
+# These two also name the file and its sheet, which has room for 31 characters.
+table-participants = Участники (не для пересылки)
+table-tasks = Задачи (не для пересылки)
 table-ready = В таблице «{ $title }» { $rows ->
         [0] пока только заголовки
         [one] { $rows } строка

@@ -449,3 +449,11 @@ async def test_the_working_tables_point_to_the_annexes(world: World):
     browser = await telegram_user_browser(world, ORGANISER)
 
     assert ru("dossier-instead-of-tables") in await browser.opens("/spreadsheets")
+
+
+async def test_warning_above_the_spreadsheets_leads_to_the_dossier(world: World) -> None:
+    await add_voters(world, 2)
+    await world.says(ORGANISER, "/participants")
+    assert ru("dossier-instead-of-tables") in await world.presses(ORGANISER, ru("directory-export"))
+    await world.presses(ORGANISER, ru("dossier-title"))
+    assert ru("dossier-download") in world.labels(ORGANISER)
