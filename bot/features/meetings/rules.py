@@ -11,6 +11,7 @@ from typing import NamedTuple
 from bot.features.assembly.models import AgendaItem, AgendaLine, Meeting
 from bot.lib.parsing.edited_lines import match_lines
 from bot.lib.parsing.text_folding import fold_spelling
+from bot.lib.work_calendar import WorkCalendar
 
 DEFAULT_DURATION = timedelta(hours=2)
 URL = re.compile(r"((?i:https?)://\w[^\s<>\"«»]*[^\s<>\"«».,;:!)])")
@@ -46,13 +47,29 @@ def move_end(old_start: datetime, old_end: datetime, new_start: datetime) -> dat
     return new_start + (old_end - old_start)
 
 
-def is_reply_date_outdated(old: Meeting, edited: Meeting, now: datetime) -> bool:
-    """Return whether an edit of the times leaves a reply date in the past or after the start."""
-    if edited.reply_by is None:
-        return False
-    if (edited.starts_at, edited.reply_by) == (old.starts_at, old.reply_by):
-        return False
-    return not now < edited.reply_by <= edited.starts_at
+def settle_reply_date(
+    old: Meeting, edited: Meeting, local_now: datetime, calendar: WorkCalendar
+) -> datetime | None:
+    """Return a meeting's own reply date after an edit; None if the usual one applies.
+
+    Unless the edit gives a new one, it moves by as many days as the meeting, and from a day off
+    back to a working day. For example, a meeting moves from 16 to 20 March, and its reply date from
+    9 to 13 March. It is dropped if it had passed, or would now be in the past or after the start.
+    """
+    reply_by = edited.reply_by
+    if reply_by is None or (edited.starts_at, reply_by) == (old.starts_at, old.reply_by):
+        return reply_by
+    if reply_by <= local_now:
+        return None
+    zone = local_now.tzinfo
+    shift = edited.starts_at.astimezone(zone).date() - old.starts_at.astimezone(zone).date()
+    if shift and reply_by == old.reply_by:
+        moved = reply_by.astimezone(zone) + shift
+        day = moved.date()
+        if not calendar.is_working_day(day):
+            day = calendar.add_working_days(day, -1)
+        reply_by = datetime.combine(day, moved.time(), zone)
+    return reply_by if local_now < reply_by <= edited.starts_at else None
 
 
 def to_lines(items: Iterable[AgendaItem]) -> list[AgendaLine]:

@@ -157,7 +157,7 @@ def _has_begun(context: Context, meeting: Meeting) -> bool:
 
 
 def warn_of_edit(request: Request, old: Meeting, answers: Answers) -> list[Text]:
-    """Say whose answers and check-ins an edit erases, and whether it drops the reply date."""
+    """Say whose answers and check-ins an edit erases, and what becomes of the reply date."""
     meeting = forms.from_answers(answers, old)
     told_start, moved_at = _read_move(
         request, old, request.store.changes.list_to_tell(Subject.of(old))
@@ -176,9 +176,21 @@ def warn_of_edit(request: Request, old: Meeting, answers: Answers) -> list[Text]
         if names := [seat.name for seat in seats] + [guest.name for guest in guests]:
             listed = shorten(", ".join(names), MAX_WARNED_NAMES_CHARS, placeholder="…")
             warnings.append(Text.of(key, count=len(names), names=listed))
-    if rules.is_reply_date_outdated(old, meeting, request.now):
-        warnings.append(Text("meeting-edit-drops-reply-by"))
-    return warnings
+    return warnings + _describe_reply_date(request, old, meeting)
+
+
+def _describe_reply_date(context: Context, old: Meeting, edited: Meeting) -> list[Text]:
+    """Say what becomes of a meeting's own reply date, unless the editor has just given it."""
+    if edited.reply_by is None:
+        return []
+    reply_by = rules.settle_reply_date(old, edited, context.local_now, context.app.calendar)
+    if reply_by is None:
+        return [Text("meeting-edit-drops-reply-by")]
+    if reply_by != edited.reply_by:
+        return [Text.of("meeting-edit-moves-reply-by", old=edited.reply_by, new=reply_by)]
+    if reply_by == old.reply_by and edited.starts_at != old.starts_at:
+        return [Text.of("meeting-edit-keeps-reply-by", at=reply_by)]
+    return []
 
 
 def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
@@ -193,8 +205,8 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
     meeting = forms.from_answers(answers, old)
     if meeting.ends_at <= meeting.starts_at:  # two editors have changed one of them each
         raise Refusal("date-end-early")
-    if rules.is_reply_date_outdated(old, meeting, request.now):
-        meeting = replace(meeting, reply_by=None)
+    reply_by = rules.settle_reply_date(old, meeting, request.local_now, request.app.calendar)
+    meeting = replace(meeting, reply_by=reply_by)
     moves.clear_outdated_check_ins(request, old, meeting)
     has_begun = _has_begun(request, old)
     day = _local_day(request, meeting)

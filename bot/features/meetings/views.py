@@ -335,8 +335,12 @@ def open_with_new_place(meeting: Meeting, message: Screen, news: Text | None) ->
 
 
 def amend_correction(meeting: Meeting, message: Screen) -> Screen:
-    """Add the ways to answer anew and to correct one's calendar."""
-    return replace(message, buttons=_notice_buttons(meeting)).amend_options(note=None)
+    """Add the ways to answer anew and to correct one's calendar.
+
+    Only the meeting's own reply date is repeated, since a move changes it.
+    """
+    message = replace(message, buttons=_notice_buttons(meeting))
+    return message if meeting.reply_by else message.amend_options(note=None)
 
 
 def for_guest(meeting: Meeting, message: Screen) -> Screen:

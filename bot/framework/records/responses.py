@@ -139,9 +139,12 @@ def ask(
 ) -> None:
     """Await a response from exactly these organisations. Responses already given are kept.
 
-    This schedules the reminders; the question itself is the record's notice.
+    This schedules the reminders; the question itself is the record's notice. Reminders that are
+    still queued are dropped if they name another deadline.
     """
     subject = Subject.of(record)
+    if any(response.due_at != due_at for response in _missing(list_for(context, record))):
+        context.store.outbox.expire_waiting(subject, REMINDER.name, context.now)
     context.store.responses.keep_only(subject, organisation_ids)
     context.store.responses.add_all(subject, organisation_ids, due_at)
     _schedule_next_reminder(context, subject, due_at)

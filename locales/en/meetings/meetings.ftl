@@ -136,7 +136,9 @@ field-meeting_reply_by = <b>Reply date</b> If empty, replies are due at 12:00 on
 meeting-reply-as-usual = As usual
 meeting-default-reply-by = as usual
 meeting-reply-after-start = The reply date cannot be after the meeting’s start: { $start }. Give an earlier time, or leave the usual date.
-meeting-edit-drops-reply-by = The reply date has passed or is after the new start, so the usual one will apply.
+meeting-edit-drops-reply-by = Your reply date does not fit the new time, so the usual one will apply.
+meeting-edit-moves-reply-by = The reply date moves with the meeting: it was { $old }, and will be { $new }.
+meeting-edit-keeps-reply-by = The reply date stays { $at }.
 meeting-review-body = { $body }:
 
 meeting-review-audience = { $audience }{ $quorum ->

@@ -139,7 +139,9 @@ field-meeting_reply_by = <b>Срок ответа</b> Если не указат
 meeting-reply-as-usual = Обычный срок
 meeting-default-reply-by = обычный
 meeting-reply-after-start = Срок ответа не может быть позже начала собрания: { $start }. Укажите более раннее время или оставьте обычный срок.
-meeting-edit-drops-reply-by = Срок ответа уже прошёл или оказался позже начала, поэтому будет действовать обычный.
+meeting-edit-drops-reply-by = Ваш срок ответа к новому времени не подходит, поэтому будет действовать обычный.
+meeting-edit-moves-reply-by = Срок ответа переносится вместе с собранием: был { $old }, станет { $new }.
+meeting-edit-keeps-reply-by = Срок ответа остаётся прежним: { $at }.
 meeting-review-body = { $body }:
 
 meeting-review-audience = { $audience }{ $quorum ->

@@ -8,7 +8,7 @@ import pytest
 
 from bot.features.assembly.callbacks import CopyMeeting
 from bot.framework.records.callbacks import GetGeneratedFile
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.emails import ANNA_EMAIL, email_text, open_email_world
 from tests.support.steps.files import last_file
@@ -22,7 +22,7 @@ from tests.support.steps.meetings import (
     set_up_members,
 )
 from tests.support.steps.people import list_by_email
-from tests.support.steps.records import texts, wait
+from tests.support.steps.records import delayed_delivery, texts, wait
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
@@ -96,12 +96,12 @@ async def test_a_new_date_is_told_and_can_be_taken_back(cluster: World) -> None:
 @pytest.mark.parametrize(
     ("days_later", "start", "deadline"),
     [
-        (0, "20 марта 10:00", "11 марта, 18:00"),
+        (0, "16 марта 15:00", "11 марта, 18:00"),
         (0, "6 марта 10:00", "5 марта, 12:00"),
         (10, "20 марта 10:00", "19 марта, 12:00"),
     ],
 )
-async def test_a_move_keeps_it_unless_it_has_passed_or_is_too_late(
+async def test_a_move_keeps_it_only_on_the_same_day_and_drops_one_that_has_passed(
     cluster: World, days_later: int, start: str, deadline: str
 ) -> None:
     await call_meeting(cluster, reply_by="11 марта")
@@ -109,8 +109,39 @@ async def test_a_move_keeps_it_unless_it_has_passed_or_is_too_late(
     await open_meeting(cluster, ORGANISER, ru("record-edit"), START)
     review = await cluster.says(ORGANISER, start)
     assert (ru("meeting-edit-drops-reply-by") in review) == ("11 марта" not in deadline)
+    assert has_text(review, "meeting-edit-keeps-reply-by", at=...) == ("11 марта" in deadline)
     await cluster.presses(ORGANISER, ru("record-save"))
     assert deadline in await open_meeting(cluster, MEMBER)
+
+
+async def test_it_moves_with_the_meeting_and_so_do_the_reminders(cluster: World) -> None:
+    await call_meeting(cluster, reply_by="10 марта")
+    await wait(cluster, minutes=11)
+    await cluster.says(ORGANISER, "Переносим на 30 апреля")
+    review = await cluster.presses(ORGANISER, ru("typed-change-meeting"), "1")
+    assert "был 10 марта, 18:00, станет 24 апреля, 18:00" in review
+    await cluster.presses(ORGANISER, ru("record-move-and-tell"))
+
+    await wait(cluster, minutes=11)
+    assert "до 24 апреля, 18:00" in cluster.screen(MEMBER)
+    await wait(cluster, days=8)
+    assert not texts(cluster, MEMBER, "Ждём ответа")
+    await wait(cluster, days=42)
+    assert cluster.screen(MEMBER).startswith("Ждём ответа до 24 апреля, 18:00")
+
+
+async def test_a_queued_reminder_of_the_old_date_is_not_sent(cluster: World) -> None:
+    await call_meeting(cluster, reply_by="4 марта")
+    await wait(cluster, minutes=11)
+    with delayed_delivery(cluster):
+        await wait(cluster, days=2, hours=1)
+        page = await telegram_user_browser(cluster, ORGANISER)
+        await page.opens("/meetings/1")
+        await page.presses(ru("record-edit"))
+        assert "станет 11 марта" in await page.fills(meeting_start="2026-03-23T10:00")
+        await page.confirms_edit()
+    await wait(cluster)
+    assert not texts(cluster, MEMBER, "Ждём ответа")
 
 
 async def test_another_edit_leaves_a_passed_date_alone(cluster: World) -> None:

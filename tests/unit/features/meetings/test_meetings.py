@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.features.assembly.models import AgendaItem
+from bot.features.assembly.models import AgendaItem, Meeting
 from bot.features.meetings.agenda.parser import decode_agenda
 from bot.features.meetings.forms import read_guests
-from bot.features.meetings.rules import default_end, merge_agenda, move_end
+from bot.features.meetings.rules import default_end, merge_agenda, move_end, settle_reply_date
 from bot.lib.refusal import Refusal
+from bot.lib.work_calendar import WorkCalendar
 
 
 def at(day: int, hour: int) -> datetime:
@@ -37,6 +40,29 @@ def test_end_is_estimated_from_item_durations_or_two_hours(agenda: str, minutes:
 )
 def test_end_follows_a_new_start(old_end: datetime, new_start: datetime, new_end: datetime) -> None:
     assert move_end(at(16, 10), old_end, new_start) == new_end
+
+
+@pytest.mark.parametrize(
+    ("today", "start", "typed", "reply_by"),
+    [
+        (2, at(23, 10), at(11, 18), at(18, 18)),
+        (2, at(20, 10), at(11, 18), at(13, 18)),  # the 15th is a Sunday
+        (2, at(10, 10), at(11, 18), at(5, 18)),
+        (2, at(6, 10), at(11, 18), None),
+        (2, at(16, 15), at(11, 18), at(11, 18)),
+        (2, at(23, 10), at(12, 18), at(12, 18)),
+        (2, at(23, 10), None, None),
+        (12, at(23, 10), at(11, 18), None),
+        (12, at(16, 10), at(11, 18), at(11, 18)),
+    ],
+)
+def test_reply_date_follows_a_new_start(
+    today: int, start: datetime, typed: datetime | None, reply_by: datetime | None
+) -> None:
+    old = Meeting(ref="", title="", starts_at=at(16, 10), ends_at=at(16, 12), reply_by=at(11, 18))
+    edited = replace(old, starts_at=start, reply_by=typed)
+    calendar = WorkCalendar("RU", ZoneInfo("UTC"))
+    assert settle_reply_date(old, edited, at(today, 9), calendar) == reply_by
 
 
 ITEMS = [
