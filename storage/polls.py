@@ -21,6 +21,14 @@ class PollRepository(Repository):
     def update(self, poll: Poll) -> None:
         self._sql.change("update_poll", **_columns(poll))
 
+    def settle_totals(self, poll_id: int, *, has_totals: bool) -> None:
+        """Set `Poll.has_totals`, if the poll is anonymous and it has not been set before."""
+        self._sql.change("settle_poll_totals", id=poll_id, has_totals=has_totals)
+
+    def count_respondents(self, poll: Poll) -> int:
+        """Count the people who gave its answers and were not organisers while it was open."""
+        return int(self._sql.value("count_poll_respondents", id=poll.id, closes_at=poll.closes_at))
+
     def delete(self, poll_id: int) -> None:
         self._sql.change("delete_poll_answers", poll_id=poll_id)
         self._sql.change("delete_poll", id=poll_id)

@@ -41,7 +41,7 @@ poll-options-how-to-add = A single line is added to these; a list replaces them.
 label-poll_anonymity = Anonymity
 question-poll_anonymity = <b>With names, or anonymous?</b>
     
-    If anonymous, you see who has answered, but not how. The totals come after the close, if at least three organisations answer.
+    If anonymous, you see who has answered, but not how. The totals come after the close, if at least three different people answer, not counting organisers.
 poll-anonymity-named = With names
 poll-anonymity-anonymous = Anonymous
 label-poll_several = Allow several
@@ -63,10 +63,7 @@ poll-to = { $body }:
 poll-edit-drops = ⚠️ <b>{ $count ->
         [one] { $count } organisation loses its answer
        *[other] { $count } organisations lose their answers
-    }.</b> A corrected option counts as a new one, even after a typo. { $open ->
-        [1] We will explain that, and ask again.
-       *[0] The poll is closed, so nobody can answer again.
-    }
+    }.</b> A corrected option counts as a new one, even after a typo. We will explain that, and ask again.
 poll-edit-leaves-out = ⚠️ <b>{ $count ->
         [one] { $count } organisation loses its answer,</b> since it is
        *[other] { $count } organisations lose their answers,</b> since they are
@@ -81,8 +78,12 @@ poll-state-cancelled = Poll withdrawn
 poll-why-cancelled = Why the poll was withdrawn
 poll-is-by-name = Answers are shown by name
 poll-is-anonymous = The poll is anonymous: organisers see who has answered, but not how
-poll-totals-follow = The totals are shown after the close, if at least three organisations answer.
-poll-too-few-answers = There are fewer than three answers, so the totals are not shown.
+poll-totals-follow = The totals are shown after the close, if at least three people answer, not counting organisers.
+poll-too-few-answers = The totals are not shown: fewer than three people answered, not counting organisers.
+poll-can-have-no-totals = ⚠️ <b>Nobody will see the totals, not even you.</b> They need answers from three different people in three organisations, not counting organisers, and this poll does not ask that many.
+poll-would-have-no-totals = ⚠️ <b>Nobody will see the totals, not even you:</b> fewer than three people have answered so far, not counting organisers.
+poll-reply-is-by-name = ⚠️ <b>A message is not anonymous, and does not count in the poll.</b> The organisers see it with your name. The poll itself is answered only with its buttons.
+poll-email-reply-is-by-name = { email-answer-can-change }. Please use the buttons: a reply to this email reaches the organisers with your name, and is not counted
 poll-given-by-another = <b>Somebody else has answered for your organisation.</b> If you choose now, your answer replaces that one.
 poll-answered-meanwhile = Nothing was recorded: somebody else has answered for your organisation. You can replace that answer on the poll’s card.
 poll-not-shown-by-link = An email can be forwarded, so you see your marks only after signing in
@@ -192,6 +193,7 @@ poll-enter = Enter an answer
 poll-correct-entry = Correct the answer
 
 poll-close = Close and send the outcome
+poll-close-without-totals = Close without totals
 poll-close-sure = Close the poll?
 poll-cannot-reopen = It is anonymous, so it cannot be opened again.
 poll-is-closed = The poll is closed.

@@ -70,6 +70,7 @@ record-changed-kind = { $field ->
         [meeting_format] New format
         [meeting_agenda] The agenda has changed
         [meeting_files] New files
+        [poll_question] The question has changed
         [poll_dates] New dates
         [poll_options] New options
        *[other] Update

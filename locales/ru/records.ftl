@@ -71,6 +71,7 @@ record-changed-kind = { $field ->
         [meeting_format] Новый формат
         [meeting_agenda] Изменена повестка
         [meeting_files] Новые файлы
+        [poll_question] Изменён вопрос
         [poll_dates] Новые даты
         [poll_options] Новые варианты
        *[other] Уточнение

@@ -5,11 +5,31 @@ VALUES (:body_id, :question, CAST(:is_on_dates AS INTEGER), CAST(:is_anonymous A
     CAST(:allows_several AS INTEGER), :closes_at) RETURNING id;
 
 -- name: update_poll!
--- Overwrite every column of a poll but its kind.
+-- Overwrite every column of a poll but its kind and has_totals.
 UPDATE polls SET body_id = :body_id, question = :question, options = :options, last_key = :last_key,
     is_anonymous = CAST(:is_anonymous AS INTEGER), allows_several = CAST(:allows_several AS INTEGER),
     closes_at = :closes_at, cancel_reason = :cancel_reason
 WHERE id = :id;
+
+-- name: settle_poll_totals!
+-- Record whether an anonymous poll shows its totals. No row is affected if that is settled already.
+UPDATE polls SET has_totals = CAST(:has_totals AS INTEGER) WHERE id = :id AND is_anonymous = 1 AND has_totals IS NULL;
+
+-- name: count_poll_respondents$
+-- Count the different people who gave a poll's answers, without those who were organisers at any moment from its
+-- sending to its close. Records that were joined are one person.
+-- Full scan: a cluster has had few organisers.
+SELECT count(DISTINCT COALESCE(p.merged_into_id, p.id))
+FROM poll_answers a
+JOIN responses s
+    ON s.subject_type = 'poll' AND s.subject_id = a.poll_id AND s.organisation_id = a.organisation_id AND s.is_entered = 0
+JOIN people p ON p.id = s.answered_by
+WHERE a.poll_id = :id AND a.marks <> '' AND COALESCE(p.merged_into_id, p.id) NOT IN (
+    SELECT COALESCE(holder.merged_into_id, holder.id) FROM organisers g CROSS JOIN people holder
+    WHERE holder.id = g.person_id AND g.since <= :closes_at AND (g.ended_at IS NULL OR g.ended_at >= (
+        SELECT COALESCE(min(c.at), 0) FROM changes c WHERE c.subject_type = 'poll' AND c.subject_id = :id
+    ))
+);
 
 -- name: delete_poll!
 -- Delete a poll. Its answers must be deleted first.

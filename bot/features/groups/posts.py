@@ -29,7 +29,8 @@ from bot.features.meetings.attendance.views import rsvp_options
 from bot.features.meetings.views import describe_untold_move, period
 from bot.features.polls import views as poll_views
 from bot.features.polls.models import Poll
-from bot.features.polls.rules import count_answered, has_totals, result_useful_until
+from bot.features.polls.rules import count_answered, result_useful_until
+from bot.features.polls.tally import has_totals
 from bot.features.roadmap import notices as milestone_notices
 from bot.features.roadmap.models import ActionItem, State
 from bot.features.roadmap.news import ROADMAP
@@ -277,7 +278,7 @@ def _poll_card(context: Context, poll: Poll) -> Screen | None:
         options = replace(poll_views.options(_with_public_options(poll)), prompt=None, note=None)
     answers = context.store.polls.list_answers(poll.id)
     turnout = None
-    if has_totals(poll, answers, context.now):
+    if has_totals(context, poll):
         turnout = Text.of("group-answered", count=count_answered(answers), total=len(answers))
     return screen(
         Heading(_public(poll.question)),

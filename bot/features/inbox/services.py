@@ -156,15 +156,15 @@ def add_part(request: Request, message: FreeMessage) -> None:
         send(request, _with_content(request, item, _content_of(request, message)))
 
 
-def hold(request: Request, message: FreeMessage) -> InboxItem:
-    """Keep a message until its sender agrees to send it.
+def hold(request: Request, message: FreeMessage, subject: Subject | None = None) -> InboxItem:
+    """Keep a message, which may be a reply about `subject`, until its sender agrees to send it.
 
     Raises:
         Refusal: If the sender is at their daily limit, or is a stranger and sends a file.
     """
     limit = STRANGER_DAILY_HELD_MESSAGES if is_stranger(request) else DAILY_HELD_MESSAGES
     _use_quota(request, "held message", limit)
-    item = find_earlier_parts(request, message) or new_item(request, request.actor.id)
+    item = find_earlier_parts(request, message) or new_item(request, request.actor.id, subject)
     if request.actor.is_organiser:
         # What staff forward becomes their own words, and its "tomorrow" keeps its meaning.
         held = _with_content(request, item, message.content)
@@ -176,12 +176,12 @@ def hold(request: Request, message: FreeMessage) -> InboxItem:
     return held
 
 
-def offer(request: Request, message: FreeMessage) -> Screen:
-    """Answer a message that no feature has taken.
+def offer(request: Request, message: FreeMessage, subject: Subject | None = None) -> Screen:
+    """Answer a message that no feature has taken, or a reply about `subject` that must wait.
 
     The offer stays in the chat, so that one can answer an invitation first and send it afterwards.
     """
-    return views.offer(request, hold(request, message)).shown_as(ReplyKind.HANDOUT)
+    return views.offer(request, hold(request, message, subject)).shown_as(ReplyKind.HANDOUT)
 
 
 def is_held(record: object) -> bool:
@@ -249,10 +249,11 @@ def notify_staff(job: JobContext) -> None:
 def receive(request: Request, message: FreeMessage) -> Screen | None:
     """Take a reply or an email into the inbox at once, and return the receipt.
 
-    There are two special cases:
+    There are three special cases:
 
     * An organiser's reply to somebody else's item is sent to that person as the answer.
     * The offer "Send this to the organisers?" is no notice, so a reply to it gets its own offer.
+    * A reply in the chat that needs a warning, as one to an anonymous poll does, is only offered.
 
     An email gets its receipt through the outbox, so that a reply to the receipt finds the subject.
     The result is then None.
@@ -269,6 +270,8 @@ def receive(request: Request, message: FreeMessage) -> Screen | None:
     if message.email:
         _receive_email(request, item, message.content, message.email)
         return None
+    if quoted_item is None and views.find_reply_warning(request, item):
+        return offer(request, message, item.subject)
     saved = send(request, _with_content(request, item, _content_of(request, message)))
     return views.reply_receipt(request, saved)
 

@@ -57,6 +57,7 @@ from bot.framework.screen import (
 )
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text import shorten
+from bot.lib.refusal import require_target
 
 MAX_TITLE_CHARS = 80
 MAX_QUOTE_CHARS = 300
@@ -349,6 +350,8 @@ def offer(request: Request, held: InboxItem) -> Screen:
     first with `Options` asks its question in place of any other, whose buttons follow its own.
     None is then blue: only the sender knows what the message is for.
     """
+    if warning := find_reply_warning(request, held):
+        return _offer_of_reply(request, held, warning)
     parts = page_parts(request, callbacks.SendToOrganisers(held.id))
     if parts.primary_button:
         blocks = list(parts.blocks)
@@ -374,6 +377,30 @@ def offer(request: Request, held: InboxItem) -> Screen:
     return screen(*blocks, buttons=buttons, source=source).marked(Marker.MESSAGE)
 
 
+def find_reply_warning(context: Context, item: InboxItem) -> Text | None:
+    """Return the `Responding.warn_of_reply` of the record to which an item replies."""
+    subject = item.subject
+    if subject is None or subject.type not in context.app.features.record_types:
+        return None
+    record_type = context.app.features.record_types[subject.type]
+    record = record_type.load(context, subject.id)
+    if record is None:
+        return None
+    return record_type.responding.warn_of_reply(record)
+
+
+def _offer_of_reply(request: Request, held: InboxItem, warning: Text) -> Screen:
+    """Ask whether to send a reply despite the warning, and offer the notice's own answers."""
+    record = access.load(request, require_target(held.subject))
+    answers = _list_answer_buttons(request, record, held.person_id)
+    return screen(
+        Text("inbox-offer"),
+        warning,
+        buttons=[*answers, send_button(held).in_row(2), menu_button()],
+        source=callbacks.SendToOrganisers(held.id),
+    ).marked(Marker.MESSAGE)
+
+
 def receipt(request: Request, item: InboxItem) -> Screen:
     """Tell the sender that the message has arrived, and that it casts no vote or gives no answer.
 
@@ -392,6 +419,8 @@ def receipt(request: Request, item: InboxItem) -> Screen:
     if confidentiality and answer_buttons:
         blocks.append(confidentiality.reply_note)
         buttons += answer_buttons
+    if warning := find_reply_warning(request, item):
+        blocks.append(warning)
     if item.is_unverified:
         blocks.append(Text("inbox-unverified-own"))
     heading = Heading(Text("email-title-inbox-receipt"), summary=Text("email-inbox-receipt"))

@@ -5,7 +5,7 @@ several answers, offers "None suits", and lets staff call a meeting on the best 
 poll* takes its options as typed, and is with names or anonymous (product rule 5).
 
 The marks in an anonymous poll are stored with their organisations, but reach a screen in only two
-ways: as totals, if `rules.has_totals`, and through `rules.as_shown_to`, for the person who gave
+ways: as totals, if `tally.has_totals`, and through `rules.as_shown_to`, for the person who gave
 them. Staff are no exception, and no queued message holds anybody's marks.
 
 Unlike a ballot, a poll with names can get other options after people have answered. An option

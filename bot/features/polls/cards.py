@@ -10,7 +10,7 @@ from bot.features.polls import results, rules, views
 from bot.features.polls.callbacks import ClosePoll, ShowPollAnswers, ShowPollFor
 from bot.features.polls.models import Poll, PollAnswer, Withheld
 from bot.features.polls.services import as_shown, list_own_answers
-from bot.features.polls.tally import chat_bars, list_best_dates, meeting_buttons
+from bot.features.polls.tally import chat_bars, has_totals, list_best_dates, meeting_buttons
 from bot.features.polls.wording import answer_text, marks_text, numbered_options, short_marks_text
 from bot.framework.records.answered import find_colleagues_receipt
 from bot.framework.records.cards import card
@@ -33,6 +33,7 @@ from bot.framework.screen import (
     Table,
     Text,
     by_channel,
+    lines,
     screen,
 )
 
@@ -117,7 +118,7 @@ def _anonymous_blocks(request: Request, poll: Poll, answers: Sequence[PollAnswer
     blocks: list[Block] = []
     if not poll.is_open(request.now):
         blocks = [Text("poll-too-few-answers")]
-        if rules.has_totals(poll, answers, request.now):
+        if has_totals(request, poll):
             blocks = [chat_bars(request, poll, answers), views.outcome_text(poll, answers)]
         blocks += _repeat_answers(poll, own_answers)
     elif not own_answers:
@@ -244,17 +245,20 @@ def options_screen(
     """Show one organisation's options, to staff or to somebody who answers for several."""
     [answer] = [answer for answer in answers if answer.organisation_id == organisation_id]
     answer = as_shown(request, poll, answer)
+    is_own = answer in list_own_answers(request, poll, answers)
     options = views.options(poll, answer)
-    prompt = Text.of("poll-answer-of", name=answer.name)
     if answer.keys:
-        receipt = Text.of(
-            "poll-answer-named", name=answer.name, answer=short_marks_text(poll, answer.keys)
-        )
+        marks = short_marks_text(poll, answer.keys)
+        receipt = find_colleagues_receipt(request, poll, organisation_id, marks)
+        receipt = receipt or Text.of("poll-answer-named", name=answer.name, answer=marks)
         options = replace(options, receipt=by_channel(chat=receipt, elsewhere=options.receipt))
-    options = replace(options, prompt=prompt, note=options.prompt)
+    note = options.prompt
+    if is_own:  # the note may say that a press replaces a colleague's answer
+        note = lines(options.prompt, options.note)
+    options = replace(options, prompt=Text.of("poll-answer-of", name=answer.name), note=note)
     source = ShowPollFor(poll.id, organisation_id)
     heading = views.heading(request, poll)
-    if answer not in list_own_answers(request, poll, answers):
+    if not is_own:
         back = Button(Text("form-back"), ShowPollAnswers(poll.id)).as_back()
         return screen(heading, options, Text("acting-entered"), buttons=[back], source=source)
 

@@ -296,23 +296,34 @@ def to_answers(poll: Poll) -> Answers:
     }
 
 
-def list_editable(request: Request, poll: Poll) -> set[str]:
-    """Return the answers that can change without giving an anonymous answer away.
+def _has_had_answers(context: Context, poll: Poll) -> bool:
+    """Return whether it has an answer, or one that undoing an edit would bring back."""
+    answers = context.store.polls.list_answers(poll.id)
+    return any(answer.keys or answer.dropped for answer in answers)
 
-    Removing an option would show who had marked it, and so would the difference between the totals
-    of two closings. Answers that were shown by name could be subtracted from the totals.
+
+def list_editable(request: Request, poll: Poll) -> set[str]:
+    """Return the answers that can change without falsifying a result or giving an answer away.
+
+    A closed poll's totals belong to what was asked and of whom, so it can only be opened again, by
+    a later deadline. An anonymous one cannot: the difference between the totals of two closings
+    would show an answer. So would removing an option, and subtracting answers that were shown by
+    name.
     """
+    if not poll.is_open(request.now):
+        return set() if poll.is_anonymous else {DEADLINE}
     keys = set(to_answers(poll))
-    is_closed = not poll.is_open(request.now)
-    answers = request.store.polls.list_answers(poll.id)
-    is_answered = any(answer.keys or answer.dropped for answer in answers)
-    if poll.is_anonymous or is_answered or is_closed:
+    is_answered = _has_had_answers(request, poll)
+    if poll.is_anonymous or is_answered:
         keys.discard(ANONYMITY)
     if poll.is_anonymous and is_answered:
         keys.discard(OPTIONS)
-    if poll.is_anonymous and is_closed:
-        keys.discard(DEADLINE)
     return keys
+
+
+def list_always_told(context: Context, poll: Poll) -> set[str]:
+    """Return the question once it has answers: they would seem to be given to its new words."""
+    return {QUESTION} if _has_had_answers(context, poll) else set()
 
 
 def from_answers(context: Context, answers: Answers, old: Poll | None = None) -> Poll:

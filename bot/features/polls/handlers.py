@@ -7,7 +7,7 @@ from functools import partial
 from bot.features.assembly import callbacks
 from bot.features.assembly.views import body_name
 from bot.features.people.reachability import describe_audience, warn_of_unreached
-from bot.features.polls import cards, forms, rules, services, views
+from bot.features.polls import cards, forms, rules, services, tally, views
 from bot.features.polls.callbacks import (
     UNTICK,
     AnswerPoll,
@@ -59,7 +59,10 @@ def _save_edit(request: Request, poll: Poll, answers: Answers) -> None:
 
 
 def _warn_of_edit(request: Request, poll: Poll, answers: Answers) -> list[Text]:
-    """Say how many answers an edit drops: with their options, or with those no longer asked."""
+    """Say how many answers an edit drops, and whether it leaves too few people for totals.
+
+    Answers go with their options, or with the organisations that are no longer asked.
+    """
     edited = forms.from_answers(request, answers, poll)
     is_open = edited.is_open(request.now)
     member_ids = services.list_member_ids(request, edited.body_id)
@@ -72,9 +75,11 @@ def _warn_of_edit(request: Request, poll: Poll, answers: Answers) -> list[Text]:
             dropped_count += 1
     warnings = []
     if dropped_count:
-        warnings.append(Text.of("poll-edit-drops", count=dropped_count, open=int(is_open)))
+        warnings.append(Text.of("poll-edit-drops", count=dropped_count))
     if left_out_count:
         warnings.append(Text.of("poll-edit-leaves-out", count=left_out_count))
+    if (edited.is_anonymous, edited.body_id) != (poll.is_anonymous, poll.body_id):
+        warnings += services.warn_of_no_totals(request, edited)
     return warnings
 
 
@@ -102,6 +107,7 @@ POLL = RecordType[Poll](
         form=forms.EDITED_FORM,
         to_answers=forms.to_answers,
         editable=forms.list_editable,
+        always_told=forms.list_always_told,
         save=_save_edit,
         warn_of_edit=_warn_of_edit,
         move_key=forms.DEADLINE,
@@ -121,6 +127,7 @@ POLL = RecordType[Poll](
     responding=Responding(
         entry_button=views.entry_button,
         list_answers=views.list_given_answers,
+        warn_of_reply=views.warn_of_reply,
         filing=Filing(
             services.list_filing_options,
             services.file_answer,
@@ -217,7 +224,11 @@ def _confirm_closing(request: Request, poll: Poll) -> Confirmation | None:
     if not (poll.is_anonymous and poll.is_open(request.now)):
         return None
     heading = Heading(Text("poll-close-sure"), summary=poll.question)
-    return Confirmation([heading, Text("poll-cannot-reopen")], Text("poll-close"))
+    no_reopening = Text("poll-cannot-reopen")
+    if tally.has_enough_respondents(request, poll):
+        return Confirmation([heading, no_reopening], Text("poll-close"))
+    warning = Text("poll-would-have-no-totals")
+    return Confirmation([heading, no_reopening, warning], Text("poll-close-without-totals"))
 
 
 @routes.button(ClosePoll, permission=Permission.MANAGE, refresh=show_poll, confirm=_confirm_closing)
@@ -245,7 +256,10 @@ def describe_sending(request: Request, answers: Answers) -> Review:
             {forms.DEADLINE: Text("label-poll_until"), forms.SEVERAL: Text("label-poll_several")},
         ),
         quoted_keys=answers.keys(),
-        warnings=warn_of_unreached(request, member_ids),
+        warnings=[
+            *warn_of_unreached(request, member_ids),
+            *services.warn_of_no_totals(request, poll),
+        ],
     )
 
 

@@ -35,6 +35,8 @@ class Poll:
     """Whether several options can be marked. A poll on dates allows that in any case."""
     closes_at: datetime
     cancel_reason: str | None = None
+    has_totals: bool | None = None
+    """Whether an anonymous poll shows its totals; None until its close. See `tally.has_totals`."""
 
     @property
     def titles(self) -> list[str]:

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta, tzinfo
+from itertools import product
 
 from bot.features.polls.models import (
     NONE_SUITS,
@@ -22,8 +23,11 @@ from bot.lib.refusal import Refusal
 from bot.lib.work_calendar import WorkCalendar
 
 USUAL_WORKING_DAYS = 5
-MIN_ANSWERS_FOR_TOTALS = 3
-"""In an anonymous poll, the totals of fewer answers would give them away."""
+MIN_PEOPLE_FOR_TOTALS = 3
+"""In an anonymous poll, the totals of fewer people's answers would give them away.
+
+Organisers do not count: one who knows her own answers could subtract them (product rule 5).
+"""
 DEFAULT_MEETING_TIME = time(10)
 END_OF_DAY = time(18)
 _END_IN_TITLE = re.compile(r"(?<= \d\d:\d\d)-((?:[01]\d|2[0-3]):[0-5]\d)$")
@@ -201,11 +205,18 @@ def as_shown_to(poll: Poll, answer: PollAnswer, person_id: int, *, is_by_link: b
     return answer
 
 
-def has_totals(poll: Poll, answers: Sequence[PollAnswer], now: datetime) -> bool:
-    """Return whether the totals may be shown. The answer is the same for staff and members."""
-    if not poll.is_anonymous:
-        return True
-    return not poll.is_open(now) and count_answered(answers) >= MIN_ANSWERS_FOR_TOTALS
+def can_have_totals(people_by_organisation: Iterable[Collection[int]]) -> bool:
+    """Return whether enough different people could each answer for an organisation of their own.
+
+    For example, [{1}, {1}, {2, 3}] has three organisations and three people. But person 1 gives
+    two of the answers, and only one of the other two gives the third.
+    """
+    groups: set[frozenset[int]] = {frozenset()}  # who could have answered for those seen so far
+    for person_ids in people_by_organisation:
+        groups |= {group | {person_id} for group, person_id in product(groups, person_ids)}
+        if max(map(len, groups)) >= MIN_PEOPLE_FOR_TOTALS:
+            return True
+    return False
 
 
 def count_marks(answers: Sequence[PollAnswer]) -> Counter[int]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
-from bot.features.polls import rules, views, wording
+from bot.features.polls import rules, tally, views, wording
 from bot.features.polls.callbacks import REPLACE, TICK, UNTICK
 from bot.features.polls.models import NONE_SUITS, DroppedAnswer, Poll, PollAnswer, Withheld
 from bot.framework.acting import ActingFor
@@ -52,6 +52,21 @@ def is_answered(context: Context, poll: Poll) -> bool:
 def list_member_ids(context: Context, body_id: int) -> list[int]:
     """Return whom a poll of this body asks; in the general assembly, observers too."""
     return context.store.bodies.list_member_ids(body_id)
+
+
+def warn_of_no_totals(context: Context, poll: Poll) -> list[Text]:
+    """Warn if an anonymous poll asks so few people that it can have no totals."""
+    if not poll.is_anonymous:
+        return []
+    staff_ids = set(context.store.organisers.list_ids())
+    listings = context.store.listings.list_by_organisation()
+    people_by_organisation = []
+    for member_id in list_member_ids(context, poll.body_id):
+        person_ids = {listing.person_id for listing in listings.get(member_id, ())}
+        people_by_organisation.append(person_ids - staff_ids)
+    if rules.can_have_totals(people_by_organisation):
+        return []
+    return [Text("poll-can-have-no-totals")]
 
 
 def add(context: Context, poll: Poll) -> int:
@@ -140,11 +155,8 @@ def _carry_over(
 def _restore_response(
     context: Context, poll: Poll, organisation_id: int, dropped: DroppedAnswer
 ) -> None:
-    repository = context.store.responses
-    subject = Subject.of(poll)
-    repository.add_all(subject, [organisation_id], poll.closes_at)  # a closed poll awaits nobody
-    repository.mark_answered(
-        subject,
+    context.store.responses.mark_answered(
+        Subject.of(poll),
         organisation_id,
         dropped.answered_by,
         dropped.answered_at,
@@ -308,10 +320,11 @@ def restore_marks(request: Request, poll: Poll, earlier: Response, keys: Collect
 
 
 def end(context: Context, poll: Poll) -> Poll:
-    """Stop taking answers and reminding, and return the poll as saved."""
+    """Stop taking answers and reminding, settle whether there are totals, and return the poll."""
     store = context.store
     poll = replace(poll, closes_at=min(poll.closes_at, context.now))
-    context.store.polls.update(poll)
+    store.polls.update(poll)
+    store.polls.settle_totals(poll.id, has_totals=tally.has_enough_respondents(context, poll))
     responses.stop_asking(context, poll)
     store.jobs.cancel(CLOSING_JOB, str(poll.id), context.now)
     context.audit("poll closed", poll=poll.id)

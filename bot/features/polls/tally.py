@@ -18,6 +18,22 @@ from bot.framework.screen import Block, Button, Figure, Figures, ShortDate, Text
 MAX_MEETING_BUTTONS = 3
 
 
+def has_enough_respondents(context: Context, poll: Poll) -> bool:
+    """Return whether an anonymous poll would have totals if it closed with its present answers."""
+    return context.store.polls.count_respondents(poll) >= rules.MIN_PEOPLE_FOR_TOTALS
+
+
+def has_totals(context: Context, poll: Poll) -> bool:
+    """Return whether the totals may be shown. The answer is the same for staff and members."""
+    if not poll.is_anonymous:
+        return True
+    if poll.is_open(context.now):
+        return False
+    if poll.has_totals is None:  # the deadline has just passed, and its job is about to settle this
+        return has_enough_respondents(context, poll)
+    return poll.has_totals
+
+
 def list_best_dates(context: Context, poll: Poll, answers: Sequence[PollAnswer]) -> list[int]:
     """Return the keys of the dates that suit most, in the poll's order; [] until one is marked."""
     voter_counts = rules.count_marks([answer for answer in answers if answer.has_vote])

@@ -16,7 +16,7 @@ from bot.features.polls.callbacks import (
     ShowPollFor,
 )
 from bot.features.polls.models import NONE_SUITS, Poll, PollAnswer, Withheld
-from bot.features.polls.tally import chat_bars, list_best_dates, meeting_buttons
+from bot.features.polls.tally import chat_bars, has_totals, list_best_dates, meeting_buttons
 from bot.features.polls.wording import (
     answer_labels,
     day_and_time,
@@ -62,8 +62,10 @@ def heading(context: Context, poll: Poll) -> Heading:
     if poll.cancel_reason:
         return replace(head, status=Status(Text("poll-state-cancelled")))
     who_sees = by_channel(elsewhere=Text("poll-is-by-name"))
+    how_to_answer = Text("email-answer-can-change")
     if poll.is_anonymous:
         who_sees = Text("poll-is-anonymous")
+        how_to_answer = Text("poll-email-reply-is-by-name")
     if not poll.is_open(context.now):
         if poll.is_anonymous:
             head = replace(head, meta=[*head.meta, Meta(Icon.EYE, who_sees)])
@@ -73,12 +75,7 @@ def heading(context: Context, poll: Poll) -> Heading:
     meta = [
         replace(deadline, text=by_channel(chat=open_until, elsewhere=deadline.text)),
         *head.meta,
-        Meta(
-            Icon.EYE,
-            who_sees,
-            Text("email-procedure"),
-            Text("email-answer-can-change"),
-        ),
+        Meta(Icon.EYE, who_sees, Text("email-procedure"), how_to_answer),
     ]
     status = Status(by_channel(elsewhere=Text("poll-state-open")), "active")
     return replace(head, status=status, meta=meta)
@@ -229,6 +226,11 @@ def list_given_answers(context: Context, poll: Poll) -> list[tuple[Audience, Giv
     return given
 
 
+def warn_of_reply(poll: Poll) -> Text | None:
+    """Warn whoever replies "No" to an anonymous poll, and takes that for an anonymous answer."""
+    return Text("poll-reply-is-by-name") if poll.is_anonymous else None
+
+
 def entry_button(poll: Poll, response: Response) -> Button | None:
     if poll.is_anonymous:
         return None
@@ -241,7 +243,7 @@ def closing_notice(context: Context, poll: Poll, *, is_for_staff: bool) -> Scree
     best_keys = list_best_dates(context, poll, answers)
     outcome = Text("poll-too-few-answers")
     bars = None
-    if rules.has_totals(poll, answers, context.now):
+    if has_totals(context, poll):
         outcome = outcome_text(poll, answers)
         bars = chat_bars(context, poll, answers)
     news = Text("poll-state-closed")
@@ -268,7 +270,7 @@ def closing_text(context: Context, poll: Poll, *, title: str) -> Text:
     """Return the outcome as a group may see it."""
     answers = context.store.polls.list_answers(poll.id)
     outcome = Text("poll-too-few-answers")
-    if rules.has_totals(poll, answers, context.now):
+    if has_totals(context, poll):
         outcome = outcome_text(poll, answers)
     return Text.of("poll-closed", title=title, outcome=outcome)
 

@@ -73,10 +73,10 @@ def card(  # noqa: PLR0913 - each is an independent option
             live = source
 
     all_buttons = [*buttons, *content.buttons]  # that of the call list, if there is one
-    if is_editable:
-        if tell_at:
-            told = Text.of("record-changes-told-at", time=dates.clock_time(request, tell_at))
-            content = content.append(Group(told))
+    if is_editable and tell_at:
+        told = Text.of("record-changes-told-at", time=dates.clock_time(request, tell_at))
+        content = content.append(Group(told))
+    if is_editable and not _is_fixed(request, record):
         if is_pending and record_type.editing.move_key:
             move = callbacks.EditRecord.at(record, record_type.editing.move_key)
             label = Text.of("record-move", type=record_type.name)
@@ -99,6 +99,12 @@ def card(  # noqa: PLR0913 - each is an independent option
     all_buttons.append(Button(Text("form-back"), record_type.back_from(record)).as_back())
 
     return screen(*content.blocks, buttons=all_buttons, source=source, live=live)
+
+
+def _is_fixed(request: Request, record: Record) -> bool:
+    """Return whether no field is left to edit, as in a closed anonymous poll."""
+    list_editable = type_of(request, record).editing.editable
+    return list_editable is not None and not list_editable(request, record)
 
 
 def _remove_buttons(request: Request, record: Record, *, is_pending: bool) -> list[Button]:

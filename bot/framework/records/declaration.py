@@ -84,6 +84,11 @@ class Editing(Generic[R]):
     """Returns the answers that are stored apart from the record, such as a meeting's agenda."""
     editable: Callable[[Request, R], Collection[str]] | None = None
     """Returns the keys of the answers that this user may change. By default that is all of them."""
+    always_told: Callable[[Context, R], Collection[str]] = lambda _context, _record: ()
+    """Returns the keys of the questions that count as `Tell.ALWAYS` in its present state.
+
+    For example, a poll's question can be mended without a message only until somebody answers it.
+    """
     save: Callable[[Request, R, Answers], int | None]
     """Stores an edit. It gets the keys of `RecordType.read_answers`, with the changes applied.
 
@@ -219,6 +224,11 @@ class Responding(Generic[R]):
     """Lets staff file an item of the inbox as an answer to the record."""
     confidentiality: Confidentiality[R] | None = None
     """Set if no email may quote an answer, and no reply may be filed where members see it."""
+    warn_of_reply: Callable[[R], Text | None] = lambda _record: None
+    """Returns what somebody must know before a reply in words goes to the organisers.
+
+    A chat then holds the reply until its sender agrees. An email has it in the receipt.
+    """
     list_answers: Callable[[Context, R], Sequence[tuple[Audience, GivenAnswer]]] = (
         lambda _context, _record: ()
     )

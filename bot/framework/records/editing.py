@@ -212,7 +212,7 @@ def _list_news_keys(request: Request, draft: Draft, old: Record, saved: Record) 
     record_type = type_of(request, saved)
     keys = set()
     if not (is_over(request, old) and is_over(request, saved)):
-        keys = list_keys_to_tell(record_type, draft)
+        keys = list_keys_to_tell(request, old, draft)
     if set(record_type.files(old)) < set(record_type.files(saved)):
         keys |= list_file_keys(record_type)
     return keys
@@ -310,10 +310,11 @@ def _with_whom_to_call(request: Request, saved: Record, response: Screen) -> Scr
     return response
 
 
-def list_keys_to_tell(record_type: RecordType[Any], draft: Draft) -> set[str]:
+def list_keys_to_tell(context: Context, record: Record, draft: Draft) -> set[str]:
     """Return the keys of the questions whose change, in this edit, a correction would name."""
+    record_type = type_of(context, record)
     is_requested = SILENT_KEY not in draft.answers
-    keys = set()
+    keys = set(record_type.editing.always_told(context, record))
     for question in record_type.editing.form.questions:
         if question.tell is Tell.ALWAYS or (question.tell is Tell.ON_REQUEST and is_requested):
             keys.add(question.key)

@@ -54,7 +54,7 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
     new = pickers.answers_in_words(request, form, draft.answers, draft.subject)
     told_keys = {record_type.editing.move_key}
     if editing.has_readers(request, record):
-        told_keys |= editing.list_keys_to_tell(record_type, draft)
+        told_keys |= editing.list_keys_to_tell(request, record, draft)
     changes = []
     for question in _list_changed_questions(record_type, request, draft):
         if not (messages and question.key in told_keys):

@@ -205,6 +205,25 @@ async def test_closed_poll_counts_those_who_were_members_at_its_close(
     assert ru("poll-turnout", count=answered_count, total=len(marks_by_id) - 1) in card
 
 
+@pytest.mark.sqlite_only
+async def test_closed_anonymous_poll_keeps_its_totals_whoever_answered(
+    release: Path, tmp_path: Path
+):
+    if "1.4.0" not in release.name:
+        pytest.skip("the rule of three answers came with 1.4")
+    settings, facts = install_release(release, tmp_path)
+    with closing(sqlite3.connect(settings.database_path)) as old, old:
+        [(poll_id,)] = old.execute("SELECT id FROM polls WHERE question LIKE 'Где аренда%'")
+        old.execute(
+            "UPDATE polls SET closes_at = ? WHERE id = ?", [to_micros(facts.saved_at), poll_id]
+        )
+        old.execute("UPDATE poll_answers SET marks = '1' WHERE poll_id = ?", [poll_id])
+        old.execute("DELETE FROM jobs WHERE kind = 'close poll' AND key = ?", [str(poll_id)])
+
+    async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as world:
+        assert "Технопарк — " in await press(world, SECRETARY, callbacks.ShowPoll(poll_id))
+
+
 async def test_every_record_opens_with_its_history_and_files(upgraded: World):
     world = upgraded
     await deliver_queue(world)

@@ -9,6 +9,7 @@ from collections.abc import AsyncIterator, Sequence
 from pathlib import Path
 
 import pytest
+from pydantic import SecretStr
 
 from bot.channels.web import urls
 from bot.features.assembly.callbacks import ShowPoll
@@ -24,7 +25,8 @@ from bot.features.polls.callbacks import (
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import EditRecord, ShowCallList
 from tests.support import users
-from tests.support.labels import ru
+from tests.support.imap_server import ImapInbox
+from tests.support.labels import has_text, ru
 from tests.support.plugins import ALL_FEATURES, INSTALLED
 from tests.support.steps.callbacks import dispatch_callbacks, press, press_old
 from tests.support.steps.emails import (
@@ -32,12 +34,15 @@ from tests.support.steps.emails import (
     EmailWorld,
     email_text,
     link_email,
+    make_reply,
     open_email_world,
 )
 from tests.support.steps.groups import connect_group, list_posts, press_in_group
 from tests.support.steps.inbox import let_staff_hear, reply_to_newest
+from tests.support.steps.incoming_email import poll_inbox
 from tests.support.steps.live_cards import advance_time
-from tests.support.steps.polls import edit_poll, send_poll
+from tests.support.steps.polls import edit_poll, send_poll, write_poll
+from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.users import COLLEAGUE, ORGANISER, SECOND_ORGANISER
 from tests.support.web_client import PUBLIC_URL, WebClient, WebSite, telegram_user_browser
@@ -255,6 +260,7 @@ async def test_staff_neither_enter_nor_file_an_answer(cluster: EmailWorld):
     assert ru("call-list-how-to-enter") not in cluster.screen(SECOND_ORGANISER)
 
     await reply_to_newest(cluster, SILENT, "Нам всё равно")
+    await cluster.presses(SILENT, ru("inbox-send"))
     assert "Нам всё равно" in await let_staff_hear(cluster)
     assert not [label for label in await cluster.all_labels(ORGANISER) if "В зале" in label]
 
@@ -327,3 +333,90 @@ async def test_names_are_never_shown_again_and_a_closed_poll_stays_closed(cluste
     await cluster.presses_under(ORGANISER, "20 марта", ru("record-move-and-tell"))  # begun earlier
 
     assert ru("poll-state-closed") in await press(cluster, FIRST, ShowPoll(1))
+
+
+async def assert_no_totals_after_closing(world: EmailWorld) -> None:
+    warning = await press(world, SECOND_ORGANISER, ClosePoll(1))
+    assert ru("poll-would-have-no-totals") in warning
+    await world.presses(SECOND_ORGANISER, ru("poll-close-without-totals"))
+    await advance_time(world, minutes=1)
+    for person in (SECOND_ORGANISER, SILENT):
+        assert ru("poll-too-few-answers") in await press(world, person, ShowPoll(1))
+    assert ru("poll-too-few-answers") in email_text(world.mail.emails_to(ANNA_EMAIL)[-1])
+
+
+async def test_two_answers_of_one_person_count_once_towards_the_totals(cluster: EmailWorld):
+    group_id = await connect_group(cluster, SILENT)
+    await add_representative(cluster, 4, THIRD)
+    await send_anonymous_poll(cluster)
+    for person, organisation_id in ((FIRST, 1), (THIRD, 3), (THIRD, 4)):
+        await press_old(cluster, person, AnswerPoll(1, organisation_id, HALL, TICK))
+    await assert_no_totals_after_closing(cluster)
+    await advance_time(cluster, minutes=11)
+    assert ru("poll-too-few-answers") in str(list_posts(cluster, group_id))
+
+
+async def test_somebody_who_was_an_organiser_meanwhile_does_not_count(cluster: EmailWorld):
+    await send_anonymous_poll(cluster)
+    await add_organiser(cluster, THIRD)
+    await advance_time(cluster, minutes=1)
+    await remove_organiser(cluster, THIRD)
+    await advance_time(cluster, minutes=1)
+    for person in (FIRST, THIRD, SILENT):
+        await press_old(cluster, person, AnswerPoll(1, 0, HALL, TICK))
+    await assert_no_totals_after_closing(cluster)
+
+
+async def test_totals_are_settled_at_the_close(cluster: EmailWorld):
+    await add_organiser(cluster, THIRD)
+    await remove_organiser(cluster, THIRD)  # before the poll, which is no obstacle
+    await advance_time(cluster, minutes=1)
+    await send_anonymous_poll(cluster)
+    await answer(cluster, [[HALL], [PARK], [PARK]])
+    await advance_time(cluster, days=9)
+
+    await add_organiser(cluster, FIRST)
+    await cluster.execute("DELETE FROM responses")  # as a merge takes away who answered
+
+    assert "В парке — 2" in await press(cluster, ORGANISER, ShowPoll(1))
+    assert ru("record-edit") not in await cluster.all_labels(ORGANISER)
+
+
+async def test_review_warns_if_too_few_people_are_asked(cluster: EmailWorld):
+    warning = ru("poll-can-have-no-totals")
+    await add_organiser(cluster, SILENT)
+    await write_poll(cluster, POLL, "poll-kind-opinion")
+    assert warning not in await cluster.presses(ORGANISER, ru("poll-anonymity-anonymous"))
+    await cluster.presses(ORGANISER, ru("form-cancel"))
+
+    await add_organiser(cluster, THIRD)
+    await write_poll(cluster, POLL, "poll-kind-opinion")
+    assert warning in await cluster.presses(ORGANISER, ru("poll-anonymity-anonymous"))
+
+
+async def test_reply_in_words_goes_only_after_a_warning(cluster: EmailWorld):
+    await send_poll(cluster, "Вы довольны?\nДа\nНет", is_anonymous=True)
+    assert ru("poll-reply-is-by-name") in await reply_to_newest(cluster, SILENT, "Нет, совсем")
+    assert "Нет, совсем" not in await let_staff_hear(cluster)
+    assert "Ваш ответ: Нет" in await cluster.presses(SILENT, "Нет")
+
+
+async def test_email_warns_against_a_reply_and_so_does_the_receipt(
+    tmp_path: Path, inbox: ImapInbox
+):
+    async with open_email_world(tmp_path, mailbox_url=SecretStr(inbox.url)) as world:
+        await add_voters(world, 2)
+        await link_email(world, BY_EMAIL)
+        await send_anonymous_poll(world)
+        await inbox.deliver(make_reply(world.mail.emails_to(ANNA_EMAIL)[0], "Нет"))
+        await poll_inbox(world)
+        notice, receipt = map(email_text, world.mail.emails_to(ANNA_EMAIL))
+    assert has_text(notice, "poll-email-reply-is-by-name")
+    assert has_text(receipt, "poll-reply-is-by-name")
+
+
+async def test_somebody_with_two_organisations_is_warned_before_replacing(cluster: EmailWorld):
+    await add_representative(cluster, 3, COLLEAGUE)
+    await send_anonymous_poll(cluster)
+    await answer(cluster, [[HALL]])
+    assert ru("poll-given-by-another") in await press(cluster, COLLEAGUE, ShowPollFor(1, 1))

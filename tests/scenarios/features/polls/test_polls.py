@@ -333,14 +333,64 @@ async def test_none_suits_outlasts_a_date_that_is_removed_and_restored(cluster: 
     assert "Ни одна не подходит — 1" in await edit_poll(cluster, ru("label-poll_dates"), "12 марта")
 
 
-async def test_answer_that_returns_to_a_closed_poll_is_not_asked_for_again(cluster: World):
+async def test_answer_that_returns_to_a_reopened_poll_is_not_asked_for_again(cluster: World):
     await send_poll(cluster, "Где встретимся?\nВ зале\nНа заводе")
     await cluster.presses(FIRST, "На заводе")
-    await cluster.presses(ORGANISER, ru("poll-close"))
     await edit_poll(cluster, ru("label-poll_options"), "В зале\nВ парке")
-    await edit_poll(cluster, ru("label-poll_options"), "В зале\nНа заводе")
-    assert "На заводе — 1" in await edit_poll(cluster, ru("label-poll_until"), "20.03.2026 18:00")
+    await cluster.presses(ORGANISER, ru("poll-close"))
+    await edit_poll(cluster, ru("label-poll_until"), "20.03.2026 18:00")
+    card = await edit_poll(cluster, ru("label-poll_options"), "В зале\nНа заводе")
+    assert "На заводе — 1" in card
     assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
+
+
+async def test_new_question_is_always_told_once_somebody_has_answered(cluster: World):
+    await send_poll(cluster)
+    await advance_time(cluster, minutes=1)
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-poll_question"))
+    await cluster.says(ORGANISER, "Где не встретимся?")
+    assert ru("record-save-silently") in cluster.labels(ORGANISER)
+
+    await cluster.presses(FIRST, "В зале")
+    await cluster.presses(ORGANISER, ru("record-save-silently"))
+    assert ru("record-save-silently") not in cluster.labels(ORGANISER)
+    await cluster.presses(ORGANISER, ru("record-save-and-tell"))
+    await advance_time(cluster, minutes=11)
+
+    assert "Было: Где встретимся?\nСтало: Где не встретимся?" in cluster.screen(FIRST)
+
+
+async def test_closed_poll_is_not_changed_by_an_edit_begun_before(cluster: World):
+    await send_date_poll(cluster)
+    await cluster.presses(FIRST, "10 марта")
+    page = await telegram_user_browser(cluster, users.SECOND_ORGANISER)
+    await page.opens("/polls/1")
+    await page.presses(ru("record-edit"))
+    await cluster.presses(ORGANISER, ru("poll-close"))
+
+    await page.fills(poll_question="Когда не можете?", poll_dates="12 марта\n13 марта")
+    await page.confirms_edit()
+
+    card = await press(cluster, FIRST, ShowPoll(1))
+    assert "Когда не можете?" not in card
+    assert "10 марта, 15:00 — 1" in card
+
+
+async def test_closed_poll_offers_only_its_deadline_for_editing(cluster: World):
+    await add_body(cluster, "Совет", [1, 2])
+    await send_poll(cluster)
+    fields = await cluster.presses(ORGANISER, ru("poll-close"), ru("record-edit"))
+    assert ru("label-poll_until") in fields
+    for key in ("label-poll_question", "label-poll_options", "label-poll_body"):
+        assert ru(key) not in fields
+
+
+async def test_somebody_with_two_organisations_sees_which_colleague_answered(cluster: World):
+    await add_representative(cluster, VOTING[0], SECOND)
+    await send_poll(cluster)
+    await cluster.presses(FIRST, "В зале")
+    await press(cluster, SECOND, ShowPoll(1))
+    assert f"Человек {FIRST}" in await cluster.presses(SECOND, FIRST_NAME)
 
 
 @pytest.mark.parametrize("person", [FIRST, SECOND])

@@ -124,3 +124,17 @@ def test_only_a_date_that_has_not_begun_is_offered_or_hurries_the_result():
     starts = rules.future_starts(poll, [1, 2, 3], NOON)
     assert starts == {3: tomorrow}
     assert rules.result_useful_until(poll, NOON) == tomorrow
+
+
+@pytest.mark.parametrize(
+    ("people", "is_possible"),
+    [
+        ([{1}, {2}, {3}], True),
+        ([{1, 2}, {1}, set(), {2, 3}], True),
+        ([{1, 2}, {3, 4}], False),
+        ([{1}, {2}, {1}, {2}], False),
+        ([{1}, {1}, {2, 3}], False),
+    ],
+)
+def test_totals_need_three_people_in_three_organisations(people: list[set[int]], is_possible: bool):
+    assert rules.can_have_totals(people) is is_possible
