@@ -30,7 +30,7 @@ roadmap-late-count = { $count ->
         [1] One is overdue
        *[other] { $count } are overdue
     }
-table-roadmap = Road map
+table-roadmap = Road map (staff only)
 
 ## The Gantt chart
 
@@ -116,7 +116,7 @@ task-late-advice = Mark it as done or move the date
 
 ## Its form
 
-form-name-action_item = milestone or action item
+form-name-action_item = milestone on the road map
 form-name-reached_milestone = done outside the plan
 form-send-reached_milestone = Yes, it is done
 form-send-action_item = Add
@@ -137,7 +137,9 @@ question-action_text = <b>What is to be done?</b>
 action-ask-what-is-done = <b>What has been done?</b>
     For example: The cluster is on the official register
 question-action_rows = <b>What is to be done?</b>
+    { roadmap-is-public }
     You can paste a list or a table with dates.
+roadmap-is-public = All members will see this on the road map.
 roadmap-rows-without-dates = These lines have no dates. Add one to each, as in “Trade fair — 15 May”, and send the list again.
 roadmap-rows-review = Add { $count } { $count ->
         [one] milestone

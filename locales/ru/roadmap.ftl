@@ -31,7 +31,7 @@ roadmap-late-count = { $count ->
         [1] У одного прошёл срок
        *[other] У { $count } прошёл срок
     }
-table-roadmap = Дорожная карта
+table-roadmap = Дорожная карта (служебная)
 
 ## The Gantt chart
 
@@ -117,7 +117,7 @@ task-late-advice = Отметить выполнение или перенест
 
 ## Its form
 
-form-name-action_item = пункт дорожной карты или поручение
+form-name-action_item = пункт дорожной карты
 form-name-reached_milestone = выполнено вне плана
 form-send-reached_milestone = Да, выполнено
 form-send-action_item = Записать
@@ -138,7 +138,9 @@ question-action_text = <b>Что нужно сделать?</b>
 action-ask-what-is-done = <b>Что сделано?</b>
     Например: Кластер включён в реестр
 question-action_rows = <b>Что нужно сделать?</b>
+    { roadmap-is-public }
     Можно вставить список или таблицу со сроками.
+roadmap-is-public = Это увидят все участники кластера в дорожной карте.
 roadmap-rows-without-dates = В этих строках нет сроков. Допишите срок к каждой, например «Выставка — 15 мая», и отправьте список ещё раз.
 roadmap-rows-review = Добавить { $count } { $count ->
         [one] пункт

@@ -22,3 +22,31 @@ WHERE is_anonymous = 1 AND NOT EXISTS (
     SELECT 1 FROM jobs j
     WHERE j.kind = 'close poll' AND j.key = CAST(polls.id AS TEXT) AND j.state = 'waiting' AND j.due_at = polls.closes_at
 );
+
+-- =============================================================================
+-- A postponed milestone stays in progress
+-- =============================================================================
+
+-- Since when a milestone had been in progress before it was postponed. PostgreSQL fixes a view's columns, so it is made again.
+DROP VIEW action_items_with_assignees;
+ALTER TABLE action_items ADD COLUMN started_on TEXT;
+CREATE VIEW action_items_with_assignees AS
+SELECT a.*, i.meeting_id, i.number AS item_number, m.body_id, o.short_name AS organisation, p.name AS person, j.title AS project,
+CASE WHEN a.organisation_id IS NULL THEN a.assignee_id ELSE (
+    SELECT r.person_id FROM listings r
+    WHERE r.organisation_id = a.organisation_id AND r.person_id = a.assignee_id
+        AND r.role <> 'contact' AND r.ended_at IS NULL
+) END AS person_id,
+CASE WHEN o.status = 'former' THEN 1 ELSE a.has_owner_left_project END AS has_owner_left,
+CASE WHEN o.status = 'observes' THEN 1 ELSE 0 END AS is_for_observer,
+COALESCE((
+    SELECT min(CASE WHEN s.answered_at IS NULL THEN 0 ELSE 1 END)
+    FROM responses s JOIN organisations asked ON asked.id = s.organisation_id AND asked.status <> 'former'
+    WHERE s.subject_type = 'action_item' AND s.subject_id = a.id
+), 0) AS is_reported
+FROM action_items a
+LEFT JOIN agenda_items i ON i.id = a.agenda_item_id
+LEFT JOIN meetings m ON m.id = i.meeting_id
+LEFT JOIN organisations o ON o.id = a.organisation_id
+LEFT JOIN people p ON p.id = a.assignee_id
+LEFT JOIN projects j ON j.id = a.project_id;

@@ -32,6 +32,9 @@ def save(context: Context, item: ActionItem, *, is_new: bool = False) -> ActionI
     # so whoever made that decision final is told like everybody else.
     author_id = None if item.decision_id else context.actor_id
     old = repository.get(item.id)
+    if old.is_milestone and old.is_open and item.due > old.due:
+        started_on = rules.find_start_to_keep(old, repository.list_milestones(), context.today)
+        item = replace(item, started_on=started_on)
     repository.update(replace(item, changed_by=author_id or None))
     item = repository.get(item.id)
     context.redraw_cards(item)

@@ -70,6 +70,8 @@ class ActionItem:
     code: str | None = None
     """The entry of the template from which it was made, or another domain's name for it."""
     state: State = State.OPEN
+    started_on: date | None = None
+    """Since when a milestone had been in progress before it was postponed; None for any other."""
     done_on: date | None = None
     decision_id: int | None = None
     """The decision that completed it."""

@@ -213,13 +213,30 @@ def find_next(
 
 
 def start_date(item: ActionItem, items: Sequence[ActionItem]) -> date:
-    """Return the due date before it in its phase or project, or assume DEFAULT_DURATION."""
+    """Return the due date before it in its phase or project, or assume DEFAULT_DURATION.
+
+    A milestone that was postponed while in progress keeps the start that it had.
+    """
+    if item.started_on:
+        return item.started_on
     earlier_dates = []
     for other in items:
         is_related = other.phase == item.phase and other.project_id == item.project_id
         if is_related and other.due < item.due:
             earlier_dates.append(other.due)
     return max(earlier_dates, default=item.due - DEFAULT_DURATION)
+
+
+def find_start_to_keep(
+    item: Milestone, milestones: Sequence[Milestone], today: date
+) -> date | None:
+    """Return the `started_on` of a milestone that is about to be postponed; None unless it began.
+
+    Its start follows from its due date, so a later one would turn "in progress" into "planned".
+    """
+    if not is_under_way(item, milestones, today):
+        return None
+    return min(start_date(item, milestones), today)
 
 
 class Event(StrEnum):

@@ -37,7 +37,7 @@ def review_item(request: Request, answers: Answers) -> Review:
         Text.of("roadmap-item-review", text=item.text),
         cards=commonest_notice,
         quoted_keys=quoted_keys,
-        warnings=warn_of_unreached(request, owner_ids),
+        warnings=[Text("roadmap-is-public"), *warn_of_unreached(request, owner_ids)],
     )
 
 
@@ -58,7 +58,7 @@ def _review_rows(request: Request, text: str) -> Review:
         question,
         lines(*described),
         quoted_keys=(forms.TEXT,),
-        warnings=warnings,
+        warnings=[*warnings, Text("roadmap-is-public")],
         hint=Text("roadmap-rows-hint"),
     )
 

@@ -26,6 +26,7 @@ from tests.support.steps.records import edit_fields, file_names, texts, wait
 from tests.support.steps.roadmap import (
     EVERYBODY,
     MARK_DONE,
+    NOBODY,
     OTHER,
     OTHER_NAME,
     OWNER,
@@ -376,3 +377,33 @@ async def test_what_was_never_planned_is_told_as_done_in_one_form(cluster: World
     for words in ("Выполнено: Получен грант", "Пять миллионов"):
         assert words in news
         assert words in review
+
+
+@pytest.mark.parametrize(("due", "is_in_progress"), [("12.03.2026", True), ("12.04.2026", False)])
+async def test_postponed_milestone_stays_in_progress(
+    cluster: World, due: str, is_in_progress: bool
+) -> None:
+    await add_item(cluster, "Каталог", NOBODY, due, ru("phase-initiation"))
+    await cluster.presses(ORGANISER, ru("record-move", type="action_item"))
+    await cluster.says(ORGANISER, "30.06.2026")
+    await cluster.presses(ORGANISER, ru("action-tell-nobody"))
+
+    page = await telegram_user_browser(cluster, OTHER)
+    card = await page.opens("/action-items/1")
+    assert "30 июня" in card
+    assert (ru("gantt-under-way") in card.lower()) is is_in_progress
+
+
+async def test_adding_says_that_all_members_will_see_it(cluster: World) -> None:
+    note = ru("roadmap-is-public")
+    page = await telegram_user_browser(cluster, SECOND_ORGANISER)
+    await page.opens("/roadmap")
+    assert note in await page.presses(ru("roadmap-new"))
+
+    await cluster.says(ORGANISER, "/roadmap")
+    assert note in await cluster.presses(ORGANISER, ru("roadmap-add"))
+    assert note in await cluster.says(ORGANISER, "Выставка — 15 мая\nСайт — 1 июня")
+    await cluster.presses(ORGANISER, ru("form-cancel"))
+
+    await cluster.says(ORGANISER, "Взыскать долг — 20 мая")  # this skips the first question
+    assert note in await cluster.presses(ORGANISER, ru("typed-to-roadmap"))

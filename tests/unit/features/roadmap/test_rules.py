@@ -91,6 +91,14 @@ def test_milestone_is_under_way_from_the_start_of_its_bar():
     assert rules.is_under_way(replace(MILESTONE, phase=None), [], date.min)
 
 
+def test_postponed_milestone_keeps_its_start_only_if_it_has_begun():
+    start = DUE - rules.DEFAULT_DURATION
+    assert rules.find_start_to_keep(MILESTONE, [], start - timedelta(1)) is None
+    assert rules.find_start_to_keep(MILESTONE, [], DUE) == start
+    postponed = replace(MILESTONE, due=DUE + timedelta(90), started_on=start)
+    assert rules.is_under_way(postponed, [], DUE)
+
+
 @pytest.mark.parametrize(
     ("days_left", "stage"), [(3, ActionItemStage.PLANNED), (-1, ActionItemStage.OVERDUE)]
 )
