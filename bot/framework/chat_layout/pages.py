@@ -44,7 +44,8 @@ class PagedLists:
         self._rows: dict[Item, RenderedRow] = {}
         self._first_numbers = dict.fromkeys(tables, 1)
         self.items: list[Item] = []
-        self.is_thread = any(table.look is Look.THREAD for table in tables.values())
+        self.is_thread = {table.look for table in tables.values()} == {Look.THREAD}
+        """Whether it pages from the end. Beside another list, a thread keeps its place."""
         next_number = 1
         for index, table in tables.items():
             self.items += product([index], range(len(table.items)))
