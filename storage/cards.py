@@ -8,7 +8,9 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.framework.records.models import Subject
+from bot.framework.rendered import RenderedScreen
 from bot.lib.parsing.splitting import split_html
+from bot.lib.refusal import require_target
 from storage.message_retention import BODY_RETENTION
 from storage.sql import Repository
 
@@ -81,6 +83,10 @@ class ChatCard(NewCard):
     @property
     def subject(self) -> Subject:
         return Subject(self.subject_type, self.subject_id)
+
+    def load_sent(self) -> RenderedScreen:
+        """Return its queued message. Raises Refusal if there is none, or it has been erased."""
+        return RenderedScreen.from_json(require_target(self.body or None))
 
 
 class CardRepository(Repository):
@@ -190,6 +196,12 @@ class CardRepository(Repository):
         if self._sql.value("is_chat_message_due", now=now):
             limit = 0
         return self._sql.list_of("list_cards_to_draw", ChatCard, now=now, limit=limit)
+
+    def find_queued(self, person_id: int | None, message_id: int | None) -> ChatCard | None:
+        """Return the card of a message that came through the outbox; None for any other."""
+        return self._sql.find(
+            "find_queued_card", ChatCard, person_id=person_id, message_id=message_id
+        )
 
     def is_any_stale(self) -> bool:
         return bool(self._sql.value("is_any_card_stale"))

@@ -9,10 +9,11 @@ from typing import TYPE_CHECKING, Any, ClassVar
 
 from bot.framework.permissions import Permission
 from bot.framework.records.models import Subject
-from bot.framework.screen import Screen
+from bot.framework.screen import Screen, Text
 
 if TYPE_CHECKING:
     from bot.framework.request import Context, Request
+    from storage.cards import ChatCard
 
 
 class Sound(Enum):
@@ -58,16 +59,25 @@ class MessageKind:
     redraw: Callable[[Request, Any], Screen | None] | None = None
     """Makes a sent message follow its record. Given the reader and the record, it builds it anew.
 
-    If it returns None, the message becomes the record's card, as it would after an answer.
+    Use the function that built the message: another would change its words unnoticed. If it returns
+    None, the message becomes the record's card, as it would after an answer.
+    """
+    news: Callable[[Request, Any], Text | None] = lambda _request, _record: None
+    """Returns what the message tells beyond its record, such as "See you on Tuesday".
+
+    That stays above the title when the message becomes the record's card.
     """
     is_whole_card: bool = False
     """Whether it says all that the notice does, so that earlier such messages shrink to a line."""
     keeps_words: bool = False
-    """Whether a sent message stays as it is, except for `Context.remark_on_cards`."""
-    restate: Callable[[Request, Subject, str], Screen | None] = lambda _request, _about, _key: None
-    """Like `redraw`, for a message that is about no record type. It also gets the message's key.
+    """Whether it is its reader's to keep, as a result is, even after a loss of rights.
 
-    If it returns None, the message keeps its words.
+    It changes only by `Context.remark_on_cards` and its own `restate`.
+    """
+    restate: Callable[[Request, ChatCard], Screen | None] | None = None
+    """Takes the place of `redraw` where the message's key or sent words are needed.
+
+    If it returns None, the message stays as it was sent.
     """
 
     def __post_init__(self) -> None:

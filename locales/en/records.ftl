@@ -136,7 +136,7 @@ card-colleagues-answer = Answer of { $organisation }: { $answer }
     { $name }, { $at }
 card-code-cancelled = ⚠️ The ballot was cancelled
 card-see-below = <i>See below</i>
-card-news-changed = This news has changed. As it stands now:
+card-news-changed = <b>This has changed since. As it stands now:</b>
 card-recounted = The count was corrected. It was: { $earlier }
 card-wording-corrected = ⚠️ <b>An editorial correction was made after this message</b>
 card-minutes-void = ⚠️ <b>This meeting or ballot has been cancelled</b>

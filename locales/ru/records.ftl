@@ -137,7 +137,7 @@ card-colleagues-answer = Ответ { $organisation }: { $answer }
     { $name }, { $at }
 card-code-cancelled = ⚠️ Голосование отменено
 card-see-below = <i>См. ниже</i>
-card-news-changed = Здесь были изменения. Сейчас так:
+card-news-changed = <b>С тех пор были изменения. Сейчас так:</b>
 card-recounted = Подсчёт исправлен. Было: { $earlier }
 card-wording-corrected = ⚠️ <b>После этого сообщения внесена редакционная правка</b>
 card-minutes-void = ⚠️ <b>Это собрание или голосование отменено</b>

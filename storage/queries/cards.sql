@@ -116,6 +116,12 @@ WHERE i.person_id = c.person_id AND i.channel = 'telegram' AND c.id IN (
 )
 ORDER BY c.id;
 
+-- name: find_queued_card^
+-- Return the card of a message that came through the outbox, to answer a press on it. That may show the whole card again.
+SELECT c.*, CAST(i.address AS BIGINT) AS telegram_id, o.kind, o.body, o.key AS outbox_key, 0 AS is_superseded
+FROM cards c JOIN outbox o ON o.id = c.outbox_id JOIN identities i ON i.person_id = c.person_id AND i.channel = 'telegram'
+WHERE c.person_id = :person_id AND c.message_id = :message_id;
+
 -- name: is_any_card_stale$
 -- Return whether a card that is not watched waits to be redrawn.
 SELECT EXISTS (SELECT 1 FROM cards WHERE due_at IS NOT NULL AND is_watched = 0);

@@ -5,7 +5,7 @@ Correcting the notice is not enough: nobody notices an edit in a chat, and an em
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
@@ -13,9 +13,29 @@ from bot.features.assembly.models import Ballot, Meeting, MeetingStage
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.ballots import question_heading
 from bot.framework import dates
-from bot.framework.records import copies
-from bot.framework.request import Context
+from bot.framework.records import access, copies
+from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Heading, Marker, Screen, Text, lines, screen
+from storage.cards import ChatCard
+
+
+def _restate(request: Request, card: ChatCard) -> Screen:
+    """Build the message again, so that it quotes no question that was deleted or reworded since."""
+    vote = access.load(request, card.subject)
+    ballot = request.store.ballots.find(int(card.key.removeprefix("withdrawn ")))
+    explanation = Text("absentee-question-deleted")
+    if ballot:
+        explanation = _describe(ballot, ballot.cancel_reason)
+    return _build_message(request, vote, explanation)
+
+
+WITHDRAWN = replace(
+    copies.CHANGED,
+    name=copies.PART_WITHDRAWN_NAME,
+    redraw=None,
+    restate=_restate,
+    is_whole_card=False,
+)
 
 
 def list_told_ids(context: Context, vote: Meeting) -> set[int]:
@@ -33,11 +53,10 @@ def tell(context: Context, vote: Meeting, ballot: Ballot, reason: str | None) ->
     """Say that `ballot` was cancelled for this reason or, if there is none, deleted."""
     addressees = copies.list_addressees(context, vote)
     told_ids = list_told_ids(context, vote)
-    ballots = context.store.ballots.list_for_meeting(vote.id)
     context.notify_all(
         [addressee for addressee in addressees.values() if addressee.person_id in told_ids],
-        _build_message(context, vote, ballots, _describe(ballot, reason)),
-        kind=copies.PART_WITHDRAWN,
+        _build_message(context, vote, _describe(ballot, reason)),
+        kind=WITHDRAWN,
         key=f"withdrawn {ballot.id}",
         about=vote,
     )
@@ -51,11 +70,9 @@ def _describe(ballot: Ballot, reason: str | None) -> Text:
     return Text.of("absentee-question-cancelled", question=words, reason=reason)
 
 
-def _build_message(
-    context: Context, vote: Meeting, ballots: Sequence[Ballot], explanation: Text
-) -> Screen:
+def _build_message(context: Context, vote: Meeting, explanation: Text) -> Screen:
     standing = []
-    for number, ballot in enumerate(ballots, 1):
+    for number, ballot in enumerate(context.store.ballots.list_for_meeting(vote.id), 1):
         if not ballot.cancel_reason:
             words = show_wording(ballot, shorten)
             standing.append(Text.of("absentee-numbered", number=number, question=words))

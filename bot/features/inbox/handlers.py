@@ -48,7 +48,6 @@ from bot.framework.screen import (
     Table,
     Text,
     by_channel,
-    lines,
     screen,
 )
 from bot.lib.parsing.rich_text import RichText
@@ -165,7 +164,6 @@ def show_item(request: Request, inbox_item: InboxItem) -> Screen:
     item = inbox_item
     link = views.find_subject_link(request, item.subject)
     choices = list_choices(request, item)
-    filed_choices = [choice for choice in choices if choice.key in item.filed_keys]
 
     conversation: list[Block] = []
     if link is not None:
@@ -173,9 +171,7 @@ def show_item(request: Request, inbox_item: InboxItem) -> Screen:
         conversation.append(Heading(caption, link=Button(link.kind, link.show)))
     conversation.append(views.thread(request, item, request.store.inbox.list_answers(item.id)))
     blocks = views.with_context(item, conversation)
-    if filed_choices:
-        filed_as = lines(*(views.describe_choice(request, choice) for choice in filed_choices))
-        blocks.append(Callout("good", Text("inbox-filed-as"), text=filed_as))
+    blocks.append(views.describe_filing(request, item, choices))
     blocks += views.filing_part(request, item, choices).blocks
 
     heading = replace(views.item_heading(item, link), status=views.status(item))

@@ -28,6 +28,7 @@ from bot.lib.address import EMAIL, TELEGRAM
 from bot.lib.parsing.rich_text import RichText, reveal_links, sanitise_html, strip_html
 from bot.lib.parsing.text import shorten
 from bot.lib.refusal import Refusal
+from storage.cards import ChatCard
 
 NOTIFY_JOB = "notify of inbox item"
 DAILY_ITEMS = 30
@@ -60,8 +61,17 @@ def _emailed_notice(context: Context, person_id: int, subject: Subject) -> Scree
     return _current_notice(context, person_id, subject)
 
 
+def _restate_notice(request: Request, card: ChatCard) -> Screen:
+    item: InboxItem = access.load(request, card.subject)
+    return views.staff_notice(request, item, list_choices(request, item))
+
+
 NEW_ITEM = MessageKind(
-    "inbox item", before_send=_current_notice, before_email=_emailed_notice, keeps_old_values=True
+    "inbox item",
+    before_send=_current_notice,
+    before_email=_emailed_notice,
+    keeps_old_values=True,
+    restate=_restate_notice,
 )
 EMAIL_RECEIPT = MessageKind("inbox receipt", permission=Permission.PUBLIC)
 

@@ -62,6 +62,7 @@ from bot.lib.refusal import require_target
 MAX_TITLE_CHARS = 80
 MAX_QUOTE_CHARS = 300
 MAX_NOTICE_CHARS = 3000
+MAX_ANSWERS_IN_NOTICE = 2
 MAX_CHOICE_ROWS = 4
 
 
@@ -289,8 +290,27 @@ def _filing_buttons(
     return screen(Options(prompt, buttons, note=lines(*titles)))
 
 
+def describe_filing(
+    context: Context, item: InboxItem, choices: Sequence[FilingChoice]
+) -> Callout | None:
+    """Say as what an item has been filed, if it has."""
+    filed_choices = [choice for choice in choices if choice.key in item.filed_keys]
+    if not filed_choices:
+        return None
+    filed_as = lines(*(describe_choice(context, choice) for choice in filed_choices))
+    return Callout("good", Text("inbox-filed-as"), text=filed_as)
+
+
 def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoice]) -> Screen:
-    """Return the item with its files. A long text and a long list of choices are on its card."""
+    """Return the item with its files and, when it is redrawn, what staff have done with it.
+
+    A long text, a long list of choices and earlier answers are on its card.
+    """
+    heading = item_heading(item, find_subject_link(context, item.subject))
+    if item.state is not ItemState.OPEN:
+        heading = replace(heading, status=status(item))
+    answers = context.store.inbox.list_answers(item.id)[-MAX_ANSWERS_IN_NOTICE:]
+    filed_as = describe_filing(context, item, choices)
     words = strip_html(item.html)
     is_long = len(words) > MAX_NOTICE_CHARS
     text = formatted(item.html)
@@ -304,8 +324,9 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
         to_card = Button(Text("inbox-read-all"), show)
     filing = filing_part(context, item, choices)
     notice = screen(
-        item_heading(item, find_subject_link(context, item.subject)),
-        *with_context(item, [text]),
+        heading,
+        *with_context(item, [text, replace(thread(context, item, ()), items=answers)]),
+        filed_as,
         Text("inbox-reply-goes-to-sender"),
         *filing.blocks,
         Attachments(item.files),

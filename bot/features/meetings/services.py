@@ -68,12 +68,22 @@ def _is_eve(context: Context, _person_id: int, subject: Subject) -> bool:
     return _reminder_time(context, meeting) <= context.now
 
 
+def _redraw_reminder(request: Request, meeting: Meeting) -> Screen | None:
+    """Return the reminder with the reader's answer, until they decline or RSVPs end."""
+    if not takes_rsvps(meeting, request.now):
+        return None
+    reminders = _build_reminders(request, meeting)
+    by_person = {addressee.person_id: reminder for addressee, reminder in reminders.items()}
+    return by_person.get(request.actor.id)
+
+
 REMINDER = MessageKind(
     "meeting reminder",
     before_send=_is_eve,
     is_bulk=True,
     is_reminder=True,
-    redraw=copies.redraw_notice,
+    redraw=_redraw_reminder,
+    news=views.reminder_news,
 )
 
 

@@ -348,9 +348,13 @@ def for_guest(meeting: Meeting, message: Screen) -> Screen:
     return message.amend_options(buttons=guest_options(meeting).buttons)
 
 
+def reminder_news(context: Context, meeting: Meeting) -> Text:
+    return Text.of("meeting-see-you", on=_word_start(context, meeting, "meeting-on-time"))
+
+
 def reminder(context: Context, meeting: Meeting) -> Screen:
     """Return the reminder of the day before, still without the reader's answer."""
-    news = Text.of("meeting-see-you", on=_word_start(context, meeting, "meeting-on-time"))
+    news = reminder_news(context, meeting)
     heading = _message_heading(context, meeting, time_in_chat=None)
     buttons = [*invitation_buttons(meeting), open_button(meeting).not_in_chat()]
     message = screen(news, heading, chat_fold(context, meeting), buttons=buttons)

@@ -28,6 +28,7 @@ from bot.framework.screen import (
     Text,
 )
 from bot.lib.refusal import Refusal
+from storage.cards import ChatCard
 
 
 def _is_kept_current(edition: Edition, person_id: int) -> bool:
@@ -44,16 +45,16 @@ def _check_notice(context: Context, person_id: int, subject: Subject) -> Screen 
     return True
 
 
-def _restate_notice(request: Request, subject: Subject, key: str) -> Screen | None:
+def _restate_notice(request: Request, card: ChatCard) -> Screen | None:
     """Return the notice of the latest edition as it now stands, if signed or to be signed."""
-    edition = request.store.minutes.find_latest(subject.id)
-    if edition is None or key != str(edition.edition):
+    edition = request.store.minutes.find_latest(card.subject_id)
+    if edition is None or card.key != str(edition.edition):
         return None
-    is_void = request.store.meetings.get(subject.id).cancel_reason
+    is_void = request.store.meetings.get(card.subject_id).cancel_reason
     if is_void or not _is_kept_current(edition, request.actor.id):
         return None
     try:
-        authorise_callback(request, ShowMinutes(subject.id))
+        authorise_callback(request, ShowMinutes(card.subject_id))
     except Refusal:
         return None
     return _build_current_notice(request, edition, request.actor.id)

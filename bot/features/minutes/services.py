@@ -30,6 +30,7 @@ from bot.framework.records.responses import find_next_reminder_time
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.screen import Screen
 from bot.lib.refusal import Refusal
+from storage.cards import ChatCard
 
 
 def _check_reminder(context: Context, person_id: int, subject: Subject) -> Screen | bool:
@@ -39,12 +40,12 @@ def _check_reminder(context: Context, person_id: int, subject: Subject) -> Scree
     return False
 
 
-def _restate_reminder(request: Request, subject: Subject, key: str) -> Screen | None:
+def _restate_reminder(request: Request, card: ChatCard) -> Screen | None:
     """Return a reminder of the latest edition as it now stands, until that is signed."""
-    authorise_callback(request, ShowMinutes(subject.id))
-    state = load_state(request, request.store.meetings.get(subject.id))
+    authorise_callback(request, ShowMinutes(card.subject_id))
+    state = load_state(request, request.store.meetings.get(card.subject_id))
     edition = state.edition
-    if not (edition and key.startswith(f"{edition.edition}:")):
+    if not (edition and card.key.startswith(f"{edition.edition}:")):
         return None
     if edition.is_signed or state.meeting.cancel_reason:
         return None

@@ -7,6 +7,7 @@ from datetime import date, datetime
 
 from bot.features.roadmap import news, rules
 from bot.features.roadmap.models import ActionItem, State
+from bot.features.roadmap.sent_news import fingerprint
 from bot.framework.records import responses
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, JobContext
@@ -38,7 +39,7 @@ def save(context: Context, item: ActionItem, *, is_new: bool = False) -> ActionI
     repository.update(replace(item, changed_by=author_id or None))
     item = repository.get(item.id)
     context.redraw_cards(item)
-    if news.fingerprint([item]) != news.fingerprint([old]):
+    if fingerprint([item]) != fingerprint([old]):
         context.redraw_cards(news.ROADMAP)
     if item.is_open and not item.is_backdated:
         responses.ask(context, item, news.list_asked_ids(context, item), deadline(context, item))

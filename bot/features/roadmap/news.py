@@ -12,10 +12,9 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 from functools import cache, partial
-from zlib import crc32
 
 from bot.features.people.models import Listing
-from bot.features.roadmap import callbacks, forms, notices, rules, views
+from bot.features.roadmap import callbacks, forms, notices, rules, sent_news
 from bot.features.roadmap.models import ActionItem, ActionItemStage, State
 from bot.features.roadmap.notices import News, Reader
 from bot.features.roadmap.rules import Event
@@ -24,23 +23,22 @@ from bot.framework.forms.questions import list_participants
 from bot.framework.messages import MessageKind, Sound
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
-from bot.framework.records import copies, responses
+from bot.framework.records import access, copies, responses
 from bot.framework.records.copies import list_listed_ids
 from bot.framework.records.models import CORRECTION_WINDOW, Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import (
-    Button,
     Capitalised,
     ChatOnly,
-    Group,
     Heading,
     Marker,
     Screen,
     Text,
-    joined,
     screen,
 )
+from bot.lib.refusal import Refusal
 from bot.lib.work_calendar import QUIET_HOURS_END
+from storage.cards import ChatCard
 
 JOB = "notify of action items"
 REACHED = "milestones"
@@ -51,38 +49,28 @@ OTHER_CHANGES = "other items"
 """The key of the JOB that tells of all other changes."""
 REMIND_JOB = "remind of milestones"
 
-MAX_FOLLOWED_ITEMS = 200
-"""How many items a message's key names. PostgreSQL limits the size of an index entry."""
 
-
-def fingerprint(items: Sequence[ActionItem]) -> str:
-    """Return a checksum of what news says of these items."""
-    facts = [(item.text, item.day, item.is_open, item.organisation_id) for item in items]
-    return str(crc32(repr(facts).encode()))
-
-
-def _restate_several(request: Request, _subject: Subject, key: str) -> Screen | None:
-    """List the items of a message as they are now, if one has changed or gone since it was sent."""
-    _ref, sent_fingerprint, *ids = key.split()
-    found = [request.store.action_items.find(int(item_id)) for item_id in ids]
-    items = [item for item in found if item]
-    if fingerprint(items) == sent_fingerprint:
-        return None
+def _restate(request: Request, card: ChatCard) -> Screen:
+    """Return sent news in its own words, with what has changed since and the buttons that apply."""
+    items = sent_news.load_items(request, card)
     if not items:
-        return screen(Text("card-unavailable"))
-    authorise_callback(request, callbacks.ShowRoadmap())
-    return screen(
-        Heading(Text("card-news-changed")),
-        *(_describe_now(request, item) for item in items),
-        buttons=[Button(Text("menu-roadmap"), callbacks.ShowRoadmap())],
-    ).marked(Marker.MILESTONE)
-
-
-def _describe_now(context: Context, item: ActionItem) -> Group:
-    """Say whose an item is and by when, but not that it is late: any member may read this."""
-    stage = ActionItemStage.CANCELLED if item.state is State.CANCELLED else ActionItemStage.PLANNED
-    details = joined(views.assignee_on_paper(item), views.state_text(context, item, stage))
-    return Group(Text.of("news-line", text=item.text, details=details))
+        raise Refusal("card-unavailable")
+    changed = sent_news.list_changed(card, items)
+    if card.subject == ROADMAP:
+        if changed:
+            authorise_callback(request, callbacks.ShowRoadmap())
+        html = sent_news.keep_words_of_several(request, card, items)
+        buttons = [notices.roadmap_button()]
+    else:
+        [item] = items
+        access.check_may_read(request, card.subject)
+        reader = Reader.STAFF if request.actor.is_organiser else Reader.OTHER
+        if request.actor.id in _list_reporter_ids(request, item):
+            reader = Reader.OWNER
+        html = sent_news.keep_words_of_one(request, card, item, reader)
+        event = sent_news.choose_event(request, card, item)
+        buttons = notices.list_next_steps(request, event, item, reader)
+    return sent_news.with_changes(request, html, changed).append_buttons(*buttons)
 
 
 NEWS = MessageKind(
@@ -90,15 +78,13 @@ NEWS = MessageKind(
     permission=Permission.SEE_MEETINGS,
     is_bulk=True,
     keeps_old_values=True,
-    redraw=copies.redraw_notice,
-    restate=_restate_several,
+    restate=_restate,
 )
 SOON = replace(NEWS, name="milestones soon", sound=Sound.NEVER)
 STAFF_NEWS = replace(NEWS, name="staff roadmap news", permission=Permission.MANAGE)
 """News that somebody else is late, which members must not get."""
 WITHDRAWN = MessageKind("action item withdrawn", permission=Permission.SEE_MEETINGS, is_bulk=True)
-ROADMAP = Subject("roadmap", 0)
-"""The subject of a message about several items, which deleting one of them must not recall."""
+ROADMAP = copies.COMBINED_NEWS
 
 _CAUSED_BY_TIME = {Event.SOON, Event.REMINDER, Event.OVERDUE}
 """These are no echo of an edit, so the last editor hears of them too."""
@@ -236,8 +222,7 @@ def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
             if any(event is Event.OVERDUE for event, _item in news):
                 kind = STAFF_NEWS
         message = build_message(news, reader)
-        items = [item for _event, item in news[:MAX_FOLLOWED_ITEMS]]
-        key = " ".join([ref, fingerprint(items), *(str(item.id) for item in items)])
+        key = sent_news.make_key(ref, [item for _event, item in news])
         notifications.append(Notification(person, message, kind, key, about=about))
     context.notify_each(notifications)
 

@@ -64,7 +64,7 @@ _DATED_NEWS_KEYS = {
 }
 """A chat's first lines for one milestone, which have its date."""
 
-_LATE_PROMPTS = {
+LATE_PROMPTS = {
     Reader.OWNER: Text("news-late-for-owner"),
     Reader.STAFF: Text("news-late-for-staff"),
     Reader.OTHER: Text("news-says-overdue"),
@@ -188,7 +188,7 @@ def news_notice(
     context: Context, news: News, reasons: Sequence[Text], reader: Reader = Reader.OTHER
 ) -> Screen:
     """Return a message with this news, the `reasons` for its cancellations, and what comes next."""
-    buttons = []
+    buttons = [roadmap_button()]
     blocks: list[Block | None]
     if len(news) == 1:
         event, item = news[0]
@@ -197,7 +197,7 @@ def news_notice(
             NotInChat(*_describe_in_letter(context, event, item)),
             explain_move(context, event, item),
         ]
-        buttons = _list_next_steps(context, event, item, reader)
+        buttons = list_next_steps(context, event, item, reader)
         link = Button(Text("record-open"), callbacks.ShowActionItem(item.id))
     else:
         blocks = [*_describe_several(context, news)]
@@ -208,8 +208,6 @@ def news_notice(
         progress = overview.progress_figure(milestones)
         if progress.done != progress.total:  # a full bar would say that the plan is complete
             blocks.append(ChatOnly(Closing(overview.progress_bar(milestones))))
-    if not buttons:
-        buttons.append(Button(Text("menu-roadmap"), callbacks.ShowRoadmap()))
     notice = screen(*blocks, buttons=[button.chat_only() for button in buttons])
     if len(news) > 1:
         notice = notice.introduced_for_email(kind=Text("menu-roadmap"))
@@ -223,7 +221,7 @@ def reminder_part(context: Context, item: ActionItem) -> Screen:
     return screen(ChatOnly(*expected), buttons=buttons)
 
 
-def _list_next_steps(
+def list_next_steps(
     context: Context, event: Event, item: ActionItem, reader: Reader
 ) -> list[Button]:
     if reader is Reader.OWNER:
@@ -235,9 +233,13 @@ def _list_next_steps(
     if event is Event.DONE and item.is_reported and may_read_report:
         return [
             Button(Text("task-reported-button"), callbacks.ShowActionItem(item.id)),
-            Button(Text("menu-roadmap"), callbacks.ShowRoadmap()),
+            roadmap_button(),
         ]
-    return []
+    return [roadmap_button()]
+
+
+def roadmap_button() -> Button:
+    return Button(Text("menu-roadmap"), callbacks.ShowRoadmap())
 
 
 def _describe_in_chat(
@@ -268,7 +270,7 @@ def _describe_in_chat(
     if reader is not Reader.OWNER and _names_owner(item):
         blocks.append(views.owner_line(replace(item, person=None)))
     if event is Event.OVERDUE:
-        blocks.append(Closing(_LATE_PROMPTS[reader]))
+        blocks.append(Closing(LATE_PROMPTS[reader]))
     return blocks
 
 

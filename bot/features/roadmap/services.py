@@ -300,6 +300,7 @@ def save_report(request: Request, report: Report, answers: Answers) -> None:
         done_on=forms.read_done_on(answers),
     )
     request.store.action_items.update_report(edited)
+    request.redraw_cards(Subject("action_item", report.action_item_id))  # its news quotes it
 
 
 def delete_report(request: Request, report: Report) -> None:
@@ -311,6 +312,7 @@ def delete_report(request: Request, report: Report) -> None:
     organisation_id = report.organisation_id
     repository.delete_report(report.id)
     item = repository.get(report.action_item_id)
+    request.redraw_cards(item)  # its news quotes the report
     other_reports = repository.list_reports(item.id)
     if any(other.organisation_id == organisation_id for other in other_reports):
         return

@@ -68,12 +68,14 @@ CHANGED = MessageKind(
     redraw=redraw_notice,
     is_whole_card=True,
 )
-PART_WITHDRAWN = replace(CHANGED, name="part withdrawn", is_whole_card=False)
-"""A correction that does not repeat the notice."""
+PART_WITHDRAWN_NAME = "part withdrawn"
+"""The name of a correction that does not repeat the notice. Its feature declares the kind."""
 RECALLED = MessageKind("notice recalled", permission=Permission.PUBLIC, is_bulk=True)
 NEWS_POST = MessageKind("group news", is_bulk=True, keeps_old_values=True)
 """A post that says what was so on its day. It is never edited, and goes only with its record."""
 SILENT_NEWS_POST = replace(NEWS_POST, name="silent group news", sound=Sound.NEVER)
+COMBINED_NEWS = Subject("roadmap", 0)
+"""The subject of a message about several records, which deleting one of them must not recall."""
 _UNEDITED_KINDS = {NEWS_POST.name, SILENT_NEWS_POST.name}
 
 
@@ -171,7 +173,7 @@ def reopen_address(context: Context, person_id: int, channel: str) -> None:
     if context.store.people.mark_reachable(person_id, channel=channel):
         context.store.outbox.retry_unreached(
             person_id,
-            (CHANGED.name, PART_WITHDRAWN.name, RECALLED.name),
+            (CHANGED.name, PART_WITHDRAWN_NAME, RECALLED.name),
             since=context.now - MISSED_CORRECTION_TTL,
             now=context.now,
         )
@@ -540,6 +542,7 @@ def remove_corrections(context: Context, subject: Subject) -> None:
     corrections = [copy for copy in copies if copy.kind in kinds and not copy.is_being_sent]
     _remove(context, subject, corrections, Text("record-placeholder"))
     context.redraw_cards(subject, keeps_marks=True)  # a notice that they had shrunk comes back
+    context.redraw_cards(COMBINED_NEWS)
     context.store.copies.erase_emailed_titles(subject)
 
 

@@ -5,11 +5,17 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.framework.forms.engine import InputKind
 from bot.framework.records.answered import ReadersAnswers
-from bot.framework.records.copies import fit_to_readers
+from bot.framework.records.copies import CHANGED, fit_to_readers
 from bot.framework.records.declaration import type_of
-from bot.framework.records.history import describe_net_changes, describe_reason, select_edits
-from bot.framework.records.models import Change, Record, Subject
+from bot.framework.records.history import (
+    describe_net_changes,
+    describe_reason,
+    select_edits,
+    was_and_now,
+)
+from bot.framework.records.models import Change, Record
 from bot.framework.records.reminder_text import repeat_notice
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
@@ -17,12 +23,18 @@ from bot.framework.screen import (
     ChatOnly,
     Facts,
     Heading,
+    Markup,
     NotInChat,
     Screen,
     Text,
     by_channel,
     joined,
+    lines,
 )
+from bot.lib.parsing.rich_text import strip_html
+from storage.cards import ChatCard
+
+_UNDOING = "undoing"
 
 
 def build_correction(
@@ -78,18 +90,82 @@ def correction_key(changes: Sequence[Change]) -> str:
     return " ".join(["changes", *(str(change.id) for change in changes)])
 
 
-def redraw_correction(request: Request, record: Record, key: str) -> Screen | None:
-    """Return a correction with the present values; None if `key` names no change that stands."""
-    if not key.startswith("changes "):
+def undoing_key(changes: Sequence[Change]) -> str:
+    """Return the key of a correction that only lists these changes: they undid a mistaken edit."""
+    return f"{correction_key(changes)} {_UNDOING}"
+
+
+def redraw_correction(request: Request, record: Record, card: ChatCard) -> Screen | None:
+    """Return a correction with the present values; None for any other, or if it becomes a card."""
+    if not _is_correction(card) or type_of(request, record).messages.becomes_card(request, record):
         return None
-    history = reversed(request.store.changes.list_for(Subject.of(record)))
-    changes = [change for change in history if str(change.id) in key.split()]
-    lines = describe_net_changes(request, record, changes)
-    if not lines:
-        return None
-    message = build_correction(request, record, changes, lines=lines)
+    changes = _list_told_changes(request, card)
+    was_now = describe_net_changes(request, record, changes)
+    kind = None
+    if not was_now:  # the record is back to what it was, or the news is no edit
+        was_now = _list_told_lines(request, record, card)
+        kind = _name_told_changes(request, record, card)
+    if card.key.endswith(_UNDOING):
+        changes = []
+    message = build_correction(request, record, changes, lines=was_now, kind=kind)
     message = fit_to_readers(request, record, message)(request.actor.id)
     return ReadersAnswers(request, record, is_redrawing=True).show(request.actor.id, message)
+
+
+def describe_correction(request: Request, record: Record, card: ChatCard) -> Text | None:
+    """Return a correction's first line, old and new values and reason; None for any other message.
+
+    They are those of its own day, whatever has changed since.
+    """
+    if not _is_correction(card):
+        return None
+    first_line = Text.of("record-news", news=_name_told_changes(request, record, card))
+    reason = describe_reason(_list_told_changes(request, card))
+    return lines(first_line, *_list_told_lines(request, record, card), reason)
+
+
+def _is_correction(card: ChatCard) -> bool:
+    """Go by the key too: a correction that brings new files is of the kind NOTICE."""
+    return card.kind == CHANGED.name or card.key.startswith("changes ")
+
+
+def _list_told_changes(context: Context, card: ChatCard) -> list[Change]:
+    history = reversed(context.store.changes.list_for(card.subject))
+    return [change for change in history if str(change.id) in card.key.split()]
+
+
+def _name_told_changes(context: Context, record: Record, card: ChatCard) -> Text:
+    """Return the bold words with which a correction was sent.
+
+    One of the kind NOTICE is named anew: its stored text follows the record.
+    """
+    if card.kind == CHANGED.name and card.body:
+        first_line, *_rest = card.load_sent().html.split("\n")
+        _marker, _tag, words = first_line.partition("<b>")
+        return Text.of("as-is", text=strip_html(words))
+    changes = _list_told_changes(context, card)
+    return name_changes(context, record, changes) or Text("record-changed-news")
+
+
+def _list_told_lines(context: Context, record: Record, card: ChatCard) -> tuple[Text, ...]:
+    """Return the "was / now" lines of a correction as they were sent.
+
+    Long texts and files are left out: they may have had to go since.
+    """
+    changes = _list_told_changes(context, card)
+    if card.body and not changes:  # a new time zone is in no history, but the email has its lines
+        _opening, *told = [block for block in card.load_sent().body if block.kind == "text"]
+        return tuple(Text.of("as-is", text=Markup(block.html)) for block in told)
+    was_now = []
+    for question in type_of(context, record).editing.form.questions:
+        edits = select_edits(changes, question)
+        if not edits or question.input_kind in {InputKind.FILE, InputKind.FORMATTED}:
+            continue
+        old = edits[0].old_value or ""
+        new = edits[-1].new_value or ""
+        if old != new:
+            was_now.append(was_and_now(question, old, new))
+    return tuple(was_now)
 
 
 def name_changes(context: Context, record: Record, changes: Sequence[Change]) -> Text | None:

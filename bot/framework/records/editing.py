@@ -26,7 +26,7 @@ from bot.framework.forms.services import open_form_with_defaults, save_and_show_
 from bot.framework.policies import authorise_callback
 from bot.framework.records import access, callbacks, copies, history, responses
 from bot.framework.records.answered import ReadersAnswers
-from bot.framework.records.corrections import build_correction, correction_key
+from bot.framework.records.corrections import build_correction, correction_key, undoing_key
 from bot.framework.records.declaration import CancelText, RecordType, marker_of, type_of
 from bot.framework.records.models import (
     CORRECTION_WINDOW,
@@ -467,7 +467,7 @@ def _tell_of_undoing(context: Context, record: Record, changes: Sequence[Change]
     message = build_correction(context, record, (), lines=lines)
     message_for = copies.fit_to_readers(context, record, message)
     addressees = copies.list_addressees(context, record)
-    key = correction_key(later_changes)
+    key = undoing_key(later_changes)
     answers = ReadersAnswers(context, record)
     notifications = []
     for copy in misled:

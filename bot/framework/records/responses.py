@@ -118,6 +118,14 @@ def _redraw_reminder(request: Request, record: Record) -> Screen | None:
     return copies.fit_to_readers(request, record, reminder)(request.actor.id)
 
 
+def _redraw_undoing(request: Request, record: Record) -> Screen | None:
+    """Return the news that an entry was undone, for as long as it asks the reader to answer."""
+    if not is_awaited_from(request, request.actor.id, record):
+        return None
+    message = repeat_notice(request, record, Text("response-entry-undone"))
+    return copies.fit_to_readers(request, record, message)(request.actor.id)
+
+
 REMINDER = MessageKind(
     "reminder",
     before_send=_current_reminder,
@@ -129,7 +137,11 @@ REMINDER = MessageKind(
 )
 ENTERED = MessageKind("response entered", before_send=_is_still_entered)
 ENTRY_UNDONE = MessageKind(
-    "entry undone", before_send=is_awaited_from, keeps_old_values=True, redraw=copies.redraw_notice
+    "entry undone",
+    before_send=is_awaited_from,
+    keeps_old_values=True,
+    redraw=_redraw_undoing,
+    news=lambda _request, _record: Text("response-entry-undone"),
 )
 OWN_RESTORED = MessageKind("own response restored", before_send=_is_not_entered)
 

@@ -108,7 +108,8 @@ class Screen:
     """The callback that rebuilds this screen, which makes it a live card.
 
     A card sent as a direct reply is refreshed periodically; one sent through the outbox is
-    refreshed on `Request.redraw_cards`. Only the first page of a list is live.
+    refreshed on `Request.redraw_cards`, by its kind's `restate` if it has one. Only the first page
+    of a list is live.
     """
     has_secret: bool = False
     """Whether this is the receipt of a secret vote.

@@ -408,7 +408,7 @@ def _save_card(context: Context, delivery: Delivery, message_ids: tuple[int, ...
         return
     if page := context.app.renderer.codec.find(sent.live):
         subject = subject_of(page)
-    elif (kind.redraw or kind.keeps_words) and delivery.subject_id is not None:
+    elif (kind.redraw or kind.restate or kind.keeps_words) and delivery.subject_id is not None:
         subject = Subject(str(delivery.subject_type), delivery.subject_id)
     else:
         return

@@ -4,17 +4,21 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from bot.framework.callbacks import is_marked_permanent
 from bot.framework.email_links import find_subject_page
 from bot.framework.messages import MessageKind
 from bot.framework.policies import decode_and_authorise
-from bot.framework.records.corrections import redraw_correction
+from bot.framework.records import access
+from bot.framework.records.corrections import describe_correction, redraw_correction
 from bot.framework.records.declaration import marker_of, type_of
+from bot.framework.records.models import Record
 from bot.framework.rendered import RenderedButton, RenderedScreen
 from bot.framework.rendering import Viewport
 from bot.framework.request import Request
 from bot.framework.screen import Button, Screen, Text, screen
 from bot.lib.parsing.splitting import split_html
 from bot.lib.refusal import Refusal, require_target
+from bot.runtime.inbound.events import ButtonPress, InboundEvent
 from storage.cards import ChatCard, NewCard
 
 
@@ -77,25 +81,75 @@ def _point_to_page(request: Request, card: ChatCard) -> Screen:
 
 
 def _render(request: Request, card: ChatCard) -> RenderedScreen:
-    if card.page and not card.is_superseded:
-        return _lay_out(request, card, _show_page(request, card.page))
-    kind = require_target(MessageKind.DECLARED.get(card.kind))
-    record_type = request.app.features.record_types.get(card.subject_type)
-    if kind.redraw is None or record_type is None:
-        if restated := kind.restate(request, card.subject, card.key):
-            return _lay_out(request, card, restated)
-        return _with_remark(request, card)
+    """Draw a message by the table "How a sent message is redrawn" in docs/framework.md."""
+    if card.is_superseded:
+        return _lay_out(request, card, _with_news(request, card, _shrink(request, card)))
+    if card.page and not _is_restated_until_pressed(card):
+        return _lay_out(request, card, _with_news(request, card, _show_page(request, card.page)))
 
+    kind = require_target(MessageKind.DECLARED.get(card.kind))
+    if kind.redraw:
+        record = _load_for_reader(request, card)
+        notice = redraw_correction(request, record, card) or kind.redraw(request, record)
+        if notice is None:
+            page = request.app.renderer.codec.encode(type_of(request, record).show(record.id))
+            return _lay_out(request, card, _with_news(request, card, _show_page(request, page)))
+        return _lay_out(request, card, notice)
+
+    if not kind.keeps_words:
+        access.check_may_receive(request, kind, card.subject)
+    if kind.restate and (restated := kind.restate(request, card)):
+        return _lay_out(request, card, restated)
+    return _with_remark(request, card)
+
+
+def _is_restated_until_pressed(card: ChatCard) -> bool:
+    """Return whether a message has a builder of its own, and a page only from `Screen.live`.
+
+    That callback was stored with the mark of a notice. A press stores its page without the mark.
+    """
+    kind = MessageKind.DECLARED.get(card.kind)
+    return bool(kind and kind.restate) and is_marked_permanent(card.page)
+
+
+def _load_for_reader(request: Request, card: ChatCard) -> Record:
+    """Return a message's record; raise Refusal if it is gone or closed to the reader."""
+    record_type = type_of(request, card.subject)
     page = request.app.renderer.codec.encode(record_type.show(card.subject_id))
     decode_and_authorise(request, page)
-    record = record_type.get(request, card.subject_id)
-    if card.is_superseded:
-        line = Text.of("card-superseded", title=record_type.title(record))
-        return _lay_out(request, card, screen(line).marked(marker_of(request, record_type)))
-    notice = kind.redraw(request, record)
-    if notice is None:
-        return _lay_out(request, card, _show_page(request, page))
-    return _lay_out(request, card, redraw_correction(request, record, card.key) or notice)
+    record: Record = record_type.get(request, card.subject_id)
+    return record
+
+
+def _shrink(request: Request, card: ChatCard) -> Screen:
+    record_type = type_of(request, card.subject)
+    line = Text.of("card-superseded", title=record_type.title(_load_for_reader(request, card)))
+    return screen(line).marked(marker_of(request, record_type))
+
+
+def keep_news(request: Request, press: InboundEvent | None, response: Screen) -> Screen:
+    """Return the answer to a press, with the news of the pressed message if it takes its place."""
+    if not (isinstance(press, ButtonPress) and press.is_on_permanent and response.kind.redraws):
+        return response
+    card = request.store.cards.find_queued(request.actor_id, press.message_id)
+    if card is None or response.heading is None:
+        return response
+    return _with_news(request, card, response)
+
+
+def _with_news(request: Request, card: ChatCard, content: Screen) -> Screen:
+    """Return what replaces a message, with that message's news above its title."""
+    kind = MessageKind.DECLARED.get(card.kind)
+    if kind is None or kind.redraw is None:
+        return content
+    record = request.find_record(type_of(request, card.subject), card.subject_id)
+    if record is None:
+        return content
+    news = describe_correction(request, record, card) or kind.news(request, record)
+    if news is None:
+        return content
+    position = 1 if content.is_refusal else 0  # the reason for a refusal comes first
+    return replace(content, blocks=(*content.blocks[:position], news, *content.blocks[position:]))
 
 
 def _lay_out(request: Request, card: NewCard, content: Screen) -> RenderedScreen:
@@ -110,7 +164,7 @@ def _show_page(request: Request, page: str) -> Screen:
 
 def _with_remark(request: Request, card: ChatCard) -> RenderedScreen:
     """Return a message as it was sent. Under a remark, it loses the buttons that act."""
-    sent = RenderedScreen.from_json(require_target(card.body or None))
+    sent = card.load_sent()
     if not card.remark:
         return sent
 

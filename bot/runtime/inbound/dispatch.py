@@ -25,7 +25,7 @@ from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context, Request, Sender
 from bot.framework.screen import Marker, ReplyKind, Screen, Text, screen
 from bot.lib.address import EMAIL, Address, telegram_address
-from bot.runtime.inbound.cards import keep_receipt
+from bot.runtime.inbound.cards import keep_news, keep_receipt
 from bot.runtime.inbound.events import (
     ButtonPress,
     EmailReceived,
@@ -289,6 +289,7 @@ class Dispatcher:
             return None
         if response.is_refusal:
             self._throttle.charge(address)
+        response = keep_news(request, incoming.event, response)
         unguarded_reply = self._build_reply(request, response, incoming.event)
         reply = self._quick_presses.protect_permanent(incoming, unguarded_reply)
         if not incoming.is_from_web:  # a page leaves the chat as it is
