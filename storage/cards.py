@@ -8,9 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.framework.records.models import Subject
-from bot.framework.rendered import RenderedScreen
 from bot.lib.parsing.splitting import split_html
-from bot.lib.refusal import require_target
 from storage.message_retention import BODY_RETENTION
 from storage.sql import Repository
 
@@ -83,10 +81,6 @@ class ChatCard(NewCard):
     @property
     def subject(self) -> Subject:
         return Subject(self.subject_type, self.subject_id)
-
-    def load_sent(self) -> RenderedScreen:
-        """Return its queued message. Raises Refusal if there is none, or it has been erased."""
-        return RenderedScreen.from_json(require_target(self.body or None))
 
 
 class CardRepository(Repository):

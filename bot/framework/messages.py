@@ -4,16 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from datetime import datetime
 from enum import Enum, auto
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar, Protocol
 
 from bot.framework.permissions import Permission
 from bot.framework.records.models import Subject
+from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import Screen, Text
+from bot.lib.refusal import require_target
 
 if TYPE_CHECKING:
     from bot.framework.request import Context, Request
-    from storage.cards import ChatCard
 
 
 class Sound(Enum):
@@ -23,6 +25,35 @@ class Sound(Enum):
     ALWAYS = auto()
     """For a code, a hall message or a problem."""
     NEVER = auto()
+
+
+class SentMessage(Protocol):
+    """A message that came through the outbox and now stands in a chat."""
+
+    @property
+    def kind(self) -> str:
+        """The name of its `MessageKind`."""
+
+    @property
+    def subject(self) -> Subject:
+        """What it is about."""
+
+    @property
+    def key(self) -> str:
+        """The `key` with which it was queued."""
+
+    @property
+    def shown_at(self) -> datetime:
+        """When it was sent or last pressed."""
+
+    @property
+    def body(self) -> str:
+        """Its stored content; "" once that has been erased."""
+
+
+def load_sent(message: SentMessage) -> RenderedScreen:
+    """Return a message as it was sent. Raises Refusal if its content has been erased."""
+    return RenderedScreen.from_json(require_target(message.body or None))
 
 
 @dataclass(frozen=True)
@@ -74,7 +105,7 @@ class MessageKind:
 
     It changes only by `Context.remark_on_cards` and its own `restate`.
     """
-    restate: Callable[[Request, ChatCard], Screen | None] | None = None
+    restate: Callable[[Request, SentMessage], Screen | None] | None = None
     """Takes the place of `redraw` where the message's key or sent words are needed.
 
     If it returns None, the message stays as it was sent.

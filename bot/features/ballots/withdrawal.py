@@ -13,13 +13,13 @@ from bot.features.assembly.models import Ballot, Meeting, MeetingStage
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.ballots import question_heading
 from bot.framework import dates
+from bot.framework.messages import SentMessage
 from bot.framework.records import access, copies
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Heading, Marker, Screen, Text, lines, screen
-from storage.cards import ChatCard
 
 
-def _restate(request: Request, card: ChatCard) -> Screen:
+def _restate(request: Request, card: SentMessage) -> Screen:
     """Build the message again, so that it quotes no question that was deleted or reworded since."""
     vote = access.load(request, card.subject)
     ballot = request.store.ballots.find(int(card.key.removeprefix("withdrawn ")))

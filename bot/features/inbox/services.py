@@ -16,7 +16,7 @@ from bot.features.inbox.models import MAX_TEXT_CHARS, InboxAnswer, InboxItem, It
 from bot.framework.feature import FreeMessage, Quote, SourceEmail
 from bot.framework.forms.questions import MAX_FILES
 from bot.framework.invitation_links import has_invitation
-from bot.framework.messages import MessageKind
+from bot.framework.messages import MessageKind, SentMessage
 from bot.framework.permissions import Permission, Role
 from bot.framework.records import access
 from bot.framework.records.declaration import type_of
@@ -28,7 +28,6 @@ from bot.lib.address import EMAIL, TELEGRAM
 from bot.lib.parsing.rich_text import RichText, reveal_links, sanitise_html, strip_html
 from bot.lib.parsing.text import shorten
 from bot.lib.refusal import Refusal
-from storage.cards import ChatCard
 
 NOTIFY_JOB = "notify of inbox item"
 DAILY_ITEMS = 30
@@ -61,7 +60,7 @@ def _emailed_notice(context: Context, person_id: int, subject: Subject) -> Scree
     return _current_notice(context, person_id, subject)
 
 
-def _restate_notice(request: Request, card: ChatCard) -> Screen:
+def _restate_notice(request: Request, card: SentMessage) -> Screen:
     item: InboxItem = access.load(request, card.subject)
     return views.staff_notice(request, item, list_choices(request, item))
 

@@ -14,7 +14,7 @@ from bot.features.minutes.summary import describe_attendance, fold_assignments
 from bot.features.people.models import Listing
 from bot.features.roadmap.news import describe_for_minutes
 from bot.framework.i18n import Language
-from bot.framework.messages import MessageKind
+from bot.framework.messages import MessageKind, SentMessage
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
 from bot.framework.records.models import Addressee, Audience, Subject
@@ -28,7 +28,6 @@ from bot.framework.screen import (
     Text,
 )
 from bot.lib.refusal import Refusal
-from storage.cards import ChatCard
 
 
 def _is_kept_current(edition: Edition, person_id: int) -> bool:
@@ -45,16 +44,16 @@ def _check_notice(context: Context, person_id: int, subject: Subject) -> Screen 
     return True
 
 
-def _restate_notice(request: Request, card: ChatCard) -> Screen | None:
+def _restate_notice(request: Request, card: SentMessage) -> Screen | None:
     """Return the notice of the latest edition as it now stands, if signed or to be signed."""
-    edition = request.store.minutes.find_latest(card.subject_id)
+    edition = request.store.minutes.find_latest(card.subject.id)
     if edition is None or card.key != str(edition.edition):
         return None
-    is_void = request.store.meetings.get(card.subject_id).cancel_reason
+    is_void = request.store.meetings.get(card.subject.id).cancel_reason
     if is_void or not _is_kept_current(edition, request.actor.id):
         return None
     try:
-        authorise_callback(request, ShowMinutes(card.subject_id))
+        authorise_callback(request, ShowMinutes(card.subject.id))
     except Refusal:
         return None
     return _build_current_notice(request, edition, request.actor.id)

@@ -22,7 +22,7 @@ from bot.features.roadmap import lifecycle as action_items
 from bot.features.roadmap.news import take_for_minutes
 from bot.features.roadmap.template import follow_held_meeting
 from bot.framework.i18n import Language
-from bot.framework.messages import MessageKind
+from bot.framework.messages import MessageKind, SentMessage
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
 from bot.framework.records.models import Audience, Subject
@@ -30,7 +30,6 @@ from bot.framework.records.responses import find_next_reminder_time
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.screen import Screen
 from bot.lib.refusal import Refusal
-from storage.cards import ChatCard
 
 
 def _check_reminder(context: Context, person_id: int, subject: Subject) -> Screen | bool:
@@ -40,10 +39,10 @@ def _check_reminder(context: Context, person_id: int, subject: Subject) -> Scree
     return False
 
 
-def _restate_reminder(request: Request, card: ChatCard) -> Screen | None:
+def _restate_reminder(request: Request, card: SentMessage) -> Screen | None:
     """Return a reminder of the latest edition as it now stands, until that is signed."""
-    authorise_callback(request, ShowMinutes(card.subject_id))
-    state = load_state(request, request.store.meetings.get(card.subject_id))
+    authorise_callback(request, ShowMinutes(card.subject.id))
+    state = load_state(request, request.store.meetings.get(card.subject.id))
     edition = state.edition
     if not (edition and card.key.startswith(f"{edition.edition}:")):
         return None

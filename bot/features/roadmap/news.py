@@ -20,7 +20,7 @@ from bot.features.roadmap.notices import News, Reader
 from bot.features.roadmap.rules import Event
 from bot.framework import dates, sending_time
 from bot.framework.forms.questions import list_participants
-from bot.framework.messages import MessageKind, Sound
+from bot.framework.messages import MessageKind, SentMessage, Sound
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
 from bot.framework.records import access, copies, responses
@@ -38,7 +38,6 @@ from bot.framework.screen import (
 )
 from bot.lib.refusal import Refusal
 from bot.lib.work_calendar import QUIET_HOURS_END
-from storage.cards import ChatCard
 
 JOB = "notify of action items"
 REACHED = "milestones"
@@ -50,7 +49,7 @@ OTHER_CHANGES = "other items"
 REMIND_JOB = "remind of milestones"
 
 
-def _restate(request: Request, card: ChatCard) -> Screen:
+def _restate(request: Request, card: SentMessage) -> Screen:
     """Return sent news in its own words, with what has changed since and the buttons that apply."""
     items = sent_news.load_items(request, card)
     if not items:

@@ -17,11 +17,11 @@ from bot.features.roadmap.models import ActionItem, ActionItemStage, State
 from bot.features.roadmap.notices import Reader
 from bot.features.roadmap.rules import Event
 from bot.framework.i18n import Language
+from bot.framework.messages import SentMessage, load_sent
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
 from bot.framework.screen import Group, Markup, Screen, Text, joined, lines, screen
 from bot.lib.parsing.rich_text import fits_in_message, strip_html
-from storage.cards import ChatCard
 
 MAX_FOLLOWED_ITEMS = 200
 """How many items a message's key names. PostgreSQL limits the size of an index entry."""
@@ -46,14 +46,14 @@ def _name_in_key(item: ActionItem) -> str:
     return f"{item.id}:{fingerprint([item])[-4:]}"
 
 
-def load_items(context: Context, card: ChatCard) -> list[ActionItem]:
+def load_items(context: Context, card: SentMessage) -> list[ActionItem]:
     """Return those items of a message that have not been deleted."""
     _ref, _fingerprint, *names = card.key.split()
     found = [context.store.action_items.find(int(name.partition(":")[0])) for name in names]
     return [item for item in found if item]
 
 
-def list_changed(card: ChatCard, items: Sequence[ActionItem]) -> list[ActionItem]:
+def list_changed(card: SentMessage, items: Sequence[ActionItem]) -> list[ActionItem]:
     """Return the items that have changed since a message was sent.
 
     A key of version 1.4 has only the common fingerprint. If that differs, all count as changed.
@@ -64,12 +64,12 @@ def list_changed(card: ChatCard, items: Sequence[ActionItem]) -> list[ActionItem
     return [item for item in items if _name_in_key(item) not in names]
 
 
-def choose_event(context: Context, card: ChatCard, item: ActionItem) -> Event:
+def choose_event(context: Context, card: SentMessage, item: ActionItem) -> Event:
     """Return an event whose buttons suit the news of one item, as that item now stands."""
     if item.state is State.DONE:
         return Event.DONE
     find_callback = context.app.renderer.codec.find
-    offered = [find_callback(button.data) for button in chain(*card.load_sent().buttons)]
+    offered = [find_callback(button.data) for button in chain(*load_sent(card).buttons)]
     if item.is_open and callbacks.MarkReached(item.id) in offered:
         return Event.OVERDUE
     return Event.MOVED
@@ -93,13 +93,13 @@ def _describe_now(context: Context, item: ActionItem) -> Text:
     return Text.of("news-line", text=item.text, details=details)
 
 
-def keep_words_of_one(context: Context, card: ChatCard, item: ActionItem, reader: Reader) -> str:
+def keep_words_of_one(context: Context, card: SentMessage, item: ActionItem, reader: Reader) -> str:
     """Return the HTML of the news of one item.
 
     It loses the quotation of a report that was edited or deleted, and a prompt such as "Already
     done? Press …" once that button is gone.
     """
-    sent = card.load_sent()
+    sent = load_sent(card)
     translate = partial(context.app.renderer.translator.to_html, language=Language(sent.language))
     prompts = dict(notices.LATE_PROMPTS)
     if item.is_open:
@@ -118,20 +118,20 @@ def keep_words_of_one(context: Context, card: ChatCard, item: ActionItem, reader
     return "\n\n".join(kept)
 
 
-def keep_words_of_several(context: Context, card: ChatCard, items: Sequence[ActionItem]) -> str:
+def keep_words_of_several(context: Context, card: SentMessage, items: Sequence[ActionItem]) -> str:
     """Return the HTML of combined news, less the lines of items that were deleted or erased."""
     titles: set[str] = set()
     for item in items:
         titles.update(map(_letters, _list_titles(context, card, item)))
     kept = []
-    for entry in _BEFORE_ENTRY.split(card.load_sent().html):
+    for entry in _BEFORE_ENTRY.split(load_sent(card).html):
         first_line = entry.lstrip("\n").partition("\n")[0]
         if not first_line.startswith(_BULLET) or _letters(strip_html(first_line)) in titles:
             kept.append(entry)
     return "".join(kept)
 
 
-def _list_titles(context: Context, card: ChatCard, item: ActionItem) -> list[str]:
+def _list_titles(context: Context, card: SentMessage, item: ActionItem) -> list[str]:
     """Return an item's present and earlier titles; none if what the message told was erased."""
     history = context.store.changes.list_for(Subject.of(item))
     last_told = next((change for change in history if change.at <= card.shown_at), None)

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.framework.forms.engine import InputKind
+from bot.framework.messages import SentMessage, load_sent
 from bot.framework.records.answered import ReadersAnswers
 from bot.framework.records.copies import CHANGED, fit_to_readers
 from bot.framework.records.declaration import type_of
@@ -32,7 +33,6 @@ from bot.framework.screen import (
     lines,
 )
 from bot.lib.parsing.rich_text import strip_html
-from storage.cards import ChatCard
 
 _UNDOING = "undoing"
 
@@ -95,7 +95,7 @@ def undoing_key(changes: Sequence[Change]) -> str:
     return f"{correction_key(changes)} {_UNDOING}"
 
 
-def redraw_correction(request: Request, record: Record, card: ChatCard) -> Screen | None:
+def redraw_correction(request: Request, record: Record, card: SentMessage) -> Screen | None:
     """Return a correction with the present values; None for any other, or if it becomes a card."""
     if not _is_correction(card) or type_of(request, record).messages.becomes_card(request, record):
         return None
@@ -112,7 +112,7 @@ def redraw_correction(request: Request, record: Record, card: ChatCard) -> Scree
     return ReadersAnswers(request, record, is_redrawing=True).show(request.actor.id, message)
 
 
-def describe_correction(request: Request, record: Record, card: ChatCard) -> Text | None:
+def describe_correction(request: Request, record: Record, card: SentMessage) -> Text | None:
     """Return a correction's first line, old and new values and reason; None for any other message.
 
     They are those of its own day, whatever has changed since.
@@ -124,37 +124,37 @@ def describe_correction(request: Request, record: Record, card: ChatCard) -> Tex
     return lines(first_line, *_list_told_lines(request, record, card), reason)
 
 
-def _is_correction(card: ChatCard) -> bool:
+def _is_correction(card: SentMessage) -> bool:
     """Go by the key too: a correction that brings new files is of the kind NOTICE."""
     return card.kind == CHANGED.name or card.key.startswith("changes ")
 
 
-def _list_told_changes(context: Context, card: ChatCard) -> list[Change]:
+def _list_told_changes(context: Context, card: SentMessage) -> list[Change]:
     history = reversed(context.store.changes.list_for(card.subject))
     return [change for change in history if str(change.id) in card.key.split()]
 
 
-def _name_told_changes(context: Context, record: Record, card: ChatCard) -> Text:
+def _name_told_changes(context: Context, record: Record, card: SentMessage) -> Text:
     """Return the bold words with which a correction was sent.
 
     One of the kind NOTICE is named anew: its stored text follows the record.
     """
     if card.kind == CHANGED.name and card.body:
-        first_line, *_rest = card.load_sent().html.split("\n")
+        first_line, *_rest = load_sent(card).html.split("\n")
         _marker, _tag, words = first_line.partition("<b>")
         return Text.of("as-is", text=strip_html(words))
     changes = _list_told_changes(context, card)
     return name_changes(context, record, changes) or Text("record-changed-news")
 
 
-def _list_told_lines(context: Context, record: Record, card: ChatCard) -> tuple[Text, ...]:
+def _list_told_lines(context: Context, record: Record, card: SentMessage) -> tuple[Text, ...]:
     """Return the "was / now" lines of a correction as they were sent.
 
     Long texts and files are left out: they may have had to go since.
     """
     changes = _list_told_changes(context, card)
     if card.body and not changes:  # a new time zone is in no history, but the email has its lines
-        _opening, *told = [block for block in card.load_sent().body if block.kind == "text"]
+        _opening, *told = [block for block in load_sent(card).body if block.kind == "text"]
         return tuple(Text.of("as-is", text=Markup(block.html)) for block in told)
     was_now = []
     for question in type_of(context, record).editing.form.questions:

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.framework.callbacks import is_marked_permanent
 from bot.framework.email_links import find_subject_page
-from bot.framework.messages import MessageKind
+from bot.framework.messages import MessageKind, load_sent
 from bot.framework.policies import decode_and_authorise
 from bot.framework.records import access
 from bot.framework.records.corrections import describe_correction, redraw_correction
@@ -164,7 +164,7 @@ def _show_page(request: Request, page: str) -> Screen:
 
 def _with_remark(request: Request, card: ChatCard) -> RenderedScreen:
     """Return a message as it was sent. Under a remark, it loses the buttons that act."""
-    sent = card.load_sent()
+    sent = load_sent(card)
     if not card.remark:
         return sent
 
