@@ -50,3 +50,33 @@ LEFT JOIN meetings m ON m.id = i.meeting_id
 LEFT JOIN organisations o ON o.id = a.organisation_id
 LEFT JOIN people p ON p.id = a.assignee_id
 LEFT JOIN projects j ON j.id = a.project_id;
+
+-- =============================================================================
+-- An address stays on a listing that has passed to a Telegram account
+-- =============================================================================
+
+DROP VIEW current_listings;
+
+-- unconfirmed_email: plain text, like the telephone, for somebody who has signed in and has no email address of their own.
+ALTER TABLE listings ADD COLUMN unconfirmed_email TEXT;
+
+-- Earlier versions left the address of whoever took an invitation on the record that staff had entered.
+UPDATE listings SET unconfirmed_email = (
+    SELECT i.address FROM invitations v
+    JOIN listings former ON former.id = v.former_listing_id
+    JOIN identities i ON i.person_id = former.person_id AND i.channel = 'email' AND i.verified_at IS NULL
+    WHERE v.listing_id = listings.id ORDER BY v.id LIMIT 1
+)
+WHERE ended_at IS NULL AND person_id NOT IN (SELECT person_id FROM identities WHERE channel = 'email');
+
+-- Present listings with all the columns of their record.
+CREATE VIEW current_listings AS
+SELECT r.id, r.organisation_id, r.person_id, r.role, r.position, r.phone, r.unconfirmed_email, r.listed_by, r.listed_at,
+    r.power_number, r.power_date, r.power_until, r.power_scan,
+    p.language, COALESCE(r.name, p.name) AS name, p.signed_in_at IS NOT NULL AS has_signed_in,
+    (SELECT i.address FROM identities i WHERE i.person_id = p.id AND i.channel = 'email') AS email,
+    COALESCE((
+        SELECT d.channel FROM reachable_identities d WHERE d.person_id = p.id ORDER BY d.channel <> 'telegram' LIMIT 1
+    ), 'none') AS channel
+FROM listings r JOIN people p ON p.id = r.person_id
+WHERE r.ended_at IS NULL;

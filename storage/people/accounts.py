@@ -8,7 +8,7 @@ from dataclasses import asdict
 from datetime import datetime
 
 from bot.features.people.accounts.rules import RemovedAddress, SignInCode
-from bot.lib.address import TELEGRAM, Address
+from bot.lib.address import EMAIL, TELEGRAM, Address
 from storage.sql import Repository
 
 ADDRESS_REMOVED = "address removed"
@@ -19,14 +19,22 @@ class AccountRepository(Repository):
     def verify_address(self, person_id: int, address: Address, now: datetime) -> None:
         """Record that a person proved an address, which is theirs already or nobody's.
 
-        They have joined, so invitations that were made for their listings end.
+        They have joined, so invitations that were made for their listings end. An email address
+        takes the place of any that their listings have as plain text.
         """
+        if address.channel == EMAIL:
+            self._sql.change("clear_unconfirmed_emails_of_person", person_id=person_id)
         self._sql.change("delete_invitations_of_person", person_id=person_id)
         params = {"person_id": person_id, "now": now, **address._asdict()}
         self._sql.change("save_verified_identity", **params)
 
     def remove_address(self, person_id: int, channel: str) -> RemovedAddress | None:
-        """Delete a person's address with its sessions; return it if it was a verified one."""
+        """Delete a person's address with its sessions; return it if it was a verified one.
+
+        An email address also goes from any listing that has passed from them to somebody else.
+        """
+        if channel == EMAIL:
+            self._sql.change("erase_unconfirmed_copies_of_email", id=person_id)
         params = {"person_id": person_id, "channel": channel}
         removed = self._sql.find("find_verified_identity", RemovedAddress, **params)
         deleted_count = self._sql.change("delete_identity", **params)

@@ -52,6 +52,13 @@ class ListingRepository(Repository):
         """Show this name on one listing; None shows the person's own."""
         self._sql.change("update_listing_name", id=listing_id, name=name)
 
+    def keep_unconfirmed_email(self, listing_id: int, email: str | None) -> None:
+        """Keep an address as plain text, if the holder has only Telegram and the card has none."""
+        self._sql.change("keep_unconfirmed_email", id=listing_id, email=email)
+
+    def set_unconfirmed_email(self, listing_id: int, email: str | None) -> None:
+        self._sql.change("update_unconfirmed_email", id=listing_id, email=email)
+
     def set_role(self, listing_id: int, role: ListingRole) -> None:
         self._sql.change("update_listing_role", id=listing_id, role=role)
 

@@ -34,7 +34,8 @@ ERASURE: dict[tuple[str, str], str | None] = {
     ("imports", "sent_by"): DELETE,
     ("inbox_items", "person_id"): DELETE,
     ("listings", "person_id"): f"""name = NULL, position = NULL, phone = NULL, power_number = NULL,
-        power_date = NULL, power_until = NULL, power_scan = NULL, {_SET_ENDED_AT}""",
+        power_date = NULL, power_until = NULL, power_scan = NULL, unconfirmed_email = NULL,
+        {_SET_ENDED_AT}""",
     ("cards", "person_id"): DELETE,
     ("meeting_guests", "person_id"): DELETE,
     ("organisers", "person_id"): _SET_ENDED_AT,
@@ -135,6 +136,8 @@ class PrivacyRepository(Repository):
         ImportErasure(self._sql).delete_of_person(person_id)
         self._sql.change("erase_history_of_inbox_items", id=person_id)
         self._sql.change("erase_history_of_person", id=person_id)
+        self._sql.change("erase_unconfirmed_copies_of_email", id=person_id)
+        self._sql.change("erase_history_of_unconfirmed_copies", id=person_id)
         self._sql.change("erase_invitation_takers", id=person_id)
         self._sql.change("detach_cards_that_mention_person", id=person_id)
         self._sql.change("delete_messages_about_person", id=person_id)

@@ -16,6 +16,21 @@ WHERE id = :id;
 -- Set the name that a listing shows. NULL shows the person's own name.
 UPDATE listings SET name = :name WHERE id = :id;
 
+-- name: keep_unconfirmed_email!
+-- Put an address on a listing as plain text, if its holder has signed in and it shows no address yet.
+UPDATE listings SET unconfirmed_email = :email
+WHERE id = :id AND EXISTS (
+    SELECT 1 FROM current_listings c WHERE c.id = :id AND c.has_signed_in AND c.email IS NULL AND c.unconfirmed_email IS NULL
+);
+
+-- name: update_unconfirmed_email!
+-- Overwrite or clear the address that a listing has as plain text.
+UPDATE listings SET unconfirmed_email = :email WHERE id = :id;
+
+-- name: clear_unconfirmed_emails_of_person!
+-- Clear the plain-text addresses on a person's listings, because they have proved an address.
+UPDATE listings SET unconfirmed_email = NULL WHERE person_id = :person_id;
+
 -- name: update_listing_role!
 -- Set a listing's role. Demote the main representative before naming another.
 UPDATE listings SET role = :role WHERE id = :id;
@@ -29,8 +44,8 @@ UPDATE listings SET listed_by = :listed_by, listed_at = :at WHERE id = :id;
 UPDATE listings SET listed_by = :by WHERE id = :id;
 
 -- name: end_listing!
--- End a listing, and clear its telephone and scan. The position stays for the minutes of earlier meetings.
-UPDATE listings SET ended_at = :at, phone = NULL, power_scan = NULL WHERE id = :id AND ended_at IS NULL;
+-- End a listing, and clear its contact details and scan. The position stays for the minutes of earlier meetings.
+UPDATE listings SET ended_at = :at, phone = NULL, unconfirmed_email = NULL, power_scan = NULL WHERE id = :id AND ended_at IS NULL;
 
 -- name: find_listing^
 -- Find a listing, unless it has ended.

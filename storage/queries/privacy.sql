@@ -41,3 +41,17 @@ UPDATE invitations SET taker_name = NULL WHERE listing_id IN (SELECT id FROM lis
 DELETE FROM outbox
 WHERE (subject_type = 'person' AND subject_id = :id)
     OR (subject_type = 'listing' AND subject_id IN (SELECT id FROM listings WHERE person_id = :id));
+
+-- name: erase_unconfirmed_copies_of_email!
+-- Clear a person's email address from the listings of others, which have it as plain text.
+-- Full scan: once for an erasure, or when somebody gives up their address.
+UPDATE listings SET unconfirmed_email = NULL
+WHERE unconfirmed_email IN (SELECT address FROM identities WHERE person_id = :id AND channel = 'email');
+
+-- name: erase_history_of_unconfirmed_copies!
+-- Erase the edits of any listing that quote a person's email address.
+UPDATE changes SET old_value = NULL, new_value = NULL, is_erased = 1
+WHERE subject_type = 'listing' AND field = 'listing_email' AND EXISTS (
+    SELECT 1 FROM identities i
+    WHERE i.person_id = :id AND i.channel = 'email' AND i.address IN (changes.old_value, changes.new_value)
+);

@@ -54,6 +54,7 @@ ALTERNATIVE_PROMPT_KEYS = {
     "question-ballot_post",
     "question-ballot_question",
     "question-legal_resolution",
+    "question-confirm_email",
 }
 """What a `Question.prompt_key` selects only after certain answers, which this test cannot guess."""
 

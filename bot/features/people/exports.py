@@ -8,6 +8,7 @@ from functools import partial
 from bot.features.home.views import menu_button
 from bot.features.people import callbacks
 from bot.features.people.labels import BACK_TO_REGISTER
+from bot.features.people.listings.views import describe_unconfirmed
 from bot.features.people.models import Listing, Organisation
 from bot.features.people.register_columns import ExportColumn
 from bot.features.people.sheet_columns import COLUMNS, IDENTITY_COLUMNS
@@ -87,12 +88,13 @@ def participants_table(context: Context, language: Language) -> Sheet:
     for organisation, people in _list_participants(context):
         values = {**vars(organisation.details), "status": organisation.status}
         if people:
-            values.update(vars(people[0]))
+            values.update(_person_values(people[0], translate))
         own_cells = [column.values.get(organisation.id) for column in own_columns]
         rows.append((*_to_cells(COLUMNS, values, translate), *own_cells))
         identity = {key: values[key] for key in IDENTITY_COLUMNS}
         for listing in people[1:]:
-            person_cells = _to_cells(COLUMNS, identity | vars(listing), translate)
+            person_values = _person_values(listing, translate)
+            person_cells = _to_cells(COLUMNS, identity | person_values, translate)
             rows.append((*person_cells, *[None] * len(own_columns)))
 
     choices = {}
@@ -127,7 +129,7 @@ def organisation_tasks_table(context: Context, language: Language) -> Sheet:
     tasks = list_organisation_tasks(context, [organisation.id for organisation, _ in participants])
     rows = []
     for organisation, people in participants:
-        first_person = vars(people[0]) if people else {}
+        first_person = _person_values(people[0], translate) if people else {}
         contact = _to_cells(_CONTACT_COLUMNS, first_person, translate)
         for task in tasks[organisation.id]:
             words = Text.of("table-task-text", request=task.detail, title=task.text)
@@ -149,6 +151,13 @@ def _list_participants(context: Context) -> list[tuple[Organisation, list[Listin
     for organisation in context.store.organisations.list_participants():
         participants.append((organisation, people.get(organisation.id, [])))
     return participants
+
+
+def _person_values(listing: Listing, translate: Translate) -> dict[str, str | None]:
+    """Return a person's values by column. An address that is only plain text says so."""
+    if unconfirmed := describe_unconfirmed(listing.unconfirmed_email):
+        return {**vars(listing), "email": translate(unconfirmed)}
+    return vars(listing)
 
 
 def _to_headings(columns: Sequence[str], translate: Translate) -> tuple[str, ...]:

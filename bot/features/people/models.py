@@ -189,6 +189,11 @@ class Listing:
     """Whether the person has ever signed in. Like `channel`, this is shown only to staff."""
     channel: str
     """Where messages go: "telegram", "email", or "none" if no address works."""
+    unconfirmed_email: str | None = None
+    """An address that was listed or given for somebody who has only Telegram, and so no `email`.
+
+    It is plain text, like the telephone: it signs nobody in, and no message goes to it.
+    """
 
     @property
     def is_main(self) -> bool:
@@ -206,8 +211,13 @@ class Listing:
         return []
 
     @property
+    def shown_email(self) -> str | None:
+        """The address on the card, confirmed or not. Never use it to find or write to a person."""
+        return self.email or self.unconfirmed_email
+
+    @property
     def details(self) -> ListingDetails:
-        return ListingDetails(self.name, self.email, self.position, self.phone, self.power)
+        return ListingDetails(self.name, self.shown_email, self.position, self.phone, self.power)
 
     @property
     def name_or_email(self) -> str | None:

@@ -29,6 +29,7 @@ class Contact:
     full_name: str | None
     """The name that minutes print."""
     email: str | None
+    unconfirmed_email: str | None
     phone: str | None
     listing_id: int | None
     """None for somebody who is not listed, such as an organiser or a guest."""

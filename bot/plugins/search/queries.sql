@@ -26,7 +26,7 @@ ORDER BY n.meeting_id DESC;
 -- For staff only. Everybody but group chats, erased people and records that were joined to another, with a row for each
 -- present listing.
 -- Full scan: a search reads everything.
-SELECT p.id AS person_id, COALESCE(r.name, p.name) AS name, p.full_name, r.phone, r.id AS listing_id,
+SELECT p.id AS person_id, COALESCE(r.name, p.name) AS name, p.full_name, r.phone, r.unconfirmed_email, r.id AS listing_id,
     (SELECT i.address FROM identities i WHERE i.person_id = p.id AND i.channel = 'email') AS email,
     o.short_name AS organisation, CASE o.status WHEN 'former' THEN 1 ELSE 0 END AS has_left,
     EXISTS (SELECT 1 FROM organisers g WHERE g.person_id = p.id AND g.ended_at IS NULL) AS is_organiser

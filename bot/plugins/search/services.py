@@ -95,7 +95,13 @@ def _with_decision_loaders(request: Request, hits: Sequence[Hit]) -> list[Hit]:
 def _list_people(request: Request) -> Iterator[Entry]:
     """Yield everybody whose data is stored, with their contact details. This is for staff only."""
     for contact in request.store.use(SearchRepository).list_contacts():
-        details = [contact.name, contact.full_name, contact.email, contact.phone]
+        details = [
+            contact.name,
+            contact.full_name,
+            contact.email,
+            contact.unconfirmed_email,
+            contact.phone,
+        ]
         names = join_filled("\n", details)
         if not names:
             continue

@@ -14,6 +14,7 @@ from bot.features.people.callbacks import (
     ShowListing,
     ShowOrganisers,
 )
+from bot.features.people.listings.views import describe_unconfirmed
 from bot.framework.phones import contact_text
 from bot.framework.records.models import Void
 from bot.framework.screen import (
@@ -135,6 +136,7 @@ def _person_row(title: str, contact: Contact) -> Row:
         details.append(contact.full_name)
     if contact.email != title:
         details.append(contact_text(contact.email))
+    details.append(describe_unconfirmed(contact.unconfirmed_email))
     if contact.phone:
         details.append(contact_text(format_phone(contact.phone)))
     if contact.listing_id is not None:

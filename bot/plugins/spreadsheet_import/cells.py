@@ -38,6 +38,7 @@ from bot.plugins.spreadsheet_import.vocabulary import (
     CORE_MANUFACTURER_SYNONYMS,
     MAIN_REPRESENTATIVE_SYNONYMS,
     OBSERVING_SYNONYMS,
+    UNCONFIRMED_MARK,
     VOTING_SYNONYMS,
 )
 
@@ -201,6 +202,7 @@ class RowParser:
                 raise Refusal("answers-name-letters")
             return name, name != normalise_text(cell)
         if column in {"phone", "email"}:
+            cell = re.sub(UNCONFIRMED_MARK, "", cell)
             if column == "phone":
                 cell = repairs.separate_phones(cell)
             if column == "email" and _COMMA_FOR_DOT.fullmatch(cell.strip()):

@@ -661,6 +661,7 @@ def _find_person(
     """Return the one of `people` who is the same as `new`, by name, address or else telephone.
 
     Somebody with another name at the same address is no match yet: staff are asked about that.
+    An unconfirmed address cannot be shared, so a row with it and an unknown name is its holder's.
     """
     name = new.details.name
     phone = new.details.phone
@@ -675,7 +676,8 @@ def _find_person(
 
     namesakes = [person for person in people if _is_named(person.details.name, name)]
     nameless = [person for person in at_address if not (name and person.details.name)]
-    return max([*namesakes, *nameless], key=likeness, default=None)
+    unconfirmed = [each for each in at_address if each.listing and each.listing.unconfirmed_email]
+    return max([*namesakes, *nameless] or unconfirmed, key=likeness, default=None)
 
 
 def _complete_person(plan: OrganisationPlan, known: PersonPlan, new: PersonPlan) -> None:
@@ -817,7 +819,7 @@ def filter_open_tasks(
     on_cards: set[str | None] = set()
     for organisation in organisations.values():
         on_cards |= {organisation.name, organisation.details.inn, organisation.details.ogrn}
-        on_cards |= {listing.email for listing in listings.get(organisation.id, ())}
+        on_cards |= {listing.shown_email for listing in listings.get(organisation.id, ())}
 
     open_tasks = []
     for task in tasks:
@@ -851,6 +853,12 @@ def _lacks_value(task: ImportTask, organisation: Organisation, listings: Sequenc
     if column not in _LISTED_FIELDS:
         return True
     if task.person_id is None:
-        return sum(bool(getattr(each, column)) for each in listings) <= int(task.note.values["had"])
+        return count_with_value(listings, column) <= int(task.note.values["had"])
     listing = listing_rules.find_listing(listings, task.person_id)
-    return listing is not None and not getattr(listing, column)
+    return listing is not None and not count_with_value([listing], column)
+
+
+def count_with_value(listings: Sequence[Listing], column: str) -> int:
+    """Count the people whose cards have something in one of `PERSON_COLUMNS`."""
+    attribute = "shown_email" if column == "email" else column
+    return sum(bool(getattr(listing, attribute)) for listing in listings)

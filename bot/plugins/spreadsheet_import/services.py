@@ -218,7 +218,7 @@ def _list_tasks(
         values = dict(note.values)
         if person_id is None and note.column in PERSON_COLUMNS:
             # Nobody was listed, so the task ends when one more person has such a value.
-            values["had"] = str(sum(bool(getattr(each, note.column)) for each in colleagues))
+            values["had"] = str(rules.count_with_value(colleagues, note.column))
         yield ImportTask(row, replace(note, values=values), organisation_id, person_id)
 
 
@@ -229,7 +229,7 @@ def _find_person_id(person: PersonPlan, colleagues: Sequence[Listing]) -> int | 
         if details.name:
             is_found = is_same_name(details.name, listing.name)
         elif details.email:
-            is_found = listing.email == person.address
+            is_found = listing.shown_email == person.address
         else:
             is_found = listing.phone == details.phone
         if is_found:

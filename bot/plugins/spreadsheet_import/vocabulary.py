@@ -139,3 +139,6 @@ DITTO_MARKS = r"""[-–—]+ ?[/"«»„“”'〃]{1,2} ?[-–—]+|〃"""
 """A pattern for the signs that mean the same, such as «—//—»."""
 HEAD_WORDS = "руководител|директор|director"
 """A pattern for "head" and "director", in any grammatical case."""
+
+UNCONFIRMED_MARK = r"\s\((?:не\sподтверждена|not\sconfirmed)\)"
+"""A pattern for what the export of participants writes after an address that nobody has proved."""

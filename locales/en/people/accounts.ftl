@@ -29,6 +29,7 @@ question-own_name = <b>What is your name?</b>
     Write your first name and surname, as others will see them.
 form-name-own_name = your name
 account-add-email = Add email
+account-confirm-email = Confirm email
 account-change-email = Change email
 account-add-telegram = Connect Telegram
 account-remove-email = Remove email
@@ -48,6 +49,10 @@ address-telegram-named = Telegram ({ $name }, ID { $id })
 menu-on-the-list = I am listed: enter my email
 question-own_email = <b>Write your email address,</b> and we will send a code to it. If you are on the list of participants, use the address on that list.
     Whoever reads that mailbox can sign in and vote as you, so do not use somebody else’s or a shared one.
+question-confirm_email = <b>Send a code to confirm your email?</b>
+    Whoever reads that mailbox can sign in and vote as you. If it is somebody else’s or a shared one, write another address.
+account-offered-email = Address: { $email }
+account-send-code = Send the code
 form-name-own_email = your email
 account-no-email = This cluster has no email. If you are on the list, ask the organisers for an invitation.
 account-email-already = { $email } is already your email.

@@ -153,6 +153,7 @@ question-applicant_listed = <b>Which of the listed people is the applicant?</b>
 label-applicant_listed = Listed person
 application-listed-place = The applicant takes the place of { $name }.
 application-listed-signed-in = ⚠️ { $name } has already signed in with another account, which will lose this place. Make sure that it is the same person.
+application-listed-other-email = ⚠️ The card has the address { $listed }, and the application has { $given }. The card keeps its own, which you can edit there.
 form-name-application_refusal = refusal of an application
 form-send-application_refusal = Decline the application
 application-refuse-sure = Decline this application?

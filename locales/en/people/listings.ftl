@@ -35,6 +35,7 @@ field-listing_name = <b>Full name</b>
 label-listing_name = Name
 question-listing_email = <b>Email</b>
 label-listing_email = Email
+listing-email-unconfirmed = { $email } (not confirmed)
 question-listing_holder = <b>The same person, or a shared mailbox?</b>
 
     A shared mailbox gets messages but does not vote; the people behind it join by invitation.
@@ -145,6 +146,7 @@ invitation-question = Is this you? If not, pass the link on to that person.
 invitation-take = Yes, this is me
 invitation-taken = You have joined { $organisation }
 invitation-add-email = To sign in on the website too, press “Enter my email”.
+invitation-confirm-email = Your email { $email } is not confirmed yet. To sign in on the website too, press “Confirm email”.
 invitation-taken-by = The invitation was taken on { $at } by the account “{ $name }”.
 invitation-is-yours = This is your invitation, and you have already joined.
 invitation-is-over = This invitation has been used or is no longer valid. Ask whoever sent it for a new one.

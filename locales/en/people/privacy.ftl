@@ -84,6 +84,7 @@ data-column-ballot = Ballot
 data-column-role = Role
 data-column-position = Position
 data-column-phone = Telephone
+data-column-unconfirmed_email = Email, not confirmed
 data-column-power_number = Power of attorney
 data-column-power_date = Issued on
 data-column-power_until = Valid until

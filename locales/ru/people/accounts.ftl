@@ -29,6 +29,7 @@ question-own_name = <b>Как вас зовут?</b>
     Напишите имя и фамилию: так вас увидят остальные.
 form-name-own_name = ваше имя
 account-add-email = Добавить почту
+account-confirm-email = Подтвердить почту
 account-change-email = Сменить почту
 account-add-telegram = Подключить Telegram
 account-remove-email = Отключить почту
@@ -48,6 +49,10 @@ address-telegram-named = Telegram ({ $name }, ID { $id })
 menu-on-the-list = Я в списке: указать почту
 question-own_email = <b>Напишите адрес своей почты:</b> на него придёт код. Если вас внесли в список участников, нужен адрес из этого списка.
     Тот, кто читает эту почту, сможет входить и голосовать от вашего имени, поэтому чужой или общий адрес не подойдёт.
+question-confirm_email = <b>Прислать код, чтобы подтвердить почту?</b>
+    Кто читает этот ящик, сможет входить и голосовать от вашего имени. Если он чужой или общий, напишите другой адрес.
+account-offered-email = Адрес: { $email }
+account-send-code = Прислать код
 form-name-own_email = ваша почта
 account-no-email = В этом кластере почта не настроена. Если вы есть в списке, попросите у организаторов приглашение.
 account-email-already = Почта { $email } уже ваша.

@@ -153,6 +153,7 @@ question-applicant_listed = <b>Кто из списка подал эту зая
 label-applicant_listed = Человек из списка
 application-listed-place = К заявителю перейдёт место, которое занимает { $name }.
 application-listed-signed-in = ⚠️ { $name } уже пользуется другой учётной записью, и она потеряет это место. Убедитесь, что это один и тот же человек.
+application-listed-other-email = ⚠️ В карточке указана почта { $listed }, а в заявке — { $given }. В карточке останется прежняя; там её можно исправить.
 form-name-application_refusal = отказ по заявке
 form-send-application_refusal = Отклонить заявку
 application-refuse-sure = Отклонить заявку?

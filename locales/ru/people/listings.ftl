@@ -35,6 +35,7 @@ field-listing_name = <b>Фамилия, имя, отчество</b>
 label-listing_name = Имя
 question-listing_email = <b>Почта</b>
 label-listing_email = Почта
+listing-email-unconfirmed = { $email } (не подтверждена)
 question-listing_holder = <b>Это тот же человек или общий ящик?</b>
 
     Общий ящик получает сообщения, но не голосует; люди с таким адресом входят по приглашению.
@@ -147,6 +148,7 @@ invitation-question = Это вы? Если нет, передайте ссыл�
 invitation-take = Да, это я
 invitation-taken = Вы подключились к организации { $organisation }
 invitation-add-email = Чтобы входить и на сайт, нажмите «Указать свою почту».
+invitation-confirm-email = Ваша почта { $email } ещё не подтверждена. Чтобы входить и на сайт, нажмите «Подтвердить почту».
 invitation-taken-by = Приглашение принято { $at } из учётной записи «{ $name }».
 invitation-is-yours = Это ваше приглашение, и вы уже подключены.
 invitation-is-over = Приглашение уже использовано или больше не действует. Попросите новое у того, кто его прислал.

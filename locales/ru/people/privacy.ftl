@@ -84,6 +84,7 @@ data-column-ballot = Голосование
 data-column-role = Роль
 data-column-position = Должность
 data-column-phone = Телефон
+data-column-unconfirmed_email = Почта, не подтверждена
 data-column-power_number = Номер доверенности
 data-column-power_date = Дата доверенности
 data-column-power_until = Срок доверенности

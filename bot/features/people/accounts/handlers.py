@@ -7,7 +7,7 @@ import re
 from bot.features.home.views import menu_button
 from bot.features.people import activity, callbacks
 from bot.features.people.accounts import codes, rules, services, start, views
-from bot.features.people.accounts.forms import OWN_EMAIL_FORM, OWN_NAME_FORM
+from bot.features.people.accounts.forms import OWN_EMAIL_FORM, OWN_NAME_FORM, UNCONFIRMED
 from bot.features.people.models import Act
 from bot.framework.callbacks import StartLongJob
 from bot.framework.confirmation import Confirmation
@@ -44,6 +44,7 @@ def show_account(request: Request) -> Screen:
     return views.account_screen(
         store.people.get(person_id).name,
         store.people.list_identities(person_id),
+        unconfirmed_email=services.find_unconfirmed_email(request, person_id),
         channels=app.channels,
         removable=_list_removable(request),
         has_sessions=store.sessions.is_signed_in(person_id, request.now),
@@ -73,13 +74,20 @@ def list_name_task(request: Request) -> list[Task]:
     return [Task(None, text, button, detail=detail, icon=Icon.PERSON, is_optional=True)]
 
 
-def _require_email(request: Request) -> Answers:
+def _require_email(request: Request) -> None:
     if EMAIL not in request.app.channels:
         raise Refusal("account-no-email")
+
+
+def propose_email(request: Request) -> Answers:
+    """Offer the address that the user has yet to confirm, so that they need not type it."""
+    _require_email(request)
+    if email := services.find_unconfirmed_email(request, request.actor.id):
+        return {UNCONFIRMED: email}
     return {}
 
 
-@routes.form(callbacks.AddEmail, OWN_EMAIL_FORM, refresh=show_account, initial=_require_email)
+@routes.form(callbacks.AddEmail, OWN_EMAIL_FORM, refresh=show_account, initial=propose_email)
 def submit_email(request: Request, answers: Answers) -> Screen:
     _require_email(request)
     return _send_code(request, answers["text"].lower())

@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from bot.features.people.accounts import codes, rules, views
+from bot.features.people.applications.models import EMAIL_KEY
 from bot.features.people.listings.services import move_listings_and_tasks
 from bot.features.people.members import members_have_changed
 from bot.features.people.models import Person
@@ -233,6 +234,17 @@ def list_addresses(context: Context, person_id: int) -> dict[str, Address]:
         if identity.verified_at:
             addresses[identity.channel] = Address(identity.channel, identity.address)
     return addresses
+
+
+def find_unconfirmed_email(context: Context, person_id: int) -> str | None:
+    """Return the address on the card or pending application of somebody who has proved none."""
+    for listing in context.store.listings.list_for_person(person_id):
+        if listing.unconfirmed_email:
+            return listing.unconfirmed_email
+    application = context.store.applications.find_latest(person_id)
+    if application and application.is_pending and EMAIL not in list_addresses(context, person_id):
+        return application.answers.get(EMAIL_KEY)
+    return None
 
 
 def remove_address(request: Request, person: Person, channel: str) -> None:

@@ -8,6 +8,7 @@ from bot.features.home.views import menu_button
 from bot.features.people import callbacks
 from bot.features.people.accounts import rules
 from bot.features.people.accounts.rules import Identity
+from bot.features.people.listings.views import describe_unconfirmed
 from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback, LongJob
 from bot.framework.i18n import LANGUAGE_LABELS, Language
@@ -100,6 +101,7 @@ def account_screen(
     name: str | None,
     identities: Sequence[Identity],
     *,
+    unconfirmed_email: str | None,
     channels: Collection[str],
     removable: Collection[str],
     has_sessions: bool,
@@ -107,6 +109,10 @@ def account_screen(
 ) -> Screen:
     """Show a person's name and addresses. `channels` are those configured in the cluster."""
     addresses = {identity.channel: _identity_value(identity) for identity in identities}
+    email_key = "account-change-email" if EMAIL in addresses else "account-add-email"
+    if unconfirmed_email:
+        addresses[EMAIL] = describe_unconfirmed(unconfirmed_email)
+        email_key = "account-confirm-email"
     heading = Heading(Text("menu-account"))
     name_label = Text("account-give-name")
     if name:
@@ -122,7 +128,6 @@ def account_screen(
     email_buttons = list_remove_buttons(EMAIL)
     telegram_buttons = list_remove_buttons(TELEGRAM)
     if EMAIL in channels:
-        email_key = "account-change-email" if EMAIL in addresses else "account-add-email"
         email_buttons.insert(0, Button(Text(email_key), callbacks.AddEmail()))
         if bot_url and TELEGRAM not in addresses:
             telegram_buttons.append(Button(Text("account-add-telegram"), url=bot_url))

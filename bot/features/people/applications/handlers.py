@@ -159,7 +159,10 @@ def submit_application(request: Request, answers: Answers) -> Screen:
 
     buttons = []
     if EMAIL in request.app.channels and not has_email:
-        buttons.append(Button(Text("application-add-email"), callbacks.AddEmail()))
+        label = Text("application-add-email")
+        if forms.EMAIL in application.answers:
+            label = Text("account-confirm-email")
+        buttons.append(Button(label, callbacks.AddEmail()))
     buttons.append(Button(Text("application-open"), callbacks.ShowApplication(application.id)))
     buttons.append(menu_button())
     body = Text("application-waits-body")

@@ -24,7 +24,7 @@ NAME_KEY = "applicant_name"
 POSITION_KEY = "applicant_position"
 PHONE_KEY = "applicant_phone"
 EMAIL_KEY = "applicant_email"
-"""An address that was typed beside the name or telephone. Staff read it; nothing is sent to it."""
+"""An address that was typed beside the name or telephone. A listing keeps it as plain text."""
 FORM_NAME = "application"
 
 MAX_APPLICATIONS_PER_DAY = 3

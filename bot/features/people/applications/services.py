@@ -271,7 +271,9 @@ def admit(
     Somebody who may vote becomes its main representative only if it has none.
     """
     colleagues = request.store.listings.list_for(organisation_id)
-    if find_listing(colleagues, application.person_id) is None:
+    if listing := find_listing(colleagues, application.person_id):
+        _keep_email(request, application, listing.id)
+    else:
         _give_name(request, application)
         role = default_role(colleagues) if may_vote else ListingRole.CONTACT
         _list_applicant(request, application, organisation_id, role)
@@ -297,13 +299,20 @@ def _give_name(request: Request, application: Application) -> None:
         request.store.people.rename(application.person_id, application.answers[forms.NAME])
 
 
+def _keep_email(request: Request, application: Application, listing_id: int) -> None:
+    email = application.answers.get(forms.EMAIL)
+    request.store.listings.keep_unconfirmed_email(listing_id, email)
+
+
 def _list_applicant(
     request: Request, application: Application, organisation_id: int, role: ListingRole
 ) -> None:
     """List the applicant, or fill in what their listing lacks, and tell their colleagues."""
     store = request.store
     person_id = application.person_id
-    add_listing(request, organisation_id, person_id, role, forms.to_listing(application.answers))
+    details = forms.to_listing(application.answers)
+    listing_id = add_listing(request, organisation_id, person_id, role, details)
+    _keep_email(request, application, listing_id)
     people = store.listings.list_for(organisation_id)
     organisation = store.organisations.get(organisation_id)
     request.notify_all(

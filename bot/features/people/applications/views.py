@@ -280,6 +280,11 @@ def describe_hand_over(review: ApplicationReview, listing: Listing) -> list[Text
     warnings = []
     if listing.has_signed_in:
         warnings.append(Text.of("application-listed-signed-in", name=listing.name_or_email))
+    given_email = review.application.answers.get(models.EMAIL_KEY)
+    if given_email and listing.shown_email not in {None, given_email}:
+        warnings.append(
+            Text.of("application-listed-other-email", listed=listing.shown_email, given=given_email)
+        )
     if review.match and not review.match.is_participant and listing in review.listings:
         warnings.append(_EFFECT_ON_MATCH[review.match.status])
     return warnings

@@ -16,7 +16,7 @@ def read_details(request: Request, answers: Answers, old: Listing | None = None)
     A member must give a name, or the card would show that of whoever has the address.
     """
     details = forms.from_answers(answers)
-    stays_nameless = old and not old.name and old.email == details.email
+    stays_nameless = old and not old.name and old.shown_email == details.email
     if not (details.name or request.actor.is_organiser or stays_nameless):
         raise QuestionNeededError(Refusal("listing-name-required"), {forms.NAME: None})
     if not (details.name or details.email):

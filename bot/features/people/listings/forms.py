@@ -132,7 +132,7 @@ def to_answers(listing: Listing) -> Answers:
     has_power = yes_or_no(listing.power)
     values = {
         NAME: listing.name,
-        EMAIL: listing.email,
+        EMAIL: listing.shown_email,
         HOLDER: None,
         ROLE: listing.role,
         POSITION: listing.position,

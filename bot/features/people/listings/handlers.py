@@ -59,7 +59,7 @@ def _list_editable(request: Request, listing: Listing) -> Collection[str]:
     One's own address changes only by the emailed code, and a role only by whoever manages people.
     """
     keys = set(forms.to_answers(listing))
-    if listing.person_id == request.actor.id:
+    if listing.person_id == request.actor.id and not listing.unconfirmed_email:
         keys -= {forms.EMAIL}
     if not may_manage_people(request, request.actor.id, listing.organisation_id):
         keys -= {forms.ROLE}
@@ -88,9 +88,14 @@ def _replace(request: Request, listing: Listing, answers: Answers) -> int:
 
 
 def _save(request: Request, listing: Listing, answers: Answers) -> int | None:
-    """Save an edited card. Another address opens another listing, whose id is then returned."""
+    """Save an edited card. Another address opens another listing, whose id is then returned.
+
+    An unconfirmed address gives no access, so it is edited like the telephone.
+    """
     details = read_details(request, answers, listing)
-    if details.email != listing.email:
+    if listing.unconfirmed_email:
+        request.store.listings.set_unconfirmed_email(listing.id, details.email)
+    elif details.email != listing.email:
         if is_same_mailbox(details.email, listing.email):
             reason = Refusal("listing-same-mailbox", email=details.email, listed=listing.email)
             raise QuestionNeededError(reason, {forms.EMAIL: listing.email})
@@ -123,7 +128,7 @@ def _warn_of_edit(request: Request, listing: Listing, answers: Answers) -> list[
     warnings = []
     if answers[forms.ROLE] != listing.role:
         warnings += _warn_of_new_main(request, listing.organisation_id, answers)
-    if answers[forms.EMAIL] == (listing.email or ""):
+    if listing.unconfirmed_email or answers[forms.EMAIL] == (listing.email or ""):
         return warnings
     name = views.title(listing)
     if listing.has_signed_in:
@@ -340,7 +345,7 @@ def _people_screen(request: Request, duplicate: Listing, words: str) -> Screen:
         ).ratio()
 
     def to_row(other: Listing) -> Row:
-        where = Text.of("merge-person", name=names[other.organisation_id], email=other.email)
+        where = Text.of("merge-person", name=names[other.organisation_id], email=other.shown_email)
         link = callbacks.MergePeople(duplicate.id, other.person_id)
         state = views.describe_state(other)
         return Row(other.name, [where, by_channel(elsewhere=state)], link, lead=views.avatar(other))
@@ -367,8 +372,8 @@ def warn_of_merge(request: Request, listing: Listing, person: Person) -> Confirm
     moved = store.organisations.list_for_person(listing.person_id)
     body = Text.of(
         "merge-people-body",
-        duplicate=Text.of("merge-person", name=listing.name, email=listing.email),
-        survivor=Text.of("merge-person", name=person.name, email=remaining[0].email),
+        duplicate=Text.of("merge-person", name=listing.name, email=listing.shown_email),
+        survivor=Text.of("merge-person", name=person.name, email=remaining[0].shown_email),
         organisations=", ".join(organisation.name for organisation in moved),
     )
     return Confirmation([Heading(Text("merge-sure")), body], Text("merge-yes"))

@@ -150,8 +150,13 @@ def take_invitation(request: Request, code: callbacks.Code) -> Screen:
     blocks: list[Block] = [Heading(Text.of("invitation-taken", organisation=organisation.name))]
     buttons = []
     if taken.email is None and EMAIL in request.app.channels:
-        blocks.append(Text("invitation-add-email"))
-        buttons.append(Button(Text("listing-add-email"), callbacks.AddEmail()).as_primary())
+        advice = Text("invitation-add-email")
+        label = Text("listing-add-email")
+        if taken.unconfirmed_email:
+            advice = Text.of("invitation-confirm-email", email=Linkified(taken.unconfirmed_email))
+            label = Text("account-confirm-email")
+        blocks.append(advice)
+        buttons.append(Button(label, callbacks.AddEmail()).as_primary())
     return screen(*blocks, buttons=[*buttons, menu_button()])
 
 

@@ -342,7 +342,10 @@ def replace_person(
 
 
 def move_listing(context: Context, listing: Listing, organisation_id: int, person_id: int) -> int:
-    """End a listing without a message, and open the same one for another organisation or person."""
+    """End a listing without a message, and open the same one for another organisation or person.
+
+    If that person has only Telegram, the card's address stays on it as plain text.
+    """
     end_silently(context, listing)
     keeps_name = person_id == listing.person_id and has_typed_name(context, listing)
     shown_name = listing.name if keeps_name else None
@@ -354,6 +357,7 @@ def move_listing(context: Context, listing: Listing, organisation_id: int, perso
         listing.details,
         shown_name=shown_name,
     )
+    context.store.listings.keep_unconfirmed_email(new_id, listing.shown_email)
     # Cards in chats follow it. Otherwise they would be redrawn as those of a deleted record.
     page = context.app.renderer.codec.encode(callbacks.ShowListing(new_id))
     context.store.cards.move_pages(Subject.of(listing), new_id, page, context.now)

@@ -78,6 +78,14 @@ def describe_phone(listing: Listing) -> Text | None:
     return phone_text(listing.phone) if listing.phone else None
 
 
+def describe_unconfirmed(email: str | None) -> Text | None:
+    return Text.of("listing-email-unconfirmed", email=contact_text(email)) if email else None
+
+
+def describe_email(listing: Listing) -> Value:
+    return describe_unconfirmed(listing.unconfirmed_email) or contact_text(listing.email)
+
+
 def avatar(listing: Listing) -> Avatar:
     return Avatar(listing.name)
 
@@ -91,8 +99,9 @@ def people_blocks(
         return [Callout("warning", Text("organisation-has-nobody"), buttons=buttons)]
 
     def to_row(listing: Listing) -> Row:
-        email = email_beside_title(listing)
-        contacts = joined(describe_phone(listing), contact_text(email))
+        email = contact_text(email_beside_title(listing))
+        unconfirmed_email = describe_unconfirmed(listing.unconfirmed_email)
+        contacts = joined(describe_phone(listing), email, unconfirmed_email)
         warning = None
         if is_staff:
             state = describe_state(listing)
@@ -120,9 +129,7 @@ def describe_people(people: Sequence[Listing], today: date, *, is_insider: bool)
         name = join_filled(", ", [listing.name, listing.position])
         if is_insider:
             power = describe_power(listing.power, today) if listing.power else None
-            described.append(
-                joined(name, describe_phone(listing), contact_text(listing.email), power)
-            )
+            described.append(joined(name, describe_phone(listing), describe_email(listing), power))
         elif listing.is_main and listing.name:
             described.append(name)
     return described
@@ -153,7 +160,7 @@ def card_heading(listing: Listing, organisation_name: str, *, is_staff: bool) ->
 
 def contact_blocks(listing: Listing, link: Button | None) -> list[Block]:
     facts = {
-        "label-listing_email": contact_text(listing.email),
+        "label-listing_email": describe_email(listing),
         "label-listing_phone": describe_phone(listing),
     }
     return [NotInChat(Heading(Text("listing-contacts"), link=link)), Facts(facts)]

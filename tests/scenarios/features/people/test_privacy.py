@@ -132,7 +132,8 @@ async def test_only_a_record_joined_by_code_counts_as_own(cluster: World, is_pro
     if is_proved:
         await cluster.execute(f"UPDATE people SET merged_into_id = {target} WHERE id = {source}")
 
-    assert ("alla@example.org" in await download_personal_data(cluster, APPLICANT)) == is_proved
+    own_address = f"{ru('data-column-address')}: alla@example.org"
+    assert (own_address in await download_personal_data(cluster, APPLICANT)) == is_proved
     await forget(cluster, APPLICANT)
     assert ("Щукина" not in await dump(cluster)) == is_proved
 
