@@ -12,7 +12,7 @@ from pydantic import TypeAdapter
 
 from bot.features.assembly.models import Meeting
 from bot.features.minutes.models import AwaitedScan, Content, Edition, Participant
-from bot.lib.parsing.person_names import is_full_name
+from bot.lib.parsing.person_names import is_full_name, matches_name
 from bot.lib.refusal import require_target
 from storage.meetings import meeting_from_row
 from storage.people.listings import power_from_row
@@ -190,10 +190,17 @@ def _content_adapter() -> TypeAdapter[Content]:
 
 
 def _choose_name(row: Any) -> str | None:  # noqa: ANN401 - untyped database row
-    """Return the first full name among the listed, the person's own and the one for minutes."""
-    for column in ("name", "own_name", "full_name"):
-        if is_full_name(row[column]):
-            return str(row[column])
+    """Return the first full name among the listed, the person's own and the one for minutes.
+
+    The person's own may only spell out the listed one: a card that was renamed to «Петрова» is
+    never printed as «Ольга Иванова».
+    """
+    names = [row["name"], row["full_name"]]
+    if row["own_name"] and matches_name(row["name"], row["own_name"]):
+        names.insert(1, row["own_name"])
+    for name in names:
+        if is_full_name(name):
+            return str(name)
     return row["name"] or None
 
 

@@ -114,9 +114,14 @@ class PersonRepository(Repository):
         self._sql.change("mark_signed_in", id=person_id, at=consent.agreed_at)
 
     def rename(self, person_id: int, name: str | None) -> None:
+        """Set the name. If that changes it, minutes forget the full name that went with it."""
         self._sql.change("update_person_name", id=person_id, name=name)
 
-    def set_full_name(self, person_id: int, full_name: str) -> None:
+    def find_full_name(self, person_id: int) -> str | None:
+        full_name: str | None = self._sql.value("find_person_full_name", id=person_id)
+        return full_name
+
+    def set_full_name(self, person_id: int, full_name: str | None) -> None:
         """Remember the name for minutes. The person's own name stays as it is."""
         self._sql.change("update_person_full_name", id=person_id, full_name=full_name)
 

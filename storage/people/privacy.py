@@ -11,6 +11,7 @@ from functools import cache
 from typing import Any
 
 from bot.features.people.models import KnownPerson, Person
+from bot.features.people.organisations.contact_line import PersonalDetail
 from storage.files import FileRepository
 from storage.migrate import create_schema, list_migrations
 from storage.people.import_erasure import ImportErasure
@@ -93,6 +94,18 @@ class PrivacyRepository(Repository):
     def list_accounts(self, person_id: int) -> list[Person]:
         """Return a person and all the records that an emailed code proved to be theirs."""
         return self._sql.list_of("list_joined_people", Person, id=person_id)
+
+    def list_details(self, ids: Collection[int]) -> list[PersonalDetail]:
+        """Return these people's names, emails and telephones, with those in their history."""
+        return self._sql.list_of("list_personal_details", PersonalDetail, ids=json.dumps([*ids]))
+
+    def list_organisation_ids(self, ids: Collection[int]) -> list[int]:
+        """Return the organisations that have ever listed these people, with their duplicates."""
+        rows = self._sql.all("list_organisations_that_listed", ids=json.dumps([*ids]))
+        return [row["id"] for row in rows]
+
+    def erase_change(self, change_id: int) -> None:
+        self._sql.change("erase_one_change", id=change_id)
 
     def list_rows(self, table: str, column: str, ids: Collection[int]) -> list[dict[str, Any]]:
         """Return the whole rows in which a column of `list_references` names one of these people.

@@ -76,8 +76,12 @@ INSERT INTO consents (person_id, version, language, sha256, agreed_at)
 VALUES (:person_id, :version, :language, :sha256, :agreed_at);
 
 -- name: update_person_name!
--- Set the display name.
-UPDATE people SET name = :name WHERE id = :id;
+-- Set the display name. The full name for minutes belongs to the earlier one, if there was one, and goes with it.
+UPDATE people SET full_name = CASE WHEN name <> COALESCE(:name, '') THEN NULL ELSE full_name END, name = :name WHERE id = :id;
+
+-- name: find_person_full_name$
+-- Return the name that minutes print for a person whose own name is not a full one.
+SELECT full_name FROM people WHERE id = :id;
 
 -- name: update_person_full_name!
 -- Remember the name that minutes print for a person whose own name is not a full one.

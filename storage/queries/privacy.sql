@@ -55,3 +55,33 @@ WHERE subject_type = 'listing' AND field = 'listing_email' AND EXISTS (
     SELECT 1 FROM identities i
     WHERE i.person_id = :id AND i.channel = 'email' AND i.address IN (changes.old_value, changes.new_value)
 );
+
+-- name: list_personal_details
+-- List the names, email addresses and telephones of the people in the JSON array :ids, with the earlier ones in the
+-- history of their listings.
+-- Full scan: only of the few rows found.
+WITH ids (id) AS (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+SELECT kind, value FROM (
+    SELECT 'name' AS kind, name AS value FROM people WHERE id IN (SELECT id FROM ids)
+    UNION SELECT 'name', full_name FROM people WHERE id IN (SELECT id FROM ids)
+    UNION SELECT 'email', address FROM identities WHERE person_id IN (SELECT id FROM ids) AND channel = 'email'
+    UNION SELECT 'name', name FROM listings WHERE person_id IN (SELECT id FROM ids)
+    UNION SELECT 'email', unconfirmed_email FROM listings WHERE person_id IN (SELECT id FROM ids)
+    UNION SELECT 'phone', phone FROM listings WHERE person_id IN (SELECT id FROM ids)
+    UNION SELECT REPLACE(c.field, 'listing_', ''), c.old_value
+    FROM listings r JOIN changes c ON c.subject_type = 'listing' AND c.subject_id = r.id
+    WHERE r.person_id IN (SELECT id FROM ids) AND c.field IN ('listing_name', 'listing_email', 'listing_phone')
+) details WHERE value <> '' ORDER BY kind, value;
+
+-- name: list_organisations_that_listed
+-- List the ids of the organisations for which the people in the JSON array :ids are or were listed, and of those that
+-- have been merged with them.
+-- Full scan: once for an erasure.
+SELECT id FROM organisations WHERE COALESCE(merged_into_id, id) IN (
+    SELECT COALESCE(o.merged_into_id, o.id) FROM listings r JOIN organisations o ON o.id = r.organisation_id
+    WHERE r.person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+) ORDER BY id;
+
+-- name: erase_one_change!
+-- Erase the old and new values of one edit.
+UPDATE changes SET old_value = NULL, new_value = NULL, is_erased = 1 WHERE id = :id;

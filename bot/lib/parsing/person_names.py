@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from bot.lib.parsing.text import join_filled, normalise_text
-from bot.lib.parsing.text_folding import fold_case
+from bot.lib.parsing.text_folding import fold_case, fold_words, spell_roughly
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
 from bot.lib.vocabulary.people import (
     ACADEMIC_TITLES,
@@ -27,6 +28,9 @@ from bot.lib.vocabulary.people import (
 )
 
 MAX_POSITION_CHARS = 100
+
+_CASE_ENDING = re.compile(r"(?<=\w{3})(?:[aeiouy]+m?|ogo|omu)$")
+"""The ending of a Russian name in any case, as `spell_roughly` writes it: Orlov-a, -oi, -ym."""
 
 _CAPITAL = f"[{CYRILLIC_UPPER}]"
 _WORD = rf"{_CAPITAL}[{CYRILLIC_LOWER}]+(?:-{_CAPITAL}[{CYRILLIC_LOWER}]+)?"
@@ -246,6 +250,29 @@ def is_given_name_with_surname(name: str) -> bool:
 
 def _is_given_name(word: str) -> bool:
     return re.fullmatch(COMMON_GIVEN_NAMES, fold_case(word)) is not None
+
+
+def list_surnames(name: str) -> list[str]:
+    """Return the folded words of a name that may be its surname.
+
+    That is «орлова» for «Анна Орлова» and for «Орлова А. И.», but both words of «Нино Беридзе».
+    """
+    words = fold_words(name_for_list(name))
+    return [word for word in words if len(word) > 1 and not _is_given_name(word)]
+
+
+def contains_name(text: str, names: Iterable[str]) -> bool:
+    """Return whether a text has any of these folded words, in any grammatical case or in Latin.
+
+    «орлова» is in «спросить Орлову» and in "orlova@example.org", but not in «Орловский завод».
+    Initials do not count.
+    """
+    stems = {_name_stem(name) for name in names if len(name) > 1}
+    return not stems.isdisjoint(map(_name_stem, fold_words(text)))
+
+
+def _name_stem(word: str) -> str:
+    return _CASE_ENDING.sub("", spell_roughly(word))
 
 
 def matches_name(mention: str, full_name: str) -> bool:

@@ -28,6 +28,8 @@ question-own_name = <b>What is your name?</b>
 
     Write your first name and surname, as others will see them.
 form-name-own_name = your name
+account-rename-sure = Change your name to { $name }?
+account-card-keeps-name = ⚠️ The list of { $organisation }, and so the minutes, will still have you as { $name }. To change that, edit your card in the organisation.
 account-add-email = Add email
 account-confirm-email = Confirm email
 account-change-email = Change email

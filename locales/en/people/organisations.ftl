@@ -86,6 +86,9 @@ question-organisation_short_name = <b>Organisation’s name</b>
 label-organisation_short_name = Name
 question-organisation_full_name = <b>Full name</b>
 label-organisation_full_name = Full name
+organisation-full-name-stays = ⚠️ The full name stays as it is: { $name }. If it has changed too, correct it as well.
+organisation-short-name-stays = ⚠️ The short name stays as it is: { $name }. If it has changed too, correct it as well.
+organisation-form-differs = ⚠️ The name { $name } does not agree with the legal form on the card: { $form }.
 organisation-name-too-long = Write a short name: up to { $limit } characters fit here. { $advice }
 organisation-full-name-field = The long one goes into “Full name”, further on.
 question-organisation_inn = <b>INN</b> (taxpayer number)
@@ -180,6 +183,7 @@ merge-body = <b>Goes:</b> { $duplicate }
 
     People and open tasks move to the record that remains. Past ballots and minutes keep both names. A merge cannot be undone.
 merge-yes = Yes, merge
+merge-takes-full-name = ⚠️ { $name } will get the full name of the record that goes: { $full_name }.
 merge-done = The records are merged.
 merge-not-now = They cannot be merged now: “{ $title }” is under way and involves this organisation. Try again when it is over.
 merge-notice = { $name } was merged into { $survivor }

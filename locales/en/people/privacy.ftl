@@ -8,6 +8,10 @@ erase-sure = Withdraw your consent and erase your data?
 erase-person-sure = Erase the data of { $name }?
 erase-is-final = This cannot be undone.
 erase-what-goes = The name, addresses, telephone, position, power of attorney, applications, drafts and correspondence with the organisers are erased at once. All roles end, and colleagues in the organisation are told.
+erase-contact-goes = ⚠️ The contact for partners of { $organisation } has this surname, email or telephone, and will be cleared too.
+erase-contact-quoted = ⚠️ The contact for partners of { $organisation } will be cleared too: { $line }
+erase-contact-cleared = The contact for partners of { $organisation } has been cleared
+erase-contact-cleared-body = It named somebody whose personal data has been erased. You can enter a new one on the organisation’s card.
 data-what-remains = <b>What remains after erasure.</b>
     • Issued minutes and the results of ballots keep the name.
     • Votes, answers, comments and documents given for an organisation or the cluster stay with it, without the author’s name.

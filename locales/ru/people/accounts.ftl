@@ -28,6 +28,8 @@ question-own_name = <b>Как вас зовут?</b>
 
     Напишите имя и фамилию: так вас увидят остальные.
 form-name-own_name = ваше имя
+account-rename-sure = Сменить имя на «{ $name }»?
+account-card-keeps-name = ⚠️ В списке организации { $organisation }, а значит, и в протоколах останется имя { $name }. Чтобы сменить и его, измените свою карточку в организации.
 account-add-email = Добавить почту
 account-confirm-email = Подтвердить почту
 account-change-email = Сменить почту

@@ -86,6 +86,9 @@ question-organisation_short_name = <b>Название организации</b
 label-organisation_short_name = Название
 question-organisation_full_name = <b>Полное название</b>
 label-organisation_full_name = Полное название
+organisation-full-name-stays = ⚠️ Полное название останется прежним: { $name }. Если оно тоже изменилось, исправьте и его.
+organisation-short-name-stays = ⚠️ Краткое название останется прежним: { $name }. Если оно тоже изменилось, исправьте и его.
+organisation-form-differs = ⚠️ Название { $name } расходится с правовой формой в карточке: { $form }.
 organisation-name-too-long = Напишите краткое название: здесь помещается до { $limit } знаков. { $advice }
 organisation-full-name-field = Для длинного дальше есть поле «Полное название».
 question-organisation_inn = <b>ИНН</b>
@@ -180,6 +183,7 @@ merge-body = <b>Исчезнет:</b> { $duplicate }
 
     Люди и открытые задачи перейдут в оставшуюся запись. В прошлых голосованиях и протоколах останутся оба названия. Отменить объединение нельзя.
 merge-yes = Да, объединить
+merge-takes-full-name = ⚠️ { $name } получит полное название из записи, которая уйдёт: { $full_name }.
 merge-done = Записи объединены.
 merge-not-now = Сейчас объединить нельзя: идёт «{ $title }» с участием этой организации. Повторите после завершения.
 merge-notice = { $name } и { $survivor } теперь одна запись

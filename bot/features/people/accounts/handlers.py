@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 
 from bot.features.home.views import menu_button
 from bot.features.people import activity, callbacks
 from bot.features.people.accounts import codes, rules, services, start, views
 from bot.features.people.accounts.forms import OWN_EMAIL_FORM, OWN_NAME_FORM, UNCONFIRMED
+from bot.features.people.listings import other_copies
 from bot.features.people.models import Act
 from bot.framework.callbacks import StartLongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage, Task, merge_features
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission, Role
@@ -52,7 +55,39 @@ def show_account(request: Request) -> Screen:
     )
 
 
-@routes.form(callbacks.EditOwnName, OWN_NAME_FORM, refresh=show_account)
+def _warn_of_own_name(request: Request, answers: Answers) -> list[Text]:
+    """Quote the other places that have the user's present name."""
+    if answers["text"] == request.actor.name:
+        return []
+    warnings = other_copies.quote_full_name(request, request.actor.id)
+    for listing in request.list_own_listings():
+        warnings += other_copies.quote_contact_line_if_named(request, listing)
+        if listing.name not in {request.actor.name, answers["text"]}:
+            organisation = request.store.organisations.get(listing.organisation_id)
+            warnings.append(
+                Text.of(
+                    "account-card-keeps-name", organisation=organisation.name, name=listing.name
+                )
+            )
+    return warnings
+
+
+def _has_other_copies(request: Request, draft: Draft) -> bool:
+    return bool(_warn_of_own_name(request, draft.answers))
+
+
+def review_own_name(request: Request, answers: Answers) -> Review:
+    question = Text.of("account-rename-sure", name=answers["text"])
+    return Review(question, warnings=_warn_of_own_name(request, answers))
+
+
+@routes.form(
+    callbacks.EditOwnName,
+    replace(OWN_NAME_FORM, is_reviewed_if=_has_other_copies, submit_label=Text("record-save")),
+    refresh=show_account,
+    preview=review_own_name,
+    is_reviewed_on_page=False,
+)
 def save_own_name(request: Request, answers: Answers) -> Screen:
     if answers["text"] == request.actor.name:
         return show_account(request).prepend(Text("account-name-saved"))

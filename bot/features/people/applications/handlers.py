@@ -17,6 +17,7 @@ from bot.features.people.applications.policies import POLICY
 from bot.features.people.callbacks import Admission
 from bot.features.people.labels import LISTING_ROLE_LABELS
 from bot.features.people.listings.forms import ROLE as LISTING_ROLE
+from bot.features.people.listings.other_copies import quote_contact_line_if_named
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.features.people.organisations.services import add_organisation
 from bot.framework.dates import local_day, short_day
@@ -289,12 +290,14 @@ def review_hand_over(request: Request, application: Application, answers: Answer
     organisation = request.store.organisations.get(listing.organisation_id)
     name = application.answers.get(forms.NAME)
     place = Text.of("application-listed-place", name=listing.name_or_email)
+    warnings = views.describe_hand_over(services.load_review(request, application), listing)
+    warnings += quote_contact_line_if_named(request, listing)
     return Review(
         Text.of("application-list-sure", name=name, organisation=organisation.name),
         lines(place, LISTING_ROLE_LABELS[listing.role]),
         cards=every_notice,
         quoted_keys=answers.keys(),
-        warnings=views.describe_hand_over(services.load_review(request, application), listing),
+        warnings=warnings,
     )
 
 

@@ -8,7 +8,7 @@ from difflib import SequenceMatcher
 
 from bot.features.people import callbacks
 from bot.features.people.callbacks import Place
-from bot.features.people.listings import forms, losses, rules, services, views
+from bot.features.people.listings import forms, losses, other_copies, rules, services, views
 from bot.features.people.listings.answers import is_shared_mailbox, read_details
 from bot.features.people.merge_choice import merge_choice_screen
 from bot.features.people.models import Listing, ListingRole, Organisation, Person
@@ -30,7 +30,7 @@ from bot.framework.records.declaration import (
     RecordType,
     Removal,
 )
-from bot.framework.request import JobContext, Request
+from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
@@ -42,6 +42,7 @@ from bot.framework.screen import (
     Table,
     Text,
     by_channel,
+    lines,
     screen,
 )
 from bot.lib.address import EMAIL, email_address
@@ -123,9 +124,32 @@ def _warn_of_new_main(request: Request, organisation_id: int, answers: Answers) 
     return []
 
 
-def _warn_of_edit(request: Request, listing: Listing, answers: Answers) -> list[Text]:
-    """Say what another role or another address will do."""
+def _warn_of_other_copies(request: Request, listing: Listing, answers: Answers) -> list[Text]:
+    """Quote the other places that have the name or the contact details which an edit replaces."""
+    old = forms.to_answers(listing)
+    keys = (forms.NAME, forms.POSITION, forms.PHONE, forms.EMAIL)
+    replaced_keys = [key for key in keys if old[key] not in {"", answers[key]}]
     warnings = []
+    cards = [listing] if replaced_keys else []
+    if answers[forms.NAME] != old[forms.NAME]:
+        if services.renames_person(request, listing):
+            cards = request.store.listings.list_for_person(listing.person_id)
+        if _may_know_holder(request, listing):
+            warnings += other_copies.quote_full_name(request, listing.person_id)
+    for each in cards:
+        warnings += other_copies.quote_contact_line_if_named(request, each)
+    return warnings
+
+
+def _may_know_holder(request: Request, listing: Listing) -> bool:
+    """Return False for a member whose organisation has listed somebody else's address itself."""
+    is_listed_by_staff = listing.listed_by in request.store.organisers.list_ids()
+    return is_listed_by_staff or request.actor.is_organiser or listing.person_id == request.actor.id
+
+
+def _warn_of_edit(request: Request, listing: Listing, answers: Answers) -> list[Text]:
+    """Say what another role or another address will do, and what keeps the old details."""
+    warnings = _warn_of_other_copies(request, listing, answers)
     if answers[forms.ROLE] != listing.role:
         warnings += _warn_of_new_main(request, listing.organisation_id, answers)
     if listing.unconfirmed_email or answers[forms.EMAIL] == (listing.email or ""):
@@ -136,6 +160,10 @@ def _warn_of_edit(request: Request, listing: Listing, answers: Answers) -> list[
     elif listing.email:
         warnings.append(Text.of("listing-new-email-ends-mail", name=name, email=listing.email))
     return warnings
+
+
+def _describe_loss(context: Context, listing: Listing) -> Text | None:
+    return lines(*other_copies.quote_contact_line(context, listing))
 
 
 LISTING = RecordType[Listing](
@@ -154,7 +182,7 @@ LISTING = RecordType[Listing](
         save=_save,
         warn_of_edit=_warn_of_edit,
     ),
-    removal=Removal(delete=services.end_listing),
+    removal=Removal(delete=services.end_listing, describe_loss=_describe_loss),
     files=lambda listing: listing.scans,
 )
 
@@ -277,6 +305,7 @@ def review_replacement(request: Request, listing: Listing, answers: Answers) -> 
     warnings = [Text.of("listing-loses-access", name=views.title(listing))]
     if not listing.is_main:
         warnings += _warn_of_new_main(request, organisation.id, answers)
+    warnings += other_copies.quote_contact_line(request, listing)
     question = Text.of("listing-replace-review", organisation=organisation.name)
     return _review(question, warnings)
 
@@ -376,7 +405,10 @@ def warn_of_merge(request: Request, listing: Listing, person: Person) -> Confirm
         survivor=Text.of("merge-person", name=person.name, email=remaining[0].shown_email),
         organisations=", ".join(organisation.name for organisation in moved),
     )
-    return Confirmation([Heading(Text("merge-sure")), body], Text("merge-yes"))
+    warnings = []
+    for each in store.listings.list_for_person(listing.person_id):
+        warnings += other_copies.quote_contact_line_if_named(request, each)
+    return Confirmation([Heading(Text("merge-sure")), body, *warnings], Text("merge-yes"))
 
 
 @routes.button(

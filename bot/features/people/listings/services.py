@@ -236,13 +236,23 @@ def has_typed_name(context: Context, listing: Listing) -> bool:
     return not rules.is_same_name(listing.name, own_name)
 
 
-def rename(request: Request, listing: Listing, name: str | None) -> None:
-    """Correct a name. A member changes only what their own card shows of somebody known."""
+def renames_person(request: Request, listing: Listing) -> bool:
+    """Return whether a name that the user enters on this card becomes the person's everywhere."""
     store = request.store
     is_only_here = not listing.has_signed_in and store.listings.count_places(listing.person_id) == 1
     is_own = listing.person_id == request.actor.id
     may_rename = request.actor.is_organiser or is_only_here
-    if is_own or (may_rename and not has_typed_name(request, listing)):
+    return is_own or (may_rename and not has_typed_name(request, listing))
+
+
+def rename(request: Request, listing: Listing, name: str | None) -> None:
+    """Correct a name. A member changes only what their own card shows of somebody known.
+
+    Either way, minutes forget the full name that was typed for the old one.
+    """
+    store = request.store
+    store.people.set_full_name(listing.person_id, None)
+    if renames_person(request, listing):
         if store.people.get(listing.person_id).is_shared_mailbox and name:
             raise Refusal("listing-mailbox-has-no-name")
         store.people.rename(listing.person_id, name)

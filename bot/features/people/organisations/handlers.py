@@ -7,12 +7,17 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.people import callbacks
-from bot.features.people.labels import STATUS_LABELS
+from bot.features.people.labels import LEGAL_FORM_LABELS, STATUS_LABELS
 from bot.features.people.listings import views as listing_views
 from bot.features.people.listings.forms import PHONE
 from bot.features.people.listings.rules import find_listing, find_main
 from bot.features.people.merge_choice import merge_choice_screen
-from bot.features.people.models import Listing, Organisation, OrganisationStatus
+from bot.features.people.models import (
+    Listing,
+    Organisation,
+    OrganisationDetails,
+    OrganisationStatus,
+)
 from bot.features.people.organisations import forms, rules, services, views
 from bot.features.people.organisations.search_entries import list_search_entries
 from bot.features.people.policies import ORGANISATION_POLICY, may_manage_people
@@ -50,6 +55,7 @@ from bot.framework.screen import (
     lines,
     screen,
 )
+from bot.lib.parsing.legal_forms import find_legal_form
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text_folding import contains_words
 
@@ -85,6 +91,29 @@ def _save(request: Request, organisation: Organisation, answers: Answers) -> Non
     services.save_details(request, organisation, forms.from_answers(answers))
 
 
+def _warn_of_edit(_request: Request, organisation: Organisation, answers: Answers) -> list[Text]:
+    """Quote the name or the legal form that an edit of one of the others leaves as it is."""
+    old = organisation.details
+    new = forms.from_answers(answers)
+    is_renamed = new.short_name != old.short_name
+    has_new_full_name = new.distinct_full_name != old.distinct_full_name
+    warnings = []
+    if new.distinct_full_name and is_renamed and not has_new_full_name:
+        warnings.append(Text.of("organisation-full-name-stays", name=new.full_name))
+    if old.distinct_full_name and has_new_full_name and not is_renamed:
+        warnings.append(Text.of("organisation-short-name-stays", name=new.short_name))
+    if _contradicts_name(new) and not _contradicts_name(old):
+        form = LEGAL_FORM_LABELS[str(new.legal_form)]
+        warnings.append(Text.of("organisation-form-differs", name=new.short_name, form=form))
+    return warnings
+
+
+def _contradicts_name(details: OrganisationDetails) -> bool:
+    """Return whether the legal form is another than the one in the name, as in «АО Лад»."""
+    form_in_name = find_legal_form(details.short_name)
+    return bool(details.legal_form) and form_in_name not in {"", details.legal_form}
+
+
 def _list_related_pages(request: Request, organisation_id: int) -> list[Button]:
     """Lead to the telephones, which belong to an organisation's people and not to its form."""
     buttons = []
@@ -108,6 +137,7 @@ ORGANISATION = RecordType[Organisation](
         to_answers=forms.to_answers,
         editable=_list_editable,
         save=_save,
+        warn_of_edit=_warn_of_edit,
         related_pages=_list_related_pages,
     ),
     removal=Removal(
@@ -304,7 +334,11 @@ def warn_of_merge(
         status=STATUS_LABELS[survivor.status],
     )
     addition = page_parts(request, callbacks.MergeOrganisations(organisation.id, survivor.id))
-    return Confirmation([Heading(Text("merge-sure")), body, *addition.blocks], Text("merge-yes"))
+    blocks: list[Block] = [Heading(Text("merge-sure")), body, *addition.blocks]
+    full_name = rules.fill_missing(survivor.details, organisation.details).full_name
+    if full_name != survivor.details.full_name:
+        blocks.append(Text.of("merge-takes-full-name", name=survivor.name, full_name=full_name))
+    return Confirmation(blocks, Text("merge-yes"))
 
 
 @routes.button(callbacks.MergeOrganisations, refresh=show_organisation, confirm=warn_of_merge)

@@ -7,10 +7,11 @@ from bot.features.people import callbacks
 from bot.features.people.listings import views as listing_views
 from bot.features.people.models import KnownPerson, Person
 from bot.features.people.privacy.export import build_export
-from bot.features.people.privacy.services import erase_person
+from bot.features.people.privacy.services import erase_person, list_naming_organisations
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace
 from bot.framework.permissions import Permission
+from bot.framework.phones import contact_text
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
@@ -49,6 +50,18 @@ def export_my_data(request: Request) -> Screen:
     return screen(heading, build_export(request), buttons=buttons)
 
 
+def _warn_of_contact_lines(request: Request, person: Person) -> list[Text]:
+    """Say which contacts for partners an erasure clears. Only participants may read them."""
+    warnings = []
+    for organisation in list_naming_organisations(request, person):
+        warning = Text.of("erase-contact-goes", organisation=organisation.name)
+        if request.has_permission(Permission.READ):
+            line = contact_text(organisation.details.partner_contact)
+            warning = Text.of("erase-contact-quoted", organisation=organisation.name, line=line)
+        warnings.append(warning)
+    return warnings
+
+
 @routes.page(callbacks.AskToEraseMyData, command="forget", command_place=CommandPlace(95))
 def ask_to_erase_my_data(request: Request) -> Screen:
     if _is_last_organiser(request):
@@ -56,6 +69,7 @@ def ask_to_erase_my_data(request: Request) -> Screen:
     return screen(
         Heading(Text("erase-sure"), summary=Text("erase-is-final")),
         Text("erase-what-goes"),
+        *_warn_of_contact_lines(request, request.store.people.get(request.actor.id)),
         Folded(Text("data-what-remains")),
         buttons=[
             Button(Text("erase-yes"), callbacks.EraseMyData()).as_confirmation(),
@@ -68,8 +82,8 @@ def ask_to_erase_my_data(request: Request) -> Screen:
 def erase_my_data(request: Request) -> Screen:
     if _is_last_organiser(request):
         raise Refusal("erase-last-organiser")
-    erase_person(request, request.store.people.get(request.actor.id))
-    return screen(Heading(Text("erase-done")), Text("erase-done-note"))
+    notes = erase_person(request, request.store.people.get(request.actor.id))
+    return screen(Heading(Text("erase-done")), *notes, Text("erase-done-note"))
 
 
 def _list_others(request: Request) -> list[KnownPerson]:
@@ -125,7 +139,13 @@ def warn_of_erasure(request: Request, person: Person) -> Confirmation:
         summary=Text("erase-is-final"),
     )
     return Confirmation(
-        [question, _describe(known), Text("erase-what-goes"), Folded(Text("data-what-remains"))],
+        [
+            question,
+            _describe(known),
+            Text("erase-what-goes"),
+            *_warn_of_contact_lines(request, person),
+            Folded(Text("data-what-remains")),
+        ],
         Text("erase-yes"),
     )
 
@@ -137,8 +157,8 @@ def warn_of_erasure(request: Request, person: Person) -> Confirmation:
     confirm=warn_of_erasure,
 )
 def erase_other_person(request: Request, person: Person) -> Screen:
-    erase_person(request, person)
-    return show_everybody(request).prepend(Text("erase-person-done"))
+    notes = erase_person(request, person)
+    return show_everybody(request).prepend(*notes).prepend(Text("erase-person-done"))
 
 
 FEATURE = routes.feature()

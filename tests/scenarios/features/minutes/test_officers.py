@@ -6,8 +6,12 @@ import pytest
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import LegalForce, VotingTerms
+from bot.features.minutes.content import name_person
+from bot.features.people.callbacks import EditOwnName
+from bot.features.people.listings.forms import NAME
+from bot.framework.records.callbacks import EditRecord
 from bot.lib.parsing.person_names import is_full_name
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
 from tests.support.steps import assembly as steps
@@ -150,3 +154,32 @@ async def test_absentee_minutes_under_a_charter_name_a_person_as_the_counter(
     assert f"Председатель\t\t\t{BLANK}" in lines
     assert "не требует" not in " ".join(lines)
     assert "уставом" not in " ".join(lines)
+
+
+@pytest.mark.parametrize("is_own_form", [False, True])
+async def test_renamed_person_is_not_minuted_under_the_old_surname(
+    cluster: World, *, is_own_form: bool
+) -> None:
+    world = cluster
+    old_name = "Анна Петровна Демидова"
+    await rename(world, CHAIR, "Аня")
+    chair_id = await person_id(world, CHAIR)
+    await as_organiser(world, lambda r: r.store.people.set_full_name(chair_id, old_name))
+    [listing] = await as_organiser(world, lambda r: r.store.listings.list_for_person(chair_id))
+
+    editor = CHAIR if is_own_form else ORGANISER
+    await press(world, editor, EditOwnName() if is_own_form else EditRecord.at(listing, NAME))
+    assert has_text(await world.says(editor, "Аня С."), "listing-full-name-goes", name=old_name)
+    await world.presses(editor, ru("record-save"))
+    printed = await as_organiser(world, lambda request: name_person(request, chair_id))
+    assert printed.name == "Аня С."
+
+
+async def test_name_on_a_card_is_only_spelled_out_never_replaced(cluster: World) -> None:
+    world = cluster
+    await rename(world, CHAIR, "Анна Демидова")
+    chair_id = await person_id(world, CHAIR)
+    for on_card, printed in (("Демидова", "Анна Демидова"), ("Соколова", "Соколова")):
+        await world.execute(f"UPDATE listings SET name = '{on_card}' WHERE person_id = {chair_id}")
+        officer = await as_organiser(world, lambda request: name_person(request, chair_id))
+        assert officer.name == printed

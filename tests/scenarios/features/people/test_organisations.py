@@ -122,7 +122,10 @@ async def test_an_entered_full_name_does_not_follow_the_short_one(
     await list_by_email(cluster, "Орлова Анна", None, organisation="ООО «Лдa»")
     await cluster.execute("UPDATE organisations SET full_name = :name WHERE id = 3", name=full_name)
     await open_organisation(cluster, "Лдa", ru("record-edit"), ru("label-organisation_short_name"))
-    await cluster.says(ORGANISER, "ООО «Лад»")
+    review = await cluster.says(ORGANISER, "ООО «Лад»")
+    if is_entered:
+        assert full_name in review
+        await cluster.presses(ORGANISER, ru("record-save"))
     names = await cluster.rows("SELECT short_name, full_name FROM organisations WHERE id = 3")
     assert names == [("ООО «Лад»", full_name if is_entered else "ООО «Лад»")]
     assert "ООО «Лад» — новое название организации ООО «Лдa»" in await read_activity(cluster)
