@@ -117,9 +117,12 @@ def _require_email(request: Request) -> None:
 def propose_email(request: Request) -> Answers:
     """Offer the address that the user has yet to confirm, so that they need not type it."""
     _require_email(request)
-    if email := services.find_unconfirmed_email(request, request.actor.id):
+    email = services.find_unconfirmed_email(request, request.actor.id)
+    if email is None:
+        return {}
+    if request.is_in_chat:  # which offers it on a button; a page has it in the field
         return {UNCONFIRMED: email}
-    return {}
+    return {"text": email}
 
 
 @routes.form(callbacks.AddEmail, OWN_EMAIL_FORM, refresh=show_account, initial=propose_email)

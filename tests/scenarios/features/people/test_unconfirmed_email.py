@@ -147,6 +147,16 @@ async def test_she_is_offered_to_confirm_it_and_may_prove_another(world: World) 
     assert not mailbox(world, EMAIL)
 
 
+async def test_the_website_has_it_in_the_field(world: World) -> None:
+    await take_invitation(world)
+    browser = await telegram_user_browser(world, ANNA)
+    assert is_unconfirmed(await browser.opens("/account"))
+    await browser.presses(ru("account-confirm-email"))
+    await browser.fills()
+    await world.settle()
+    assert emailed_code(world, EMAIL)
+
+
 async def test_applicant_is_offered_to_confirm_the_address_that_she_gave(world: World) -> None:
     await apply(world, f"+7 383 000-00-55, {EMAIL}")
     assert ru("application-add-email") not in world.labels(ANNA)
