@@ -160,6 +160,10 @@ class SeatRepository(Repository):
         ids = json.dumps(list(only_ids))
         return self._sql.list_by_name("list_seats_among", Seat, meeting_id=meeting_id, ids=ids)
 
+    def find_last_voted_version(self, meeting_id: int) -> int:
+        """Return the highest `Seat.roll_version` among the voters of a meeting's ballots, or 0."""
+        return int(self._sql.value("find_last_voted_roll_version", meeting_id=meeting_id))
+
     def save(self, meeting_id: int, seats: Iterable[Seat]) -> None:
         rows = to_json_rows(map(asdict, seats))
         self._sql.change("upsert_seats", meeting_id=meeting_id, rows=rows)

@@ -79,6 +79,13 @@ typed-has-no-vote = The minutes will say “without a vote”
 typed-record-vote = Voted on? Enter the votes
 typed-which-was-voted = Which resolution was voted on?
 typed-has-changed = This resolution has since been changed or moved into a vote. Check it again.
+typed-before-they-left = Was it decided before they left?
+typed-leavers = Left early: { $names }. Without them there is no quorum.
+typed-awaits-answer = Until you answer “yes”, it is not a decision.
+typed-was-before = Yes, before they left
+typed-was-after = No, afterwards
+typed-is-no-decision = This is an understanding, not a decision
+typed-was-before-after-all = It was before they left after all
 typed-vote-left-out = Left out of the resolution: “{ $words }”. If that is a part of it, press “Edit”.
 
 dissent-button = Add a dissent

@@ -79,6 +79,13 @@ typed-has-no-vote = В протоколе будет сказано: «без г
 typed-record-vote = Голосовали? Внести голоса
 typed-which-was-voted = По какому решению голосовали?
 typed-has-changed = Это решение уже изменили или перенесли в голосование. Проверьте его ещё раз.
+typed-before-they-left = Это решили до их ухода?
+typed-leavers = Ушли раньше: { $names }. Без них кворума нет.
+typed-awaits-answer = Пока вы не ответите «да», решением это не считается.
+typed-was-before = Да, до их ухода
+typed-was-after = Нет, после
+typed-is-no-decision = Это договорённость, а не решение
+typed-was-before-after-all = Всё же решили до их ухода
 typed-vote-left-out = Из текста решения убрано: «{ $words }». Если это его часть, нажмите «Изменить».
 
 dissent-button = Особое мнение

@@ -80,3 +80,11 @@ SELECT r.id, r.organisation_id, r.person_id, r.role, r.position, r.phone, r.unco
     ), 'none') AS channel
 FROM listings r JOIN people p ON p.id = r.person_id
 WHERE r.ended_at IS NULL;
+
+-- =============================================================================
+-- Minutes
+-- =============================================================================
+
+--   ballots.typed_moment: for a motion that was made of a typed resolution, who was on the roll and who had left when
+--     that was typed. agenda_items.roll_versions now has one such word for each resolution: see `Moment`.
+ALTER TABLE ballots ADD COLUMN typed_moment TEXT;

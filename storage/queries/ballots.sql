@@ -3,12 +3,12 @@
 INSERT INTO ballots (
     meeting_id, agenda_item_id, question, kind, options, seats, max_marks, procedure, quorum, threshold, base, legal_force,
     is_procedural, left_out_ids, left_out_reason, previous_id, subject_kind, subject_id, milestone_id, resolution,
-    elects_people
+    elects_people, typed_moment
 )
 VALUES (
     :meeting_id, :agenda_item_id, :question, :kind, :options, :seats, :max_marks, :procedure, :quorum, :threshold, :base, :legal_force,
     :is_procedural, :left_out_ids, :left_out_reason, :previous_id, :subject_kind, :subject_id, :milestone_id, :resolution,
-    :elects_people
+    :elects_people, :typed_moment
 )
 RETURNING id;
 
@@ -58,7 +58,7 @@ UPDATE ballots SET agenda_item_id = :agenda_item_id, question = :question, corre
     opened_at = :opened_at, is_pressed = :is_pressed, paper_count = :paper_count, closed_at = :closed_at, verdict = :verdict,
     wording_version = :wording_version, final_at = :final_at, file_sha256 = :file_sha256, cancel_reason = :cancel_reason,
     milestone_id = :milestone_id, resolution = :resolution, subject_resolution = :subject_resolution,
-    decided_line_count = :decided_line_count, elects_people = :elects_people
+    decided_line_count = :decided_line_count, elects_people = :elects_people, typed_moment = :typed_moment
 WHERE id = :id AND final_at IS NULL;
 
 -- name: update_ballot_correction!

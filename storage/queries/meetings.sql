@@ -121,6 +121,15 @@ ON CONFLICT (meeting_id, organisation_id) DO UPDATE SET name = excluded.name, vo
     attendee_name = excluded.attendee_name, attendee_position = excluded.attendee_position,
     roll_version = excluded.roll_version;
 
+-- name: find_last_voted_roll_version$
+-- Return the latest version of a meeting's roll with which a ballot has opened; 0 if none has. A ballot that was
+-- cancelled before its count is not minuted, and is left out.
+SELECT coalesce(max(s.roll_version), 0)
+FROM ballots b
+JOIN ballot_rolls r ON r.ballot_id = b.id
+JOIN seats s ON s.meeting_id = b.meeting_id AND s.organisation_id = r.organisation_id
+WHERE b.meeting_id = :meeting_id AND (b.cancel_reason IS NULL OR b.verdict IS NOT NULL);
+
 -- name: delete_seats!
 -- Delete all seats of a meeting.
 DELETE FROM seats WHERE meeting_id = :meeting_id;

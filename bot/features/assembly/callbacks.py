@@ -107,6 +107,17 @@ class VoteOnTyped(Callback, tag="typedvote"):
     """A digest of the resolution's words."""
 
 
+class SayWhenDecided(Callback, tag="typedwhen"):
+    """Say whether a typed resolution was decided before people left."""
+
+    FIELDS_WITHOUT_POLICY = ("is_before",)
+
+    agenda_item_id: int
+    digest: int
+    """A digest of the resolution's words."""
+    is_before: int
+
+
 class NewMotion(Callback, tag="motion"):
     agenda_item_id: int
 

@@ -310,6 +310,43 @@ class AgendaLine:
     duration_minutes: int | None = None
 
 
+class Timing(StrEnum):
+    """What is known of when a typed resolution was decided."""
+
+    AS_TYPED = ""
+    """Only when it was typed. The secretary may have been writing up something earlier."""
+    AFTER_LEAVING = "after"
+    """The secretary has said that it was decided after people had left."""
+    DRAFT = "draft"
+    """It was typed before the meeting, which has not come to its item yet."""
+
+
+@dataclass(frozen=True)
+class Moment:
+    """Who counts for a typed resolution: who was on the roll when it was typed, and who had left.
+
+    Who had come is no part of it, because attendance may be entered later (product rule 2).
+    """
+
+    roll_version: int = 0
+    """`Meeting.roll_version` at that time."""
+    left_ids: frozenset[int] = frozenset()
+    """The voters that were marked as having left; none if she says that it was decided before."""
+    timing: Timing = Timing.AS_TYPED
+
+    def encode(self) -> str:
+        """Return one word: "0", or "1:4,7" for version 1 without the organisations 4 and 7."""
+        left_ids = ",".join(map(str, sorted(self.left_ids)))
+        return f"{self.roll_version}:{left_ids}:{self.timing}".rstrip(":")
+
+    @classmethod
+    def decode(cls, word: str) -> Moment:
+        version, _, rest = word.partition(":")
+        left_ids, _, timing = rest.partition(":")
+        ids = frozenset(map(int, left_ids.replace(",", " ").split()))
+        return cls(int(version), ids, Timing(timing))
+
+
 @dataclass(frozen=True, kw_only=True)
 class AgendaItem:
     id: int = 0
@@ -330,7 +367,12 @@ class AgendaItem:
     decided: str = ""
     """The resolutions that were typed without a ballot, as a rule one on each line."""
     roll_versions: str = ""
-    """`Meeting.roll_version` when each of them was typed, separated by spaces; "" if all are 0."""
+    """The encoded `Moment` of each of them, separated by spaces; "" if all are "0"."""
+
+    @property
+    def moments(self) -> list[Moment]:
+        """`roll_versions`, decoded. For each resolution with its moment, see `list_typed`."""
+        return [Moment.decode(word) for word in self.roll_versions.split()]
 
     @property
     def has_notes(self) -> bool:
@@ -567,6 +609,8 @@ class Ballot:
     cancel_reason: str | None = None
     decided_line_count: int = 0
     """How many lines its item had under "Decided" when it opened. Minutes print those first."""
+    typed_moment: str | None = None
+    """The encoded `Moment` of the typed resolution of which it was made. It opens with that roll."""
     mismatches: str | None = field(default=None, compare=False)
     """The parts that differed from the journal at its last check, such as "result, votes".
 

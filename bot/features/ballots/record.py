@@ -11,6 +11,7 @@ from bot.features.assembly.ballot_words import (
 from bot.features.assembly.models import Ballot, Meeting, filter_standing, select_voter_ids
 from bot.features.assembly.operations import absentee, ballots
 from bot.features.assembly.operations.corrections import changing_facts
+from bot.features.assembly.operations.roll import release_newcomers
 from bot.features.assembly.policies import PART_POLICY, limiting_guest_id
 from bot.features.ballots import downloads, forms, withdrawal
 from bot.features.ballots.hall_form import BALLOT_FORM
@@ -67,6 +68,7 @@ def _delete(request: Request, ballot: Ballot) -> None:
     meeting = request.store.meetings.get(ballot.meeting_id)
     if not meeting.is_remote:
         request.store.ballots.delete(ballot.id)
+        release_newcomers(request, meeting.id)
     elif len(request.store.ballots.list_for_meeting(meeting.id)) == 1:
         editing.delete_record(request, meeting)
     else:

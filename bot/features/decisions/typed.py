@@ -9,8 +9,8 @@ from itertools import chain, repeat
 from typing import TypeVar
 from zlib import crc32
 
-from bot.features.assembly.models import AgendaItem
-from bot.features.assembly.operations.roll import fix_roll
+from bot.features.assembly.models import AgendaItem, Moment, Timing
+from bot.features.assembly.operations.roll import fix_moment, has_quorum_at, release_newcomers
 from bot.features.decisions.wording import capitalise, starts_with_verb
 from bot.framework.request import Context
 from bot.lib.parsing.edited_lines import match_lines
@@ -78,18 +78,22 @@ def resolution_digest(text: str) -> int:
     return crc32(text.encode())
 
 
-def take_out_resolution(item: AgendaItem, digest: int) -> tuple[AgendaItem, str]:
-    """Return the item without the resolution that has this digest, and that resolution's words.
+def find_place(item: AgendaItem, digest: int) -> int:
+    """Return the index of the resolution that has this digest.
 
     Raises:
         Refusal: If it has been reworded or removed.
     """
-    groups = _group_lines(item)
     for index, text in enumerate(split_resolutions(item)):
         if resolution_digest(text) == digest:
-            del groups[index]
-            return replace(item, decided="\n".join(chain.from_iterable(groups))), text
+            return index
     raise Refusal("typed-has-changed")
+
+
+def take_out_resolution(item: AgendaItem, place: int) -> AgendaItem:
+    groups = _group_lines(item)
+    del groups[place]
+    return replace(item, decided="\n".join(chain.from_iterable(groups)))
 
 
 def split_off_vote(text: str) -> tuple[str, list[str]]:
@@ -140,33 +144,76 @@ def match_resolutions(earlier: Mapping[Key, str], texts: Mapping[int, str]) -> d
     return {places[index]: keys[old_index] for index, old_index in matches.items()}
 
 
-def list_typed(item: AgendaItem) -> list[tuple[str, int]]:
-    """Return an item's typed resolutions, each with the version of the roll on which it rests."""
-    versions = chain(map(int, item.roll_versions.split()), repeat(0))
-    return list(zip(split_resolutions(item), versions, strict=False))
+def list_typed(item: AgendaItem) -> list[tuple[str, Moment]]:
+    """Return an item's typed resolutions, each with the moment on which it rests."""
+    moments = chain(item.moments, repeat(Moment()))
+    return list(zip(split_resolutions(item), moments, strict=False))
+
+
+def _with_moments(item: AgendaItem, moments: Sequence[Moment]) -> AgendaItem:
+    if all(moment == Moment() for moment in moments):
+        return replace(item, roll_versions="")
+    return replace(item, roll_versions=" ".join(moment.encode() for moment in moments))
 
 
 def save_item(context: Context, item: AgendaItem) -> None:
     """Save an item whose notes may have changed.
 
-    A new resolution rests on the meeting's roll as it is now. One that is reworded or moved keeps
-    the roll on which it was first typed.
+    A new resolution rests on the meeting's roll and leavers as they are now. One that is reworded
+    or moved keeps the moment at which it was first typed.
 
     Raises:
         Refusal: If a typed resolution that is final would be gone.
     """
     before = list_typed(context.store.agenda.get(item.id))
     texts = split_resolutions(item)
-    old_places = match_lines([text for text, _version in before], texts)
-    versions = []
+    old_places = match_lines([text for text, _moment in before], texts)
+    moments = []
     for index in range(len(texts)):
         if index in old_places:
-            versions.append(before[old_places[index]][1])
+            moments.append(before[old_places[index]][1])
         else:
-            versions.append(fix_roll(context, item.meeting_id))
-    item = replace(item, roll_versions=" ".join(map(str, versions)) if any(versions) else "")
+            moments.append(fix_moment(context, item.meeting_id))
+    item = _with_moments(item, moments)
     _check_keeps_final(context, item)
     context.store.agenda.update(item)
+    release_newcomers(context, item.meeting_id)
+
+
+def take_up_drafts(context: Context, item: AgendaItem) -> AgendaItem:
+    """Give the present moment to resolutions that were typed before the meeting, and save them."""
+    moments = item.moments
+    for place, moment in enumerate(item.moments):
+        if moment.timing is Timing.DRAFT:
+            moments[place] = fix_moment(context, item.meeting_id)
+    item = _with_moments(item, moments)
+    context.store.agenda.update(item)
+    return item
+
+
+def list_undone_by_leavers(context: Context, item: AgendaItem) -> dict[int, Moment]:
+    """Return {place: moment} of the resolutions that lack a quorum only because people had left."""
+    found = {}
+    for place, moment in enumerate(item.moments):
+        if not moment.left_ids:
+            continue
+        meeting = context.store.meetings.get(item.meeting_id)
+        had_quorum = has_quorum_at(context, meeting, Moment(moment.roll_version))
+        if had_quorum and not has_quorum_at(context, meeting, moment):
+            found[place] = moment
+    return found
+
+
+def save_timing(context: Context, item: AgendaItem, place: int, *, is_before: bool) -> AgendaItem:
+    """Save whether one of `list_undone_by_leavers` was decided before they left."""
+    moments = item.moments
+    if is_before:
+        moments[place] = Moment(moments[place].roll_version)
+    else:
+        moments[place] = replace(moments[place], timing=Timing.AFTER_LEAVING)
+    item = _with_moments(item, moments)
+    context.store.agenda.update(item)
+    return item
 
 
 def _check_keeps_final(context: Context, item: AgendaItem) -> None:

@@ -3,18 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import AgendaItem, Ballot, BallotBox, Dissent
+from bot.features.assembly.models import AgendaItem, Ballot, BallotBox, Dissent, Moment, Timing
 from bot.features.decisions.callbacks import WithdrawDissent
-from bot.features.decisions.typed import resolution_digest, split_resolutions
+from bot.features.decisions.typed import (
+    list_undone_by_leavers,
+    resolution_digest,
+    split_resolutions,
+)
 from bot.framework.callbacks import Callback
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Button,
+    Callout,
     Row,
     Text,
     by_channel,
+    lines,
 )
 
 
@@ -105,6 +112,36 @@ def typed_resolution_rows(items: Sequence[AgendaItem]) -> list[Row]:
             vote = callbacks.VoteOnTyped(item.id, resolution_digest(text))
             rows.append(Row(text, [item.title], link=vote))
     return rows
+
+
+def name_leavers(context: Context, item: AgendaItem, moment: Moment) -> Text:
+    """Say who had left when one of an item's resolutions was typed, and that the quorum went too."""
+    seats = context.store.seats.list_for(item.meeting_id, moment.left_ids)
+    return Text.of("typed-leavers", names="; ".join(seat.name for seat in seats))
+
+
+def ask_about_leavers(context: Context, item: AgendaItem) -> Callout | None:
+    """Ask whether a resolution that lacks a quorum was decided before people left.
+
+    It asks about one resolution at a time. Once all are answered, a "no" can still be corrected.
+    """
+    moments = list_undone_by_leavers(context, item)
+    if not moments:
+        return None
+    unanswered = [place for place in moments if moments[place].timing is Timing.AS_TYPED]
+    place = min(unanswered or moments)
+    text = split_resolutions(item)[place]
+    leavers = name_leavers(context, item, moments[place])
+    before = callbacks.SayWhenDecided(item.id, resolution_digest(text), 1)
+    if not unanswered:
+        correct = Button(Text("typed-was-before-after-all"), before).as_option()
+        return Callout("neutral", Text("typed-is-no-decision"), text, leavers, [correct])
+    answers = [
+        Button(Text("typed-was-before"), before).as_option(),
+        Button(Text("typed-was-after"), replace(before, is_before=0)).as_option(),
+    ]
+    explanation = lines(leavers, Text("typed-awaits-answer"))
+    return Callout("warning", Text("typed-before-they-left"), text, explanation, answers)
 
 
 def record_vote_button(context: Context, items: Sequence[AgendaItem]) -> Button | None:

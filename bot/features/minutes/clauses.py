@@ -15,7 +15,7 @@ def add_resolutions(
 ) -> Content:
     """Return the content with the numbered resolutions of each section.
 
-    What was typed under "Decided" gives resolutions only if the roll of that moment had a quorum.
+    What was typed under "Decided" gives resolutions only if its own moment had a quorum.
 
     Args:
         previous: The last edition.
@@ -45,7 +45,7 @@ def get_inquorate_notes(content: Content, section: MinutedItem) -> str:
     if not section.typed_texts:
         return section.item.decided.strip()
     typed = list_typed(section.item)
-    return "\n".join(text for text, version in typed if not content.as_of(version).has_quorum)
+    return "\n".join(text for text, moment in typed if not content.has_quorum_at(moment))
 
 
 def list_resolutions(content: Content) -> list[tuple[MinutedItem, Resolution]]:

@@ -288,7 +288,9 @@ def _load_counted(context: Context, meeting: Meeting) -> list[tuple[Ballot, Ball
 
 def _with_voters(result: Result, box: BallotBox) -> Result:
     present_ids = tuple(sorted(entry.organisation_id for entry in box.roll if entry.is_present))
-    return replace(result, votes=_list_named_votes(result.ballot, box), present_ids=present_ids)
+    roll_ids = tuple(sorted(entry.organisation_id for entry in box.roll))
+    votes = _list_named_votes(result.ballot, box)
+    return replace(result, votes=votes, present_ids=present_ids, roll_ids=roll_ids)
 
 
 def _to_result(context: Context, ballot: Ballot) -> Result:

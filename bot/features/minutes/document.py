@@ -312,6 +312,9 @@ class MinutesDocument:
         are_all_inquorate = bool(inquorate) and len(inquorate) == len(content.sections)
         if not content.has_quorum or are_all_inquorate:
             return self._translate("minutes-doc-no-quorum")
+        if missed := content.list_missed_for_quorum():
+            names = "; ".join(voter.name for voter in missed)
+            return self._translate("minutes-doc-quorum-in-part", names=names)
         return self._translate(
             "minutes-doc-quorum", count=len(inquorate), numbers=", ".join(inquorate)
         )

@@ -18,7 +18,9 @@ from bot.features.assembly.models import (
     Ballot,
     Dissent,
     LegalForce,
+    Moment,
     Outcome,
+    Verdict,
     VoteSource,
 )
 from bot.features.people.models import PowerOfAttorney
@@ -123,6 +125,8 @@ class Result:
     """How many of the votes are the organisations' own."""
     present_ids: tuple[int, ...] = field(default=(), compare=False)
     """The organisations that were in the hall during it. The file's hash covers the voters."""
+    roll_ids: tuple[int, ...] | None = field(default=None, compare=False)
+    """The organisations on its roll; None in an edition from before 1.5."""
     round_number: int = 1
     earlier_winners: tuple[str, ...] = field(default=(), compare=False)
     """The titles of the options that won in its earlier rounds, which are results of their own."""
@@ -337,23 +341,40 @@ class Content:
             rolls.append((self.as_of(version - 1), newcomers))
         return rolls
 
-    def filter_quorate(self, typed: Sequence[tuple[str, int]]) -> dict[int, str]:
-        """Return the typed resolutions that had a quorum, as {index in `typed`: words}.
+    def has_quorum_at(self, moment: Moment) -> bool:
+        """Return whether enough of a moment's voters took part, and had not left by then."""
+        roll = self.as_of(moment.roll_version)
+        in_hall_ids = {voter.organisation_id for voter in roll.attending_voters} - moment.left_ids
+        return len(in_hall_ids) >= max(roll.quorum, 1)
 
-        Args:
-            typed: Each one's words and the version of the roll on which it rests.
-        """
+    def filter_quorate(self, typed: Sequence[tuple[str, Moment]]) -> dict[int, str]:
+        """Return the typed resolutions that had a quorum, as {index in `typed`: words}."""
         return {
-            place: text
-            for place, (text, version) in enumerate(typed)
-            if self.as_of(version).has_quorum
+            place: text for place, (text, moment) in enumerate(typed) if self.has_quorum_at(moment)
         }
 
     def was_away(self, attendance: Attendance, result: Result) -> bool:
-        """Return whether it is a voter that came to the meeting and missed this vote."""
+        """Return whether it came to the meeting, had a vote in this ballot, and missed it."""
         if self.is_remote or attendance.organisation_id in result.present_ids:
             return False
+        if result.roll_ids and attendance.organisation_id not in result.roll_ids:
+            return False
         return attendance.votes and attendance.took_part and attendance.name not in result.left_out
+
+    def list_missed_for_quorum(self) -> list[Attendance]:
+        """Return the voters that came, but were away when some business lacked a quorum."""
+        away_ids: set[int] = set()
+        for section in self.sections:
+            for moment in section.item.moments:
+                if not self.has_quorum_at(moment):
+                    away_ids |= moment.left_ids
+        inquorate = [each for each in self.results if each.outcome.verdict is Verdict.NO_QUORUM]
+        missed = []
+        for voter in self.attending_voters:
+            has_missed_vote = any(self.was_away(voter, result) for result in inquorate)
+            if has_missed_vote or voter.organisation_id in away_ids:
+                missed.append(voter)
+        return missed
 
     def has_same_results(self, results: list[Result]) -> bool:
         """Return whether the results are equal, apart from editorial corrections."""

@@ -9,10 +9,10 @@ from zoneinfo import ZoneInfo
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
-from bot.features.assembly.models import Ballot, Meeting
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Timing
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.views import describe_unnamed
-from bot.features.decisions.typed import has_stray_resolution
+from bot.features.decisions.typed import has_stray_resolution, list_undone_by_leavers
 from bot.features.decisions.views import record_vote_button
 from bot.features.minutes import forms, messages, notices, officers, signers, signing, typos, views
 from bot.features.minutes.answers import collect_as_answered
@@ -110,10 +110,11 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
     ballots = request.store.ballots.list_for_meeting(minutes.id)
     warnings = _list_gaps(content) + _list_omissions(content, ballots)
     buttons = []
-    for item in filter(has_stray_resolution, request.store.agenda.list_for(minutes.id)):
-        warnings.append(Text.of("minutes-stray-resolution", number=item.number))
-        label = Text.of("minutes-open-item", number=item.number)
-        buttons.append(Button(label, callbacks.ShowAgendaItem(item.id)))
+    for item in request.store.agenda.list_for(minutes.id):
+        if doubts := _list_doubts(request, item):
+            warnings += doubts
+            label = Text.of("minutes-open-item", number=item.number)
+            buttons.append(Button(label, callbacks.ShowAgendaItem(item.id)))
     if record_vote := record_vote_button(request, request.store.agenda.list_for(minutes.id)):
         buttons.append(record_vote.in_row(2))
     if not state.edition:
@@ -146,6 +147,17 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
         buttons=lambda _draft: buttons,
         warnings=[*warnings, *review.warnings],
     )
+
+
+def _list_doubts(request: Request, item: AgendaItem) -> list[Text]:
+    """Warn of notes that may have been meant as decisions, and that the item's screen can mend."""
+    doubts = []
+    if has_stray_resolution(item):
+        doubts.append(Text.of("minutes-stray-resolution", number=item.number))
+    moments = list_undone_by_leavers(request, item).values()
+    if any(moment.timing is Timing.AS_TYPED for moment in moments):
+        doubts.append(Text.of("minutes-ask-about-leavers", number=item.number))
+    return doubts
 
 
 def _describe_times(request: Request, content: Content) -> Text:

@@ -73,6 +73,7 @@ minutes-doc-quorum = { $count ->
        *[other] There was a quorum, except on questions { $numbers }.
     }
 minutes-doc-no-quorum = There was no quorum.
+minutes-doc-quorum-in-part = There was a quorum, except while the following were away: { $names }.
 minutes-doc-newcomers = Received the vote during the meeting, and counted only for later decisions: { $names }. Before that, { $count } of { $of } were represented, and there was { $quorate ->
         [1] a quorum
        *[0] no quorum

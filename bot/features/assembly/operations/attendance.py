@@ -65,7 +65,10 @@ def add_to_counts(context: Context, meeting: Meeting, seat: Seat) -> None:
 
 
 def set_left(context: Context, meeting: Meeting, seat: Seat) -> None:
-    """Note that an organisation has gone. It stays in counted ballots, and in those on paper."""
+    """Note that an organisation has gone.
+
+    It stays in the ballots that are counted, are on paper, or record an earlier typed resolution.
+    """
     ids = [seat.organisation_id]
     votes = context.store.votes
     context.store.seats.save(meeting.id, [replace(seat, has_left=True)])
@@ -73,6 +76,7 @@ def set_left(context: Context, meeting: Meeting, seat: Seat) -> None:
     for ballot in context.store.ballots.list_for_meeting(meeting.id):
         if (
             ballot.is_open_electronically
+            and not ballot.typed_moment
             and seat.organisation_id not in votes.load_box(ballot).votes
         ):
             votes.set_presence(ballot.id, ids, is_present=False)

@@ -27,7 +27,12 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import integrity, times
 from bot.features.assembly.operations.cards import redraw_business
-from bot.features.assembly.operations.roll import build_roll, fix_roll, get_meeting_terms
+from bot.features.assembly.operations.roll import (
+    build_roll,
+    fix_roll,
+    get_meeting_terms,
+    release_newcomers,
+)
 from bot.features.roadmap.lifecycle import close as close_milestone
 from bot.framework.feature import BallotSubject
 from bot.framework.records import copies
@@ -162,7 +167,8 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
     store.votes.add_roll(ballot.id, roll)
     context.app.cache.clear()  # a preview may have opened it with another roll, and rolled back
     store.agenda.update(replace(item, is_reached=True))
-    fix_roll(context, meeting.id)
+    if not ballot.typed_moment:  # otherwise its roll was fixed when it was typed
+        fix_roll(context, meeting.id)
     times.record_business(context, meeting.id)
     integrity.commit(context, "ballot opened", ballot, "definition")
     redraw_business(context, meeting.id)
@@ -323,6 +329,7 @@ def cancel_ballot(context: Context, ballot: Ballot, reason: str) -> Ballot:
     check_is_unfinished(ballot)
     ballot = replace(ballot, cancel_reason=reason)
     context.store.ballots.update(ballot)
+    release_newcomers(context, ballot.meeting_id)
     context.audit("voting cancelled", ballot=ballot.id)
     context.remark_on_cards(ballot, Text("card-code-cancelled"))
     if ballot.verdict:

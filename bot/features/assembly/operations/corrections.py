@@ -16,11 +16,10 @@ from bot.features.assembly.ballot_words import show_title, show_wording
 from bot.features.assembly.callbacks import EnterPaperCount
 from bot.features.assembly.counting import rules
 from bot.features.assembly.counting.choices import winning_options
-from bot.features.assembly.counting.majorities import quorum_needed
-from bot.features.assembly.models import Ballot, BallotBox, Meeting, Outcome
+from bot.features.assembly.models import Ballot, BallotBox, Meeting, Moment, Outcome
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.operations.ballots import list_earlier_rounds
-from bot.features.assembly.operations.roll import get_meeting_terms, list_voting_seats
+from bot.features.assembly.operations.roll import has_quorum_at
 from bot.features.assembly.views import join_texts
 from bot.framework.confirmation import Confirmation, require_agreement
 from bot.framework.records.callbacks import RemoveRecord
@@ -66,8 +65,8 @@ class _Count:
 class _Facts:
     counts: Mapping[int, _Count]
     """The opened ballots that are not final, by id."""
-    has_quorum: Mapping[int, bool]
-    """For each version of the roll on which a resolution without a vote rests."""
+    has_quorum: Mapping[Moment, bool]
+    """For the moment of each resolution without a vote."""
 
 
 @contextmanager
@@ -144,18 +143,12 @@ def _count(request: Request, ballot_id: int, facts: _Facts) -> _Count:
     return facts.counts.get(ballot_id) or _load_count(request, request.store.ballots.get(ballot_id))
 
 
-def _check_quorums(request: Request, meeting: Meeting) -> dict[int, bool]:
-    versions: set[int] = set()
+def _check_quorums(request: Request, meeting: Meeting) -> dict[Moment, bool]:
+    moments: set[Moment] = set()
     for item in request.store.agenda.list_for(meeting.id):
         if item.decided:
-            versions.update(map(int, item.roll_versions.split() or ["0"]))
-    has_quorum = {}
-    for version in versions:
-        seats = list_voting_seats(request, meeting)
-        voters = [seat.is_present for seat in seats if seat.roll_version <= version]
-        rule = get_meeting_terms(request, meeting).quorum
-        has_quorum[version] = sum(voters) >= max(quorum_needed(rule, len(voters)), 1)
-    return has_quorum
+            moments.update(item.moments or [Moment()])
+    return {moment: has_quorum_at(request, meeting, moment) for moment in moments}
 
 
 def _check_is_possible(request: Request, old: _Count, new: _Count, question: Question) -> None:

@@ -6,13 +6,16 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import TypeVar
 
+from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import (
     Ballot,
     Meeting,
     MeetingStage,
     Member,
+    Moment,
     RollEntry,
     Seat,
+    Timing,
     VotingTerms,
 )
 from bot.features.assembly.operations.past_members import list_members_at
@@ -34,7 +37,7 @@ def list_seats(
     * From then on nobody drops off it or loses the vote, whatever happens in the register.
     * Whoever joins or gets the vote later is a newcomer. It can check in at once, and has the next
       `roll_version`. So it counts for the ballots that open, and the resolutions that are typed,
-      after that.
+      after that. If all those are undone, it is a newcomer again.
     * A closed meeting has the seats that `list_roll` gave when it was closed.
     """
     stored_seats = context.store.seats.list_for(meeting.id, only_ids)
@@ -103,6 +106,53 @@ def list_voting_seats(context: Context, meeting: Meeting) -> list[Seat]:
     return [seat for seat in _list_counted_seats(context, meeting) if seat.votes]
 
 
+def has_quorum_at(context: Context, meeting: Meeting, moment: Moment) -> bool:
+    """Return whether enough of a moment's voters have come, and had not left by then."""
+    seats = _list_voters_at(context, meeting, moment)
+    rule = get_meeting_terms(context, meeting).quorum
+    return sum(seat.is_in_hall for seat in seats) >= max(quorum_needed(rule, len(seats)), 1)
+
+
+def _list_voters_at(context: Context, meeting: Meeting, moment: Moment) -> list[Seat]:
+    seats = []
+    for seat in list_voting_seats(context, meeting):
+        if seat.roll_version <= moment.roll_version:
+            seats.append(replace(seat, has_left=seat.organisation_id in moment.left_ids))
+    return seats
+
+
+def fix_moment(context: Context, meeting_id: int) -> Moment:
+    """Fix the roll for a resolution that is typed now, and return the resolution's moment."""
+    meeting = context.store.meetings.get(meeting_id)
+    if meeting.stage(context.now) is MeetingStage.BEFORE:
+        return Moment(timing=Timing.DRAFT)
+    version = fix_roll(context, meeting_id)
+    seats = context.store.seats.list_for(meeting_id)
+    left_ids = frozenset(seat.organisation_id for seat in seats if seat.votes and seat.has_left)
+    return Moment(version, left_ids)
+
+
+def release_newcomers(context: Context, meeting_id: int) -> None:
+    """Stop counting the newcomers on whom no decision rests, after one has been undone.
+
+    Otherwise a note that was typed and undone would leave an absent newcomer in the minutes.
+    """
+    store = context.store
+    meeting = store.meetings.get(meeting_id)
+    if not meeting.roll_version:
+        return
+    versions = [store.seats.find_last_voted_version(meeting_id)]
+    for item in store.agenda.list_for(meeting_id):
+        versions += [moment.roll_version for moment in item.moments]
+    for ballot in store.ballots.list_for_meeting(meeting_id):
+        if ballot.is_prepared and ballot.typed_moment:
+            versions.append(Moment.decode(ballot.typed_moment).roll_version)
+    meeting = replace(meeting, roll_version=max(versions))
+    store.meetings.save_roll_state(meeting)
+    if meeting.closed_at:
+        save_roll(context, meeting, list_roll(context, meeting))
+
+
 def fix_roll(context: Context, meeting_id: int) -> int:
     """Store a running meeting's roll with its newcomers, and return the roll's version.
 
@@ -162,7 +212,14 @@ def to_seats(members: Sequence[Member], stored_seats: Sequence[Seat]) -> list[Se
 
 
 def build_roll(context: Context, meeting: Meeting, ballot: Ballot) -> list[RollEntry]:
-    """Return the roll that a ballot would have if it opened now."""
+    """Return the roll that a ballot would have if it opened now.
+
+    A motion that was made of a typed resolution has the roll and the leavers of that resolution.
+    """
+    if ballot.typed_moment:
+        seats = _list_voters_at(context, meeting, Moment.decode(ballot.typed_moment))
+    else:
+        seats = list_voting_seats(context, meeting)
     left_out_ids = set(ballot.left_out_ids)
     # A closed meeting still has a merged organisation under its old id, so both ids count.
     for organisation in context.store.organisations.get_many(ballot.left_out_ids).values():
@@ -171,7 +228,7 @@ def build_roll(context: Context, meeting: Meeting, ballot: Ballot) -> list[RollE
 
     listings_by_organisation = context.store.listings.list_by_organisation()
     roll = []
-    for seat in list_voting_seats(context, meeting):
+    for seat in seats:
         listings = listings_by_organisation.get(seat.organisation_id, ())
         representative_ids = [listing.person_id for listing in filter_representatives(listings)]
         entry = RollEntry(

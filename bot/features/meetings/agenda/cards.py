@@ -26,7 +26,7 @@ from bot.features.ballots.verdict_and_bars import (
     verdict_callout,
     worded_result,
 )
-from bot.features.decisions.views import record_vote_button
+from bot.features.decisions.views import ask_about_leavers, record_vote_button
 from bot.features.meetings.agenda import item_buttons, rules, services
 from bot.features.meetings.agenda.callbacks import NewAgendaItem
 from bot.features.meetings.agenda.item_state import ItemState, is_on_web, load_item_state
@@ -286,7 +286,12 @@ def notes_blocks(request: Request, state: ItemState) -> list[Block]:
             notes.append((_SECTION_LABELS[section], text))
     edit = Button(Text("record-edit"), EditRecord.of(state.item))
     caption = Heading(Text("item-notes"), link=edit)
-    if record_vote := record_vote_button(request, [state.item]):
+    record_vote = record_vote_button(request, [state.item])
+    if question := ask_about_leavers(request, state.item):
+        if record_vote:
+            question = replace(question, buttons=[*question.buttons, record_vote])
+        return [caption, Facts(notes), question]
+    if record_vote:
         warning = Callout("warning", Text("typed-has-no-vote"), buttons=[record_vote])
         return [caption, Facts(notes), warning]
     if notes:

@@ -15,7 +15,13 @@ from bot.features.assembly.operations.cards import redraw_minutes
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.assembly.operations.times import record_business, record_finish
 from bot.features.assembly.policies import PART_POLICY, runs_meeting
-from bot.features.decisions.typed import save_item
+from bot.features.decisions.typed import (
+    find_place,
+    list_undone_by_leavers,
+    save_item,
+    save_timing,
+    take_up_drafts,
+)
 from bot.features.meetings.agenda import cards, forms, rules, services
 from bot.features.meetings.agenda.callbacks import (
     FinishMeeting,
@@ -146,7 +152,7 @@ def go_to_item(request: Request, agenda_item: AgendaItem, number: int) -> Screen
     if agenda_item.number == number + 1 and current.id != meeting.current_item_id:
         # The first item is current from the start, so nothing has marked it as considered yet.
         request.store.agenda.update(replace(current, is_reached=True))
-    make_current(request, meeting, agenda_item)
+    make_current(request, meeting, take_up_drafts(request, agenda_item))
     request.store.drafts.close_open(request.actor.id)  # the next text is a note, not an answer
     shown = cards.item_screen(request, request.store.agenda.get(agenda_item.id))
     if is_on_web(request) and current.spoke:
@@ -246,6 +252,7 @@ def _save_notes(request: Request, item: AgendaItem) -> None:
 
 
 def _show_with_undo(request: Request, item: AgendaItem, lengths: NoteLengths) -> Screen:
+    item = request.store.agenda.get(item.id)  # saving has given new resolutions their moment
     reply = replace(show_item(request, item), live=None)  # a refresh would drop "Undo"
     undo = Button(Text("item-note-undo"), UndoNote(item.id, rules.notes_digest(item), lengths))
     if not is_on_web(request):  # it gets a row of its own, and pushes nothing under "More"
@@ -271,7 +278,26 @@ def undo_note(
     _get_minuted_meeting(request, agenda_item)
     item = rules.undo_note(agenda_item, digest, lengths)
     _save_notes(request, item)
-    return show_item(request, item).prepend(Text("item-note-undone"))
+    return show_item(request, request.store.agenda.get(item.id)).prepend(Text("item-note-undone"))
+
+
+@routes.button(callbacks.SayWhenDecided, refresh=show_item)
+def say_when_decided(
+    request: Request, agenda_item: AgendaItem, digest: int, is_before: int
+) -> Screen:
+    services.check_is_changeable(request, agenda_item)
+    place = find_place(agenda_item, digest)
+    if place not in list_undone_by_leavers(request, agenda_item):
+        raise Refusal("typed-has-changed")
+    item = save_timing(request, agenda_item, place, is_before=bool(is_before))
+    request.audit("resolution timed", meeting=item.meeting_id, is_before=is_before)
+    request.redraw_cards(item)
+    redraw_minutes(request, item.meeting_id)
+    if is_before:
+        return show_item(request, item).prepend(
+            Text.of("item-noted-as-decision", number=item.number)
+        )
+    return show_item(request, item).prepend(Text("record-saved"))
 
 
 FEATURE = routes.feature(AGENDA_ITEM, hooks=Feature(text_handlers={callbacks.AddNote: take_note}))

@@ -9,6 +9,7 @@ from datetime import timedelta
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingStage, filter_standing
 from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.corrections import changing_facts
+from bot.features.assembly.operations.roll import release_newcomers
 from bot.features.assembly.operations.times import record_business
 from bot.features.decisions.typed import save_item
 from bot.features.meetings.agenda import forms
@@ -161,6 +162,7 @@ def delete_item(request: Request, item: AgendaItem) -> None:
     for ballot in list_ballots(request, item):
         delete_record(request, ballot)
     store.agenda.delete(item.id)
+    release_newcomers(request, item.meeting_id)
     for number, other in enumerate(store.agenda.list_for(item.meeting_id), 1):
         if other.number != number:
             store.agenda.update(replace(other, number=number))

@@ -17,6 +17,7 @@ from bot.features.assembly.models import (
     Meeting,
     MeetingStage,
     Procedure,
+    Timing,
 )
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.agenda import make_current
@@ -29,8 +30,8 @@ from bot.features.ballots.new_body import add_new_body
 from bot.features.ballots.record import BALLOT
 from bot.features.ballots.review import review_for_item
 from bot.features.ballots.sending_to_phones import send_ballot
-from bot.features.decisions.typed import save_item, split_off_vote, take_out_resolution
-from bot.features.decisions.views import typed_resolution_rows
+from bot.features.decisions import typed
+from bot.features.decisions.views import name_leavers, typed_resolution_rows
 from bot.features.meetings.agenda import cards, services
 from bot.features.meetings.agenda.handlers import show_item, take_note
 from bot.features.meetings.agenda.item_state import is_on_web
@@ -54,7 +55,7 @@ from bot.features.meetings.hall.hands_page import hall_page
 from bot.features.meetings.hall.selection import Selection, save_selection
 from bot.features.meetings.hall.state import Hall, load_hall
 from bot.features.minutes.forms import ISSUE_FORM
-from bot.framework.confirmation import Confirmation, UnconfirmedError
+from bot.framework.confirmation import Confirmation, UnconfirmedError, require_agreement
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, Draft, Form, Widget, answers_to_submit
 from bot.framework.forms.questions import text_question
@@ -180,16 +181,34 @@ def choose_typed_resolution(request: Request, meeting: Meeting) -> Screen:
 
 @routes.button(callbacks.VoteOnTyped, refresh=show_item)
 def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Screen:
-    """Move a typed resolution from the notes into a motion, and ask how people voted."""
+    """Move a typed resolution from the notes into a motion, and ask how people voted.
+
+    The motion keeps the resolution's moment: those who have joined since have no vote in it, and
+    those who have left since are present.
+    """
     store = request.store
-    item, text = take_out_resolution(agenda_item, digest)
-    save_item(request, item)
-    redraw_business(request, item.meeting_id)
+    meeting = services.get_meeting(request, agenda_item)
+    place = typed.find_place(agenda_item, digest)
+    item = typed.take_up_drafts(request, agenda_item)
+    if doubtful := typed.list_undone_by_leavers(request, item).get(place):
+        blocks = [Heading(Text("typed-before-they-left")), name_leavers(request, item, doubtful)]
+        yes = Text("typed-was-before")
+        require_agreement(request, Confirmation(blocks, yes, is_destructive=False))
+        item = typed.save_timing(request, item, place, is_before=True)
+
+    text, moment = typed.list_typed(item)[place]
+    words, remarks = typed.split_off_vote(text)
+    question = forms.parse_question(words)
+    motion = Ballot(meeting_id=meeting.id, agenda_item_id=item.id, question=question)
+    if moment.timing is not Timing.DRAFT:
+        motion = replace(motion, typed_moment=moment.encode())
+    motion = store.ballots.add(motion)  # first, or the roll would lose the moment's newcomers
+    typed.save_item(request, typed.take_out_resolution(item, place))
+    redraw_business(request, meeting.id)
     # A form of minutes that was begun before this vote would be refused at its last press.
-    if draft := store.drafts.find(request.actor.id, ISSUE_FORM.name, item.meeting_id):
+    if draft := store.drafts.find(request.actor.id, ISSUE_FORM.name, meeting.id):
         store.drafts.delete(request.actor.id, draft)
-    motion, remarks = split_off_vote(text)
-    shown = submit_motion(request, item, {"text": forms.parse_question(motion)})
+    shown = _show_new(request, motion)
     if remarks:
         return shown.prepend(Text.of("typed-vote-left-out", words="; ".join(remarks)))
     return shown
@@ -291,7 +310,11 @@ def vote_on_paper(request: Request, ballot: Ballot) -> Screen:
 @routes.button(SendAnyway, refresh=show_hands, rests_on=grounds.list_rules)
 @changes_ballot
 def open_and_send(request: Request, ballot: Ballot) -> Screen:
-    hall = _open(request, _load(request, ballot))
+    hall = _load(request, ballot)
+    if hall.stage is MeetingStage.RUNNING and not ballot.is_on_paper:
+        # People will vote now, even if the words were typed earlier.
+        hall = replace(hall, ballot=replace(ballot, typed_moment=None))
+    hall = _open(request, hall)
     send_ballot(request, hall.meeting, hall.ballot)
     return show_hands(request, hall.ballot)
 

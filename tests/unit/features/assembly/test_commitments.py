@@ -93,6 +93,7 @@ NOT_COMMITTED = {
         "agenda_item_id": "It only says where the minutes print the ballot.",
         "elects_people": "It only chooses the heading of the card.",
         "decided_line_count": "It only says where under its item the minutes print it.",
+        "typed_moment": "It only chooses the roll, which is committed to at the opening.",
         "correction": "An editorial correction may be added to a final ballot.",
         "left_out_ids": "The roll has them, from the opening on.",
         "milestone_id": "Staff may change it until the result is final.",

@@ -53,6 +53,7 @@ UNCHECKED = {
         "cancel_reason",
         "elects_people",  # it only chooses the heading
         "decided_line_count",  # it only orders the minutes
+        "typed_moment",  # it only chooses the roll at the opening
         "last_count",  # these two only word a card's "It was"
         "earlier_count",
         "mismatches",  # every check writes it anew
