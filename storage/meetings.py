@@ -15,6 +15,7 @@ from bot.features.assembly.models import (
     AgendaItem,
     Guest,
     Meeting,
+    MeetingStage,
     PossibleOfficer,
     Seat,
 )
@@ -70,6 +71,10 @@ class MeetingRepository(Repository):
     def list_unclosed(self) -> list[Meeting]:
         """Return the meetings that are neither closed nor cancelled, the earliest first."""
         return self._sql.list_of("list_unclosed_meetings", meeting_from_row)
+
+    def list_running(self, now: datetime) -> list[Meeting]:
+        """Return the meetings, but not absentee votes, that are running at this moment."""
+        return [each for each in self.list_unclosed() if each.stage(now) is MeetingStage.RUNNING]
 
     def list_body_ids_of(self, person_id: int) -> list[int]:
         """Return the bodies to whose meetings a person is invited for an organisation."""

@@ -51,6 +51,8 @@ class Permission(StrEnum):
     """Vote for one's organisation or, as staff, enter another's vote."""
     SEE_MEETINGS = "see_meetings"
     """Read meetings, their ballots and minutes; policies narrow a guest to their own."""
+    READ_MINUTES = "read_minutes"
+    """Read minutes. Their policy narrows it to those who see the meeting, and to its voters."""
     RUN_MEETING = "run_meeting"
     """Conduct a meeting. Policies narrow it to staff, and to that meeting's chair and secretary."""
 
@@ -70,6 +72,7 @@ ROLES_BY_PERMISSION: dict[Permission, frozenset[Role]] = {
     Permission.MANAGE: _STAFF,
     Permission.VOTE: _INSIDERS,
     Permission.SEE_MEETINGS: _INSIDERS | {Role.GUEST},
+    Permission.READ_MINUTES: _CONSENTED,
     Permission.RUN_MEETING: _INSIDERS | {Role.GUEST},
 }
 

@@ -1,7 +1,7 @@
 """Who may see and run meetings, and see and change their items, ballots and minutes.
 
-Every participant reads every body's meetings, and a guest their own. Whether a vote is valid is
-decided in `operations/votes.py`.
+Every participant reads every body's meetings, and a guest their own. A former member keeps the
+minutes that name it as a voter. Whether a vote is valid is decided in `operations/votes.py`.
 """
 
 from __future__ import annotations
@@ -28,6 +28,19 @@ def may_see(request: Request, meeting: Meeting) -> bool:
         return True
     is_guest = Role.GUEST in request.actor.roles
     return is_guest and meeting.id in request.store.meetings.list_ids_of_guest(request.actor.id)
+
+
+def _may_read_minutes(request: Request, meeting: Meeting) -> bool:
+    """Return whether the user sees the meeting, or is listed for a voter that took part in it."""
+    if may_see(request, meeting):
+        return True
+    edition = request.store.minutes.find_latest(meeting.id)
+    if edition is None:
+        return False
+    listings = request.store.listings.list_for_person(request.actor.id)
+    own_ids = {listing.organisation_id for listing in listings}
+    voters = request.store.minutes.load_content(edition).attending_voters
+    return any(voter.organisation_id in own_ids for voter in voters)
 
 
 def limiting_guest_id(request: Request) -> int:
@@ -87,6 +100,7 @@ MEETING_POLICY = Policy(any_object={Permission.MANAGE}, only_if=_OF_MEETING)
 PART_POLICY = Policy(any_object={Permission.MANAGE}, only_if=_OF_PART)
 """The policy of an agenda item or a ballot."""
 BODY_POLICY = Policy(any_object={Permission.READ, Permission.MANAGE})
-MINUTES_POLICY = Policy({Permission.MANAGE}, _OF_MEETING, load=_load_meeting)
+_OF_MINUTES = _OF_MEETING | {Permission.READ_MINUTES: Condition(_may_read_minutes)}
+MINUTES_POLICY = Policy({Permission.MANAGE}, _OF_MINUTES, load=_load_meeting)
 """Minutes have their meeting's id, so a handler's `minutes` parameter receives the `Meeting`."""
 DECISION_POLICY = Policy({Permission.MANAGE}, _OF_PART, load=_load_decision)

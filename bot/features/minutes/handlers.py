@@ -90,7 +90,12 @@ def show_all_minutes(request: Request) -> Screen:
     return views.list_screen(request)
 
 
-@routes.page(callbacks.ShowMinutes, path="/minutes/{}", allows_email_link=True)
+@routes.page(
+    callbacks.ShowMinutes,
+    permission=Permission.READ_MINUTES,
+    path="/minutes/{}",
+    allows_email_link=True,
+)
 def show_minutes(request: Request, minutes: Meeting) -> Screen:
     return page.minutes_screen(request, minutes)
 
@@ -129,7 +134,7 @@ def _collect_draft(request: Request, meeting: Meeting) -> Content:
     return replace(content, chair=chair, secretary=secretary)
 
 
-@routes.page(callbacks.GetMinutesFile, allows_email_link=True)
+@routes.page(callbacks.GetMinutesFile, permission=Permission.READ_MINUTES, allows_email_link=True)
 def get_file(request: Request, minutes: Meeting, number: int, language: Language) -> Screen:
     """Send an edition's Word file or, before the issue, a draft to those who run the meeting."""
     if runs_meeting(request, minutes) and not request.store.minutes.find_latest(minutes.id):
@@ -150,7 +155,7 @@ def get_extract(request: Request, agenda_item_id: int) -> Screen:
     return _file_screen(files.extract_file(request, edition, agenda_item_id, request.language))
 
 
-@routes.page(GetMinutesScan, allows_email_link=True)
+@routes.page(GetMinutesScan, permission=Permission.READ_MINUTES, allows_email_link=True)
 def get_scan(request: Request, minutes: Meeting, number: int) -> Screen:
     """Send the scan of the signed paper.
 

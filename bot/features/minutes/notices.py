@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
 from functools import cache
+from itertools import chain
 
-from bot.features.assembly.callbacks import ShowMinutes
 from bot.features.minutes import messages, signers
 from bot.features.minutes.content import with_current_dissents
 from bot.features.minutes.models import Content, Edition
@@ -16,7 +16,7 @@ from bot.features.roadmap.news import describe_for_minutes
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind, SentMessage
 from bot.framework.permissions import Permission
-from bot.framework.policies import authorise_callback
+from bot.framework.policies import authorise
 from bot.framework.records.models import Addressee, Audience, Subject
 from bot.framework.request import Context, Notification, Request
 from bot.framework.screen import (
@@ -53,7 +53,7 @@ def _restate_notice(request: Request, card: SentMessage) -> Screen | None:
     if is_void or not _is_kept_current(edition, request.actor.id):
         return None
     try:
-        authorise_callback(request, ShowMinutes(card.subject.id))
+        authorise(request, Permission.SEE_MEETINGS, {"minutes": card.subject.id})
     except Refusal:
         return None
     return _build_current_notice(request, edition, request.actor.id)
@@ -61,14 +61,14 @@ def _restate_notice(request: Request, card: SentMessage) -> Screen | None:
 
 ISSUED = MessageKind(
     "minutes issued",
-    permission=Permission.SEE_MEETINGS,
+    permission=Permission.READ_MINUTES,
     before_send=_check_notice,
     is_bulk=True,
     keeps_words=True,
     restate=_restate_notice,
 )
 SIGNED = MessageKind("minutes signed", permission=Permission.SEE_MEETINGS)
-SCANNED = MessageKind("minutes scanned", permission=Permission.SEE_MEETINGS, is_bulk=True)
+SCANNED = MessageKind("minutes scanned", permission=Permission.READ_MINUTES, is_bulk=True)
 
 
 def _list_roll_people(context: Context, content: Content) -> dict[int, dict[int, Listing]]:
@@ -86,6 +86,18 @@ def _list_roll_people(context: Context, content: Content) -> dict[int, dict[int,
         for listing in listings:
             people.setdefault(listing.person_id, {})[organisation_id] = listing
     return people
+
+
+def _list_former_ids(context: Context, content: Content) -> set[int]:
+    """Return the voters that have left the cluster since. One that was merged has not."""
+    organisations = context.store.organisations.get_many(
+        [voter.organisation_id for voter in content.voters]
+    )
+    return {
+        id_
+        for id_, each in organisations.items()
+        if not (each.is_participant or each.merged_into_id)
+    }
 
 
 def _list_addressees(
@@ -112,6 +124,7 @@ def _prepare_notices(
 ) -> Callable[[int, str], Screen]:
     """Return the function that builds a person's notice, given their id and language."""
     voter_ids = {voter.organisation_id for voter in content.voters}
+    voter_ids -= _list_former_ids(context, content)  # they can no longer add a dissent
     notice = messages.notice(edition, content)
     entered = messages.list_entered(content)
     signer_lines = signers.name_signers(context, edition, content)
@@ -189,6 +202,26 @@ def send_issue(
         addressees = [person for person in addressees if person.person_id in concerned_ids]
 
     build_notice = _prepare_notices(context, edition, content, roll_people, assigned)
+    _queue_notices(context, edition, addressees, build_notice)
+
+
+def send_to_former_voters(context: Context, edition: Edition, content: Content) -> None:
+    """Send automatic minutes to those who voted and have left, whom the result does not reach."""
+    listings = signers.list_listings(context, _list_former_ids(context, content))
+    person_ids = [listing.person_id for listing in chain.from_iterable(listings.values())]
+    addressees = context.store.copies.list_addressees(Audience(person_ids=person_ids))
+    _queue_notices(
+        context, edition, addressees, _prepare_notices(context, edition, content, {}, {})
+    )
+
+
+def _queue_notices(
+    context: Context,
+    edition: Edition,
+    addressees: Collection[Addressee],
+    build_notice: Callable[[int, str], Screen],
+) -> None:
+    subject = Subject("minutes", edition.meeting_id)
     key = str(edition.edition)
     notifications = []
     for person in addressees:

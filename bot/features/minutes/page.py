@@ -13,7 +13,7 @@ from functools import cache
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.models import Dissent, Meeting
-from bot.features.assembly.policies import runs_meeting
+from bot.features.assembly.policies import may_see, runs_meeting
 from bot.features.assembly.views import altered_callout, show_meeting
 from bot.features.decisions.views import item_dissent_buttons, withdraw_label
 from bot.features.minutes import signers, views
@@ -53,7 +53,9 @@ from bot.framework.screen import (
 
 def minutes_screen(request: Request, meeting: Meeting) -> Screen:
     state = load_state(request, meeting)
-    if state.edition:
+    if state.edition and not may_see(request, meeting):
+        result = _former_member_screen(request, state, state.edition, state.issued_content)
+    elif state.edition:
         result = _issued_screen(request, state, state.edition, state.issued_content)
     else:
         result = _draft_screen(request, state)
@@ -161,6 +163,23 @@ def _issued_screen(
         if button.callback not in shown_callbacks or button.kind is ButtonKind.SECTION:
             buttons.append(button)
     return page.append_buttons(*buttons)
+
+
+def _former_member_screen(
+    request: Request, state: MinutesState, edition: Edition, content: Content
+) -> Screen:
+    """Return the minutes as they were issued, for a voter that has left the cluster since."""
+    buttons = [views.file_button(edition.meeting_id, request.language).as_primary()]
+    if edition.scan:
+        buttons.append(views.scan_button(edition))
+    return screen(
+        ChatOnly(views.chat_heading(edition, content)),
+        NotInChat(_heading(state, edition, content)),
+        views.state_callout(request, state, edition),
+        *summarise(content, content.dissents),
+        *describe_attendance(content),
+        buttons=buttons,
+    )
 
 
 def _heading(state: MinutesState, edition: Edition, content: Content) -> Heading:

@@ -129,14 +129,15 @@ def _name_other_signer(context: Context, content: Content, asked_id: int | None)
 def issue_automatically(context: Context, meeting: Meeting) -> None:
     """Issue the first minutes of a closed absentee vote, if all its results are final.
 
-    They need no signature, and nothing is sent. In any other case it does nothing.
+    They need no signature, and members reach them from the result. In any other case it does nothing.
     """
     state = load_state(context, context.store.meetings.get(meeting.id))
     if state.edition or state.find_obstacle(context.now):
         return
     if state.is_all_final:
         content = collect(context, state.meeting)
-        _add_edition(context, state, content, asked_id=None, is_automatic=True)
+        edition = _add_edition(context, state, content, asked_id=None, is_automatic=True)
+        notices.send_to_former_voters(context, edition, content)
         action_items.publish(context, meeting.id)
 
 

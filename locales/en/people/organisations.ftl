@@ -186,6 +186,7 @@ merge-yes = Yes, merge
 merge-takes-full-name = ⚠️ { $name } will get the full name of the record that goes: { $full_name }.
 merge-done = The records are merged.
 merge-not-now = They cannot be merged now: “{ $title }” is under way and involves this organisation. Try again when it is over.
+status-is-in-hall = { $name } is attending “{ $title }”. To make it a former member, first finish the meeting, or mark it as having left early.
 merge-notice = { $name } was merged into { $survivor }
 merge-notice-body = They are now one organisation with one list of people. If this is a mistake, contact the organisers.
 directory-totals = { $voting } with a vote and { $observing } { $observing ->

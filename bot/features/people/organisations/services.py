@@ -95,7 +95,13 @@ def update_details(request: Request, old: Organisation, details: OrganisationDet
 def set_status(
     context: Context, organisation: Organisation, status: OrganisationStatus, reason: str = ""
 ) -> None:
-    """Change the status and tell the organisation. The rolls of open ballots stay as they are."""
+    """Change the status and tell the organisation. The rolls of open ballots stay as they are.
+
+    Raises:
+        Refusal: If it would become a former member while it is in the hall of a running meeting.
+    """
+    if status is OrganisationStatus.FORMER and organisation.is_participant:
+        _check_is_not_in_hall(context, organisation)
     context.store.organisations.update_status(organisation.id, status, reason or None)
     if status is organisation.status:
         return
@@ -109,6 +115,14 @@ def set_status(
         blocks.append(Text.of("record-reason", reason=reason))
     notice = screen(*blocks).introduced_for_email(Text("email-status-changed"))
     listings.tell_organisation(context, organisation.id, notice, kind=listings.STATUS_CHANGED)
+
+
+def _check_is_not_in_hall(context: Context, organisation: Organisation) -> None:
+    """It would keep its vote in that meeting, and be unable to press it (product rule 2)."""
+    for meeting in context.store.meetings.list_running(context.now):
+        seats = context.store.seats.list_for(meeting.id, [organisation.id])
+        if any(seat.is_in_hall for seat in seats):
+            raise Refusal("status-is-in-hall", name=organisation.name, title=meeting.title)
 
 
 def list_with_duplicates(context: Context, organisation_id: int) -> list[int]:
