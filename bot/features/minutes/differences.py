@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
+from datetime import date
 
 from bot.features.assembly.views import join_texts
 from bot.features.minutes.models import FORMAT, Assignment, Content, Participant, Topic
@@ -22,6 +23,7 @@ _TOPIC_TEXTS = {
     Topic.CHAIR: Text("minutes-topic-chair"),
     Topic.SECRETARY: Text("minutes-topic-secretary"),
     Topic.ATTENDANCE: Text("minutes-topic-attendance"),
+    Topic.CREDENTIALS: Text("minutes-topic-credentials"),
     Topic.AGENDA: Text("minutes-topic-agenda"),
     Topic.RESOLUTIONS: Text("minutes-topic-resolutions"),
     Topic.RESULTS: Text("minutes-topic-results"),
@@ -47,7 +49,48 @@ def list_differences(context: Context, issued: Content, current: Content) -> tup
     )
     issued_facts = _list_facts(issued, identities)
     current_facts = _list_facts(current, identities)
-    return tuple(topic for topic in issued_facts if issued_facts[topic] != current_facts[topic])
+    topics = tuple(topic for topic in issued_facts if issued_facts[topic] != current_facts[topic])
+    if _has_other_credentials(issued, current, identities):
+        topics += (Topic.CREDENTIALS,)
+    return topics
+
+
+def _has_other_credentials(issued: Content, current: Content, identities: _Identities) -> bool:
+    """Return whether something else would be printed beside the name of the same person."""
+    earlier = _list_people_by_role(issued, identities)
+    later = _list_people_by_role(current, identities)
+    for key in earlier.keys() & later.keys():
+        old = earlier[key]
+        new = later[key]
+        if old.position != new.position or bool(old.organisation) != bool(new.organisation):
+            return True
+        if old.organisation_id not in {None, new.organisation_id}:
+            return True
+        if _describe_power(old, issued.day) != _describe_power(new, issued.day):
+            return True
+    return False
+
+
+def _list_people_by_role(content: Content, identities: _Identities) -> dict[object, Participant]:
+    """Return the people as they are printed, by (the organisation that they came for, who).
+
+    Officers and guests have None for the organisation, and are printed without a power of attorney.
+    """
+    people: dict[object, Participant] = {}
+    for each in content.attendance:
+        if each.attendee:
+            people[each.organisation_id, identities.of_person(each.attendee)] = each.attendee
+    for person in filter(None, (content.chair, content.secretary, *content.guests)):
+        people[None, identities.of_person(person)] = replace(person, power=None)
+    return people
+
+
+def _describe_power(person: Participant, day: date) -> object:
+    """Return what is printed of a power of attorney: of its end, only whether it had passed."""
+    power = person.power
+    if power is None:
+        return None
+    return power.number, power.issued, power.is_expired(day)
 
 
 def list_changes(context: Context, earlier: Content, later: Content) -> tuple[Topic, ...]:

@@ -43,6 +43,8 @@ class Topic(StrEnum):
     CHAIR = "chair"
     SECRETARY = "secretary"
     ATTENDANCE = "attendance"
+    CREDENTIALS = "credentials"
+    """The positions, organisations and powers of attorney that stand beside people's names."""
     AGENDA = "agenda"
     RESOLUTIONS = "resolutions"
     RESULTS = "results"
@@ -62,6 +64,8 @@ class Participant:
     organisation: str | None = None
     power: PowerOfAttorney | None = None
     """Without its scan."""
+    organisation_id: int | None = field(default=None, compare=False)
+    """The id of `organisation`; None in an edition from before 1.5."""
 
 
 @dataclass(frozen=True)

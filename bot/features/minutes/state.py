@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
-from bot.features.assembly.models import Ballot, Meeting, MeetingStage, Verdict, filter_open
+from bot.features.assembly.models import Ballot, Meeting, MeetingStage, Seat, Verdict, filter_open
 from bot.features.assembly.operations.roll import list_roll
 from bot.features.minutes.content import compose, list_results
 from bot.features.minutes.differences import list_differences
@@ -145,12 +145,25 @@ def find_differences(context: Context, meeting: Meeting) -> tuple[Topic, ...]:
 def _compare(
     context: Context, meeting: Meeting, issued: Content, results: list[Result]
 ) -> tuple[Topic, ...]:
-    current = compose(context, meeting, issued, results=results, seats=list_roll(context, meeting))
+    seats = list_roll(context, meeting)
+    if meeting.is_remote:  # the results cover who voted, so only their credentials are read anew
+        seats = _list_issued_seats(issued)
+    current = compose(context, meeting, issued, results=results, seats=seats)
     topics = list_differences(context, issued, current)
     ballots = context.store.ballots.list_for_meeting(meeting.id)
     if filter_open(ballots) and Topic.RESULTS not in topics:
         topics += (Topic.RESULTS,)  # no edition is issued while a ballot is open
     return topics
+
+
+def _list_issued_seats(issued: Content) -> list[Seat]:
+    seats = []
+    for each in issued.attendance:
+        seat = Seat(each.organisation_id, each.name, each.votes, is_present=each.took_part)
+        if each.attendee:
+            seat = replace(seat, attendee_id=each.attendee.person_id)
+        seats.append(seat)
+    return seats
 
 
 def needs_signature(context: Context, state: MinutesState, content: Content) -> bool:

@@ -113,6 +113,7 @@ minutes-topic-resolutions = the resolutions
 minutes-topic-results = the voting
 minutes-topic-action-items = the action items
 minutes-topic-names = the spelling of names
+minutes-topic-credentials = positions or powers of attorney
 minutes-topic-dissents = the dissents
 minutes-file-name = Minutes No. { $number } of { $day }{ $edition ->
         [1] {""}

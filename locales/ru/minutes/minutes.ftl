@@ -121,6 +121,7 @@ minutes-topic-resolutions = решения
 minutes-topic-results = голосования
 minutes-topic-action-items = поручения
 minutes-topic-names = написание имён и названий
+minutes-topic-credentials = должности или доверенности
 minutes-topic-dissents = особые мнения
 minutes-file-name = Протокол № { $number } от { $day }{ $edition ->
         [1] {""}
