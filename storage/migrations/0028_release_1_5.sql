@@ -88,3 +88,6 @@ WHERE r.ended_at IS NULL;
 --   ballots.typed_moment: for a motion that was made of a typed resolution, who was on the roll and who had left when
 --     that was typed. agenda_items.roll_versions now has one such word for each resolution: see `Moment`.
 ALTER TABLE ballots ADD COLUMN typed_moment TEXT;
+
+--   agenda_items.remarks: the notes that were typed under no heading. Until now they were kept in `spoke`.
+ALTER TABLE agenda_items ADD COLUMN remarks TEXT NOT NULL DEFAULT '';

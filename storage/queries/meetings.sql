@@ -45,15 +45,19 @@ DELETE FROM meeting_guests WHERE meeting_id = :meeting_id;
 
 -- name: insert_agenda_item$
 -- Insert an agenda item and return its id.
-INSERT INTO agenda_items (meeting_id, number, title, speaker, duration_minutes, files, is_late, is_reached, heard, spoke, decided)
-VALUES (:meeting_id, :number, :title, :speaker, :duration_minutes, :files, :is_late, :is_reached, :heard, :spoke, :decided)
+INSERT INTO agenda_items (
+    meeting_id, number, title, speaker, duration_minutes, files, is_late, is_reached, heard, spoke, remarks, decided
+)
+VALUES (
+    :meeting_id, :number, :title, :speaker, :duration_minutes, :files, :is_late, :is_reached, :heard, :spoke, :remarks, :decided
+)
 RETURNING id;
 
 -- name: update_agenda_item!
 -- Overwrite every column of an agenda item that can change.
 UPDATE agenda_items SET number = :number, title = :title, speaker = :speaker, duration_minutes = :duration_minutes,
     files = :files, is_late = :is_late, is_reached = :is_reached, heard = :heard, spoke = :spoke, decided = :decided,
-    roll_versions = :roll_versions
+    remarks = :remarks, roll_versions = :roll_versions
 WHERE id = :id;
 
 -- name: delete_agenda_item!

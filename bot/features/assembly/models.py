@@ -364,6 +364,9 @@ class AgendaItem:
     """Whether the meeting has come to it. See also `was_considered`."""
     heard: str = ""
     spoke: str = ""
+    """What the secretary has said to be speeches."""
+    remarks: str = ""
+    """The notes that she has put under no heading."""
     decided: str = ""
     """The resolutions that were typed without a ballot, as a rule one on each line."""
     roll_versions: str = ""
@@ -376,7 +379,7 @@ class AgendaItem:
 
     @property
     def has_notes(self) -> bool:
-        return bool(self.heard or self.spoke or self.decided)
+        return bool(self.heard or self.spoke or self.remarks or self.decided)
 
     def was_considered(self, *, has_outcome: bool) -> bool:
         """Return what the minutes and all screens say of it once the meeting is over.

@@ -48,8 +48,8 @@ _VOTE_REMARK = re.compile(
 
 
 def has_stray_resolution(item: AgendaItem) -> bool:
-    """Return whether an item's report or discussion says that something was decided."""
-    return bool(_DECIDED_WORD.search(f"{item.heard}\n{item.spoke}"))
+    """Return whether an item's other notes say that something was decided."""
+    return bool(_DECIDED_WORD.search(f"{item.heard}\n{item.spoke}\n{item.remarks}"))
 
 
 def split_resolutions(item: AgendaItem) -> list[str]:

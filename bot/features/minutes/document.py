@@ -363,6 +363,7 @@ class MinutesDocument:
             blocks.append(paragraph(self._translate("minutes-doc-speaker", name=item.speaker)))
         blocks += self._labelled("minutes-doc-heard", item.heard)
         blocks += self._labelled("minutes-doc-spoke", item.spoke)
+        blocks += self._labelled("minutes-doc-remarks", item.remarks)
         for result in section.results:
             blocks += self._typed_clauses(section, result.ballot.id)
             vote = VotingPart(self.phrases, section, result, self._title(section)).list_blocks()
@@ -378,7 +379,7 @@ class MinutesDocument:
         blocks += self._labelled("minutes-doc-assigned", "\n".join(assignments))
         # Notes of the discussion may tell of a decision themselves, and are not contradicted.
         is_decided = section.results or section.resolutions or item.decided or section.assignments
-        if not (is_decided or item.spoke):
+        if not (is_decided or item.spoke or item.remarks):
             blocks.append(paragraph(self._translate("minutes-doc-no-decision")))
         return blocks
 

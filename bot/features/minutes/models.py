@@ -301,7 +301,7 @@ class Content:
         lines = [self.title]
         for section in self.sections:
             item = section.item
-            texts = (item.title, item.speaker, item.heard, item.spoke, item.decided)
+            texts = (item.title, item.speaker, item.heard, item.spoke, item.remarks, item.decided)
             lines.append(join_filled("\n", texts))
         return "\n".join(lines)
 

@@ -38,7 +38,7 @@ def _list_fields(record: Meeting | AgendaItem | Seat) -> dict[str, str]:
     if isinstance(record, Meeting):
         names = ("title", "place")
     elif isinstance(record, AgendaItem):
-        names = ("title", "speaker", "heard", "spoke", "decided")
+        names = ("title", "speaker", "heard", "spoke", "remarks", "decided")
     else:
         names = ("attendee_name", "attendee_position")
     texts = {name: getattr(record, name) for name in names}

@@ -88,6 +88,7 @@ minutes-doc-not-considered = This item was not considered.
 minutes-doc-heard = HEARD:
 minutes-doc-speaker = Presented by { $name }.
 minutes-doc-spoke = DISCUSSED:
+minutes-doc-remarks = NOTED:
 minutes-doc-decided = RESOLVED:
 minutes-doc-agreed = RESOLVED (without a vote):
 minutes-doc-assigned = ASSIGNED:

@@ -88,6 +88,7 @@ minutes-doc-not-considered = Вопрос не рассматривался.
 minutes-doc-heard = СЛУШАЛИ:
 minutes-doc-speaker = Докладчик — { $name }.
 minutes-doc-spoke = ВЫСТУПИЛИ:
+minutes-doc-remarks = ОТМЕЧЕНО:
 minutes-doc-decided = РЕШИЛИ:
 minutes-doc-agreed = РЕШИЛИ (без голосования):
 minutes-doc-assigned = ПОРУЧИЛИ:

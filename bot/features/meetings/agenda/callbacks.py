@@ -6,8 +6,8 @@ from typing import Annotated
 
 from bot.framework.callbacks import Callback
 
-NoteLengths = Annotated[str, 20]
-"""The lengths of an item's three sections of notes, separated by spaces."""
+NoteLengths = Annotated[str, 23]
+"""The lengths of an item's four sections of notes, separated by spaces."""
 
 
 class NewAgendaItem(Callback, tag="itemnew"):

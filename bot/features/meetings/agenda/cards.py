@@ -72,6 +72,7 @@ MAX_CHAT_NOTES_CHARS = 700
 _SECTION_LABELS = {
     rules.NoteSection.HEARD: Text("label-item_heard"),
     rules.NoteSection.SPOKE: Text("label-item_spoke"),
+    rules.NoteSection.REMARKS: Text("label-item_remarks"),
     rules.NoteSection.DECIDED: Text("item-decided-heading"),
 }
 
@@ -101,6 +102,7 @@ def current_item_part(request: Request, meeting: Meeting) -> Screen:
     open_ballots = filter_open(services.list_ballots(request, item))
     if is_runner:
         buttons = [Button(Text("item-run"), show_item).as_primary()]
+        buttons += item_buttons.list_issue_after_end(request, meeting)
         buttons.append(item_buttons.finish_button(meeting))
     elif open_ballots:
         to_vote = Button(Text("item-to-vote"), callbacks.ShowBallot(open_ballots[-1].id))

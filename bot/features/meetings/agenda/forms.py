@@ -20,6 +20,7 @@ MINUTES = "item_minutes"
 FILES = "item_files"
 HEARD = "item_heard"
 SPOKE = "item_spoke"
+REMARKS = "item_remarks"
 DECIDED = "item_decided"
 REACHED = "item_reached"
 
@@ -45,6 +46,7 @@ ITEM_FORM = Form(
         questions.files(FILES),
         _notes_question(HEARD),
         _notes_question(SPOKE),
+        _notes_question(REMARKS),
         _notes_question(DECIDED),
         questions.switch(REACHED, default=False, tell=Tell.NEVER),
         questions.optional_text(MINUTES, _parse_minutes),
@@ -60,6 +62,7 @@ def to_answers(item: AgendaItem) -> Answers:
         FILES: item.files,
         HEARD: item.heard,
         SPOKE: item.spoke,
+        REMARKS: item.remarks,
         DECIDED: item.decided,
         REACHED: reached,
         MINUTES: str(item.duration_minutes or ""),
@@ -75,6 +78,7 @@ def apply_answers(item: AgendaItem, answers: Answers) -> AgendaItem:
         files=answers[FILES],
         heard=answers[HEARD],
         spoke=answers[SPOKE],
+        remarks=answers[REMARKS],
         decided=answers[DECIDED],
         is_reached=answers[REACHED] == YES,
         duration_minutes=duration_minutes,

@@ -155,10 +155,10 @@ def go_to_item(request: Request, agenda_item: AgendaItem, number: int) -> Screen
     make_current(request, meeting, take_up_drafts(request, agenda_item))
     request.store.drafts.close_open(request.actor.id)  # the next text is a note, not an answer
     shown = cards.item_screen(request, request.store.agenda.get(agenda_item.id))
-    if is_on_web(request) and current.spoke:
+    if is_on_web(request) and current.remarks:
         # On a page this very press may have saved a note, whose receipt nobody has seen.
-        earlier, _, last_line = current.spoke.rpartition("\n")
-        lengths = rules.notes_lengths(replace(current, spoke=earlier))
+        earlier, _, last_line = current.remarks.rpartition("\n")
+        lengths = rules.notes_lengths(replace(current, remarks=earlier))
         return shown.prepend(_remark_receipt(current, lengths, last_line))
     return shown
 
@@ -232,7 +232,7 @@ def add_note(request: Request, item: AgendaItem, text: str) -> Screen:
     record_business(request, item.meeting_id)
     lengths = rules.notes_lengths(item)
     reply = _show_with_undo(request, noted, lengths)
-    if noted.spoke == item.spoke or noted.decided != item.decided:
+    if noted.remarks == item.remarks or noted.decided != item.decided:
         return reply.prepend(Text.of("item-noted", number=item.number))
     return reply.prepend(_remark_receipt(noted, lengths))
 

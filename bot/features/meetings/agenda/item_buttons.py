@@ -16,6 +16,7 @@ from bot.features.meetings.agenda.item_state import ItemState
 from bot.features.meetings.attendance import cards as attendance_cards
 from bot.features.meetings.attendance.rules import has_anybody_come
 from bot.features.meetings.attendance.seats import count_quorum
+from bot.features.minutes.signers import may_issue
 from bot.features.roadmap.callbacks import ShowActionItems
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.request import Context, Request
@@ -47,7 +48,19 @@ def onwards_button(state: ItemState) -> Button:
         return Button(Text("item-go-here"), GoToItem(item.id, state.current.number))
     if state.following:
         return Button(Text("item-next"), GoToItem(state.following.id, item.number))
-    return Button(Text("item-issue"), callbacks.IssueMinutes(state.meeting.id))
+    return _issue_button(state.meeting)
+
+
+def _issue_button(meeting: Meeting) -> Button:
+    return Button(Text("item-issue"), callbacks.IssueMinutes(meeting.id))
+
+
+def list_issue_after_end(request: Request, meeting: Meeting) -> list[Button]:
+    """Return the way to the minutes once a meeting is finished or its announced end has passed."""
+    is_over = meeting.is_finished or request.now >= meeting.ends_at
+    if is_over and may_issue(request, meeting):
+        return [_issue_button(meeting)]
+    return []
 
 
 def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
@@ -64,6 +77,7 @@ def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
         primary = attendance_cards.who_came_button(state.meeting)
 
     buttons = [primary.as_primary(), onwards]  # `merge_buttons` drops a repeat
+    buttons += list_issue_after_end(request, state.meeting)
     unsettled = _list_unsettled(request, state.ballots)
     if unsettled and not isinstance(primary.callback, callbacks.NextRoundInHall):
         buttons.append(next_round_button(unsettled[-1]))

@@ -40,6 +40,7 @@ class NoteSection(StrEnum):
 
     HEARD = "heard"
     SPOKE = "spoke"
+    REMARKS = "remarks"
     DECIDED = "decided"
 
 
@@ -48,18 +49,19 @@ def get_notes(item: AgendaItem) -> dict[NoteSection, str]:
     return {
         NoteSection.HEARD: item.heard,
         NoteSection.SPOKE: item.spoke,
+        NoteSection.REMARKS: item.remarks,
         NoteSection.DECIDED: item.decided,
     }
 
 
 def add_note(item: AgendaItem, text: str) -> AgendaItem:
-    """Append the lines to the discussion or, after a heading such as "Decided:", to that section.
+    """Append the lines to the remarks or, after a heading such as "Decided:", to that section.
 
     Raises:
         Refusal: If there is nothing but headings, or a section would become too long.
     """
     notes = get_notes(item)
-    _append_lines(notes, text, NoteSection.SPOKE)
+    _append_lines(notes, text, NoteSection.REMARKS)
     if notes == get_notes(item):
         raise Refusal("item-note-empty")
     return _with_notes(item, notes)
@@ -117,6 +119,7 @@ def _with_notes(item: AgendaItem, notes: dict[NoteSection, str]) -> AgendaItem:
         item,
         heard=notes[NoteSection.HEARD],
         spoke=notes[NoteSection.SPOKE],
+        remarks=notes[NoteSection.REMARKS],
         decided=notes[NoteSection.DECIDED],
     )
 
@@ -133,17 +136,17 @@ def notes_lengths(item: AgendaItem) -> str:
 
 def undo_note(item: AgendaItem, digest: int, lengths: str) -> AgendaItem:
     """Cut the notes back to `notes_lengths`; raise Refusal if they have changed since `digest`."""
-    if digest != notes_digest(item) or not re.fullmatch("[0-9]+ [0-9]+ [0-9]+", lengths):
+    if digest != notes_digest(item) or not re.fullmatch("[0-9]+( [0-9]+){3}", lengths):
         raise Refusal("item-notes-changed")
-    heard, spoke, decided = map(int, lengths.split())
-    return replace(
-        item, heard=item.heard[:heard], spoke=item.spoke[:spoke], decided=item.decided[:decided]
-    )
+    notes = get_notes(item)
+    for section, length in zip(NoteSection, lengths.split(), strict=True):
+        notes[section] = notes[section][: int(length)]
+    return _with_notes(item, notes)
 
 
 def move_to_decided(item: AgendaItem, digest: int, lengths: str) -> AgendaItem:
-    """Make a resolution of what the last note added to the discussion. See `undo_note`."""
-    earlier = undo_note(item, digest, lengths).spoke
-    notes = get_notes(replace(item, spoke=earlier))
-    _append_line(notes, NoteSection.DECIDED, item.spoke.removeprefix(earlier).strip())
+    """Make a resolution of what the last note added to the remarks. See `undo_note`."""
+    earlier = undo_note(item, digest, lengths).remarks
+    notes = get_notes(replace(item, remarks=earlier))
+    _append_line(notes, NoteSection.DECIDED, item.remarks.removeprefix(earlier).strip())
     return _with_notes(item, notes)
