@@ -613,7 +613,7 @@ class Ballot:
     decided_line_count: int = 0
     """How many lines its item had under "Decided" when it opened. Minutes print those first."""
     typed_moment: str | None = None
-    """The encoded `Moment` of the typed resolution of which it was made. It opens with that roll."""
+    """The encoded `Moment` of the typed resolution of which it was made, if any."""
     mismatches: str | None = field(default=None, compare=False)
     """The parts that differed from the journal at its last check, such as "result, votes".
 

@@ -115,7 +115,7 @@ def typed_resolution_rows(items: Sequence[AgendaItem]) -> list[Row]:
 
 
 def name_leavers(context: Context, item: AgendaItem, moment: Moment) -> Text:
-    """Say who had left when one of an item's resolutions was typed, and that the quorum went too."""
+    """Say who had left when a resolution was typed, and that there is no quorum without them."""
     seats = context.store.seats.list_for(item.meeting_id, moment.left_ids)
     return Text.of("typed-leavers", names="; ".join(seat.name for seat in seats))
 

@@ -129,7 +129,7 @@ def _name_other_signer(context: Context, content: Content, asked_id: int | None)
 def issue_automatically(context: Context, meeting: Meeting) -> None:
     """Issue the first minutes of a closed absentee vote, if all its results are final.
 
-    They need no signature, and members reach them from the result. In any other case it does nothing.
+    They need no signature, and members reach them from the result. Otherwise it does nothing.
     """
     state = load_state(context, context.store.meetings.get(meeting.id))
     if state.edition or state.find_obstacle(context.now):

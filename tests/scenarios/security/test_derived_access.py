@@ -65,6 +65,7 @@ async def test_a_chair_who_has_left_neither_reads_nor_runs_the_meeting(
     chair_id = await minutes.person_id(cluster, ANNA)
     meeting = await assembly.add_meeting(cluster, title=meetings.TITLE, chair_id=chair_id)
     await assembly.check_in(cluster, meeting)
+    await assembly.mark_left(cluster, meeting, 1)
     if is_issued:
         await minutes.issue_minutes(cluster, meeting)
     cluster.clock.tick(minutes=1)

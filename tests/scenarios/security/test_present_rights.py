@@ -16,6 +16,7 @@ from tests.support.labels import ru
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR
 from tests.support.snapshots import cached_step
+from tests.support.steps.assembly import mark_left
 from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import answer_questions, issue_minutes, person_id
 from tests.support.steps.people import as_organiser, change_status
@@ -59,6 +60,7 @@ async def hold_meeting(world: World) -> None:
     await samples.add_members(world)
     meeting = await samples.hold_meeting(world, "О взносе")
     await samples.vote_by_hands(world, meeting, "Взнос 5000", "+-+++++")
+    await mark_left(world, meeting, 1)
 
 
 @pytest.fixture

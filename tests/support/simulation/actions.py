@@ -20,6 +20,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.models import Presence, Rsvp
 from bot.features.ballots.callbacks import Choose, ReplaceVote, TakeBackVote
 from bot.features.bodies.callbacks import NewBody
+from bot.features.decisions.typed import resolution_digest
 from bot.features.meetings.agenda.callbacks import FinishMeeting
 from bot.features.meetings.attendance.callbacks import (
     AddToCounts,
@@ -563,6 +564,13 @@ class Actions:
         lines = [each.words for each in meeting.resolutions if each is not resolution]
         must_accept = self.model.remove_resolution(user, meeting, resolution)
         self._save_notes(user, meeting, "\n".join(lines), must_accept)
+
+    def say_decided_before(self, user: int, meeting: Meeting, resolution: Resolution) -> None:
+        if resolution not in meeting.resolutions:
+            return
+        digest = resolution_digest(resolution.words)
+        reply = self.cluster.press(user, callbacks.SayWhenDecided(self.item_id(meeting), digest, 1))
+        self._agree(reply, self.model.say_decided_before(user, meeting, resolution))
 
     def _make_wording(self, subject: str) -> str:
         return f"{subject} {self._make_text('в редакции')}."

@@ -640,8 +640,16 @@ class Simulation(RuleBasedStateMachine):
         for organisation in invited[: len(invited) // 2 + self.pick([0, 1])]:
             self.do(actions.set_presence, ORGANISER, meeting, organisation, "in_person")
         self.do(actions.type_resolution, ORGANISER, meeting, False)
-        self.pick([self.admit_newcomers, self.strike_off_the_absent])(meeting)
+        self.pick([self.admit_newcomers, self.strike_off_the_absent, self.let_one_leave])(meeting)
         self.do(actions.issue, ORGANISER, meeting)
+
+    def let_one_leave(self, meeting: Meeting) -> None:
+        """The resolution that is typed next may have been decided before that."""
+        for organisation in sorted(meeting.came)[:1]:
+            self.do(self.actions.set_presence, ORGANISER, meeting, organisation, "left")
+        self.do(self.actions.type_resolution, ORGANISER, meeting, False)
+        if self.one_in(2):
+            self.do(self.actions.say_decided_before, ORGANISER, meeting, meeting.resolutions[-1])
 
     def admit_newcomers(self, meeting: Meeting) -> None:
         actions, model = self.actions, self.model
@@ -658,6 +666,8 @@ class Simulation(RuleBasedStateMachine):
                 self.do(actions.set_presence, ORGANISER, meeting, newcomer, "in_person")
         if not self.one_in(3):
             self.do(actions.type_resolution, ORGANISER, meeting, False)
+            if self.one_in(3):
+                self.do(actions.remove_resolution, ORGANISER, meeting, meeting.resolutions[-1])
 
     def strike_off_the_absent(self, meeting: Meeting) -> None:
         """They return once the meeting is finished."""

@@ -94,6 +94,10 @@ class Resolution:
     """Other words than the final ones, once they have been signed too."""
     voters: set[int] | None = None
     """Those who had a vote when it was typed; None for those of the meeting's first roll."""
+    left: set[int] = field(default_factory=set)
+    """Those who had left when it was typed, unless it is said to have been decided before."""
+    roll: dict[int, bool] = field(default_factory=dict)
+    """`Meeting.roll` when it was typed."""
 
 
 @dataclass(eq=False)
@@ -154,7 +158,9 @@ class Meeting:
     """When its first business was done, if that was within its time."""
     last_business_at: datetime | None = None
     roll: dict[int, bool] | None = None
-    """{organisation: whether it votes} from its first business on. It only grows."""
+    """{organisation: whether it votes} from its first business on. See `_release_newcomers`."""
+    earlier_rolls: list[dict[int, bool]] = field(default_factory=list, repr=False)
+    """Each value that `roll` has had, from the first."""
     first_voters: set[int] = field(default_factory=set)
     came: set[int] = field(default_factory=set)
     left: set[int] = field(default_factory=set)
@@ -217,7 +223,7 @@ class Meeting:
     def has_quorum(self, resolution: Resolution) -> bool:
         """At a closed meeting in a hall. An empty one has none, whatever the rule."""
         voters = self.first_voters if resolution.voters is None else resolution.voters
-        came = voters & self.came
+        came = voters & self.came - resolution.left
         return bool(came) and QUORUMS[self.quorum](len(came), len(voters))
 
     def list_typed(self) -> dict[Resolution, str]:
@@ -590,8 +596,30 @@ class Model:
     def _save_roll(self, meeting: Meeting, roll: dict[int, bool]) -> None:
         if meeting.roll is None:
             meeting.first_voters = set(self.list_voters(self._find_fixed_roll(meeting), ()))
+            meeting.earlier_rolls = [self._find_fixed_roll(meeting)]
         meeting.roll = roll
+        meeting.earlier_rolls.append(roll)
         meeting.quorum = self.quorum_of(meeting)
+
+    def _release_newcomers(self, meeting: Meeting) -> None:
+        """Go back to the first roll that has everybody who was counted for a standing decision."""
+        if meeting.roll is None or meeting.is_remote:
+            return
+        counted: set[tuple[int, bool]] = set()
+        for resolution in meeting.resolutions:
+            counted.update(resolution.roll.items())
+        for ballot in meeting.ballots:
+            if ballot.roll and (ballot.is_counted or ballot.state == "open"):
+                counted.update((id_, True) for id_ in {*ballot.roll, *ballot.left_out})
+        while len(meeting.earlier_rolls) > 1:
+            earlier = meeting.earlier_rolls[-2]
+            if any(id_ not in earlier or votes > earlier[id_] for id_, votes in counted):
+                break
+            meeting.earlier_rolls.pop()
+        meeting.roll = meeting.earlier_rolls[-1]
+        if meeting.closed_roll is not None:
+            self._save_roll(meeting, self._list_minuted(meeting))
+            meeting.closed_roll = meeting.roll
 
     def has_begun(self, meeting: Meeting) -> bool:
         is_due = meeting.is_over or self.now >= meeting.starts_at - CHECK_IN_LEAD
@@ -667,6 +695,7 @@ class Model:
             meeting.roll = meeting.quorum = None
             for resolution in meeting.resolutions:
                 resolution.voters = None
+                resolution.roll = {}
         return True
 
     def finish_meeting(self, user: int, meeting: Meeting) -> bool:
@@ -1076,6 +1105,7 @@ class Model:
         if ballot.state in {"final", "cancelled"} or not self.runs(user, meeting):
             return False
         ballot.state = "cancelled"
+        self._release_newcomers(meeting)
         if meeting.is_remote and not (meeting.is_over or meeting.list_ballots("open")):
             meeting.is_cancelled = True
         return True
@@ -1088,6 +1118,8 @@ class Model:
         self._fix_roll(meeting)
         if meeting.roll is not None:
             resolution.voters = set(self.list_voters(meeting.roll, ()))
+            resolution.roll = meeting.roll
+            resolution.left = set(meeting.left)
         if not meeting.resolutions and self.now >= meeting.starts_at:
             self._record_business(meeting)
         meeting.resolutions.append(resolution)
@@ -1107,6 +1139,16 @@ class Model:
         if resolution.final_words or not self.runs(user, meeting):
             return False
         meeting.resolutions.remove(resolution)
+        self._release_newcomers(meeting)
+        return True
+
+    def say_decided_before(self, user: int, meeting: Meeting, resolution: Resolution) -> bool:
+        """It can be said only of one that lacks a quorum because people had left."""
+        if not (resolution.left and self.runs(user, meeting)) or meeting.has_quorum(resolution):
+            return False
+        if not meeting.has_quorum(replace(resolution, left=set())):
+            return False
+        resolution.left = set()
         return True
 
     # Minutes

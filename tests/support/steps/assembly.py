@@ -95,6 +95,14 @@ async def check_in(world: World, meeting: Meeting, organisation_ids: Sequence[in
     await as_organiser(world, work)
 
 
+async def mark_left(world: World, meeting: Meeting, organisation_id: int) -> None:
+    def work(request: Request) -> None:
+        [seat] = request.store.seats.list_for(meeting.id, [organisation_id])
+        attendance.set_left(request, meeting, seat)
+
+    await as_organiser(world, work)
+
+
 async def add_ballot(
     world: World,
     meeting: Meeting,

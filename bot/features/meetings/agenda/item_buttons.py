@@ -59,7 +59,7 @@ def list_issue_after_end(request: Request, meeting: Meeting) -> list[Button]:
     """Return the way to the minutes once a meeting is finished or its announced end has passed."""
     is_over = meeting.is_finished or request.now >= meeting.ends_at
     if is_over and may_issue(request, meeting):
-        return [_issue_button(meeting)]
+        return [_issue_button(meeting).in_row(1)]
     return []
 
 

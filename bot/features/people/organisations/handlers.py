@@ -24,7 +24,7 @@ from bot.features.people.policies import ORGANISATION_POLICY, may_manage_people
 from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.engine import Answers, Draft
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Loss, Review
 from bot.framework.parts import page_parts
@@ -281,8 +281,17 @@ def review_status(_request: Request, organisation: Organisation, answers: Answer
     return review
 
 
+def _check_status(request: Request, draft: Draft, status: str) -> None:
+    organisation = request.store.organisations.get(draft.subject)
+    services.check_may_take_status(request, organisation, OrganisationStatus(status))
+
+
 @routes.form(
-    callbacks.ChangeStatus, forms.STATUS_FORM, refresh=show_organisation, preview=review_status
+    callbacks.ChangeStatus,
+    forms.STATUS_FORM,
+    refresh=show_organisation,
+    preview=review_status,
+    checks={forms.STATUS: _check_status},
 )
 def submit_status(request: Request, organisation: Organisation, answers: Answers) -> Screen:
     status = OrganisationStatus(answers[forms.STATUS])

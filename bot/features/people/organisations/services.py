@@ -100,8 +100,7 @@ def set_status(
     Raises:
         Refusal: If it would become a former member while it is in the hall of a running meeting.
     """
-    if status is OrganisationStatus.FORMER and organisation.is_participant:
-        _check_is_not_in_hall(context, organisation)
+    check_may_take_status(context, organisation, status)
     context.store.organisations.update_status(organisation.id, status, reason or None)
     if status is organisation.status:
         return
@@ -117,8 +116,12 @@ def set_status(
     listings.tell_organisation(context, organisation.id, notice, kind=listings.STATUS_CHANGED)
 
 
-def _check_is_not_in_hall(context: Context, organisation: Organisation) -> None:
-    """It would keep its vote in that meeting, and be unable to press it (product rule 2)."""
+def check_may_take_status(
+    context: Context, organisation: Organisation, status: OrganisationStatus
+) -> None:
+    """Refuse to make a former member of one that is in the hall: it could not press its votes."""
+    if status is not OrganisationStatus.FORMER or not organisation.is_participant:
+        return
     for meeting in context.store.meetings.list_running(context.now):
         seats = context.store.seats.list_for(meeting.id, [organisation.id])
         if any(seat.is_in_hall for seat in seats):

@@ -69,6 +69,7 @@ async def test_representative_signs_after_their_organisation_was_merged_twice(wo
 async def test_chair_who_has_left_the_cluster_is_not_asked_to_sign(world: World):
     meeting = await assembly.add_meeting(world, chair_id=await person_id(world, FIRST))
     await assembly.check_in(world, meeting)
+    await assembly.mark_left(world, meeting, 1)
     await change_status(world, FIRST_NAME, OrganisationStatus.FORMER)
 
     await issue_minutes(world, meeting)

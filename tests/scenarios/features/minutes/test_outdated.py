@@ -14,6 +14,7 @@ from tests.support.labels import has_text, ru
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
 from tests.support.snapshots import cached_step
+from tests.support.steps import assembly as steps
 from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import (
     issue_minutes,
@@ -150,3 +151,47 @@ async def test_signed_minutes_stay_in_force_and_she_is_told_that_they_keep_their
     assert has_text(review, "minutes-will-keep", minutes=MINUTES, topics=ru("minutes-topic-place"))
     await world.presses_keys(ORGANISER, "record-save")
     assert ru("minutes-state-outdated") not in await open_minutes(world, meeting, MEMBER)
+
+
+@pytest.mark.parametrize(
+    ("change", "is_printed"),
+    [
+        ("power_number = '8' WHERE organisation_id = 2", True),
+        ("power_until = '2026-02-01' WHERE organisation_id = 2", True),
+        ("position = 'Советник' WHERE organisation_id = 8 AND role = 'contact'", True),
+        ("power_until = '2027-12-31' WHERE organisation_id = 2", False),
+        ("position = 'Советник' WHERE organisation_id = 8 AND role <> 'contact'", False),
+    ],
+)
+async def test_only_printed_credentials_outdate_the_edition(world, meeting, change, is_printed):
+    await world.execute(f"UPDATE listings SET {change}")
+
+    page = await open_minutes(world, meeting, CHAIR)
+
+    assert (ru("minutes-topic-credentials") in page) == is_printed
+    assert (ru("minutes-sign") in world.labels(CHAIR)) != is_printed
+
+
+async def test_a_new_position_on_the_card_warns_that_the_minutes_print_it(world, meeting):
+    [(listing_id,)] = await world.rows("SELECT id FROM listings WHERE organisation_id = 2")
+    await press(world, ORGANISER, EditRecord(listing_id, "listing"))
+    await world.presses_keys(ORGANISER, "label-listing_position")
+
+    warning = await world.says(ORGANISER, "Советник")
+
+    topics = ru("minutes-topic-credentials")
+    assert has_text(warning, "minutes-will-be-outdated", minutes=MINUTES, topics=topics)
+
+
+async def test_credentials_outdate_the_minutes_of_an_absentee_vote_too(world, meeting):
+    vote = await steps.add_meeting(world, is_remote=True)
+    ballot = await steps.add_ballot(world, vote)
+    await steps.cast_vote(world, ballot, MEMBER, "for")
+    await steps.enter_hands(world, ballot, dict.fromkeys((3, 4, 5), "for"))
+    await samples.close(world, vote)
+    await issue_minutes(world, vote)
+    assert ru("minutes-state-outdated") not in await open_minutes(world, vote)
+
+    await world.execute("UPDATE listings SET power_number = '8' WHERE organisation_id = 2")
+
+    assert ru("minutes-topic-credentials") in await open_minutes(world, vote)

@@ -34,8 +34,8 @@ async def meeting(world: World) -> Meeting:
     return meeting
 
 
-async def list_spoken(world: World, meeting: Meeting) -> list[str]:
-    return [item.spoke for item in await list_items(world, meeting)]
+async def list_remarks(world: World, meeting: Meeting) -> list[str]:
+    return [item.remarks for item in await list_items(world, meeting)]
 
 
 @pytest.mark.essential
@@ -65,12 +65,12 @@ async def test_typed_text_becomes_notes_that_can_be_undone_and_mended(world, mee
     await world.says(ORGANISER, "Слушали: Орлову о плане", "Иванов возрожал")
     shown = await world.says(ORGANISER, "Не туда")
     assert "Записано в вопрос 1" in shown
-    assert "Слушали: Орлову о плане\nВыступили: Иванов возрожал\nНе туда" in shown
+    assert "Слушали: Орлову о плане\nОтмечено: Иванов возрожал\nНе туда" in shown
     assert "Не туда" not in await world.presses(ORGANISER, ru("item-note-undo"))
-    assert "возрожал" in await world.presses(ORGANISER, ru("record-edit"), ru("label-item_spoke"))
+    assert "возрожал" in await world.presses(ORGANISER, ru("record-edit"), ru("label-item_remarks"))
     await world.says(ORGANISER, "Иванов возражал")
     await world.says(ORGANISER, "Ким согласился")
-    assert await list_spoken(world, meeting) == ["Иванов возражал\nКим согласился", "", ""]
+    assert await list_remarks(world, meeting) == ["Иванов возражал\nКим согласился", "", ""]
 
 
 async def test_a_text_typed_elsewhere_becomes_a_decision_in_two_presses(world, meeting):
@@ -80,11 +80,11 @@ async def test_a_text_typed_elsewhere_becomes_a_decision_in_two_presses(world, m
     assert "Записать это в протокол?" in offer
     assert world.labels(ORGANISER)[0] == "Открытие"
 
-    assert "в вопрос 2 как выступление" in await world.presses(ORGANISER, "О взносах")
+    assert "в вопрос 2 как заметка" in await world.presses(ORGANISER, "О взносах")
     assert "в вопрос 2 как решение" in await world.presses_keys(ORGANISER, "item-note-is-decision")
 
     item = (await list_items(world, meeting))[1]
-    assert (item.spoke, item.decided) == ("", words)
+    assert (item.remarks, item.decided) == ("", words)
     assert words not in await world.presses_keys(ORGANISER, "item-note-undo")
 
 
@@ -105,15 +105,17 @@ async def test_an_edited_message_changes_no_note_but_leads_to_its_edit(world, me
     world.telegram.edit(ORGANISER, message.message_id, "Иванов возражал")
     await world.settle()
     assert world.screen(ORGANISER).startswith(ru("edit-already-saved"))
-    assert await list_spoken(world, meeting) == ["Иванов возрожал", "", ""]
-    assert "возрожал" in await world.presses(ORGANISER, ru("edit-correct"), ru("label-item_spoke"))
+    assert await list_remarks(world, meeting) == ["Иванов возрожал", "", ""]
+    assert "возрожал" in await world.presses(
+        ORGANISER, ru("edit-correct"), ru("label-item_remarks")
+    )
 
 
 async def test_a_text_that_telegram_split_is_noted_whole(world, meeting):
     world.telegram.say(ORGANISER, "а" * 4096)
     world.telegram.say(ORGANISER, "и конец")
     await world.settle()
-    assert (await list_spoken(world, meeting))[0] == "а" * 4096 + "\nи конец"
+    assert (await list_remarks(world, meeting))[0] == "а" * 4096 + "\nи конец"
     assert len(world.screen(ORGANISER)) < 1000
 
 
@@ -126,7 +128,7 @@ async def test_a_member_only_reads_and_sees_no_notes(world, meeting):
     for forged in (GoToItem(second.id, 1), callbacks.NewMotion(first.id)):
         await send_callback(world, MEMBER, forged)
         assert world.alert(MEMBER)
-    assert await list_spoken(world, meeting) == ["Черновая запись", "", ""]
+    assert await list_remarks(world, meeting) == ["Черновая запись", "", ""]
     assert not (await list_items(world, meeting))[1].is_reached
 
 
@@ -152,10 +154,10 @@ async def test_a_screen_left_since_the_meeting_takes_no_notes_until_it_is_opened
     await world.says(ORGANISER, "Коллеги, напоминаю о взносах")
     await open_item(world, meeting)
     await world.says(ORGANISER, ru("menu-meetings"), "спасибо")
-    assert await list_spoken(world, meeting) == ["", "", ""]
+    assert await list_remarks(world, meeting) == ["", "", ""]
     await open_item(world, meeting)
     await world.says(ORGANISER, "Выступил Ким")
-    assert await list_spoken(world, meeting) == ["Выступил Ким", "", ""]
+    assert await list_remarks(world, meeting) == ["Выступил Ким", "", ""]
 
 
 async def test_an_abandoned_motion_does_not_take_the_next_note(world, meeting):
@@ -163,19 +165,19 @@ async def test_an_abandoned_motion_does_not_take_the_next_note(world, meeting):
     await send_callback(world, ORGANISER, GoToItem(2, 1))
     await world.says(ORGANISER, "Петров просит перерыв")
     assert await world.rows("SELECT id FROM ballots") == []
-    assert await list_spoken(world, meeting) == ["", "Петров просит перерыв", ""]
+    assert await list_remarks(world, meeting) == ["", "Петров просит перерыв", ""]
 
 
 async def test_on_the_web_any_button_saves_the_note_under_the_item_of_its_page(world, meeting):
     page = await telegram_user_browser(world, ORGANISER)
     await page.opens("/agenda/1")
-    assert "Выступили Первая" in await page.submits(
+    assert "Отмечено Первая" in await page.submits(
         page.button(ru("item-note-save")), typed="Первая"
     )
     stale = page.button(ru("item-next"))
     assert "Вопрос 2 из 3" in await page.submits(stale, typed="Вторая")
     assert "уже перешло" in await page.submits(stale, typed="Третья")
-    assert await list_spoken(world, meeting) == ["Первая\nВторая\nТретья", "", ""]
+    assert await list_remarks(world, meeting) == ["Первая\nВторая\nТретья", "", ""]
     await page.submits(page.button(ru("item-next")), typed="Решили:")
     assert "Вопрос 2 из 3" in page.text
     assert "Решили:</textarea>" in page.html
@@ -214,4 +216,4 @@ async def test_a_text_typed_elsewhere_reaches_the_end_of_a_long_agenda(world):
 
     await world.presses(ORGANISER, "30")
 
-    assert (await list_spoken(world, meeting))[-1] == "Ким против"
+    assert (await list_remarks(world, meeting))[-1] == "Ким против"

@@ -24,7 +24,7 @@ from bot.features.meetings.hall.rules import (
 )
 from bot.lib.refusal import Refusal
 
-ITEM = AgendaItem(number=1, title="Budget", spoke="First")
+ITEM = AgendaItem(number=1, title="Budget", remarks="First")
 OPTIONS = tuple(Option(str(number), f"Option {number}") for number in (1, 2, 3))
 MOTION = Ballot(question="Approve")
 CHOICE = replace(MOTION, kind=BallotKind.CHOICE, options=OPTIONS)
@@ -34,7 +34,7 @@ RANKED = replace(CHOICE, kind=BallotKind.RANKING, max_marks=3)
 
 def test_a_heading_chooses_the_section_of_the_lines_after_it() -> None:
     item = rules.add_note(ITEM, "Second\nСЛУШАЛИ: Орлову\nо бюджете\nResolved:\nTo note")
-    assert (item.heard, item.spoke, item.decided) == (
+    assert (item.heard, item.remarks, item.decided) == (
         "Орлову\nо бюджете",
         "First\nSecond",
         "To note",
@@ -42,7 +42,7 @@ def test_a_heading_chooses_the_section_of_the_lines_after_it() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "spoke", "decided"),
+    ("text", "remarks", "decided"),
     [
         ("Решили доработать устав\nКим против", "Ким против", "доработать устав"),
         ("Обсудили проект. Решили: отложить\nСобраться", "Обсудили проект.", "отложить\nСобраться"),
@@ -58,23 +58,23 @@ def test_a_heading_chooses_the_section_of_the_lines_after_it() -> None:
         ("Решение принимать рано", "Решение принимать рано", ""),
     ],
 )
-def test_a_resolution_is_recognised_however_it_is_introduced(text: str, spoke: str, decided: str):
-    empty = replace(ITEM, spoke="")
-    for item in (rules.add_note(empty, text), rules.sort_notes(replace(empty, spoke=text))):
-        assert (item.spoke, item.decided) == (spoke, decided)
+def test_a_resolution_is_recognised_however_it_is_introduced(text: str, remarks: str, decided: str):
+    empty = replace(ITEM, remarks="")
+    for item in (rules.add_note(empty, text), rules.sort_notes(replace(empty, remarks=text))):
+        assert (item.remarks, item.decided) == (remarks, decided)
 
 
 def test_a_sentence_that_begins_with_heard_goes_to_the_report():
     item = rules.add_note(ITEM, "Слушали Орлову о бюджете\nКим возразил")
 
-    assert (item.heard, item.spoke) == ("Орлову о бюджете", "First\nКим возразил")
+    assert (item.heard, item.remarks) == ("Орлову о бюджете", "First\nКим возразил")
 
 
 def test_english_headings_are_those_that_the_minutes_print():
     item = rules.add_note(ITEM, "Report: Budget\nResolved: To note\nDiscussion: Too high")
 
     assert (item.heard, item.decided) == ("Budget", "To note")
-    assert item.spoke.splitlines()[-1] == "Too high"
+    assert item.spoke == "Too high"
 
 
 @pytest.mark.parametrize(
@@ -210,7 +210,7 @@ def test_impossible_totals_are_refused(ballot: Ballot, text: str, key: str) -> N
 @pytest.mark.parametrize("text", ["Договорились ждать", "We agreed to wait", "Утвердить план"])
 def test_other_words_are_a_resolution_once_their_author_says_so(text: str):
     noted = rules.add_note(ITEM, text)
-    assert noted == replace(ITEM, spoke=f"First\n{text}")
+    assert noted == replace(ITEM, remarks=f"First\n{text}")
 
     moved = rules.move_to_decided(noted, rules.notes_digest(noted), rules.notes_lengths(ITEM))
     assert moved == replace(ITEM, decided=text)
