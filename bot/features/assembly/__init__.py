@@ -18,8 +18,8 @@ Polls decide nothing, and have their own tables.
 
 Whatever changes the register or a body's list calls `members_have_changed` (`people/members.py`),
 and coming meetings and open polls follow. Once a meeting's business has begun, nobody drops off
-its roll: see `list_seats` in `operations/roll.py`. One that is written up afterwards has the members
-of its day, whom `operations/past_members.py` works out from the activity log.
+its roll: see `list_seats` in `operations/roll.py`. One that is written up afterwards has the
+members of its day, whom `operations/past_members.py` works out from the activity log.
 
 The life of a ballot
 --------------------

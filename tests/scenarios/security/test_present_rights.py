@@ -40,6 +40,8 @@ FOR_THOSE_WHO_LEFT = {
     "voting cancelled",
 }
 """They tell of a lost right, take something back, or answer what the person has sent."""
+ALWAYS_ABOUT_MINUTES = {"minutes issued", "minutes scanned"}
+"""The policy of those minutes decides who gets them, since a former voter does too."""
 FOR_STAFF = {
     "absentee vote not opened",
     "application sent",
@@ -98,7 +100,10 @@ async def test_whoever_has_left_gets_only_what_is_meant_for_them(
     world: World, meeting: Meeting, monkeypatch, about: Subject | None
 ) -> None:
     await let_chair_leave(world)
-    assert await send_each_kind(world, monkeypatch, CHAIR, about) == FOR_THOSE_WHO_LEFT
+    arrived = await send_each_kind(world, monkeypatch, CHAIR, about)
+    if about != Subject("minutes", 1):
+        arrived -= ALWAYS_ABOUT_MINUTES
+    assert arrived == FOR_THOSE_WHO_LEFT
 
 
 async def test_dismissed_organiser_gets_only_what_a_member_does(

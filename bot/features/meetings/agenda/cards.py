@@ -102,7 +102,8 @@ def current_item_part(request: Request, meeting: Meeting) -> Screen:
     open_ballots = filter_open(services.list_ballots(request, item))
     if is_runner:
         buttons = [Button(Text("item-run"), show_item).as_primary()]
-        buttons += item_buttons.list_issue_after_end(request, meeting)
+        if issue := item_buttons.issue_after_end_button(request, meeting):
+            buttons.append(issue.in_row(3))
         buttons.append(item_buttons.finish_button(meeting))
     elif open_ballots:
         to_vote = Button(Text("item-to-vote"), callbacks.ShowBallot(open_ballots[-1].id))

@@ -55,12 +55,12 @@ def _issue_button(meeting: Meeting) -> Button:
     return Button(Text("item-issue"), callbacks.IssueMinutes(meeting.id))
 
 
-def list_issue_after_end(request: Request, meeting: Meeting) -> list[Button]:
+def issue_after_end_button(request: Request, meeting: Meeting) -> Button | None:
     """Return the way to the minutes once a meeting is finished or its announced end has passed."""
     is_over = meeting.is_finished or request.now >= meeting.ends_at
     if is_over and may_issue(request, meeting):
-        return [_issue_button(meeting).in_row(1)]
-    return []
+        return _issue_button(meeting)
+    return None
 
 
 def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
@@ -77,13 +77,14 @@ def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
         primary = attendance_cards.who_came_button(state.meeting)
 
     buttons = [primary.as_primary(), onwards]  # `merge_buttons` drops a repeat
-    buttons += list_issue_after_end(request, state.meeting)
     unsettled = _list_unsettled(request, state.ballots)
     if unsettled and not isinstance(primary.callback, callbacks.NextRoundInHall):
         buttons.append(next_round_button(unsettled[-1]))
     if not state.is_current:
         buttons.append(Button(Text("item-current"), _show(state.current)))
     buttons.append(add_vote_button(item))
+    if issue := issue_after_end_button(request, state.meeting):
+        buttons.append(issue)
     return buttons
 
 
