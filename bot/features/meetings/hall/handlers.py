@@ -191,7 +191,7 @@ def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Scr
     place = typed.find_place(agenda_item, digest)
     item = typed.take_up_drafts(request, agenda_item)
     if doubtful := typed.list_undone_by_leavers(request, item).get(place):
-        blocks = [Heading(Text("typed-before-they-left")), name_leavers(request, item, doubtful)]
+        blocks = (Heading(Text("typed-before-they-left")), name_leavers(request, item, doubtful))
         yes = Text("typed-was-before")
         require_agreement(request, Confirmation(blocks, yes, is_destructive=False))
         item = typed.save_timing(request, item, place, is_before=True)
