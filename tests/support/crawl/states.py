@@ -108,6 +108,14 @@ STATES = (
         )
         for id_ in (RUNNING, FOREIGN)
     ),
+    *(
+        State(
+            [assembly.SayWhenDecided],
+            [assembly.ShowAgendaItem(first_item(id_)), "Решили: утвердить план"],
+            initial_sql=f"UPDATE seats SET is_present = 1, has_left = 1 WHERE meeting_id = {id_}",
+        )
+        for id_ in (RUNNING, FOREIGN)
+    ),
     State([NoteMessage, FillForm], [home.ShowMenu(), "Запись"]),
     State([SendAndChangeAnswer], [Role.EMAIL_MEMBER, home.ShowMenu(), "Не приду"]),
     State([EnterSelectedHands(HALL_BALLOTS[0], "for")], [SelectVoter(HALL_BALLOTS[0], NEIGHBOUR)]),

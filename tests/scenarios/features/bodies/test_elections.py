@@ -383,6 +383,8 @@ async def test_next_round_adds_its_winners_and_keeps_what_staff_changed(
 async def test_by_election_follows_a_merge_and_skips_a_winner_that_has_left(cluster: World):
     await create_body(cluster, COUNCIL, NAMES[0])
     ballot = await elect(cluster, BY_ELECTION, 2, 3)
+    meeting = await as_organiser(cluster, lambda r: r.store.meetings.get(ballot.meeting_id))
+    await assembly.mark_left(cluster, meeting, 2)
     await change_status(cluster, NAMES[1], OrganisationStatus.FORMER)
     await as_organiser(cluster, lambda r: r.store.organisations.merge(3, 4, r.now))
     await assembly.finalise(cluster, ballot)
