@@ -85,7 +85,7 @@ typed-awaits-answer = Until you answer “yes”, it is not a decision.
 typed-was-before = Yes, before they left
 typed-was-after = No, afterwards
 typed-is-no-decision = This is an understanding, not a decision
-typed-was-before-after-all = It was before they left after all
+typed-was-before-after-all = In fact it was before they left
 typed-vote-left-out = Left out of the resolution: “{ $words }”. If that is a part of it, press “Edit”.
 
 dissent-button = Add a dissent

@@ -290,7 +290,8 @@ def say_when_decided(
     if place not in list_undone_by_leavers(request, agenda_item):
         raise Refusal("typed-has-changed")
     item = save_timing(request, agenda_item, place, is_before=bool(is_before))
-    request.audit("resolution timed", meeting=item.meeting_id, is_before=is_before)
+    if item != agenda_item:
+        request.audit("resolution timed", meeting=item.meeting_id, is_before=is_before)
     request.redraw_cards(item)
     redraw_minutes(request, item.meeting_id)
     if is_before:
