@@ -218,7 +218,10 @@ reminder-news = Please reply { $by }
 reminder-late-news = Please reply: it was due on { $day }
 reminder-late = The deadline passed on { $day }.
 reminder-button = Remind them all
-record-remind = Remind
+record-remind = { $count ->
+        [1] Remind the one who has not answered
+       *[other] Remind the { $count } who have not answered
+    }
 reminder-sent = The reminder has been sent.
 reminder-not-now = They were already reminded today, or everybody has answered. You can remind once a day.
 call-list-button = Who has not answered

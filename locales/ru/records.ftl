@@ -218,7 +218,10 @@ reminder-news = Ждём ответа { $by }
 reminder-late-news = Ждём ответа: срок прошёл { $day }
 reminder-late = Срок прошёл { $day }.
 reminder-button = Напомнить всем
-record-remind = Напомнить
+record-remind = { $count ->
+        [one] Напомнить { $count } неответившему
+       *[other] Напомнить { $count } неответившим
+    }
 reminder-sent = Напоминание отправлено.
 reminder-not-now = Сегодня уже напоминали, или все ответили. Напоминать можно раз в день.
 call-list-button = Кто не ответил

@@ -103,9 +103,9 @@ class ResponseRepository(Repository):
         params = {**subject._asdict(), "organisation_id": organisation_id}
         return bool(self._sql.change("clear_entered_response", **params))
 
-    def may_remind(self, subject: Subject, *, since: datetime) -> bool:
-        """Return whether a response is missing, and staff have reminded nobody since then."""
-        return bool(self._sql.value("count_responses_to_remind", **subject._asdict(), since=since))
+    def count_to_remind(self, subject: Subject, *, since: datetime) -> int:
+        """Count the missing responses; 0 if staff have reminded anybody since then."""
+        return int(self._sql.value("count_responses_to_remind", **subject._asdict(), since=since))
 
     def mark_reminded(self, subject: Subject, at: datetime) -> None:
         self._sql.change("mark_responses_reminded", **subject._asdict(), at=at)

@@ -80,7 +80,7 @@ def card(  # noqa: PLR0913 - each is an independent option
         if is_pending and record_type.editing.move_key:
             move = callbacks.EditRecord.at(record, record_type.editing.move_key)
             label = Text.of("record-move", type=record_type.name)
-            all_buttons.insert(0, Button(label, move).as_common())
+            all_buttons.append(Button(label, move).as_common())
         edit = Button(
             Text("record-edit"),
             callbacks.EditRecord.of(record),

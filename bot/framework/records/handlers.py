@@ -94,7 +94,7 @@ routes.button(
     callbacks.RemindByHand,
     refresh=responses.show_call_list,
     authorise=_may_follow_up,
-    rests_on=_on_subject(_list_wording),
+    rests_on=_on_subject(responses.list_reminder_grounds),
 )(responses.remind_by_hand)
 
 # Files

@@ -59,6 +59,7 @@ from bot.framework.screen import (
     lines,
     screen,
 )
+from bot.framework.stamps import HarmlessEntry, list_wordings
 from bot.lib.parsing.rich_text import html_to_text_with_urls, strip_html
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
@@ -393,23 +394,41 @@ def _send_reminders(
     context.notify_each(notifications)
 
 
-def _may_remind_by_hand(request: Request, subject: Subject) -> bool:
-    """Return whether a response is missing, and no reminder by hand is dated today or later."""
+def _count_to_remind(request: Request, subject: Subject) -> int:
+    """Count the missing responses; 0 if a reminder by hand is dated today or later."""
     today = request.app.calendar.start_of_day(request.today)
-    return request.store.responses.may_remind(subject, since=today)
+    return request.store.responses.count_to_remind(subject, since=today)
 
 
 def list_remind_button(request: Request, record: Record) -> list[Button]:
-    """Return the staff's "Remind", unless it would be refused."""
-    if _may_remind_by_hand(request, Subject.of(record)):
-        return [Button(Text("record-remind"), callbacks.RemindByHand.of(record)).as_common()]
+    """Return the staff's "Remind the 9 who have not answered", unless it would be refused."""
+    if count := _count_to_remind(request, Subject.of(record)):
+        label = Text.of("record-remind", count=count)
+        return [Button(label, callbacks.RemindByHand.of(record)).as_common()]
     return []
+
+
+def list_reminder_grounds(request: Request, subject: Subject) -> list[object]:
+    """Return what "Remind" rests on, so that it reaches nobody whom its label did not count.
+
+    An answer that has come since only spares somebody the reminder, and outdates nothing.
+    """
+    responses = request.store.responses.list_for(subject)
+    asked_ids = sorted(response.organisation_id for response in responses)
+    answers = sorted(
+        (each.answered_at, each.organisation_id) for each in responses if each.answered_at
+    )
+    return [
+        *list_wordings(request, {subject.type: subject.id}),
+        asked_ids,
+        *(HarmlessEntry(organisation_id) for _at, organisation_id in answers),
+    ]
 
 
 def remind_by_hand(request: Request, callback: callbacks.RemindByHand) -> Screen:
     """Remind those who have not answered; at most once a day."""
     responses = request.store.responses.list_for(callback.subject)
-    if not _may_remind_by_hand(request, callback.subject):
+    if not _count_to_remind(request, callback.subject):
         raise Refusal("reminder-not-now")
     request.store.responses.mark_reminded(callback.subject, request.now)
     request.redraw_answers(callback.subject, ())
@@ -799,7 +818,7 @@ def call_list_screen(request: Request, record: Record) -> Screen:
         blocks.append(Callout("good", Text("call-list-empty"), text=Text("call-list-empty-hint")))
 
     buttons = []
-    if groups[_CallGroup.SILENT] and _may_remind_by_hand(request, Subject.of(record)):
+    if groups[_CallGroup.SILENT] and _count_to_remind(request, Subject.of(record)):
         remind = callbacks.RemindByHand.of(record)
         buttons.append(Button(Text("reminder-button"), remind).as_primary())
     buttons.append(Button(Text("form-back"), record_type.show(record.id)).as_back())

@@ -144,13 +144,15 @@ async def test_a_meetings_card_reminds_once_a_day_and_offers_to_cancel(cluster: 
     await call_meeting(cluster)
     await wait(cluster, days=1)
     await open_meeting(cluster)
-    assert [MOVE, ru("record-remind"), ru("meeting-cancel")] in cluster.keyboard(ORGANISER)
+    remind = ru("record-remind", count=3)
+    assert [remind] in cluster.keyboard(ORGANISER)
+    assert [MOVE, ru("meeting-cancel")] in cluster.keyboard(ORGANISER)
 
-    assert ru("reminder-sent") in await cluster.presses(ORGANISER, ru("record-remind"))
+    assert ru("reminder-sent") in await cluster.presses(ORGANISER, remind)
 
     assert cluster.screen(OTHER).startswith("Ждём ответа")
     await open_meeting(cluster)
-    assert ru("record-remind") not in cluster.labels(ORGANISER)
+    assert remind not in cluster.labels(ORGANISER)
 
 
 async def test_an_organisations_name_is_saved_with_the_answer(cluster: World) -> None:
