@@ -53,6 +53,7 @@ from bot.features.minutes.models import Content, Edition
 from bot.features.minutes.state import MinutesState, load_state
 from bot.features.minutes.watching import watch_minutes
 from bot.framework.callbacks import Callback
+from bot.framework.confirmation import Confirmation
 from bot.framework.dates import short_day
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
 from bot.framework.forms.engine import Answers
@@ -63,13 +64,14 @@ from bot.framework.i18n import Language
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise
 from bot.framework.records import access
-from bot.framework.records.editing import cancel_record
+from bot.framework.records.editing import cancel_record, describe_loss
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Attachments,
     Button,
+    Heading,
     Icon,
     LazyFile,
     Marker,
@@ -238,7 +240,19 @@ def submit_typo(request: Request, minutes: Meeting, answers: Answers) -> Screen:
     return _issue(request, meeting, answers, counters=counters, typo=f"{wrong} → {right}")
 
 
-@routes.button(CloseWithoutMinutes, permission=Permission.MANAGE, refresh=show_minutes)
+def warn_of_closing(request: Request, minutes: Meeting) -> Confirmation:
+    """Say who is told that the vote is cancelled, and which of its files are deleted."""
+    vote = access.load(request, Subject.of(minutes))
+    heading = Heading(Text("minutes-close-sure"), summary=show_question(minutes.title))
+    return Confirmation(
+        [heading, Text("minutes-close-told"), *describe_loss(request, vote)],
+        Text("task-minutes-close-button"),
+    )
+
+
+@routes.button(
+    CloseWithoutMinutes, permission=Permission.MANAGE, refresh=show_minutes, confirm=warn_of_closing
+)
 def close_without_minutes(request: Request, minutes: Meeting) -> Screen:
     """Cancel an absentee vote that decided nothing, so that it needs no minutes."""
     if not load_state(request, minutes).has_decided_nothing:

@@ -197,6 +197,8 @@ minutes-skipped = ⚠️ { $count ->
        *[other] Items { $numbers } will be minuted as not considered.
     }
 minutes-issued = The minutes are issued.
+minutes-close-sure = Close the vote without minutes?
+minutes-close-told = Everybody who was asked to vote will be told that it is cancelled, since nothing was decided.
 minutes-nothing-decided = nothing was decided, and no minutes are needed
 minutes-will-resolve = ⚠️ <b>Clause { $clause } will be recorded as adopted without a vote.</b>
 minutes-will-omit-motion = ⚠️ <b>{ $considered ->

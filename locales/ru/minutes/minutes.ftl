@@ -212,6 +212,8 @@ minutes-skipped = ⚠️ { $count ->
        *[other] Вопросы № { $numbers } будут записаны как нерассмотренные.
     }
 minutes-issued = Протокол оформлен.
+minutes-close-sure = Закрыть голосование без протокола?
+minutes-close-told = Все, кого приглашали голосовать, узнают, что оно отменено: решение не состоялось.
 minutes-nothing-decided = решение не состоялось, протокол не оформляется
 minutes-will-resolve = ⚠️ <b>Пункт { $clause } будет записан как принятый без голосования.</b>
 minutes-will-omit-motion = ⚠️ <b>{ $considered ->

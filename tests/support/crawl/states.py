@@ -55,6 +55,7 @@ _ADD_ORGANISATION = (
 _MERGE = people.MergeOrganisations(LEFT, DELETED + 1)
 """The other organisations are on the rolls of open ballots."""
 _CLOSE_MEETINGS = "UPDATE meetings SET closed_at = starts_at WHERE closed_at IS NULL"
+_DECIDE_NOTHING = f"UPDATE ballots SET cancel_reason = 'Ошибка' WHERE meeting_id = {PHONED_VOTE}"
 _REMOTE_VOTES = [
     assembly.CastVote(id_, 0, 0, "for") for id_ in (REMOTE_BALLOT, REMOTE_SECRET_BALLOT)
 ]
@@ -145,10 +146,8 @@ STATES = (
             assembly.ShowMinutes(PHONED_VOTE),
         ],
     ),
-    State(
-        [CloseWithoutMinutes(PHONED_VOTE)],
-        sql=f"UPDATE ballots SET cancel_reason = 'Ошибка' WHERE meeting_id = {PHONED_VOTE}",
-    ),
+    State([CloseWithoutMinutes(PHONED_VOTE)], sql=_DECIDE_NOTHING),
+    State([Confirm], [CloseWithoutMinutes(PHONED_VOTE)], initial_sql=_DECIDE_NOTHING),
     State([CloseEarly(OPEN_VOTE)], _ALL_VOTE),
     State([Confirm], [*_ALL_VOTE, CloseEarly(OPEN_VOTE)]),
     # Messages and forms

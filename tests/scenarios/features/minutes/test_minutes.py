@@ -566,7 +566,7 @@ async def test_phoned_votes_wait_for_signed_minutes(world: World):
 
 
 @pytest.mark.parametrize("voters", [0, 2])
-async def test_absentee_vote_that_decided_nothing_is_closed_in_one_press(world: World, voters: int):
+async def test_absentee_vote_that_decided_nothing_needs_no_minutes(world: World, voters: int):
     await samples.add_members(world)
     vote = await steps.add_meeting(world, is_remote=True)
     ballot = await steps.add_ballot(world, vote)
@@ -575,9 +575,9 @@ async def test_absentee_vote_that_decided_nothing_is_closed_in_one_press(world: 
     await world.settle()
 
     assert "оформить протокол" not in await world.says(ORGANISER, "/desk")
-    assert "решение не состоялось" in await world.presses(
-        ORGANISER, ru("task-minutes-close-button")
-    )
+    close = ru("task-minutes-close-button")
+    assert ru("minutes-close-told") in await world.presses(ORGANISER, close)
+    assert "решение не состоялось" in await world.presses(ORGANISER, close)
     assert "протокол" not in await world.says(ORGANISER, "/desk")
     assert "подписи" not in await world.says(MEMBER, "/ballots")
     assert (await steps.load_ballot(world, ballot.id)).final_at is None
