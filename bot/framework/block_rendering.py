@@ -249,7 +249,7 @@ class BlockRenderer:
     def _cell_style(self, value: Value) -> Style:
         if not isinstance(value, Choice):
             return _style(value)
-        style = _style(value.text)
+        style = _style(value.text)._replace(field_hint=self.plain_text(value.hint))
         if value.date_button:
             options = self.buttons([value.date_button])
             return style._replace(options=options, field_date=str(value.day))
@@ -258,7 +258,6 @@ class BlockRenderer:
                 field_target=self.encode(value.field.target),
                 field_label=self.plain_text(value.field.label),
                 field_text=value.field.text,
-                field_hint=self.plain_text(value.field.hint),
             )
         return style._replace(options=self.buttons(value.options), anchor=value.anchor)
 

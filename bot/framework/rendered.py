@@ -68,6 +68,7 @@ class Style(NamedTuple):
     anchor: str = ""
     """See `Choice.anchor`."""
     field_hint: str = ""
+    """See `Choice.hint`."""
 
 
 class RenderedLead(NamedTuple):

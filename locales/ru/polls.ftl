@@ -197,7 +197,7 @@ poll-how-to-enter = Чтобы внести ответ за организаци
 poll-enter = Внести ответ
 poll-correct-entry = Исправить ответ
 
-poll-close = Закрыть и разослать итог
+poll-close = Закрыть и разослать итог всем
 poll-close-without-totals = Закрыть без итога
 poll-close-sure = Закрыть опрос?
 poll-cannot-reopen = Он анонимный, поэтому открыть его снова будет нельзя.

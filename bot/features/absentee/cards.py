@@ -99,7 +99,7 @@ def _list_staff_buttons(request: Request, vote: AbsenteeVote) -> list[Button]:
     if vote.stage(request.now) is MeetingStage.BEFORE:
         if not any(ballots.must_be_edited(request, ballot) for ballot in vote.ballots):
             send_now = SendNow(vote.id)
-            buttons.append(Button(Text("send-now"), send_now).as_primary())
+            buttons.append(Button(Text("absentee-send-now"), send_now).as_primary())
         if len(vote.ballots) < forms.MAX_QUESTIONS:
             buttons.append(
                 Button(

@@ -107,6 +107,8 @@ def _choices_part(
     buttons = reading_row(request, meeting, ballot)
     if voter.is_entered:
         blocks.append(Text("ballot-entering"))
+        if meeting.is_remote and meeting.closed_at:
+            blocks.append(Text("ballot-result-resent"))
     if (voter.is_entered or len(request.list_acting_ids()) > 1) and (marks or not voter.has_voted):
         blocks.append(ChatOnly(Closing(Text.of("ballot-vote-of", name=voter.name))))
 

@@ -168,10 +168,13 @@ def _with_choices(row: Row, item: ActionItem, owner_labels: Mapping[int, Text]) 
     day: Value = row.details[0]
     if item.state is not State.CANCELLED:
         is_told = item.awaits_report and not (item.is_for_staff or item.is_for_observer)
-        label = Text("record-move-and-tell") if is_told else Text("record-save")
+        label = Text("record-save")
+        if is_told:
+            label = Text("action-tell-all" if item.is_for_everybody else "record-move-and-tell")
         save = Button(label, callbacks.SetDue(item.id, ""))
         day = Choice(day, (), date_button=save, day=item.day)
-    owner = Choice(row.details[1], _owner_buttons(item, owner_labels))
+    told = Text("action-all-told" if item.is_for_everybody else "action-owners-told")
+    owner = Choice(row.details[1], _owner_buttons(item, owner_labels), hint=told)
     status = Choice(row.status, views.state_buttons(item, callbacks.Place.TABLE))
     return replace(row, details=[day, owner], status=status)
 

@@ -27,6 +27,8 @@ LONG_CLOSED_AFTER = timedelta(days=365)
 MIN_WARNING = timedelta(days=3)
 """The least warning of a milestone that is worth waiting for until after the days off."""
 
+_ENDED_STAGES = {ActionItemStage.REPORTED, ActionItemStage.DONE, ActionItemStage.CANCELLED}
+
 ASSEMBLY_CODE = "assembly"
 LEGAL_FORM_CODE = "legal_form"
 REGISTRATION_CODE = "registration"
@@ -292,17 +294,25 @@ def find_event(item: ActionItem, today: date) -> Event | None:
         return None
     if not item.is_open:
         return None if stage is notified_stage else Event(stage)
-    if notified_stage in {
-        ActionItemStage.REPORTED,
-        ActionItemStage.DONE,
-        ActionItemStage.CANCELLED,
-    }:
+    if notified_stage in _ENDED_STAGES:
         return Event.REOPENED
     if item.due != item.notified_due and stage is not ActionItemStage.OVERDUE:
         return Event.MOVED
     if item.is_milestone and stage is not notified_stage and stage is not ActionItemStage.PLANNED:
         return Event(stage)  # it is now due soon, or overdue
     return None
+
+
+def is_reopening_told_to_all(item: ActionItem) -> bool:
+    """Return whether all participants would hear that a closed or reported item is open again.
+
+    They would not if they have yet to hear that it was closed, or if it only records the past.
+    """
+    if item.is_backdated:
+        return False
+    if item.is_for_everybody:
+        return item.notified_stage in _ENDED_STAGES
+    return item.is_milestone and item.notified_stage is ActionItemStage.DONE
 
 
 def find_public_event(item: ActionItem, today: date) -> Event | None:

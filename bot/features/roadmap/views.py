@@ -176,12 +176,16 @@ def item_table(request: Request, items: Sequence[ActionItem]) -> Table[ActionIte
 def state_buttons(item: ActionItem, place: callbacks.Place) -> list[Button]:
     """Return the buttons with which staff close the item, or return it to its owner.
 
-    Closing a milestone asks for its result and its day.
+    Closing a milestone asks for its result and its day. A label says if many will be told.
     """
     close = Button(Text("action-done"), callbacks.SetDone(item.id, 1, place))
     if item.is_milestone:
         close = replace(close, callback=callbacks.MarkReached(item.id))
+    elif item.is_for_everybody and item.awaits_report:
+        close = replace(close, label=Text("action-done-and-tell"))
     reopen = Button(Text("action-reopen"), callbacks.SetDone(item.id, 0, place))
+    if rules.is_reopening_told_to_all(item):
+        reopen = replace(reopen, label=Text("action-reopen-and-tell"))
     if not item.is_open:
         return [reopen]
     if item.is_reported:

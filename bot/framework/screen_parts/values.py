@@ -141,8 +141,6 @@ class ChoiceField:
     label: Value
     text: str = ""
     """What the field opens with."""
-    hint: Value = ""
-    """A line under the field."""
 
 
 @dataclass(frozen=True)
@@ -165,6 +163,8 @@ class Choice:
 
     In a table, a cell that has one gets its field and options only when it is opened.
     """
+    hint: Value = ""
+    """A line under the field or above the options, such as who will be told of a change."""
 
 
 Value = (

@@ -312,7 +312,7 @@ class AssemblyScript:
         await self._press("absentee-add-question", "ballot-kind-choice")
         await self._say("\n".join(self._content.absentee_ranking))
         await self._press("label-ballot_kind", "ballot-kind-ranking")
-        await self._press("form-send-absentee_question", "send-now")
+        await self._press("form-send-absentee_question", "absentee-send-now")
         motion, ranking = await self._list_ballots(await self._find_latest_meeting_id())
         await self._cast_votes(motion, MOTION_VOTES)
         await self._cast_votes(ranking, RANKINGS)

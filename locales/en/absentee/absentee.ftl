@@ -108,6 +108,7 @@ absentee-left-out = { $names } { $count ->
     } not vote. Reason: { $reason }
 absentee-is-over = Voting has closed
 absentee-my-vote = My votes
+absentee-send-now = Send now to all voters
 absentee-add-question = Add a question
 absentee-is-sent = This vote has already been sent or cancelled. For another question, start a new ballot.
 absentee-not-opened-title = The ballot was not sent: “{ $title }”

@@ -218,6 +218,7 @@ ballot-vote-now = Your organisation’s vote is now <b>“{ $choice }”</b>.
 ballot-enter-vote = Enter a vote
 ballot-correct-entry = Correct a vote
 ballot-entering = You are entering a vote for the organisation. It will be marked, and they will be told.
+ballot-result-resent = If entering or removing this vote changes the result, everybody who got the result will be sent the new one.
 ballot-take-back = Remove the entered vote
 ballot-taken-back = The vote entered for { $name } is removed.
 ballot-entered-title = Your vote was entered

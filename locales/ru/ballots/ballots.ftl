@@ -226,6 +226,7 @@ ballot-vote-now = Теперь голос организации — <b>«{ $cho
 ballot-enter-vote = Внести голос
 ballot-correct-entry = Исправить голос
 ballot-entering = Вы вносите голос за организацию. Он будет помечен, и она об этом узнает.
+ballot-result-resent = Если из-за внесённого или убранного голоса итог изменится, новый итог получат все, кому пришёл прежний.
 ballot-take-back = Убрать внесённый голос
 ballot-taken-back = { $name }: внесённый голос убран.
 ballot-entered-title = Внесён ваш голос

@@ -145,13 +145,14 @@ def cell_choice(
 
     edit = EditCell(*shown.key(organisation.id), Origin.PAGE)
     field = None
+    hint: Value = ""
     if column.kind is not ColumnKind.YES_NO:
         label = Text.of("cell-field", column=column.name, organisation=organisation.name)
         field = ChoiceField(edit, label, to_typed(value, language))
         if organisation.id in shown.asked_ids:
-            field = replace(field, hint=Text("cell-seen-hint"))
+            hint = Text("cell-seen-hint")
     anchor = f"value{column.id}-{organisation.id}"
-    return Choice(text, value_buttons(column, value, edit), field=field, anchor=anchor)
+    return Choice(text, value_buttons(column, value, edit), field=field, anchor=anchor, hint=hint)
 
 
 @cache
