@@ -192,7 +192,7 @@ poll-how-to-enter = To enter an organisation’s answer, choose it in the list.
 poll-enter = Enter an answer
 poll-correct-entry = Correct the answer
 
-poll-close = Close and send the outcome to all
+poll-close = Close and tell everybody
 poll-close-without-totals = Close without totals
 poll-close-sure = Close the poll?
 poll-cannot-reopen = It is anonymous, so it cannot be opened again.

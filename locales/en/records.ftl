@@ -219,8 +219,8 @@ reminder-late-news = Please reply: it was due on { $day }
 reminder-late = The deadline passed on { $day }.
 reminder-button = Remind them all
 record-remind = { $count ->
-        [1] Remind the one who has not answered
-       *[other] Remind the { $count } who have not answered
+        [1] Remind the one yet to answer
+       *[other] Remind the { $count } yet to answer
     }
 reminder-sent = The reminder has been sent.
 reminder-not-now = They were already reminded today, or everybody has answered. You can remind once a day.

@@ -401,7 +401,7 @@ def _count_to_remind(request: Request, subject: Subject) -> int:
 
 
 def list_remind_button(request: Request, record: Record) -> list[Button]:
-    """Return the staff's "Remind the 9 who have not answered", unless it would be refused."""
+    """Return the staff's "Remind the 9 yet to answer", unless it would be refused."""
     if count := _count_to_remind(request, Subject.of(record)):
         label = Text.of("record-remind", count=count)
         return [Button(label, callbacks.RemindByHand.of(record)).as_common()]

@@ -110,7 +110,7 @@ absentee-left-out = { $count ->
     } { $names }. Причина: { $reason }
 absentee-is-over = Голосование завершено
 absentee-my-vote = Мои голоса
-absentee-send-now = Отправить сейчас всем голосующим
+absentee-send-now = Отправить сейчас голосующим
 absentee-add-question = Добавить вопрос
 absentee-is-sent = Голосование уже разослано или отменено. Для нового вопроса создайте новое голосование.
 absentee-not-opened-title = Голосование не разослано: «{ $title }»
