@@ -97,6 +97,7 @@ action-done-and-tell = Mark it done and tell all
 action-marked = <b>✓ Done on { $day }</b>
 action-reminder-news = Reminder: please report { $by }
 action-reopen = Reopen
+action-reopen-sure = Reopen the milestone?
 action-reopen-and-tell = Reopen and tell everybody
 action-is-yours = You are responsible for this
 action-is-reported = It has been reported as done

@@ -98,6 +98,7 @@ action-done-and-tell = Отметить и сообщить всем
 action-marked = <b>✓ Выполнено { $day } года</b>
 action-reminder-news = Напоминаем: ждём отчёта { $by }
 action-reopen = Вернуть в работу
+action-reopen-sure = Вернуть пункт в работу?
 action-reopen-and-tell = Вернуть в работу, сообщив всем
 action-is-yours = За это отвечаете вы
 action-is-reported = Ответственный сообщил о выполнении

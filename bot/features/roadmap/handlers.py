@@ -33,6 +33,7 @@ from bot.features.roadmap.lateness import stage_on_paper
 from bot.features.roadmap.models import ActionItem, ActionItemStage, Milestone, Report, State
 from bot.features.roadmap.rows import read_rows
 from bot.framework.acting import Acting, ActingFor
+from bot.framework.confirmation import Confirmation
 from bot.framework.dates import local_day, short_day
 from bot.framework.feature import CommandPlace, Feature, MenuSection
 from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, ParseContext
@@ -432,7 +433,19 @@ def show_place(request: Request, action_item: ActionItem, place: Place) -> Scree
     return show_action_item(request, action_item)
 
 
-@routes.button(callbacks.SetDone, refresh=show_place)
+def _confirm_reopening(
+    _request: Request, action_item: ActionItem, enabled: int
+) -> Confirmation | None:
+    """Ask first if a milestone was reached with a result, which reopening deletes."""
+    if enabled or not action_item.achieved_result:
+        return None
+    [reopen] = views.state_buttons(action_item, Place.CARD)
+    heading = Heading(Text("action-reopen-sure"), summary=action_item.text)
+    result = Text.of("news-result", result=action_item.achieved_result)
+    return Confirmation([heading, Text.of("record-edit-drops", answers=result)], reopen.label)
+
+
+@routes.button(callbacks.SetDone, refresh=show_place, confirm=_confirm_reopening)
 def set_done(request: Request, action_item: ActionItem, enabled: int, place: Place) -> Screen:
     if not action_item.published_on:
         raise Refusal("button-expired")

@@ -10,7 +10,7 @@ import pytest
 from bot.features.assembly.callbacks import ShowBallot
 from bot.features.ballots.callbacks import EnterVote
 from bot.features.roadmap.callbacks import ShowActionItem
-from tests.support.labels import en, ru, ru_prefix
+from tests.support.labels import en, has_text, ru, ru_prefix
 from tests.support.samples import minutes as samples
 from tests.support.steps import assembly
 from tests.support.steps.announcements import ANNA, BORIS, set_up_audience
@@ -143,3 +143,19 @@ async def test_a_milestone_says_who_hears_of_a_new_owner_and_of_its_reopening(wo
     assert ru("action-reopen") in await world.all_labels(ORGANISER)  # nobody has heard yet
     await wait(world, minutes=11)
     assert ru("action-reopen-and-tell") in await world.all_labels(ORGANISER)
+
+
+async def test_reopening_a_milestone_first_quotes_the_result_that_it_deletes(world: World):
+    await add_voters(world, 2, 3)
+    await add_item(world, "Каталог", OWNER_NAME, "20.04.2026", ru("phase-development"))
+    await world.presses(ORGANISER, ru("action-done"))
+    await world.says(ORGANISER, "Издано 500 экземпляров")
+    await world.presses(ORGANISER, ru("action-today"), ru("form-send-milestone_result"))
+
+    question = await world.presses(ORGANISER, ru("action-reopen"))
+
+    assert has_text(question, "record-edit-drops", answers=...)
+    assert "Издано 500 экземпляров" in question
+    assert await world.rows("SELECT state FROM action_items") == [("done",)]
+    await world.presses(ORGANISER, ru("action-reopen"))
+    assert await world.rows("SELECT state FROM action_items") == [("open",)]

@@ -67,8 +67,8 @@ async def test_closing_and_reopening_is_told_to_those_who_have_not_reported(clus
     await add_item(cluster, "Прислать данные", EVERYBODY, "20.04.2026")
     await send_report(cluster, OWNER)
     for label, heading in (
-        (ru("action-done"), "Поручение закрыто, отчёт больше не нужен"),
-        (ru("action-reopen"), "Поручение возвращено в работу"),
+        (ru("action-done-and-tell"), "Поручение закрыто, отчёт больше не нужен"),
+        (ru("action-reopen-and-tell"), "Поручение возвращено в работу"),
     ):
         await cluster.presses(ORGANISER, label)
         reported, [silent] = await list_messages_of_days(cluster, 1, OWNER, OTHER)
