@@ -68,3 +68,7 @@ KNOWN_GAPS = {
 
 UNCHECKED = ("AddLeftOutRow", "AnswerAboutColumn", "AnswerAboutOrganisation", "DismissImportTask")
 """These change no record in the crawl of cards."""
+UNANNOUNCED_DELETION = dict.fromkeys(
+    ("form import import_source", "ConfirmImport", "DiscardImport"),
+    "An uploaded list is no record's file. It is kept only until it is imported or given up.",
+)

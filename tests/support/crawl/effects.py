@@ -62,14 +62,25 @@ def list_deleted_files(changes: Sequence[Change]) -> list[Row]:
 
 
 def list_cleared_texts(changes: Sequence[Change]) -> dict[str, str]:
-    """Return the old value of each text that was emptied in a row that stays, by "table.column"."""
+    """Return the old value of each text that was emptied in a row that stays, by "table.column".
+
+    A text that has only moved is left out, such as a note that has become a ballot's question.
+    """
+    new_texts = []
+    for change in changes:
+        if change.is_added and change.table not in _NOT_ANSWERS:
+            new_texts += [str(value).casefold() for value in change.row.values()]
     cleared = {}
     for table in {change.table for change in changes} - _NOT_ANSWERS:
         for old, new in _pair_rows(changes, table):
             for column, value in (old or {}).items():
                 if new and isinstance(value, str) and value and new[column] in {"", None}:
                     cleared[f"{table}.{column}"] = value
-    return cleared
+    return {
+        column: text
+        for column, text in cleared.items()
+        if not any(text.casefold() in new.splitlines() for new in new_texts)
+    }
 
 
 def _pair_rows(changes: Sequence[Change], table: str) -> Iterator[tuple[Row | None, Row | None]]:

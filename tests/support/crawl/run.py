@@ -10,6 +10,7 @@ A plug-in's `tests/plugins/NAME/crawl.py` may define these names, by the module 
 * chat.py: `SEARCH_BUTTONS`, which search for the text that was just typed.
 * growth.py: `UNCOPIED_TABLES`, which do not grow with the register, and `ORGANISATION_COLUMNS`.
 * ../true_buttons.py: `TICKS` and `KNOWN_GAPS`, which join the tables of those names.
+* surprises.py: `UNANNOUNCED_DELETION`, the inputs that may delete a file without saying so.
 * email_links.py: `OPEN_TO_LINKS`, the routes that accept an emailed link;
   `add_linked_records(world)`, and the `LINKED_TITLES` that their pages must show.
 

@@ -12,27 +12,35 @@ from typing import NamedTuple
 
 from tests.support.crawl.effects import Effects, list_cleared_texts, list_deleted_files
 from tests.support.crawl.walk import Step
+from tests.support.plugins import collect_entries
 
 MANY = 3
 
-_WHOM = r"\b(все[мх]?|участник\w*|\d+)\b"
-"""All, participants, or a number."""
+_WHOM = r"\b(все[мх]?|участник\w*|голосующим|\d+)\b"
+"""All, participants, voters, or a number."""
 _LABEL_SAYS_WHOM = re.compile(
-    rf"(напомнить|сообщить|отправить|разослать|поприветствовать).*{_WHOM}", re.IGNORECASE
+    rf"(напомнить|сообщи(ть|в)|отправить|разослать|поприветствовать).*{_WHOM}", re.IGNORECASE
 )
 """Remind, tell, send, send out or welcome; and then whom."""
 _SENTENCE_SAYS_WHOM = re.compile(
     rf"{_WHOM}[^.\n]* (получат|узнают)\b|\b(получат|узнают) [^.\n]*{_WHOM}", re.IGNORECASE
 )
 """Who will get it, or will hear."""
-_LABEL_SAYS_CLEARS = re.compile("удалить|очистить|убрать|отозвать", re.IGNORECASE)
-"""Delete, clear, remove or withdraw."""
+_LABEL_SAYS_CLEARS = re.compile("удалить|очистить|убрать|отменить", re.IGNORECASE)
+"""Delete, clear, remove or undo."""
 
 UNANNOUNCED_SENDING = {
     "PutToVote": "Opening a hall vote gains no press (rule 10). Its label is “To the phones”.",
     "SendAnnouncementNow": "“Send now” says that it sends, and the card names the recipients.",
 }
 """The buttons that may write to many without the usual words, and why."""
+OWN_CLEARING = {
+    ("AnswerPoll", "poll_answers.marks"): "The press takes off the tick that it shows.",
+    ("SetDone", "action_items.done_on"): "An item that is reopened was not done on any day.",
+}
+"""What a button clears by its very meaning, as (button, column), and why."""
+UNANNOUNCED_DELETION = collect_entries("crawl", "UNANNOUNCED_DELETION")
+"""The inputs that may delete a file without saying so, and why."""
 PROMPT_TEXTS = {
     "text under ShowAgendaItem": "A running item's notes are unaffected (rule 6).",
 }
@@ -67,12 +75,14 @@ def find_surprises(step: Step, effects: Effects, actor_id: int) -> Iterator[Surp
     if not _says_whom(step) and effects.count_organisations_told(step.changes, actor_id) >= MANY:
         yield Surprise(name, Harm.SENDS, place)
     for file in list_deleted_files(step.changes):
-        if file["reference"] not in step.input.removed_files:
+        if not (file["reference"] in step.input.removed_files or name in UNANNOUNCED_DELETION):
             yield Surprise(name, Harm.DELETES, f"{file['name']}, by {place}")
     cleared = list_cleared_texts(step.changes)
     is_asked_for = len(cleared) == 1 and _LABEL_SAYS_CLEARS.search(step.input.label)
     for column, old_value in cleared.items():
-        if not (is_asked_for or old_value in step.input.own_answer):
+        if not (
+            is_asked_for or old_value in step.input.own_answer or (name, column) in OWN_CLEARING
+        ):
             yield Surprise(name, Harm.CLEARS, f"{column}, by {place}")
 
 

@@ -15,7 +15,6 @@ from datetime import timedelta
 from itertools import chain, count
 from unittest.mock import patch
 
-from bot.features.home.callbacks import ShowTasks
 from bot.framework.callbacks import Callback, read_stamp
 from bot.framework.confirmation import Confirm
 from bot.framework.feature import Route
@@ -24,8 +23,9 @@ from bot.framework.forms import engine, fields, pickers, services
 from bot.framework.forms.engine import Draft, Form, Question
 from bot.framework.i18n import html_to_plain_text, restore_links
 from bot.framework.policies import authorise_callback
-from bot.framework.rendered import RenderedButton, RenderedScreen
+from bot.framework.rendered import RenderedButton, RenderedScreen, Style
 from bot.framework.request import Request
+from bot.framework.stamps import encode_stamped
 from bot.lib.refusal import Refusal
 from bot.runtime.inbound.events import (
     ButtonPress,
@@ -67,12 +67,14 @@ class Input:
     """That of the button, with the hint that stands beside it."""
     callback: Callback | None = None
     own_answer: str = ""
-    """The present answer to the question that it answers."""
+    """What she herself replaces: the answers to this question and to those that she has emptied."""
+    is_red: bool = False
+    """Whether it is the red button that answers "Are you sure?"."""
 
     @property
     def is_agreement(self) -> bool:
         """Whether it is the button of a review or of a confirmation."""
-        return isinstance(self.callback, (Confirm, *_SUBMIT_BUTTONS))
+        return self.is_red or isinstance(self.callback, (Confirm, *_SUBMIT_BUTTONS))
 
     @property
     def removed_files(self) -> Sequence[str]:
@@ -136,18 +138,36 @@ class Walk(ChatCrawler):
                 for callback in self._generator.for_objects(route.trigger, self._role):
                     yield from self._start_at(callback)
 
+    def walk_forms(self, routes: Sequence[Route]) -> Iterator[Step]:
+        """Start from each form that these buttons open, whether or not a page has offered it."""
+        for route in routes:
+            if route.is_read_only or isinstance(route.trigger, str):
+                continue
+            if issubclass(route.trigger, forms.StepCallback | Confirm):
+                continue
+            for callback in self._generator.for_objects(route.trigger, self._role):
+                with suppress(Refusal), self._rolled_back():
+                    authorise_callback(self._request(), callback)
+                    data = encode_stamped(self._request(), callback)
+                    opening = Input("forged", ButtonPress(data, ""))
+                    after, _steps = self._give(_Screen("", RenderedScreen("")), opening)
+                    if after and after.draft:
+                        yield from self._explore_form(after)
+
     def walk_notices(self) -> Iterator[Step]:
         """Start from each message that the person has been sent."""
-        query = "SELECT kind, body FROM outbox WHERE person_id = ? AND state = 'sent' AND body <> ''"
+        query = (
+            "SELECT kind, body FROM outbox WHERE person_id = ? AND state = 'sent' AND body <> ''"
+        )
         for kind, body in self._cluster.copy.execute(query, [self._person_id]).fetchall():
             yield from self._explore(_Screen(kind, RenderedScreen.from_json(body)), ())
 
     def walk_states(self, states: Sequence[State]) -> Iterator[Step]:
-        """Start, in each temporary state, from "My tasks" and from the pages of its buttons."""
+        """Start from the pages to which the buttons of each temporary state belong."""
         for number, state in enumerate(states):
             with self.enter(state) as buttons:
-                for button in [ShowTasks(), *buttons]:
-                    if isinstance(button, Callback):
+                for button in buttons:
+                    if isinstance(button, Callback) and not isinstance(button, forms.StepCallback):
                         yield from self._start_at(button, (f"state {number}",))
 
     def _start_at(self, callback: Callback, acts: tuple[str, ...] = ()) -> Iterator[Step]:
@@ -161,7 +181,7 @@ class Walk(ChatCrawler):
             reply = self._cluster.dispatcher._build_reply(request, page, None)
             if page.text_input and not self._is_on_website:
                 target = self._codec.encode(page.text_input.target)
-                self._store.drafts.set_text_target(self._person_id, target)
+                self._store.drafts.set_text_target(self._person_id, target, self._now)
             self._take_changes()
             yield from self._explore(self._to_screen(reply, type(callback).__name__), acts)
 
@@ -193,10 +213,8 @@ class Walk(ChatCrawler):
         announced as depends on the page, and what it does depends on the record.
         """
         if not isinstance(each.event, ButtonPress):
-            return [each.name, each.event]
+            return [each.name, each.event, acts[-1:] or screen.rendered.title]
         route = self._app.routes[type(each.callback)]
-        if route.is_read_only:
-            return [each.name]
         values = list(vars(each.callback).values())
         options = str([value for value in values if type(value) is not int])
         options += str(getattr(each.callback, "acting_for", ""))
@@ -212,7 +230,10 @@ class Walk(ChatCrawler):
     # What a screen offers
 
     def _list_inputs(self, screen: _Screen) -> Iterator[Input]:
-        yield from self._list_buttons(screen)
+        """Yield what a screen offers, without its links: each page is a start of its own."""
+        for each in self._list_buttons(screen):
+            if not self._app.routes[type(each.callback)].is_read_only:
+                yield each
         targets = [style.field_target for style in _list_cell_styles(screen.rendered)]
         if screen.takes_text and self._is_on_website:
             targets.append(screen.rendered.source)
@@ -242,7 +263,8 @@ class Walk(ChatCrawler):
             if callback is not None and data not in seen:
                 seen.add(data)
                 label = plain_spaces(f"{button.label}\n{button.hint}".strip())
-                yield Input(self._name(callback), ButtonPress(data, ""), label, callback)
+                press = Input(self._name(callback), ButtonPress(data, ""), label, callback)
+                yield replace(press, is_red=button.is_confirmation)
 
     def _name(self, callback: Callback) -> str:
         if isinstance(callback, Confirm):
@@ -274,12 +296,14 @@ class Walk(ChatCrawler):
     def _vary_answers(self, screen: _Screen, filled: frozenset[str]) -> Iterator[Step]:
         draft = screen.draft
         form = self._load_form(draft)
-        for each in self._list_answers(screen):
+        jumps = () if self._is_on_website else self._list_jumps(draft)
+        for each in chain(self._list_answers(screen), jumps):
             is_choice = _is_choice(each, form)
             depends_on = filled if is_choice or _is_detour(each) else bool(each.own_answer)
-            if not self._is_new(each.name, _answer_kind(each), depends_on):
+            place = draft.form if _is_detour(each) else each.name
+            if not self._is_new(place, _answer_kind(each), depends_on):
                 continue
-            if isinstance(each.event, TextMessage):
+            if isinstance(each.event, TextMessage) and self._is_new("late", each.name, each.label):
                 yield from self._answer_late(screen, each)
             with self._rolled_back():
                 after, steps = self._give(screen, each)
@@ -330,11 +354,13 @@ class Walk(ChatCrawler):
         draft = screen.draft
         form = self._load_form(draft)
         name = f"form {draft.form} {draft.step}"
-        own_answer = draft.answers.get(draft.step, "")
+        present_answer = draft.answers.get(draft.step, "")
+        own_keys = [draft.step, *(key for key, answer in draft.answers.items() if answer == "")]
+        own_answer = "\n".join(draft.initial_answers.get(key, "") for key in own_keys).strip()
         question = engine.current_question(form, draft)
         buttons = [each for each in self._list_buttons(screen) if _stays_in_form(each.callback)]
         choices = [each for each in buttons if isinstance(each.callback, forms.ChooseAnswer)]
-        other_choices = [each for each in choices if each.callback.value != own_answer]
+        other_choices = [each for each in choices if each.callback.value != present_answer]
         if question is None:
             answer = self._message(_FREE_TEXTS[-1])
         elif question.input_kind is engine.InputKind.FILE:
@@ -350,8 +376,16 @@ class Walk(ChatCrawler):
             if not (each.is_agreement or each in picks[_MAX_PICKED_OPTIONS:]):
                 yield replace(each, name=name, own_answer=own_answer)
         for each in buttons:
-            if isinstance(each.callback, forms.SkipQuestion) and own_answer:
+            if isinstance(each.callback, forms.SkipQuestion) and present_answer:
                 yield Input(name, self._message(each.label), each.label, own_answer=own_answer)
+
+    def _list_jumps(self, draft: Draft) -> Iterator[Input]:
+        """Yield the way to each question, also to those on a later page of the form's answers."""
+        for question in engine.applicable_questions(self._load_form(draft), draft.answers):
+            if question.widget is not engine.Widget.SWITCH:  # that button would flip it
+                jump = forms.EditAnswer(draft.version, question.key)
+                press = ButtonPress(encode_stamped(self._request(), jump), "")
+                yield Input(f"form {draft.form}", press, callback=jump)
 
     def _list_posts(self, draft: Draft) -> Iterator[Input]:
         """Yield the form's page with one field changed or emptied."""
@@ -386,7 +420,7 @@ class Walk(ChatCrawler):
 
     def _answer_late(self, screen: _Screen, answer: Input) -> Iterator[Step]:
         """Type the answer late, forward it late, and edit a refused message into it late."""
-        if self._is_on_website or not self._is_new("late", answer.name, answer.label):
+        if self._is_on_website:
             return
         self.answered_late.add(answer.name)
         message = answer.event
@@ -403,8 +437,10 @@ class Walk(ChatCrawler):
 
     def _find_refused_text(self, screen: _Screen) -> str:
         """Return a text that the screen's question refuses, if there is one."""
-        for text in _UNFIT_TEXTS if screen.draft else ():
-            form = self._load_form(screen.draft)
+        if screen.draft is None:
+            return _UNFIT_TEXTS[0]
+        form = self._load_form(screen.draft)
+        for text in _UNFIT_TEXTS:
             try:
                 engine.apply_answer(form, screen.draft, text, now=self._request().local_now)
             except Refusal:
@@ -418,7 +454,10 @@ class Walk(ChatCrawler):
         with self._later():
             after, steps = self._give(screen, answer, lateness, message_id)
             yield from steps
-            if after and after.draft and not self._load_form(after.draft).needs_review:
+            if not (after and after.draft and screen.draft):
+                return
+            is_answered = after.draft.step != screen.draft.step  # or it was refused, or a search
+            if is_answered and not self._load_form(after.draft).needs_review:
                 yield from self._finish(after, lateness, stops_at_review=True)
 
     @contextmanager
@@ -442,7 +481,8 @@ class Walk(ChatCrawler):
         if reply is None or (reply.refused and not reply.field_errors):
             return None, steps
         self.given.add(each.name)
-        return self._to_screen(reply, each.name), steps
+        name = each.name if isinstance(each.event, ButtonPress) else screen.name
+        return self._to_screen(reply, name), steps
 
     def _dispatch(self, event: InboundEvent, message_id: int) -> Reply | None:
         update = replace(
@@ -492,7 +532,7 @@ def _is_detour(each: Input) -> bool:
     return isinstance(each.callback, forms.EditAnswer | forms.ShowAnswers | forms.ShowOptions)
 
 
-def _list_cell_styles(shown: RenderedScreen) -> list:
+def _list_cell_styles(shown: RenderedScreen) -> list[Style]:
     styles = []
     for block in shown.blocks:
         styles.append(block.style)
