@@ -80,9 +80,8 @@ def find_surprises(step: Step, effects: Effects, actor_id: int) -> Iterator[Surp
     cleared = list_cleared_texts(step.changes)
     is_asked_for = len(cleared) == 1 and _LABEL_SAYS_CLEARS.search(step.input.label)
     for column, old_value in cleared.items():
-        if not (
-            is_asked_for or old_value in step.input.own_answer or (name, column) in OWN_CLEARING
-        ):
+        is_own = old_value in step.input.own_answer or (name, column) in OWN_CLEARING
+        if not (is_asked_for or is_own):
             yield Surprise(name, Harm.CLEARS, f"{column}, by {place}")
 
 

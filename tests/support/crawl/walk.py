@@ -126,6 +126,7 @@ class Walk(ChatCrawler):
         self._codec = self._app.renderer.codec
         self._message_ids = count(10**6)
         self._tried: set[Hashable] = set()
+        self._state_number = 0
         self.given: set[str] = set()
         """The names of all inputs that were accepted."""
         self.answered_late: set[str] = set()
@@ -164,13 +165,14 @@ class Walk(ChatCrawler):
 
     def walk_states(self, states: Sequence[State]) -> Iterator[Step]:
         """Start from the pages to which the buttons of each temporary state belong."""
-        for number, state in enumerate(states):
+        for state in states:
+            self._state_number += 1
             with self.enter(state) as buttons:
                 for button in buttons:
                     if isinstance(button, Callback) and not isinstance(button, forms.StepCallback):
-                        yield from self._start_at(button, (f"state {number}",))
+                        yield from self._start_at(button)
 
-    def _start_at(self, callback: Callback, acts: tuple[str, ...] = ()) -> Iterator[Step]:
+    def _start_at(self, callback: Callback) -> Iterator[Step]:
         request = self._request()
         with self._rolled_back():
             try:
@@ -183,7 +185,7 @@ class Walk(ChatCrawler):
                 target = self._codec.encode(page.text_input.target)
                 self._store.drafts.set_text_target(self._person_id, target, self._now)
             self._take_changes()
-            yield from self._explore(self._to_screen(reply, type(callback).__name__), acts)
+            yield from self._explore(self._to_screen(reply, type(callback).__name__), ())
 
     def _explore(self, screen: _Screen, acts: tuple[str, ...]) -> Iterator[Step]:
         """Give each input of a screen that has not been tried in such a place, and go on from it.
@@ -210,7 +212,8 @@ class Walk(ChatCrawler):
         """Return what makes an input worth giving again.
 
         A button that only opens something leads to the same from any page. What one that acts is
-        announced as depends on the page, and what it does depends on the record.
+        announced as depends on the page, and what it does depends on the record and the state.
+        After another act, it is enough to give it once for each kind of act.
         """
         if not isinstance(each.event, ButtonPress):
             return [each.name, each.event, acts[-1:] or screen.rendered.title]
@@ -220,7 +223,8 @@ class Walk(ChatCrawler):
         options += str(getattr(each.callback, "acting_for", ""))
         if route.only_opens:
             return [each.name, options, *values[:1]]
-        return [each.name, options, screen.name, *(acts[-1:] or values[:1])]
+        record = (self._state_number, *values[:1])
+        return [each.name, options, screen.name, acts[-1:] or record]
 
     def _is_new(self, *key: Hashable) -> bool:
         is_new = key not in self._tried
