@@ -37,12 +37,13 @@ class Effects:
         [(next_id,)] = copy.execute("SELECT max(id) + 1 FROM outbox")
         new_ids = [new["id"] for old, new in _pair_rows(changes, "outbox") if new and not old]
         with self._cluster.rolled_back():
-            self._run_jobs({new["id"] for _, new in _pair_rows(changes, "jobs") if new})
+            self.run_jobs(changes)
             values = {"first_id": min(new_ids, default=next_id), "actor_id": actor_id}
             return len(copy.execute(_ORGANISATIONS_TOLD, values).fetchall())
 
-    def _run_jobs(self, ids: set[int]) -> None:
-        """Run those of these jobs that are due soon, and those that they schedule."""
+    def run_jobs(self, changes: Sequence[Change]) -> None:
+        """Run those of a step's jobs that are due soon, and those that they schedule."""
+        ids = {new["id"] for _, new in _pair_rows(changes, "jobs") if new}
         app = self._cluster.app.context
         now = self._cluster.clock.now()
         jobs = self._store.jobs

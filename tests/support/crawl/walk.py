@@ -39,6 +39,7 @@ from bot.runtime.inbound.reply import Reply
 from bot.sandbox.telegram.text import plain_spaces
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster, make_update
+from tests.support.crawl.effects import Effects
 from tests.support.crawl.inputs import NEEDED_ANSWERS, find_answer
 from tests.support.crawl.roles import Role
 from tests.support.crawl.steps import State
@@ -127,6 +128,7 @@ class Walk(ChatCrawler):
         self._message_ids = count(10**6)
         self._tried: set[Hashable] = set()
         self._state_number = 0
+        self._effects = Effects(cluster)
         self.given: set[str] = set()
         """The names of all inputs that were accepted."""
         self.answered_late: set[str] = set()
@@ -203,6 +205,9 @@ class Walk(ChatCrawler):
             with self._rolled_back():
                 after, steps = self._give(screen, each)
                 yield from steps
+                for step in steps:  # or its waiting news would count as that of the next act
+                    self._effects.run_jobs(step.changes)
+                    self._take_changes()
                 later_acts = (*acts, each.name) if steps else acts
                 is_question = after and any(one.is_agreement for one in self._list_buttons(after))
                 if after and len(later_acts) < _MAX_ACTS_IN_A_ROW + bool(is_question):
