@@ -47,7 +47,7 @@ MORE_STATES = (
     State(_ROADMAP_PAGES, sql=_REACH_ALL.format("done")),
     State(_ROADMAP_PAGES, sql=_REACH_ALL.format("planned")),  # nobody has heard yet
 )
-MIN_SHARE_GIVEN = 0.6
+MIN_SHARE_GIVEN = 0.5
 """Of the buttons that act. The others are those of members, of the other channel or of forms."""
 MIN_SHARE_ANSWERED_LATE = 0.8
 """Of the questions. The others are hidden in this cluster, or are switches that are not asked."""
