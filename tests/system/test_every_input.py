@@ -143,7 +143,7 @@ def test_late_text_is_found_if_nothing_counts_as_late(cluster: Cluster, monkeypa
     walk = Walk(cluster, Role.ORGANISER, is_on_website=False)
     steps = walk.walk_states([State([ShowOrganisation(OWN)])])
     found = judge(cluster, Role.ORGANISER, steps)
-    name = "form organisation_edit organisation_short_name"
+    name = "form organisation_edit organisation_address"
     assert {each.detail for each in found if each.input == name} == {"typed", "forwarded", "edited"}
 
 
