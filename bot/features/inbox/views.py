@@ -36,6 +36,7 @@ from bot.framework.screen import (
     Button,
     ButtonKind,
     Callout,
+    Closing,
     Facts,
     Heading,
     Icon,
@@ -369,7 +370,8 @@ def offer(request: Request, held: InboxItem) -> Screen:
     The offer has no page of its own, so its `PagePart`s are declared for `SendToOrganisers`. One
     with a primary button offers that in place of sending, and words the question itself. The
     first with `Options` asks its question in place of any other, whose buttons follow its own.
-    None is then blue: only the sender knows what the message is for.
+    None is then blue: only the sender knows what the message is for. A part's `Closing`, such as
+    a warning, always stays.
     """
     if warning := find_reply_warning(request, held):
         return _offer_of_reply(request, held, warning)
@@ -382,7 +384,7 @@ def offer(request: Request, held: InboxItem) -> Screen:
         buttons = [send_button(held).as_primary(), *parts.buttons]
     questions = parts.option_blocks
     if questions:
-        blocks = [questions[0]]
+        blocks = [questions[0], *(block for block in blocks if isinstance(block, Closing))]
         for question in questions[1:]:
             buttons = [*question.buttons, *buttons]
         buttons = [button.demoted() for button in buttons]

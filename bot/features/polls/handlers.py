@@ -6,6 +6,7 @@ from functools import partial
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.views import body_name
+from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.features.polls import cards, forms, rules, services, tally, views
 from bot.features.polls.callbacks import (
@@ -42,7 +43,17 @@ from bot.framework.records.editing import created
 from bot.framework.records.filing import Filing
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Heading, Icon, Marker, ReplyKind, Screen, Text
+from bot.framework.screen import (
+    Closing,
+    Heading,
+    Icon,
+    Marker,
+    ReplyKind,
+    Screen,
+    Text,
+    lines,
+    screen,
+)
 from bot.framework.stamps import HarmlessEntry
 from bot.lib.refusal import Refusal, refuse_if_cancelled
 
@@ -274,6 +285,21 @@ def describe_sending(request: Request, answers: Answers) -> Review:
 )
 def submit_poll(request: Request, answers: Answers) -> Screen:
     return created(request, POLL, services.add(request, _read_answers(request, answers)))
+
+
+@routes.part(SendToOrganisers)
+def warn_under_message(request: Request) -> Screen:
+    """Warn whoever types "No" while an anonymous poll awaits their answer."""
+    if request.actor.is_organiser:
+        return screen()
+    for response in request.store.responses.list_awaited_from(request.actor.id):
+        if response.subject.type != POLL.name:
+            continue
+        poll = POLL.get(request, response.subject.id)
+        if warning := views.warn_of_reply(poll):
+            named = Text.of("poll-awaits-answer", question=poll.question)
+            return screen(Closing(lines(named, warning)))
+    return screen()
 
 
 @routes.button(NewDatePoll, permission=Permission.MANAGE, refresh=show_polls)

@@ -41,6 +41,7 @@ from tests.support.steps.groups import connect_group, list_posts, press_in_group
 from tests.support.steps.inbox import let_staff_hear, reply_to_newest
 from tests.support.steps.incoming_email import poll_inbox
 from tests.support.steps.live_cards import advance_time
+from tests.support.steps.meetings import call_meeting
 from tests.support.steps.polls import edit_poll, send_poll, write_poll
 from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
@@ -399,6 +400,15 @@ async def test_reply_in_words_goes_only_after_a_warning(cluster: EmailWorld):
     assert ru("poll-reply-is-by-name") in await reply_to_newest(cluster, SILENT, "Нет, совсем")
     assert "Нет, совсем" not in await let_staff_hear(cluster)
     assert "Ваш ответ: Нет" in await cluster.presses(SILENT, "Нет")
+
+
+async def test_a_plain_message_gets_the_warning_while_the_answer_is_awaited(cluster: EmailWorld):
+    await call_meeting(cluster)
+    await cluster.presses(SILENT, ru("rsvp-coming"))  # so the offer also mentions the meeting
+    await send_poll(cluster, "Вы довольны?\nДа\nНет", is_anonymous=True)
+    offer = await cluster.says(SILENT, "Нет")
+    assert "Вы довольны" in offer
+    assert ru("poll-reply-is-by-name") in offer
 
 
 async def test_email_warns_against_a_reply_and_so_does_the_receipt(
