@@ -144,7 +144,11 @@ def test_late_text_is_found_if_nothing_counts_as_late(cluster: Cluster, monkeypa
     steps = walk.walk_states([State([ShowOrganisation(OWN)])])
     found = judge(cluster, Role.ORGANISER, steps)
     name = "form organisation_edit organisation_address"
-    assert {each.detail for each in found if each.input == name} == {"typed", "forwarded", "edited"}
+    assert {each.detail for each in found if each.input == name} == {
+        "typed",
+        "forwarded",
+        "edited",
+    }, found
 
 
 @pytest.mark.parametrize("is_on_website", [False, True])

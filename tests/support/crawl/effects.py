@@ -16,6 +16,8 @@ from tests.support.crawl.visits import Change
 _SOON = timedelta(hours=1)
 """A job that is due by then, such as a gathered correction, is part of the input's effect."""
 _NOT_ANSWERS = {"changes", "files", "jobs", "journal", "outbox"}
+_DERIVED_COLUMNS = {"agenda_items.roll_versions", "people.full_name"}
+"""They only accompany another value, a resolution or a name, and change with it."""
 _ORGANISATIONS_TOLD = """
     SELECT DISTINCT l.organisation_id FROM outbox o JOIN listings l ON l.person_id = o.person_id
     WHERE o.id >= :first_id AND o.replaces_message_id IS NULL
@@ -80,7 +82,8 @@ def list_cleared_texts(changes: Sequence[Change]) -> dict[str, str]:
     return {
         column: text
         for column, text in cleared.items()
-        if not any(text.casefold() in new.splitlines() for new in new_texts)
+        if column not in _DERIVED_COLUMNS
+        and not any(text.casefold() in new.splitlines() for new in new_texts)
     }
 
 

@@ -35,8 +35,6 @@ UNANNOUNCED_SENDING = {
 }
 """The buttons that may write to many without the usual words, and why."""
 OWN_CLEARING = {
-    ("AcceptApplication", "people.full_name"): "The name that was shown replaces the earlier one.",
-    ("TakeInvitation", "people.full_name"): "The name that was shown replaces the earlier one.",
     ("AnswerPoll", "poll_answers.marks"): "The press takes off the tick that it shows.",
     ("SetDone", "action_items.done_on"): "An item that is reopened was not done on any day.",
 }

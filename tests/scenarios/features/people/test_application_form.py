@@ -125,7 +125,7 @@ async def test_name_alone_is_enough_where_identifiers_are_optional(world: World)
 async def test_applicant_without_a_required_inn_is_told_what_to_do(world: World) -> None:
     await register_organisers(world)
     await fill_application_until(world, "inn")
-    assert "нажмите «Отмена» и напишите организаторам" in await world.says(APPLICANT, "ИНН нет")
+    assert "отмените заявку и напишите организаторам" in await world.says(APPLICANT, "ИНН нет")
     await world.presses(APPLICANT, ru("form-cancel"), ru("inbox-write"))
     await world.says(APPLICANT, "Мы из Казахстана")
     assert "Мы из Казахстана" in await let_staff_hear(world)
