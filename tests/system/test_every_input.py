@@ -148,7 +148,7 @@ def test_late_text_is_found_if_nothing_counts_as_late(cluster: Cluster, monkeypa
         "typed",
         "forwarded",
         "edited",
-    }, found
+    }
 
 
 @pytest.mark.parametrize("is_on_website", [False, True])

@@ -307,6 +307,8 @@ class Walk(ChatCrawler):
         form = self._load_form(draft)
         jumps = () if self._is_on_website else self._list_jumps(draft)
         for each in chain(self._list_answers(screen), jumps):
+            if _is_detour(each) and form.is_edit and draft.has_changes:
+                continue  # the review of one change would hide that another has none
             is_choice = _is_choice(each, form)
             depends_on = filled if is_choice or _is_detour(each) else bool(each.own_answer)
             place = draft.form if _is_detour(each) else each.name
