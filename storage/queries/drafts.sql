@@ -14,11 +14,13 @@ WHERE person_id = :person_id AND version = :version AND is_discarded = 0;
 
 -- name: upsert_draft!
 -- Insert or overwrite a draft. To open it, run close_open_draft first: a person can have only one open draft.
+-- If a page saves the draft that is open in the chat, it keeps its time: that tells how old the chat's question is.
 INSERT INTO drafts (person_id, form, subject, step, answers, version, initial_answers, is_open, changed_at)
 VALUES (:person_id, :form, :subject, :step, :answers, :version, :initial_answers, :is_open, :changed_at)
 ON CONFLICT (person_id, form, subject) DO UPDATE
 SET step = excluded.step, answers = excluded.answers, version = excluded.version, initial_answers = excluded.initial_answers,
-    is_open = CASE WHEN excluded.is_open = 1 THEN 1 ELSE drafts.is_open END, changed_at = excluded.changed_at;
+    is_open = CASE WHEN excluded.is_open = 1 THEN 1 ELSE drafts.is_open END,
+    changed_at = CASE WHEN excluded.is_open < drafts.is_open THEN drafts.changed_at ELSE excluded.changed_at END;
 
 -- name: find_draft_review^
 -- Find what was last shown as the review of the draft with this version; no row if nothing was.

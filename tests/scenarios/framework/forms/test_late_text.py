@@ -15,6 +15,7 @@ from tests.support.steps.callbacks import press
 from tests.support.steps.people import admit_organisation, open_organisation, register_organisers
 from tests.support.steps.records import wait
 from tests.support.users import APPLICANT, ORGANISER, participant
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 IMPLANT = participant(2)
@@ -73,6 +74,16 @@ async def test_an_answer_within_the_hour_is_saved_at_once(
     cluster.clock.tick(minutes=minutes)
     reply = await cluster.says(ORGANISER, "Орлова Вера")
     assert (ru("account-name-saved") in reply) is is_saved
+
+
+async def test_a_look_at_the_website_does_not_renew_the_chats_question(cluster: World) -> None:
+    await press(cluster, ORGANISER, EditOwnName())
+    cluster.clock.tick(days=5)
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens("/account")
+    await page.presses(ru("account-edit-name"))
+
+    assert ru("account-name-saved") not in await cluster.says(ORGANISER, STRAY)
 
 
 async def test_the_next_line_after_a_late_one_is_reviewed_too(cluster: World) -> None:
