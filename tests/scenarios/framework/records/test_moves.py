@@ -155,7 +155,8 @@ async def test_a_meetings_card_reminds_once_a_day_and_offers_to_cancel(cluster: 
     assert remind not in cluster.labels(ORGANISER)
 
 
-async def test_an_organisations_name_is_saved_with_the_answer(cluster: World) -> None:
+async def test_an_organisations_only_name_is_saved_with_the_answer(cluster: World) -> None:
+    await cluster.execute("UPDATE organisations SET full_name = short_name, legal_form = NULL")
     name, *_others = await list_names(cluster)
     await cluster.says(ORGANISER, "/menu")
     await cluster.presses(ORGANISER, ru("menu-participants"), name, ru("record-edit"))
