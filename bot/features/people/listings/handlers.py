@@ -134,17 +134,11 @@ def _warn_of_other_copies(request: Request, listing: Listing, answers: Answers) 
     if answers[forms.NAME] != old[forms.NAME]:
         if services.renames_person(request, listing):
             cards = request.store.listings.list_for_person(listing.person_id)
-        if _may_know_holder(request, listing):
+        if services.may_know_holder(request, listing):
             warnings += other_copies.quote_full_name(request, listing.person_id)
     for each in cards:
         warnings += other_copies.quote_contact_line_if_named(request, each)
     return warnings
-
-
-def _may_know_holder(request: Request, listing: Listing) -> bool:
-    """Return False for a member whose organisation has listed somebody else's address itself."""
-    is_listed_by_staff = listing.listed_by in request.store.organisers.list_ids()
-    return is_listed_by_staff or request.actor.is_organiser or listing.person_id == request.actor.id
 
 
 def _warn_of_edit(request: Request, listing: Listing, answers: Answers) -> list[Text]:

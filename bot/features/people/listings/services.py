@@ -105,7 +105,8 @@ def list_person(
             people today.
     """
     request.use_daily_quota("listing", str(organisation_id), MAX_LISTING_CHANGES_PER_DAY)
-    holder = _find_holder(request, details.name, details.email)
+    holder = _find_same_card(request, organisation_id, details)
+    holder = holder or _find_holder(request, details.name, details.email)
     is_staff = request.actor.is_organiser
     if holder and is_staff and details.name:
         if is_shared_mailbox or holder.is_shared_mailbox:
@@ -121,6 +122,17 @@ def list_person(
     person = holder or _add_person(request, details.name, details.email)
     shown_name = details.name if holder and not is_staff else None
     return add_listing(request, organisation_id, person.id, role, details, shown_name=shown_name)
+
+
+def _find_same_card(
+    context: Context, organisation_id: int, details: ListingDetails
+) -> Person | None:
+    """Return whoever is listed here already with this name and, as plain text, this address."""
+    for listing in context.store.listings.list_for(organisation_id):
+        has_address = details.email and listing.unconfirmed_email == details.email
+        if has_address and rules.is_same_name(listing.name, details.name):
+            return context.store.people.get(listing.person_id)
+    return None
 
 
 def _share_mailbox(
@@ -236,6 +248,12 @@ def has_typed_name(context: Context, listing: Listing) -> bool:
     return not rules.is_same_name(listing.name, own_name)
 
 
+def may_know_holder(request: Request, listing: Listing) -> bool:
+    """Return False for a member whose organisation has listed somebody else's address itself."""
+    is_listed_by_staff = listing.listed_by in request.store.organisers.list_ids()
+    return is_listed_by_staff or request.actor.is_organiser or listing.person_id == request.actor.id
+
+
 def renames_person(request: Request, listing: Listing) -> bool:
     """Return whether a name that the user enters on this card becomes the person's everywhere."""
     store = request.store
@@ -248,10 +266,12 @@ def renames_person(request: Request, listing: Listing) -> bool:
 def rename(request: Request, listing: Listing, name: str | None) -> None:
     """Correct a name. A member changes only what their own card shows of somebody known.
 
-    Either way, minutes forget the full name that was typed for the old one.
+    Minutes forget the full name that was typed for the old one, unless the user could have listed
+    a stranger's address only to do that.
     """
     store = request.store
-    store.people.set_full_name(listing.person_id, None)
+    if may_know_holder(request, listing):
+        store.people.set_full_name(listing.person_id, None)
     if renames_person(request, listing):
         if store.people.get(listing.person_id).is_shared_mailbox and name:
             raise Refusal("listing-mailbox-has-no-name")

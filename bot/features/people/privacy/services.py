@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.features.home.weekly_note import WEEKLY_NOTE
 from bot.features.people import activity
+from bot.features.people.applications.models import EMAIL_KEY, PHONE_KEY
 from bot.features.people.listings.losses import tell_of_erasure
 from bot.features.people.listings.rules import is_same_name
 from bot.features.people.listings.services import end_silently, tell_organisation
@@ -73,7 +74,13 @@ def _load_places_and_details(
     store = context.store
     ids = [record.id for record in _list_records(context, person)]
     organisations = store.organisations.get_many(store.privacy.list_organisation_ids(ids))
-    return list(organisations.values()), store.privacy.list_details(ids)
+    details = store.privacy.list_details(ids)
+    # A listing that has ended keeps no telephone or unconfirmed address, but her application does.
+    if application := store.applications.find_latest(person.id):
+        for kind, key in (("phone", PHONE_KEY), ("email", EMAIL_KEY)):
+            if value := application.answers.get(key):
+                details.append(PersonalDetail(kind, value))
+    return list(organisations.values()), details
 
 
 def _has_any(line: str | None, details: Sequence[PersonalDetail]) -> bool:

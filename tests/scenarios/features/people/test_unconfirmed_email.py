@@ -235,3 +235,42 @@ async def test_erasure_takes_it_away(world: World, *, is_earlier_holder: bool) -
         await world.presses(ANNA, ru("erase-yes"))
     for table in ("listings", "changes", "identities"):
         assert EMAIL not in str(await world.rows(f"SELECT * FROM {table}"))
+
+
+async def test_adding_her_again_with_the_address_on_her_card_makes_no_twin(world: World) -> None:
+    await take_invitation(world)
+    await open_person(world, FIRM, ru("listing-add"))
+    await world.says(ORGANISER, f"{NAME}, {EMAIL}")
+    await world.presses_keys(ORGANISER, "listing-role-choice-representative", "form-send-listing")
+
+    assert await world.rows("SELECT name, email FROM current_listings") == [(NAME, None)]
+
+
+@pytest.mark.parametrize("line", ["+7 383 000-00-55", EMAIL])
+async def test_erasure_finds_what_she_applied_with_after_her_card_has_gone(
+    world: World, line: str
+) -> None:
+    await be_accepted(world)
+    await world.execute("UPDATE organisations SET partner_contact = :line", line=line)
+    await open_person(world, FIRM, "Орлова", ru("record-delete"), ru("record-delete-yes"))
+    await world.says(ANNA, "/forget")
+    await world.presses(ANNA, ru("erase-yes"))
+
+    assert await world.rows("SELECT partner_contact FROM organisations") == [(None,)]
+
+
+async def test_a_member_who_lists_her_address_cannot_drop_her_name_for_minutes(
+    world: World,
+) -> None:
+    await list_by_email(world, "Орлова А.", EMAIL)
+    [(anna_id,)] = await world.rows("SELECT person_id FROM current_listings")
+    await as_organiser(world, lambda request: request.store.people.set_full_name(anna_id, NAME))
+    await admit_organisation(world, participant(3))
+    await open_person(world, participant(3).short_name, ru("listing-add"), person=APPLICANT)
+    await world.says(APPLICANT, f"Ким Пётр, {EMAIL}")
+    await world.presses_keys(APPLICANT, "listing-role-choice-contact", "form-send-listing")
+    await press(world, APPLICANT, callbacks.ShowListing(3))
+    await world.presses(APPLICANT, ru("record-edit"), ru("label-listing_name"))
+    assert ru("record-saved") in await world.says(APPLICANT, "Ким Павел")
+
+    assert await world.rows(f"SELECT full_name FROM people WHERE id = {anna_id}") == [(NAME,)]
