@@ -70,6 +70,8 @@ class ChatCard(NewCard):
     """Whether a newer notice with the whole card stands below it."""
     shown_at: datetime
     """When it was sent or last pressed."""
+    queued_at: datetime
+    """When its message was queued; `shown_at` for a reply."""
     due_at: datetime | None
     """When to redraw it; None unless it is stale."""
 

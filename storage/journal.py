@@ -91,10 +91,14 @@ class JournalRepository(Repository):
         return entry_hash
 
     def find_actor_ref(self, action: str, **details: int) -> str:
-        """Return who last did this, with exactly these details, or "". Scans back to the entry."""
+        """Return who last did this, or ""; see `find_last`."""
+        entry = self.find_last(action, **details)
+        return entry.actor_ref if entry else ""
+
+    def find_last(self, action: str, **details: int) -> JournalEntry | None:
+        """Return the latest entry of this action with exactly these details. Scans back to it."""
         pattern = f'{{"action":"{action}",%"details":{canonical_json(dict(details))},%'
-        entry = self._sql.value("find_last_journal_entry_like", pattern=pattern)
-        return str(json.loads(entry)["actor"]) if entry else ""
+        return self._sql.find("find_last_journal_entry_like", _parse_entry, pattern=pattern)
 
     def list_ballot_ids(self) -> list[int]:
         """Return the ids of all ballots, including those that only the journal still knows."""

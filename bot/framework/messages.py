@@ -43,8 +43,8 @@ class SentMessage(Protocol):
         """The `key` with which it was queued."""
 
     @property
-    def shown_at(self) -> datetime:
-        """When it was sent or last pressed."""
+    def queued_at(self) -> datetime:
+        """When its words were written. It may have been sent hours later."""
 
     @property
     def body(self) -> str:

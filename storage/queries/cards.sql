@@ -102,7 +102,7 @@ UPDATE cards SET has_lost_buttons = 1, version = version + 1 WHERE person_id = :
 -- name: list_cards_to_draw
 -- List the watched cards, and the stale ones that have waited longest.
 SELECT c.*, CAST(i.address AS BIGINT) AS telegram_id, COALESCE(o.kind, '') AS kind, COALESCE(o.body, '') AS body,
-    COALESCE(o.key, '') AS outbox_key,
+    COALESCE(o.key, '') AS outbox_key, COALESCE(o.created_at, c.shown_at) AS queued_at,
     CASE WHEN c.is_whole = 1 AND EXISTS (
         SELECT 1 FROM cards n
         WHERE n.person_id = c.person_id AND n.message_id > c.message_id
@@ -118,7 +118,7 @@ ORDER BY c.id;
 
 -- name: find_queued_card^
 -- Return the card of a message that came through the outbox, to answer a press on it. That may show the whole card again.
-SELECT c.*, CAST(i.address AS BIGINT) AS telegram_id, o.kind, o.body, o.key AS outbox_key, 0 AS is_superseded
+SELECT c.*, CAST(i.address AS BIGINT) AS telegram_id, o.kind, o.body, o.key AS outbox_key, o.created_at AS queued_at, 0 AS is_superseded
 FROM cards c JOIN outbox o ON o.id = c.outbox_id JOIN identities i ON i.person_id = c.person_id AND i.channel = 'telegram'
 WHERE c.person_id = :person_id AND c.message_id = :message_id;
 

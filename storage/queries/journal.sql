@@ -15,9 +15,9 @@ SELECT * FROM journal WHERE id > :after ORDER BY id LIMIT :limit;
 -- Return the hash of the latest restore's entry. An entry's keys are sorted, so "action" comes first.
 SELECT hash FROM journal WHERE entry LIKE '{"action":"database restored",%' ORDER BY id DESC LIMIT 1;
 
--- name: find_last_journal_entry_like$
+-- name: find_last_journal_entry_like^
 -- Return the text of the latest entry that matches a pattern.
-SELECT entry FROM journal WHERE entry LIKE :pattern ORDER BY id DESC LIMIT 1;
+SELECT id, entry FROM journal WHERE entry LIKE :pattern ORDER BY id DESC LIMIT 1;
 
 -- name: list_ballot_journal_entries
 -- List the entries about a ballot, in order.

@@ -39,7 +39,7 @@ def save(context: Context, item: ActionItem, *, is_new: bool = False) -> ActionI
     repository.update(replace(item, changed_by=author_id or None))
     item = repository.get(item.id)
     context.redraw_cards(item)
-    if fingerprint([item]) != fingerprint([old]):
+    if fingerprint([item]) != fingerprint([old]) or item.achieved_result != old.achieved_result:
         context.redraw_cards(news.ROADMAP)
     if item.is_open and not item.is_backdated:
         responses.ask(context, item, news.list_asked_ids(context, item), deadline(context, item))

@@ -54,11 +54,14 @@ def _restate(request: Request, card: SentMessage) -> Screen:
     items = sent_news.load_items(request, card)
     if not items:
         raise Refusal("card-unavailable")
-    changed = sent_news.list_changed(card, items)
+    changed = sent_news.list_changed(request, card, items)
     if card.subject == ROADMAP:
+        html = sent_news.keep_words_of_several(request, card, items)
+        if sent_news.is_recall_in_doubt(request, card, items):
+            html = html.partition("\n")[0]  # only the heading stays, above the items as they are
+            changed = items
         if changed:
             authorise_callback(request, callbacks.ShowRoadmap())
-        html = sent_news.keep_words_of_several(request, card, items)
         buttons = [notices.roadmap_button()]
     else:
         [item] = items
@@ -69,7 +72,8 @@ def _restate(request: Request, card: SentMessage) -> Screen:
         html = sent_news.keep_words_of_one(request, card, item, reader)
         event = sent_news.choose_event(request, card, item)
         buttons = notices.list_next_steps(request, event, item, reader)
-    return sent_news.with_changes(request, html, changed).append_buttons(*buttons)
+    html = sent_news.cut_deleted_next(request, card, html)
+    return sent_news.with_changes(request, card, html, changed).append_buttons(*buttons)
 
 
 NEWS = MessageKind(
@@ -221,7 +225,7 @@ def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
             if any(event is Event.OVERDUE for event, _item in news):
                 kind = STAFF_NEWS
         message = build_message(news, reader)
-        key = sent_news.make_key(ref, [item for _event, item in news])
+        key = sent_news.make_key(ref, news)
         notifications.append(Notification(person, message, kind, key, about=about))
     context.notify_each(notifications)
 

@@ -7,20 +7,21 @@ recalled is cut out of it: the line of a deleted item, erased values, a report t
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import partial
 from itertools import chain
 from zlib import crc32
 
 from bot.features.roadmap import callbacks, forms, notices, views
 from bot.features.roadmap.models import ActionItem, ActionItemStage, State
-from bot.features.roadmap.notices import Reader
+from bot.features.roadmap.notices import News, Reader
 from bot.features.roadmap.rules import Event
 from bot.framework.i18n import Language
 from bot.framework.messages import SentMessage, load_sent
+from bot.framework.records.history import is_erased_since
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
-from bot.framework.screen import Group, Markup, Screen, Text, joined, lines, screen
+from bot.framework.screen import Group, Markup, Screen, Text, Value, joined, lines, screen
 from bot.lib.parsing.rich_text import fits_in_message, strip_html
 
 MAX_FOLLOWED_ITEMS = 200
@@ -36,9 +37,12 @@ def fingerprint(items: Sequence[ActionItem]) -> str:
     return str(crc32(repr(facts).encode()))
 
 
-def make_key(ref: str, items: Sequence[ActionItem]) -> str:
-    """Return a message's key: "REF FINGERPRINT 7:1234 9:5678", with a short one for each item."""
-    items = items[:MAX_FOLLOWED_ITEMS]
+def make_key(ref: str, news: News) -> str:
+    """Return a message's key: "REF FINGERPRINT 7:1234 9:5678", with a short one for each item.
+
+    The items are in the order of the message's lines, which is how a line is found again.
+    """
+    items = list(chain(*notices.group_by_event(news).values()))[:MAX_FOLLOWED_ITEMS]
     return " ".join([ref, fingerprint(items), *map(_name_in_key, items)])
 
 
@@ -46,22 +50,58 @@ def _name_in_key(item: ActionItem) -> str:
     return f"{item.id}:{fingerprint([item])[-4:]}"
 
 
+def _list_ids(card: SentMessage) -> list[int]:
+    _ref, _fingerprint, *names = card.key.split()
+    return [int(name.partition(":")[0]) for name in names]
+
+
 def load_items(context: Context, card: SentMessage) -> list[ActionItem]:
     """Return those items of a message that have not been deleted."""
-    _ref, _fingerprint, *names = card.key.split()
-    found = [context.store.action_items.find(int(name.partition(":")[0])) for name in names]
+    found = map(context.store.action_items.find, _list_ids(card))
     return [item for item in found if item]
 
 
-def list_changed(card: SentMessage, items: Sequence[ActionItem]) -> list[ActionItem]:
+def list_changed(
+    context: Context, card: SentMessage, items: Sequence[ActionItem]
+) -> list[ActionItem]:
     """Return the items that have changed since a message was sent.
 
     A key of version 1.4 has only the common fingerprint. If that differs, all count as changed.
     """
     _ref, sent_fingerprint, *names = card.key.split()
-    if fingerprint(items) == sent_fingerprint:
-        return []
-    return [item for item in items if _name_in_key(item) not in names]
+    is_same = fingerprint(items) == sent_fingerprint
+    return [
+        item
+        for item in items
+        if not (is_same or _name_in_key(item) in names) or _list_corrections(context, card, item)
+    ]
+
+
+def _list_corrections(context: Context, card: SentMessage, item: ActionItem) -> list[Text]:
+    """Return the present expected and achieved result, if the message quotes an earlier one."""
+    results = [
+        (forms.RESULT, Text("action-expected"), item.result),
+        (forms.ACHIEVED_RESULT, Text("news-fact-result"), item.achieved_result),
+    ]
+    words = _letters(strip_html(load_sent(card).html))
+    corrections = []
+    for field, label, present in results:
+        earlier = _list_old_values(context, card, item, field)
+        if any(old != present and _letters(old) in words for old in earlier):
+            value = present or Text("history-empty")
+            corrections.append(Text.of("form-line", label=label, value=value))
+    return corrections
+
+
+def _list_old_values(
+    context: Context, card: SentMessage, item: ActionItem, field: str
+) -> list[str]:
+    """Return the values of a field that edits have replaced since a message was written."""
+    return [
+        change.old_value
+        for change in context.store.changes.list_for(Subject.of(item))
+        if change.field == field and change.old_value and change.at >= card.queued_at
+    ]
 
 
 def choose_event(context: Context, card: SentMessage, item: ActionItem) -> Event:
@@ -75,22 +115,27 @@ def choose_event(context: Context, card: SentMessage, item: ActionItem) -> Event
     return Event.MOVED
 
 
-def with_changes(context: Context, html: str, changed: Sequence[ActionItem]) -> Screen:
+def with_changes(
+    context: Context, card: SentMessage, html: str, changed: Sequence[ActionItem]
+) -> Screen:
     """Return a message's words and, under them, the `changed` items as they are now."""
     words = Text.of("as-is", text=Markup(html))
     if not changed:
         return screen(words)
-    now = lines(Text("card-news-changed"), *(_describe_now(context, item) for item in changed))
+    now = lines(
+        Text("card-news-changed"), *(_describe_now(context, card, item) for item in changed)
+    )
     if not fits_in_message(f"{html}\n\n{context.app.in_default_language(now)}"):
         now = Text("card-changed")
     return screen(words, Group(now))
 
 
-def _describe_now(context: Context, item: ActionItem) -> Text:
+def _describe_now(context: Context, card: SentMessage, item: ActionItem) -> Text | None:
     """Say whose an item is and by when, but not that it is late: any member may read this."""
     stage = ActionItemStage.CANCELLED if item.state is State.CANCELLED else ActionItemStage.PLANNED
     details = joined(views.assignee_on_paper(item), views.state_text(context, item, stage))
-    return Text.of("news-line", text=item.text, details=details)
+    line = Text.of("news-line", text=item.text, details=details)
+    return lines(line, *_list_corrections(context, card, item))
 
 
 def keep_words_of_one(context: Context, card: SentMessage, item: ActionItem, reader: Reader) -> str:
@@ -99,8 +144,7 @@ def keep_words_of_one(context: Context, card: SentMessage, item: ActionItem, rea
     It loses the quotation of a report that was edited or deleted, and a prompt such as "Already
     done? Press …" once that button is gone.
     """
-    sent = load_sent(card)
-    translate = partial(context.app.renderer.translator.to_html, language=Language(sent.language))
+    translate = _make_translator(context, card)
     prompts = dict(notices.LATE_PROMPTS)
     if item.is_open:
         del prompts[reader]
@@ -109,7 +153,7 @@ def keep_words_of_one(context: Context, card: SentMessage, item: ActionItem, rea
     report = _letters(notices.quote_report(context, item) or "")
 
     kept = []
-    for paragraph in sent.html.split("\n\n"):
+    for paragraph in load_sent(card).html.split("\n\n"):
         text = strip_html(paragraph)
         first_line, _newline, rest = text.partition("\n")
         is_old_report = _letters(first_line) == caption and _letters(rest) != report
@@ -120,25 +164,71 @@ def keep_words_of_one(context: Context, card: SentMessage, item: ActionItem, rea
 
 def keep_words_of_several(context: Context, card: SentMessage, items: Sequence[ActionItem]) -> str:
     """Return the HTML of combined news, less the lines of items that were deleted or erased."""
-    titles: set[str] = set()
-    for item in items:
-        titles.update(map(_letters, _list_titles(context, card, item)))
+    kept_ids = _select_unerased_ids(context, card, items)
+    ids = iter(_list_ids(card))
     kept = []
     for entry in _BEFORE_ENTRY.split(load_sent(card).html):
-        first_line = entry.lstrip("\n").partition("\n")[0]
-        if not first_line.startswith(_BULLET) or _letters(strip_html(first_line)) in titles:
+        if not entry.lstrip("\n").startswith(_BULLET) or next(ids, None) in kept_ids:
             kept.append(entry)
-    return "".join(kept)
+    return _cut_recalled_results(context, card, items, "".join(kept))
 
 
-def _list_titles(context: Context, card: SentMessage, item: ActionItem) -> list[str]:
-    """Return an item's present and earlier titles; none if what the message told was erased."""
-    history = context.store.changes.list_for(Subject.of(item))
-    last_told = next((change for change in history if change.at <= card.shown_at), None)
-    if last_told and last_told.is_erased:
-        return []
-    old_titles = [change.old_value or "" for change in history if change.field == forms.TEXT]
-    return [item.text, *old_titles]
+def _select_unerased_ids(
+    context: Context, card: SentMessage, items: Sequence[ActionItem]
+) -> set[int]:
+    since = card.queued_at
+    return {item.id for item in items if not is_erased_since(context, Subject.of(item), since)}
+
+
+def is_recall_in_doubt(context: Context, card: SentMessage, items: Sequence[ActionItem]) -> bool:
+    """Return whether a line must go, and the key cannot tell which.
+
+    A key of version 1.4 is in the order of the lines only if the message has a single list.
+    """
+    kinds = [block.kind for block in load_sent(card).blocks]
+    if ":" in card.key.split()[-1] or kinds.count("table") == 1:
+        return False
+    return _select_unerased_ids(context, card, items) != set(_list_ids(card))
+
+
+def _cut_recalled_results(
+    context: Context, card: SentMessage, items: Sequence[ActionItem], html: str
+) -> str:
+    """Cut "Result: …" off a line if no item has these words now, as with a deleted report."""
+    translate = _make_translator(context, card)
+    results: list[Value] = []
+    for item in items:
+        results.append(notices.describe_result(context, item))
+        results += map(views.report_excerpt, context.store.action_items.list_reports(item.id))
+        results += _list_old_values(context, card, item, forms.ACHIEVED_RESULT)
+    known = {_letters(strip_html(translate(result))) for result in filter(None, results)}
+    caption = translate(Text.of("news-result", result="")).strip()
+    return re.sub(
+        rf"\s· {re.escape(caption)}(.*)(?=</i>)",
+        lambda quoted: quoted[0] if _letters(strip_html(quoted[1])) in known else "",
+        html,
+    )
+
+
+def cut_deleted_next(context: Context, card: SentMessage, html: str) -> str:
+    """Cut out the paragraph "Next, by …" if the milestone that it names is gone."""
+    translate = _make_translator(context, card)
+    caption = strip_html(translate(Text.of("news-next-undated", text=""))).strip()
+    pattern = rf"(?s)\n\n<b>{re.escape(caption)}(?:,[^<]*)?</b>\n(.*?)(?=\n\n|$)"
+    named = re.search(pattern, html)
+    if named is None:
+        return html
+    title = _letters(strip_html(named[1]))
+    for item in context.store.action_items.list_milestones():
+        if title in map(_letters, [item.text, *_list_old_values(context, card, item, forms.TEXT)]):
+            return html
+    return html.replace(named[0], "")
+
+
+def _make_translator(context: Context, card: SentMessage) -> Callable[[Value], str]:
+    """Return a function that gives HTML in the language in which a message was sent."""
+    language = Language(load_sent(card).language)
+    return partial(context.app.renderer.translator.to_html, language=language)
 
 
 def _letters(text: str) -> str:

@@ -201,6 +201,8 @@ def delete(request: Request, item: ActionItem) -> None:
     news.tell_withdrawn(request, item, is_deleted=True)
     request.store.action_items.delete(item.id)
     request.redraw_cards(news.ROADMAP)
+    for milestone in request.store.action_items.list_milestones():
+        request.redraw_cards(milestone)  # its news may name this one as the next
 
 
 def cancel(request: Request, item: ActionItem, _reason: str) -> None:
@@ -301,6 +303,7 @@ def save_report(request: Request, report: Report, answers: Answers) -> None:
     )
     request.store.action_items.update_report(edited)
     request.redraw_cards(Subject("action_item", report.action_item_id))  # its news quotes it
+    request.redraw_cards(news.ROADMAP)
 
 
 def delete_report(request: Request, report: Report) -> None:
@@ -313,6 +316,7 @@ def delete_report(request: Request, report: Report) -> None:
     repository.delete_report(report.id)
     item = repository.get(report.action_item_id)
     request.redraw_cards(item)  # its news quotes the report
+    request.redraw_cards(news.ROADMAP)
     other_reports = repository.list_reports(item.id)
     if any(other.organisation_id == organisation_id for other in other_reports):
         return

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Sequence
+from datetime import datetime
 from os.path import commonprefix
 from typing import Any
 
@@ -264,3 +265,12 @@ def erase_old_values(request: Request, callback: callbacks.EraseOldValues) -> Sc
         copies.update_copies(request, subject)  # a correction may have taken a notice's place
         request.audit(f"{subject.type} history erased", **{subject.type: subject.id})
     return history_screen(request, subject)
+
+
+def is_erased_since(context: Context, subject: Subject, since: datetime) -> bool:
+    """Return whether a record's old values were erased at this time or later."""
+    if not any(change.is_erased for change in context.store.changes.list_for(subject)):
+        return False  # this spares a scan of the journal
+    action = f"{subject.type} history erased"
+    erasure = context.store.journal.find_last(action, **{subject.type: subject.id})
+    return erasure is None or erasure.at >= since

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 
 import pytest
@@ -14,10 +13,11 @@ from bot.features.inbox.callbacks import ShowInboxItem
 from bot.features.meetings.services import _reminder_time
 from bot.features.people.models import OrganisationStatus
 from bot.features.people.privacy.services import erase_person
-from bot.features.roadmap import forms, lifecycle
+from bot.features.roadmap import forms, lifecycle, sent_news
 from bot.features.roadmap.callbacks import ShowActionItem
 from bot.framework.records import access, editing, history
 from bot.framework.records.callbacks import EraseOldValues
+from bot.framework.records.copies import COMBINED_NEWS
 from bot.framework.records.models import Subject
 from tests.support.labels import has_text, ru, ticked
 from tests.support.snapshots import cached_step
@@ -92,15 +92,43 @@ async def erase_history(world: World, subject: Subject) -> None:
     await act(world, lambda request: history.erase_old_values(request, EraseOldValues.of(subject)))
 
 
+async def edit(world: World, subject: Subject, answers: dict[str, str]) -> None:
+    await act(world, lambda r: editing.edit_record(r, access.load(r, subject), answers))
+
+
 async def rename(world: World, item: Subject, title: str) -> None:
-    await act(world, lambda r: editing.edit_record(r, access.load(r, item), {forms.TEXT: title}))
+    await edit(world, item, {forms.TEXT: title})
+
+
+async def add_milestones(world: World, *titles: str) -> None:
+    for title in titles:
+        await add_item(world, title, OWNER_NAME, "20.04.2026", ru("phase-initiation"))
+    await advance_time(world, minutes=30)
+
+
+async def reach(world: World, *item_ids: int, result: str | None = None) -> None:
+    def close(request):
+        for item_id in item_ids:
+            item = request.store.action_items.get(item_id)
+            lifecycle.close(request, replace(item, achieved_result=result))
+
+    await act(world, close)
+    await advance_time(world, minutes=11)
+
+
+async def use_key_of_1_4(world: World) -> None:
+    """Make the key of the last news name its items by their ids alone, lowest first."""
+    [(key,)] = await world.rows("SELECT key FROM outbox ORDER BY id DESC LIMIT 1")
+    ref, _fingerprint, *names = key.split()
+    ids = sorted(int(name.partition(":")[0]) for name in names)
+    items = await as_organiser(world, lambda r: [r.store.action_items.get(each) for each in ids])
+    old_key = " ".join([ref, sent_news.fingerprint(items), *map(str, ids)])
+    await world.execute(f"UPDATE outbox SET key = '{old_key}' WHERE key = '{key}'")
 
 
 async def move_milestones(world: World, reasons: dict[str, str]) -> None:
     """Add a milestone for each title, move it for that reason, and tell everybody."""
-    for title in reasons:
-        await add_item(world, title, OWNER_NAME, "20.04.2026", ru("phase-initiation"))
-    await advance_time(world, minutes=30)
+    await add_milestones(world, *reasons)
     for item_id, reason in enumerate(reasons.values(), 1):
         await press(world, ORGANISER, ShowActionItem(item_id))
         await world.presses(ORGANISER, ru("record-move", type="action_item"))
@@ -149,10 +177,7 @@ async def test_combined_news_loses_only_what_is_deleted(cluster, has_key_of_1_4)
     await move_two(cluster)
     news = Sent(cluster, OTHER)
     if has_key_of_1_4:
-        [(key,)] = await cluster.rows("SELECT key FROM outbox ORDER BY id DESC LIMIT 1")
-        old_key = re.sub(r"( \d+):\d+", r"\1", key)
-        await cluster.execute(f"UPDATE outbox SET key = '{old_key}' WHERE key = '{key}'")
-        assert old_key != key
+        await use_key_of_1_4(cluster)
 
     await rename(cluster, SECOND, "Буклет")
     assert news.text.startswith(news.first_text)
@@ -201,6 +226,83 @@ async def test_a_deleted_report_leaves_the_news_of_its_milestone(cluster):
     await delete(cluster, Subject("report", 1))
     assert "в долг" not in news.text
     assert news.text.splitlines()[0] == news.first_text.splitlines()[0]
+
+
+@pytest.mark.parametrize("item_ids", [[1], [1, 2]])
+async def test_a_silently_corrected_result_reaches_its_news(cluster, item_ids):
+    await add_milestones(cluster, "Каталог", "Сайт")
+    await reach(cluster, *item_ids, result="Получено 50 млн")
+    news = Sent(cluster, OTHER)
+    await edit(cluster, FIRST, {forms.ACHIEVED_RESULT: "Получено 5 млн"})
+    assert news.text.startswith(news.first_text)
+    assert "Получено 5 млн" in news.text
+
+
+async def test_a_new_expected_result_reaches_the_owners_reminder(cluster):
+    await add_milestones(cluster, "Каталог")
+    await edit(cluster, FIRST, {forms.RESULT: "Тираж 500"})
+    await advance_time(cluster, days=43, hours=3)
+    reminder = Sent(cluster, OWNER)
+    await edit(cluster, FIRST, {forms.RESULT: "Тираж 50"})
+    assert reminder.text.endswith("Тираж 50")
+
+
+async def test_a_deleted_or_edited_report_leaves_combined_news(cluster):
+    await add_milestones(cluster, "Каталог", "Сайт")
+    for item_id, report in enumerate(["Напечатан в долг", "Открыт & работает"], 1):
+        await press(cluster, OWNER, ShowActionItem(item_id))
+        await send_report(cluster, OWNER, report)
+    await reach(cluster, 1, 2)
+    news = Sent(cluster, OTHER)
+    await delete(cluster, Subject("report", 1))
+    assert "в долг" not in news.text
+    assert "Каталог" in news.text
+    assert "работает" in news.text
+    await edit(cluster, Subject("report", 2), {forms.REPORT_TEXT: "Открыт"})
+    assert "работает" not in news.text
+
+
+@pytest.mark.parametrize("item_ids", [[1], [1, 2]])
+async def test_news_names_the_next_milestone_until_that_is_deleted(cluster, item_ids):
+    await add_milestones(cluster, *["Каталог"] * len(item_ids), "Выставка")
+    following = Subject("action_item", len(item_ids) + 1)
+    await reach(cluster, *item_ids)
+    news = Sent(cluster, OTHER)
+    await rename(cluster, following, "Форум")
+    await rename(cluster, FIRST, "Буклет")
+    assert "Выставка" in news.text
+    await delete(cluster, following)
+    assert "Выставка" not in news.text
+
+
+@pytest.mark.parametrize("has_key_of_1_4", [False, True])
+async def test_a_deleted_namesake_leaves_news_of_several_kinds(cluster, has_key_of_1_4):
+    await add_milestones(cluster, "Каталог", "Каталог")
+    await edit(cluster, FIRST, {forms.DUE: "2026-05-20"})
+    await act(cluster, lambda r: editing.cancel_record(r, access.load(r, SECOND), "Нет денег"))
+    await advance_time(cluster, minutes=11)
+    news = Sent(cluster, OWNER)
+    if has_key_of_1_4:
+        await use_key_of_1_4(cluster)
+    await act(cluster, lambda request: request.redraw_cards(COMBINED_NEWS))
+    assert news.text == news.first_text
+    assert "20 мая" in news.text
+
+    await delete(cluster, FIRST)
+    assert "20 мая" not in news.text
+    assert news.text.count("Каталог") == 1
+    assert ("Нет денег" in news.text) is not has_key_of_1_4
+
+
+async def test_news_keeps_the_line_of_an_item_whose_history_was_erased_earlier(cluster):
+    await add_milestones(cluster, "Католог", "Сайт")
+    await rename(cluster, FIRST, "Каталог")
+    await erase_history(cluster, FIRST)
+    await reach(cluster, 1, 2)
+    news = Sent(cluster, OTHER)
+    await act(cluster, lambda request: request.redraw_cards(COMBINED_NEWS))
+    assert "Каталог" in news.text
+    assert news.text == news.first_text
 
 
 # Members' messages
