@@ -297,7 +297,7 @@ def warn_under_message(request: Request) -> Screen:
             continue
         poll = POLL.get(request, response.subject.id)
         if warning := views.warn_of_reply(poll):
-            named = Text.of("poll-awaits-answer", question=poll.question)
+            named = Text.of("poll-anonymous-is-awaited", question=poll.question)
             return screen(Closing(lines(named, warning)))
     return screen()
 
