@@ -128,6 +128,7 @@ attendance-cell-online = ✓ online
 attendance-cell-left = left early
 attendance-cell-present = ✓
 attendance-mark-online = online
+attendance-mark-former = former member
 attendance-own = Your organisation, { $name }, is recorded as { $presence ->
         [online] attending online
         [present] present
@@ -150,6 +151,7 @@ attendance-not-open = Check-in opens an hour before the start. The meeting start
 attendance-closed = The meeting is over. If you were there and are not on the list, write to the organisers.
 attendance-mode-impossible = That option is not available for this meeting. Choose another one.
 attendance-not-representative = Only guests and the representatives of invited organisations can check themselves in. Ask the meeting’s secretary to check you in.
+attendance-is-former = { $name } has left the cluster. To mark it as present, first restore its status or finish the meeting.
 attendance-not-invited = This organisation is not invited to the meeting.
 
 # Who came?

@@ -144,6 +144,7 @@ attendance-cell-online = ✓ онлайн
 attendance-cell-left = ушли раньше
 attendance-cell-present = ✓
 attendance-mark-online = онлайн
+attendance-mark-former = выбыла из кластера
 attendance-own = Ваша организация, { $name }, отмечена { $presence ->
         [online] как участник онлайн
         [present] на собрании
@@ -166,6 +167,7 @@ attendance-not-open = Регистрация откроется за час до
 attendance-closed = Собрание завершено. Если вы были на нём и не отмечены, напишите организаторам.
 attendance-mode-impossible = Так принять участие в этом собрании нельзя. Выберите другую кнопку.
 attendance-not-representative = Отметиться сами могут представители приглашённых организаций и гости. Попросите секретаря собрания отметить вас.
+attendance-is-former = { $name } больше не в кластере. Чтобы отметить присутствие, верните организации прежний статус или завершите собрание.
 attendance-not-invited = Этой организации нет среди приглашённых на собрание.
 
 # Who came?

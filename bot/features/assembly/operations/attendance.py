@@ -9,6 +9,7 @@ from bot.features.assembly.models import (
     Ballot,
     Meeting,
     MeetingFormat,
+    MeetingStage,
     Seat,
     filter_open,
     filter_standing,
@@ -21,6 +22,24 @@ from bot.framework.request import Context
 from bot.lib.refusal import Refusal
 
 
+def list_barred(context: Context, meeting: Meeting, ids: Collection[int]) -> dict[int, str]:
+    """Return {id: name} of those of these organisations that cannot be marked as present now.
+
+    Those are the former members, while the meeting is running. They stay on its roll, but get no
+    ballot, so they would count for the quorum and be voted for without knowing it.
+    """
+    if not ids or meeting.is_remote or meeting.stage(context.now) is not MeetingStage.RUNNING:
+        return {}
+    organisations = context.store.organisations.get_many(ids).values()
+    return {each.id: each.name for each in organisations if not each.is_participant}
+
+
+def check_may_arrive(context: Context, meeting: Meeting, ids: Collection[int]) -> None:
+    """Raise Refusal if `list_barred` has one of these organisations."""
+    if barred := list_barred(context, meeting, ids):
+        raise Refusal("attendance-is-former", name=min(barred.values()))
+
+
 def check_in(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
     """Save these seats as present, with the attendees and the ways of attending that they name.
 
@@ -28,15 +47,18 @@ def check_in(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
     meeting can be attended in only one way, that way is recorded.
 
     A latecomer takes part in the ballots that are open, and changes none that is counted.
+
+    Raises:
+        Refusal: If a former member would enter the hall of a running meeting.
     """
     ids = {seat.organisation_id for seat in seats}
-    in_hall_ids = list_in_hall_ids(context, meeting.id, ids)
+    arrived_ids = ids - list_in_hall_ids(context, meeting.id, ids)
+    check_may_arrive(context, meeting, arrived_ids)
     seats = [replace(seat, is_present=True, has_left=False) for seat in seats]
     if meeting.format is not MeetingFormat.BOTH:
         seats = [replace(seat, is_online=meeting.format is MeetingFormat.ONLINE) for seat in seats]
     context.store.seats.save(meeting.id, seats)
     fix_numbers(context, meeting, seats)
-    arrived_ids = ids - in_hall_ids
     if not arrived_ids:
         return
     _audit(context, "checked in", meeting, arrived_ids)

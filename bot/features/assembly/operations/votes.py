@@ -279,6 +279,8 @@ def enter_hands(request: Request, ballot: Ballot, choices: Mapping[int, str | No
             new_votes.append(_new_vote(request, organisation_id, choice, source))
     if not (new_votes or removed_ids):
         return ballot
+    voter_ids = {vote.organisation_id for vote in new_votes}
+    _check_may_join(request, meeting, box, voter_ids)
     if ballot.verdict:
         ballots.check_is_intact(request, ballot)
     store.votes.delete(ballot.id, removed_ids)
@@ -289,11 +291,18 @@ def enter_hands(request: Request, ballot: Ballot, choices: Mapping[int, str | No
         absentee.update_responses(request, meeting, choices.keys())
         return ballots.recount(request, ballot)
 
-    voter_ids = {vote.organisation_id for vote in new_votes}
     store.votes.set_presence(ballot.id, voter_ids, is_present=True)
     ballot = ballots.recount(request, replace(ballot, paper_count=None))
     _check_in_by_hands(request, meeting, voter_ids)
     return ballot
+
+
+def _check_may_join(
+    request: Request, meeting: Meeting, box: BallotBox, voter_ids: Collection[int]
+) -> None:
+    """Refuse to add a former member to a ballot. One that took part in it can be corrected."""
+    present_ids = {entry.organisation_id for entry in box.present}
+    attendance.check_may_arrive(request, meeting, set(voter_ids) - present_ids)
 
 
 def _check_in_by_hands(request: Request, meeting: Meeting, voter_ids: Collection[int]) -> None:
@@ -330,10 +339,12 @@ def mark_not_voting(request: Request, ballot: Ballot, voter_ids: Collection[int]
         Refusal: As `enter_hands` does.
     """
     ballot = enter_hands(request, ballot, dict.fromkeys(voter_ids))
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    _check_may_join(request, meeting, _load_box(request, ballot), voter_ids)
     ballots.check_is_intact(request, ballot)
     request.store.votes.set_presence(ballot.id, voter_ids, is_present=True)
     ballot = ballots.recount(request, ballot)
-    _check_in_by_hands(request, request.store.meetings.get(ballot.meeting_id), voter_ids)
+    _check_in_by_hands(request, meeting, voter_ids)
     return ballot
 
 

@@ -16,7 +16,13 @@ from bot.features.meetings.attendance.callbacks import (
     ShowSeat,
 )
 from bot.features.meetings.attendance.quorum import short_quorum_sentence
-from bot.features.meetings.attendance.seats import count_quorum, name_attendees, name_expected
+from bot.features.meetings.attendance.seats import (
+    count_quorum,
+    filter_admitted,
+    list_barred_ids,
+    name_attendees,
+    name_expected,
+)
 from bot.framework.chat_layout.pages import MAX_HALL_ITEMS_PER_PAGE
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -46,6 +52,7 @@ _REMARKS = {
 def check_in_screen(request: Request, meeting: Meeting) -> Screen:
     """Return the list, with the person whom each mark records. A mark moves no row."""
     seats = list_seats(request, meeting)
+    admitted = filter_admitted(request, meeting, seats)
     guests = request.store.meetings.list_guests(meeting.id)
     quorum = short_quorum_sentence(count_quorum(request, meeting))
     prompt = Text("attendance-press-number") if seats else Text("attendance-nobody-invited")
@@ -55,7 +62,7 @@ def check_in_screen(request: Request, meeting: Meeting) -> Screen:
         Heading(Text("attendance-who-came-question"), summary=meeting.title),
         *_list_tables(request, meeting, seats, guests),
         Closing(lines(quorum, _count_without_vote(seats, guests), prompt)),
-        buttons=[*_list_actions(request, meeting, seats), back],
+        buttons=[*_list_actions(request, meeting, admitted), back],
         source=show_list,
         text_input=TextInput(show_list),
     )
@@ -94,11 +101,14 @@ def _list_tables(
     invitees = {numbers[invitee_key(invitee)]: invitee for invitee in everybody}
     people = {**name_attendees(request, meeting, seats), **name_expected(request, seats)}
     names = {id_: name_for_list(name) for id_, name in people.items()}
+    barred_ids = list_barred_ids(request, meeting, seats)
 
     def to_row(number: int) -> Row:
         invitee = invitees[number]
         if isinstance(invitee, Guest):
             return _guest_row(meeting, invitee, number)
+        if invitee.organisation_id in barred_ids:
+            return _former_member_row(meeting, invitee, number)
         return _seat_row(meeting, invitee, number, names.get(invitee.organisation_id))
 
     voters = {numbers[invitee_key(seat)] for seat in seats if seat.votes}
@@ -118,6 +128,12 @@ def _seat_row(meeting: Meeting, seat: Seat, number: int, attendee: str | None) -
         is_chosen=seat.is_in_hall,
         number=number,
     )
+
+
+def _former_member_row(meeting: Meeting, seat: Seat, number: int) -> Row:
+    """Return a line whose number opens the seat, which says why it cannot be checked in."""
+    line = joined(seat.name, _REMARKS.get(rules.presence_of(seat)), Text("attendance-mark-former"))
+    return Row(line, link=ShowSeat(meeting.id, seat.organisation_id), number=number)
 
 
 def _guest_row(meeting: Meeting, guest: Guest, number: int) -> Row:

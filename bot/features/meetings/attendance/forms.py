@@ -9,7 +9,7 @@ from bot.features.assembly.models import Guest, Seat
 from bot.features.assembly.operations.hall_numbers import invitee_key
 from bot.features.assembly.operations.meetings import list_later_seats
 from bot.features.assembly.operations.roll import list_seats
-from bot.features.meetings.attendance.seats import name_expected
+from bot.features.meetings.attendance.seats import filter_admitted, name_expected
 from bot.features.people.models import Listing
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, Suggestions
@@ -43,7 +43,7 @@ def to_ticks(rows: Iterable[Seat | Guest]) -> str:
 
 def _list_invited(context: Context, meeting_id: int) -> dict[int, str]:
     meeting = context.store.meetings.get(meeting_id)
-    seats = list_seats(context, meeting)
+    seats = filter_admitted(context, meeting, list_seats(context, meeting))
     later_seats = list_later_seats(context, meeting)
     names = name_expected(context, [*seats, *later_seats])
 

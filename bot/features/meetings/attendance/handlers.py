@@ -41,6 +41,7 @@ from bot.features.meetings.attendance.labels import (
     RSVP_STATUS_LABELS,
 )
 from bot.features.meetings.attendance.seats import (
+    filter_admitted,
     find_seat_once,
     get_seat,
     name_attendees,
@@ -265,10 +266,10 @@ def _list_expected(request: Request, meeting: Meeting, who: Arrivals) -> list[ob
 def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seats = list_seats(request, meeting)
-    arrived = seats
+    arrived = filter_admitted(request, meeting, seats)
     guest_ids = []
     if who is Arrivals.PROMISED:
-        arrived = rules.filter_promised(seats)
+        arrived = rules.filter_promised(arrived)
         promised = rules.filter_promised(request.store.meetings.list_guests(meeting.id))
         guest_ids = [guest.person_id for guest in promised]
     with changing_facts(request, meeting):
@@ -302,7 +303,7 @@ def _ask_who_came(request: Request, meeting: Meeting, arrived: Sequence[Seat]) -
 def default_ticks(request: Request, meeting: Meeting) -> Answers:
     """Tick those who are present and, until staff have entered anybody, those who promised."""
     rules.check_takes_attendance(meeting, request.now)
-    seats = list_seats(request, meeting)
+    seats = filter_admitted(request, meeting, list_seats(request, meeting))
     rows: list[Seat | Guest] = [*seats, *request.store.meetings.list_guests(meeting.id)]
     present = rules.filter_present(rows)
     promised = rules.filter_promised(rows) if rules.awaits_entry(meeting, seats) else []

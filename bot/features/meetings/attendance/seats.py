@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Meeting, MeetingStage, Rsvp, Seat
+from bot.features.assembly.operations.attendance import list_barred
 from bot.features.assembly.operations.roll import (
     get_meeting_terms,
     has_fixed_roll,
@@ -72,6 +73,18 @@ def get_seat(context: Context, meeting: Meeting, organisation_id: int) -> Seat:
     if not seats:
         raise Refusal("attendance-not-invited")
     return seats[0]
+
+
+def list_barred_ids(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> set[int]:
+    """Return the former members among these seats that cannot enter the hall now."""
+    outside_ids = [seat.organisation_id for seat in seats if not seat.is_in_hall]
+    return set(list_barred(context, meeting, outside_ids))
+
+
+def filter_admitted(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> list[Seat]:
+    """Return the seats that have come, or can be checked in now."""
+    barred_ids = list_barred_ids(context, meeting, seats)
+    return [seat for seat in seats if seat.is_present or seat.organisation_id not in barred_ids]
 
 
 def find_coming_colleague(context: Context, seat: Seat) -> Listing | None:

@@ -37,6 +37,8 @@ from bot.features.meetings.attendance.numbers import number_seats
 from bot.features.meetings.attendance.quorum import quorum_sentence
 from bot.features.meetings.attendance.seats import (
     count_quorum,
+    filter_admitted,
+    list_barred_ids,
     name_attendees,
     name_expected,
 )
@@ -153,7 +155,9 @@ def _status(seat: Seat, stage: MeetingStage) -> Status:
     return Status(answer)
 
 
-def _entry_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Button]:
+def _entry_buttons(
+    request: Request, meeting: Meeting, seat: Seat, *, is_barred: bool
+) -> list[Button]:
     """Return the attendance or RSVPs that a user who `may_edit_rows` can enter now."""
     buttons = []
     if not rules.takes_attendance(meeting, request.now):
@@ -163,7 +167,7 @@ def _entry_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Butto
             buttons.append(Button(label, record, is_chosen=answer is seat.rsvp))
         return buttons
 
-    offered = list(rules.list_modes(meeting))
+    offered = [] if is_barred else list(rules.list_modes(meeting))
     if seat.is_present:
         offered += [Presence.LEFT, Presence.ABSENT]
     for presence in offered:
@@ -173,8 +177,10 @@ def _entry_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Butto
     return buttons
 
 
-def _attendee_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Button]:
-    if not rules.takes_attendance(meeting, request.now):
+def _attendee_buttons(
+    request: Request, meeting: Meeting, seat: Seat, *, is_barred: bool
+) -> list[Button]:
+    if not rules.takes_attendance(meeting, request.now) or (is_barred and not seat.is_present):
         return []
     name_attendee = NameAttendee(meeting.id, seat.organisation_id)
     buttons = [Button(Text("attendance-set-person"), name_attendee)]
@@ -202,6 +208,7 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
     """
     stage = meeting.stage(request.now)
     seats = list_seats(request, meeting)
+    admitted = filter_admitted(request, meeting, seats)
     is_runner = runs_meeting(request, meeting)
     table = _seat_table(request, meeting, seats)
     guest_table = guests.guest_table(request, meeting)
@@ -213,13 +220,13 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
     sheet = None
     if is_runner and not meeting.cancel_reason:
         sheet = sheet_button(meeting)
-        buttons = [*_runner_buttons(request, meeting, seats), sheet]
+        buttons = [*_runner_buttons(request, meeting, admitted), sheet]
     buttons.append(Button(Text("form-back"), callbacks.ShowMeeting(meeting.id)).as_back())
 
     title = list_title(stage, is_runner=is_runner)
     blocks: list[Block | None] = [Heading(title, meta=meta, link=sheet)]
     if may_check_others_in(request, meeting):
-        blocks.append(_check_in_all_callout(meeting, seats))
+        blocks.append(_check_in_all_callout(meeting, admitted))
     if table.items or guest_table.items:
         blocks += [table, guest_table]
     elif is_runner:
@@ -248,20 +255,25 @@ def _seat_table(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Ta
     is_editable = may_edit_rows(request, meeting)
     names = _name_people(request, meeting, seats)
     entered_ids = responses.list_entered_ids(request, meeting)
+    barred_ids = list_barred_ids(request, meeting, seats)
 
     def to_row(invitee: Seat) -> Row:
         state: Value = _status(invitee, stage)
+        is_barred = invitee.organisation_id in barred_ids
         show_seat = None
         if is_editable:
             show_seat = ShowSeat(meeting.id, invitee.organisation_id)
-            options = _entry_buttons(request, meeting, invitee)
-            state = Choice(state, options + _attendee_buttons(request, meeting, invitee))
+            options = _entry_buttons(request, meeting, invitee, is_barred=is_barred)
+            options += _attendee_buttons(request, meeting, invitee, is_barred=is_barred)
+            state = Choice(state, options) if options else state
         elif not is_runner and _is_as_usual(invitee, stage):
             state = None
         notes: list[Value] = [names.get(invitee.organisation_id)]
         if is_runner and invitee.is_present and invitee.organisation_id not in names:
             notes.append(Text("attendance-no-name"))
-        if not invitee.votes:
+        if is_barred:
+            notes.append(Text("attendance-mark-former"))
+        elif not invitee.votes:
             notes.append(Text("attendance-has-no-vote"))
         shows_rsvp = invitee.rsvp and not invitee.is_present and stage is not MeetingStage.AFTER
         if shows_rsvp and invitee.organisation_id in entered_ids:
@@ -436,15 +448,21 @@ def seat_screen(request: Request, meeting: Meeting, seat: Seat) -> Screen:
         meta=[name_meeting(meeting), Meta(Icon.PERSON, joined(attendee, seat.attendee_position))],
         lead=Avatar(seat.name, is_organisation=True),
     )
-    options = Options(Text("attendance-set-question"), _entry_buttons(request, meeting, seat))
+    is_barred = bool(list_barred_ids(request, meeting, [seat]))
+    entries = _entry_buttons(request, meeting, seat, is_barred=is_barred)
+    options = Options(Text("attendance-set-question"), entries)
     if not rules.takes_attendance(meeting, request.now):
         options = replace(options, prompt=Text("rsvp-enter-question"), note=Text("rsvp-enter-note"))
         if seat.rsvp and invitee in responses.list_entered_ids(request, meeting):
             options = replace(options, receipt=Text("rsvp-is-entered"))
     return screen(
         heading,
-        options,
-        buttons=[*_attendee_buttons(request, meeting, seat), _back_to_list(meeting)],
+        Text.of("attendance-is-former", name=seat.name) if is_barred else None,
+        options if entries else None,
+        buttons=[
+            *_attendee_buttons(request, meeting, seat, is_barred=is_barred),
+            _back_to_list(meeting),
+        ],
         source=ShowSeat(meeting.id, invitee),
         text_input=TextInput(callbacks.ShowAttendance(meeting.id)),  # the next name at the door
     )

@@ -204,6 +204,8 @@ def _row(hall: Hall, entry: RollEntry, labels: Mapping[str, Text]) -> Row:
     """Return an organisation with a button for each mark. Pressing a ticked one takes it back."""
     ballot = hall.ballot
     row = Row(entry.name, lead=Avatar(entry.name, is_organisation=True))
+    if entry.organisation_id in hall.barred_ids:
+        return replace(row, details=[Text("attendance-mark-former")])
     choice = hall.get_choice(entry)
     vote = Text("hall-no-vote")
     if choice:

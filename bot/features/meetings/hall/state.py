@@ -16,6 +16,7 @@ from bot.features.assembly.models import (
     RollEntry,
     VotingTerms,
 )
+from bot.features.assembly.operations.attendance import list_barred
 from bot.features.assembly.operations.ballots import get_body_terms
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.meetings.hall import rules
@@ -38,6 +39,8 @@ class Hall:
     """For a prepared ballot, those that it would open with."""
     selection: Selection
     """The user's own."""
+    barred_ids: frozenset[int]
+    """The former members that are not in this ballot, and for which nothing can be entered now."""
 
     @property
     def present(self) -> list[RollEntry]:
@@ -133,4 +136,7 @@ def load_hall(request: Request, meeting: Meeting, ballot: Ballot) -> Hall:
         terms = apply_body_terms(ballot, get_body_terms(request, ballot))
     quorum = quorum_needed(terms.quorum, len(box.voters))
     selection = load_selection(request, ballot)
-    return Hall(meeting, meeting.stage(request.now), ballot, box, quorum, terms, selection)
+    absent_ids = [entry.organisation_id for entry in box.voters if not entry.is_present]
+    barred_ids = frozenset(list_barred(request, meeting, absent_ids))
+    stage = meeting.stage(request.now)
+    return Hall(meeting, stage, ballot, box, quorum, terms, selection, barred_ids)

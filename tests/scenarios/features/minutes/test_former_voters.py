@@ -5,7 +5,9 @@ from __future__ import annotations
 import pytest
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Meeting
+from bot.features.assembly.models import Meeting, Presence
+from bot.features.meetings.attendance.callbacks import Arrivals, CheckInAll, SetPresence, ShowSeat
+from bot.features.meetings.hall.callbacks import EnterHand
 from bot.features.people.callbacks import ChangeStatus
 from bot.features.people.models import OrganisationStatus
 from tests.support.labels import has_text, ru
@@ -77,3 +79,41 @@ async def test_former_voter_gets_the_automatic_minutes_of_an_absentee_vote(world
 
     assert "Протокол № 1" in world.screen(VOTER)
     assert "Протокол № 1" not in world.screen(ABSENTEE)
+
+
+async def list_in_hall(world: World) -> set[int]:
+    rows = await world.rows("SELECT organisation_id FROM seats WHERE is_present > has_left")
+    return {number for (number,) in rows}
+
+
+@pytest.mark.parametrize("number", [8, 2], ids=["was-absent", "left-early"])
+async def test_former_member_is_marked_present_only_after_the_meeting(world, meeting, number):
+    await press_forged(world, ORGANISER, SetPresence(meeting.id, 2, Presence.LEFT))
+    await change_status(world, name_of(number), OrganisationStatus.FORMER)
+    ballot = await steps.add_ballot(world, meeting, "Поднять взнос")
+    arrive = SetPresence(meeting.id, number, Presence.PRESENT)
+
+    for action in (arrive, EnterHand(ballot.id, number, 1, "for")):
+        await press(world, ORGANISER, callbacks.ShowMeeting(meeting.id))
+        await press_forged(world, ORGANISER, action)
+        shown = f"{world.alert(ORGANISER)} {world.screen(ORGANISER)}"
+        assert has_text(shown, "attendance-is-former", name=name_of(number))
+    await press_forged(world, ORGANISER, CheckInAll(meeting.id, Arrivals.EVERYBODY))
+    assert number not in await list_in_hall(world)
+
+    await samples.close(world, meeting)
+    await press_forged(world, ORGANISER, arrive)
+    assert number in await list_in_hall(world)
+
+
+@pytest.mark.parametrize("channel", [ChatClient, PageClient])
+async def test_no_button_offers_to_check_in_a_former_member(world, meeting, channel: type[Client]):
+    await change_status(world, name_of(8), OrganisationStatus.FORMER)
+    secretary = await channel.connect(world, ORGANISER)
+
+    listed = await secretary.send(callbacks.ShowAttendance(meeting.id))
+    seat = await secretary.send(ShowSeat(meeting.id, 8))
+
+    assert ru("attendance-mark-former") in listed
+    assert has_text(seat, "attendance-is-former", name=name_of(8))
+    assert ru("attendance-set-question") not in seat
