@@ -318,7 +318,10 @@ class Timing(StrEnum):
     AFTER_LEAVING = "after"
     """The secretary has said that it was decided after people had left."""
     DRAFT = "draft"
-    """It was typed before the meeting, which has not come to its item yet."""
+    """It was typed before the meeting, and nothing shows yet when its item was taken up.
+
+    Until then its leavers are whoever is marked as having left; see `follow_leavers`.
+    """
 
 
 @dataclass(frozen=True)
@@ -333,6 +336,11 @@ class Moment:
     left_ids: frozenset[int] = frozenset()
     """The voters that were marked as having left; none if she says that it was decided before."""
     timing: Timing = Timing.AS_TYPED
+
+    @property
+    def is_answered(self) -> bool:
+        """Whether the secretary has said that its leavers were really gone."""
+        return self.timing is Timing.AFTER_LEAVING
 
     def encode(self) -> str:
         """Return one word: "0", or "1:4,7" for version 1 without the organisations 4 and 7."""

@@ -181,7 +181,7 @@ def save_item(context: Context, item: AgendaItem) -> None:
 
 
 def take_up_drafts(context: Context, item: AgendaItem) -> AgendaItem:
-    """Give the present moment to resolutions that were typed before the meeting, and save them."""
+    """Save an item, and give the present moment to resolutions typed before the meeting."""
     moments = item.moments
     for place, moment in enumerate(item.moments):
         if moment.timing is Timing.DRAFT:

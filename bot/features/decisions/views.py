@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import AgendaItem, Ballot, BallotBox, Dissent, Moment, Timing
+from bot.features.assembly.models import AgendaItem, Ballot, BallotBox, Dissent, Moment
 from bot.features.decisions.callbacks import WithdrawDissent
 from bot.features.decisions.typed import (
     list_undone_by_leavers,
@@ -128,7 +128,7 @@ def ask_about_leavers(context: Context, item: AgendaItem) -> Callout | None:
     moments = list_undone_by_leavers(context, item)
     if not moments:
         return None
-    unanswered = [place for place in moments if moments[place].timing is Timing.AS_TYPED]
+    unanswered = [place for place in moments if not moments[place].is_answered]
     place = min(unanswered or moments)
     text = split_resolutions(item)[place]
     leavers = name_leavers(context, item, moments[place])

@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Timing
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.views import describe_unnamed
 from bot.features.decisions.typed import has_stray_resolution, list_undone_by_leavers
@@ -155,7 +155,7 @@ def _list_doubts(request: Request, item: AgendaItem) -> list[Text]:
     if has_stray_resolution(item):
         doubts.append(Text.of("minutes-stray-resolution", number=item.number))
     moments = list_undone_by_leavers(request, item).values()
-    if any(moment.timing is Timing.AS_TYPED for moment in moments):
+    if not all(moment.is_answered for moment in moments):
         doubts.append(Text.of("minutes-ask-about-leavers", number=item.number))
     return doubts
 

@@ -17,7 +17,7 @@ from bot.features.assembly.models import (
 from bot.features.assembly.operations import ballots, integrity
 from bot.features.assembly.operations.cards import redraw_attendance
 from bot.features.assembly.operations.hall_numbers import fix_numbers
-from bot.features.assembly.operations.roll import list_in_hall_ids
+from bot.features.assembly.operations.roll import follow_leavers, list_in_hall_ids
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
 
@@ -54,11 +54,14 @@ def check_in(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
     ids = {seat.organisation_id for seat in seats}
     arrived_ids = ids - list_in_hall_ids(context, meeting.id, ids)
     check_may_arrive(context, meeting, arrived_ids)
+    is_return = any(seat.has_left for seat in seats)
     seats = [replace(seat, is_present=True, has_left=False) for seat in seats]
     if meeting.format is not MeetingFormat.BOTH:
         seats = [replace(seat, is_online=meeting.format is MeetingFormat.ONLINE) for seat in seats]
     context.store.seats.save(meeting.id, seats)
     fix_numbers(context, meeting, seats)
+    if is_return:
+        follow_leavers(context, meeting)
     if not arrived_ids:
         return
     _audit(context, "checked in", meeting, arrived_ids)
@@ -94,6 +97,7 @@ def set_left(context: Context, meeting: Meeting, seat: Seat) -> None:
     ids = [seat.organisation_id]
     votes = context.store.votes
     context.store.seats.save(meeting.id, [replace(seat, has_left=True)])
+    follow_leavers(context, meeting)
     _audit(context, "left the meeting", meeting, ids)
     for ballot in context.store.ballots.list_for_meeting(meeting.id):
         if (
@@ -134,6 +138,7 @@ def remove_attendance(context: Context, meeting: Meeting, seats: Sequence[Seat])
         integrity.commit_votes(context, ballot, (), ids & box.votes.keys())
         ballots.recount(context, ballot)
     store.seats.save(meeting.id, map(_as_absent, seats))
+    follow_leavers(context, meeting)
     _audit(context, "check-in removed", meeting, ids)
 
 

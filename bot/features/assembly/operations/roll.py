@@ -126,10 +126,29 @@ def fix_moment(context: Context, meeting_id: int) -> Moment:
     meeting = context.store.meetings.get(meeting_id)
     if meeting.stage(context.now) is MeetingStage.BEFORE:
         return Moment(timing=Timing.DRAFT)
-    version = fix_roll(context, meeting_id)
+    return Moment(fix_roll(context, meeting_id), _list_left_ids(context, meeting_id))
+
+
+def _list_left_ids(context: Context, meeting_id: int) -> frozenset[int]:
     seats = context.store.seats.list_for(meeting_id)
-    left_ids = frozenset(seat.organisation_id for seat in seats if seat.votes and seat.has_left)
-    return Moment(version, left_ids)
+    return frozenset(seat.organisation_id for seat in seats if seat.votes and seat.has_left)
+
+
+def follow_leavers(context: Context, meeting: Meeting) -> None:
+    """Give the present leavers to the drafted resolutions, after somebody has left or returned.
+
+    The secretary may never press "Next item". She is then still asked, on the item and before she
+    issues the minutes, whether a draft was decided before they left.
+    """
+    if meeting.closed_at:
+        return
+    draft = Moment(left_ids=_list_left_ids(context, meeting.id), timing=Timing.DRAFT)
+    for item in context.store.agenda.list_for(meeting.id):
+        moments = [draft if each.timing is Timing.DRAFT else each for each in item.moments]
+        if moments != item.moments:
+            roll_versions = " ".join(moment.encode() for moment in moments)
+            context.store.agenda.update(replace(item, roll_versions=roll_versions))
+            context.redraw_cards(item)
 
 
 def release_newcomers(context: Context, meeting_id: int) -> None:

@@ -151,7 +151,7 @@ def go_to_item(request: Request, agenda_item: AgendaItem, number: int) -> Screen
         raise Refusal("item-moved-on")
     if agenda_item.number == number + 1 and current.id != meeting.current_item_id:
         # The first item is current from the start, so nothing has marked it as considered yet.
-        request.store.agenda.update(replace(current, is_reached=True))
+        take_up_drafts(request, replace(current, is_reached=True))
     make_current(request, meeting, take_up_drafts(request, agenda_item))
     request.store.drafts.close_open(request.actor.id)  # the next text is a note, not an answer
     shown = cards.item_screen(request, request.store.agenda.get(agenda_item.id))
@@ -225,7 +225,9 @@ def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessag
 
 def add_note(request: Request, item: AgendaItem, text: str) -> Screen:
     """Save a note and show its receipt; raise Refusal unless the meeting is being minuted."""
-    _get_minuted_meeting(request, item)
+    meeting = _get_minuted_meeting(request, item)
+    if item.id != get_current(request.store.agenda.list_for(meeting.id), meeting).id:
+        item = take_up_drafts(request, item)  # she has come to it without "Next item"
     noted = replace(rules.add_note(item, _parse_note(text)), is_reached=True)
     _save_notes(request, noted)
     request.link_message(noted)

@@ -324,14 +324,55 @@ async def test_secretary_is_asked_and_can_correct_her_answer(cluster: World, cha
     assert ru("typed-has-no-vote") in await secretary.press(callbacks.SayWhenDecided, is_before=1)
 
 
-async def test_draft_counts_those_who_are_there_when_its_item_is_taken_up(cluster: World):
+async def begin_with_draft(cluster: World, item_id: int) -> Meeting:
+    """Five of the eight have come to a meeting, and this item's resolution was typed beforehand."""
     starts_at = cluster.clock.now() + timedelta(hours=2)
     meeting = await hold_meeting(cluster, "О смете", "О плане", present=5, starts_at=starts_at)
-    await press(cluster, ORGANISER, EditRecord(2, "agenda_item"))
+    await press(cluster, ORGANISER, EditRecord(item_id, "agenda_item"))
     await cluster.presses_keys(ORGANISER, "label-item_decided")
     await cluster.says(ORGANISER, PLAN)
     await cluster.presses_keys(ORGANISER, "record-save")
     cluster.clock.tick(hours=2)
+    return meeting
+
+
+@pytest.mark.parametrize(("item_id", "has_note"), [(1, True), (2, True), (2, False)])
+async def test_draft_is_asked_about_without_next_item(cluster: World, item_id: int, has_note: bool):
+    meeting = await begin_with_draft(cluster, item_id)
+    await open_item(cluster, meeting)
+    await cluster.says(ORGANISER, "Собрание открыто")
+    await Story(cluster, meeting, came=set()).three_leave()
+    if has_note:
+        await open_item(cluster, meeting, item_id)
+        assert ru("typed-before-they-left") in await cluster.says(ORGANISER, "Обсудили план")
+
+    review = await review_minutes(cluster, meeting)
+
+    assert has_text(review, "minutes-ask-about-leavers", number=item_id)
+    assert not has_text(review, "minutes-will-resolve", clause=f"{item_id}.1")
+
+
+@pytest.mark.parametrize("way", ["next item", "note", "return"])
+async def test_draft_is_not_doubted_if_they_were_there_for_it(cluster: World, way: str):
+    item_id = 2 if way == "note" else 1
+    meeting = await begin_with_draft(cluster, item_id)
+    story = Story(cluster, meeting, came=set())
+    await open_item(cluster, meeting, item_id)
+    await cluster.says(ORGANISER, "Обсудили план")
+    if way == "next item":
+        await cluster.presses_keys(ORGANISER, "item-next")
+    await story.three_leave()
+    if way == "return":
+        for number in (2, 3):
+            await story.mark(number, Presence.PRESENT)
+
+    review = await review_minutes(cluster, meeting)
+
+    assert has_text(review, "minutes-will-resolve", clause=f"{item_id}.1")
+
+
+async def test_draft_counts_those_who_are_there_when_its_item_is_taken_up(cluster: World):
+    meeting = await begin_with_draft(cluster, 2)
     await Story(cluster, meeting, came=set()).three_leave()
 
     await open_item(cluster, meeting)
