@@ -74,8 +74,13 @@ def _group_lines(item: AgendaItem) -> list[list[str]]:
     return resolutions
 
 
-def resolution_digest(text: str) -> int:
-    return crc32(text.encode())
+def resolution_digest(text: str, earlier: Sequence[str] = ()) -> int:
+    """Return the number by which a button names a resolution.
+
+    Args:
+        earlier: The item's resolutions above it, which may have the very same words.
+    """
+    return crc32(text.encode(), earlier.count(text))
 
 
 def find_place(item: AgendaItem, digest: int) -> int:
@@ -84,16 +89,11 @@ def find_place(item: AgendaItem, digest: int) -> int:
     Raises:
         Refusal: If it has been reworded or removed.
     """
-    for index, text in enumerate(split_resolutions(item)):
-        if resolution_digest(text) == digest:
+    texts = split_resolutions(item)
+    for index, text in enumerate(texts):
+        if resolution_digest(text, texts[:index]) == digest:
             return index
     raise Refusal("typed-has-changed")
-
-
-def take_out_resolution(item: AgendaItem, place: int) -> AgendaItem:
-    groups = _group_lines(item)
-    del groups[place]
-    return replace(item, decided="\n".join(chain.from_iterable(groups)))
 
 
 def split_off_vote(text: str) -> tuple[str, list[str]]:
@@ -165,7 +165,20 @@ def save_item(context: Context, item: AgendaItem) -> None:
     Raises:
         Refusal: If a typed resolution that is final would be gone.
     """
-    before = list_typed(context.store.agenda.get(item.id))
+    _save_with_moments(context, item, list_typed(context.store.agenda.get(item.id)))
+
+
+def take_out_resolution(context: Context, item: AgendaItem, place: int) -> None:
+    """Save an item without one resolution. Another with the same words keeps its own moment."""
+    groups = _group_lines(item)
+    kept = list_typed(item)
+    del groups[place], kept[place]
+    _save_with_moments(context, replace(item, decided="\n".join(chain.from_iterable(groups))), kept)
+
+
+def _save_with_moments(
+    context: Context, item: AgendaItem, before: Sequence[tuple[str, Moment]]
+) -> None:
     texts = split_resolutions(item)
     old_places = match_lines([text for text, _moment in before], texts)
     moments = []

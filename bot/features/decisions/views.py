@@ -108,8 +108,9 @@ def typed_resolution_rows(items: Sequence[AgendaItem]) -> list[Row]:
     """Return a row for each typed resolution of the items, which leads to a vote on it."""
     rows = []
     for item in items:
-        for text in split_resolutions(item):
-            vote = callbacks.VoteOnTyped(item.id, resolution_digest(text))
+        texts = split_resolutions(item)
+        for place, text in enumerate(texts):
+            vote = callbacks.VoteOnTyped(item.id, resolution_digest(text, texts[:place]))
             rows.append(Row(text, [item.title], link=vote))
     return rows
 
@@ -130,9 +131,9 @@ def ask_about_leavers(context: Context, item: AgendaItem) -> Callout | None:
         return None
     unanswered = [place for place in moments if not moments[place].is_answered]
     place = min(unanswered or moments)
-    text = split_resolutions(item)[place]
+    *earlier, text = split_resolutions(item)[: place + 1]
     leavers = name_leavers(context, item, moments[place])
-    before = callbacks.SayWhenDecided(item.id, resolution_digest(text), 1)
+    before = callbacks.SayWhenDecided(item.id, resolution_digest(text, earlier), 1)
     if not unanswered:
         correct = Button(Text("typed-was-before-after-all"), before).as_option()
         return Callout("neutral", Text("typed-is-no-decision"), text, leavers, [correct])

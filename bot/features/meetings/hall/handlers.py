@@ -203,7 +203,7 @@ def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Scr
     if moment.timing is not Timing.DRAFT:
         motion = replace(motion, typed_moment=moment.encode())
     motion = store.ballots.add(motion)  # first, or the roll would lose the moment's newcomers
-    typed.save_item(request, typed.take_out_resolution(item, place))
+    typed.take_out_resolution(request, item, place)
     redraw_business(request, meeting.id)
     # A form of minutes that was begun before this vote would be refused at its last press.
     if draft := store.drafts.find(request.actor.id, ISSUE_FORM.name, meeting.id):

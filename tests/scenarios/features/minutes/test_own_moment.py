@@ -388,3 +388,18 @@ async def test_typed_words_that_are_sent_to_phones_are_voted_on_now(cluster: Wor
 
     present = await cluster.rows("SELECT organisation_id FROM ballot_rolls WHERE is_present = 1")
     assert {number for (number,) in present} == {1, 3, 4, 5, NEWCOMER}
+
+
+@pytest.mark.parametrize("is_first_voted", [False, True])
+async def test_same_words_twice_have_their_own_moments(cluster: World, is_first_voted: bool):
+    story = await tell(cluster, 5, "type three_leave")
+    await open_item(cluster, story.meeting)
+    await cluster.says(ORGANISER, f"Решили: {story.decisions[0].words}")
+    if is_first_voted:
+        await story.enter_votes()
+        await open_item(cluster, story.meeting)
+
+    reply = await cluster.presses_keys(ORGANISER, "typed-was-before")
+
+    assert has_text(reply, "item-noted-as-decision", number=1)
+    assert ru("typed-before-they-left") not in reply
