@@ -40,6 +40,7 @@ from bot.features.minutes.models import (
     Result,
 )
 from bot.features.people.listings.rules import filter_representatives
+from bot.features.people.models import PowerOfAttorney
 from bot.features.roadmap.models import ActionItem
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
@@ -83,7 +84,11 @@ def compose(
     guests = context.store.meetings.list_guests(meeting.id)
     guest_ids = [guest.person_id for guest in guests if guest.is_present]
     roll_names: dict[int | None, str] = {seat.organisation_id: seat.name for seat in seats}
-    people = _People(context, meeting, seats, roll_names, guest_ids, previous)
+    zone = context.app.zone
+    if previous and previous.starts_at == meeting.starts_at:
+        zone = ZoneInfo(previous.time_zone)
+    day = minutes_date(meeting, zone)
+    people = _People(context, meeting, seats, roll_names, guest_ids, previous, day=day)
 
     secretary = people.find_officer(meeting.secretary_id)
     signer_name = None
@@ -92,9 +97,6 @@ def compose(
         secretary = secretary or _find_previous_secretary(context, previous)
         signer_name = previous.signer_name
         counters = previous.counters
-    zone = context.app.zone
-    if previous and previous.starts_at == meeting.starts_at:
-        zone = ZoneInfo(previous.time_zone)
     notified_at = _find_notice_time(context, meeting)
     move_notified_at = _find_move_notice_time(context, meeting, MEETING_START_KEY)
     place_notified_at = _find_move_notice_time(context, meeting, MEETING_PLACE_KEY)
@@ -121,7 +123,7 @@ def compose(
         is_remote=meeting.is_remote,
         starts_at=meeting.starts_at,
         ends_at=_end_time(meeting),
-        day=minutes_date(meeting, zone),
+        day=day,
         notified_at=notified_at,
         move_notified_at=move_notified_at,
         place_notified_at=place_notified_at,
@@ -448,7 +450,11 @@ class _People:
         roll_names: Mapping[int | None, str],
         guest_ids: Sequence[int],
         previous: Content | None,
+        *,
+        day: date,
     ) -> None:
+        self._day = day
+        self._printed_attendance = previous.attendance if previous else ()
         self._roll_names = roll_names
         self._printed = previous.people if previous else {}
         self._printed_guests = previous.guests if previous else ()
@@ -464,9 +470,19 @@ class _People:
         person = roles.get(organisation_id, roles[None])
         if not person.name:
             return self._printed.get(person_id)
+        if person.power and person.power.issued and person.power.issued > self._day:
+            # It was renewed after the meeting, so it is not the one by which they acted there.
+            person = replace(person, power=self._find_printed_power(person_id, organisation_id))
         if person.organisation and organisation_id in self._roll_names:
             return replace(person, organisation=self._roll_names[organisation_id])
         return person
+
+    def _find_printed_power(
+        self, person_id: int, organisation_id: int | None
+    ) -> PowerOfAttorney | None:
+        attendees = {each.organisation_id: each.attendee for each in self._printed_attendance}
+        printed = attendees.get(organisation_id or 0)
+        return printed.power if printed and printed.person_id == person_id else None
 
     def find_officer(self, person_id: int | None) -> Participant | None:
         """Name a person with the organisation for which they came, or else with their first one."""

@@ -93,6 +93,31 @@ def _describe_power(person: Participant, day: date) -> object:
     return power.number, power.issued, power.is_expired(day)
 
 
+def without_credentials(content: Content) -> Content:
+    """Return the content with nothing beside people's names.
+
+    Minutes that await no signature are compared so: people change posts and renew their powers of
+    attorney for years afterwards, and that says nothing about the meeting.
+    """
+
+    def only_name(person: Participant) -> Participant:
+        if person.person_id is None:  # it was typed for this meeting, and is not in the register
+            return person
+        return Participant(person.person_id, person.name)
+
+    attendance = [
+        replace(each, attendee=each.attendee and only_name(each.attendee))
+        for each in content.attendance
+    ]
+    return replace(
+        content,
+        chair=content.chair and only_name(content.chair),
+        secretary=content.secretary and only_name(content.secretary),
+        attendance=tuple(attendance),
+        guests=tuple(map(only_name, content.guests)),
+    )
+
+
 def list_changes(context: Context, earlier: Content, later: Content) -> tuple[Topic, ...]:
     """Return what a new edition says has changed: the differences, new names and new dissents."""
     topics = list_differences(context, earlier, later)

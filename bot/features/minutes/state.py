@@ -137,9 +137,16 @@ def load_state(context: Context, meeting: Meeting) -> MinutesState:
 
 
 def find_differences(context: Context, meeting: Meeting) -> tuple[Topic, ...]:
-    """Return the topics on which the records differ from the latest edition, signed or not."""
-    content = context.store.minutes.load_content(context.store.minutes.get_latest(meeting.id))
-    return _compare(context, meeting, content, list_results(context, meeting))
+    """Return the topics on which the records differ from the latest edition, signed or not.
+
+    Positions and powers of attorney count only while it awaits its signature.
+    """
+    edition = context.store.minutes.get_latest(meeting.id)
+    content = context.store.minutes.load_content(edition)
+    topics = _compare(context, meeting, content, list_results(context, meeting))
+    if edition.awaits_signature:
+        return topics
+    return tuple(topic for topic in topics if topic is not Topic.CREDENTIALS)
 
 
 def _compare(

@@ -195,3 +195,29 @@ async def test_credentials_outdate_the_minutes_of_an_absentee_vote_too(world, me
     await world.execute("UPDATE listings SET power_number = '8' WHERE organisation_id = 2")
 
     assert ru("minutes-topic-credentials") in await open_minutes(world, vote)
+
+
+async def test_later_credentials_leave_signed_minutes_alone(world, meeting):
+    await sign_minutes(world, meeting, CHAIR)
+
+    await world.execute("UPDATE listings SET position = 'Советник', power_number = '8'")
+
+    assert ru("minutes-state-edited") not in await open_minutes(world, meeting)
+
+
+async def test_power_of_attorney_from_after_the_meeting_is_never_printed(world, meeting):
+    await world.execute(
+        "UPDATE listings SET power_number = 'А-7', power_date = '2026-03-02' "
+        "WHERE organisation_id = 2"
+    )
+    await issue_minutes(world, meeting)
+
+    await world.execute("UPDATE listings SET power_number = 'Б-8', power_date = '2026-03-03'")
+
+    assert ru("minutes-state-outdated") not in await open_minutes(world, meeting)
+    await edit(world, meeting, "label-meeting_place", "Большой зал")
+    await world.presses_keys(ORGANISER, "record-save")
+    await issue_minutes(world, meeting)
+    paper = "\n".join(await read_minutes(world, meeting))
+    assert "А-7" in paper
+    assert "Б-8" not in paper
