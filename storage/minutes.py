@@ -65,20 +65,21 @@ class MinutesRepository(Repository):
         self,
         *,
         officer_id: int,
-        is_organiser: bool,
+        reaches_all: bool,
         meeting_id: int,
         agenda_item_id: int,
         ballot_id: int,
     ) -> list[Meeting]:
         """Return the meetings with issued minutes that a person's action could outdate.
 
+        Unless it `reaches_all`, those are only the meetings whose officer the person is.
         The last three ids are what the action names, or 0.
         """
         return self._sql.list_of(
             "list_meetings_with_minutes_to_watch",
             meeting_from_row,
             officer_id=officer_id,
-            is_organiser=int(is_organiser),
+            reaches_all=int(reaches_all),
             meeting_id=meeting_id,
             agenda_item_id=agenda_item_id,
             ballot_id=ballot_id,

@@ -54,12 +54,12 @@ SELECT n.* FROM latest_minutes n JOIN meetings m ON m.id = n.meeting_id
 WHERE n.signed_at IS NULL AND n.needs_signature = 1 AND m.cancel_reason IS NULL ORDER BY m.id DESC;
 
 -- name: list_meetings_with_minutes_to_watch
--- List the uncancelled meetings with issued minutes that a person may run, if the minutes await a signature or one of
+-- List the uncancelled meetings with issued minutes that an action may reach, if the minutes await a signature or one of
 -- the three ids names the meeting or a part of it.
 -- Full scan: there are a few dozen meetings a year.
 SELECT m.* FROM meetings m CROSS JOIN latest_minutes n
 WHERE m.closed_at IS NOT NULL AND m.cancel_reason IS NULL AND n.meeting_id = m.id
-    AND (:is_organiser = 1 OR m.chair_id = :officer_id OR m.secretary_id = :officer_id)
+    AND (:reaches_all = 1 OR m.chair_id = :officer_id OR m.secretary_id = :officer_id)
     AND (
         (n.signed_at IS NULL AND n.needs_signature = 1)
         OR m.id = :meeting_id

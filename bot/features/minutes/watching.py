@@ -20,15 +20,15 @@ def watch_minutes(request: Request, objects: ObjectIds) -> Callable[[], list[Tex
     """Note how the minutes that an action may reach stand; see `Feature.watches`.
 
     Those are all unsigned minutes of meetings that the user runs, and those of the meeting that the
-    action names, even if they are signed.
+    action names, even if they are signed. An action on a listing may reach any unsigned minutes,
+    whoever takes it: members edit their own positions and powers of attorney.
     """
     person_id = request.actor.person_id
     if person_id is None:
         return None
-    is_organiser = request.actor.is_organiser
     meetings = request.store.minutes.list_meetings_to_watch(
         officer_id=person_id,
-        is_organiser=is_organiser,
+        reaches_all=request.actor.is_organiser or "listing" in objects,
         meeting_id=objects.get("meeting", 0),
         agenda_item_id=objects.get("agenda_item", 0),
         ballot_id=objects.get("ballot", 0),

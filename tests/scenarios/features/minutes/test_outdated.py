@@ -221,3 +221,18 @@ async def test_power_of_attorney_from_after_the_meeting_is_never_printed(world, 
     paper = "\n".join(await read_minutes(world, meeting))
     assert "А-7" in paper
     assert "Б-8" not in paper
+
+
+async def test_member_who_changes_her_position_is_warned_and_the_chair_sees_it(world, meeting):
+    [(listing_id,)] = await world.rows("SELECT id FROM listings WHERE organisation_id = 2")
+    await press(world, MEMBER, EditRecord(listing_id, "listing"))
+    await world.presses_keys(MEMBER, "label-listing_position")
+
+    warning = await world.says(MEMBER, "Советник")
+
+    topics = ru("minutes-topic-credentials")
+    assert has_text(warning, "minutes-will-be-outdated", minutes=MINUTES, topics=topics)
+    await world.presses(MEMBER, world.labels(MEMBER)[0])
+    await wait(world, minutes=1)
+    assert has_text(world.screen(CHAIR), "minutes-are-outdated", topics=topics)
+    assert ru("minutes-sign") not in world.labels(CHAIR)
