@@ -11,7 +11,6 @@ from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.meetings import close_meeting
-from bot.features.assembly.policies import may_see
 from bot.features.minutes import messages, notices, register, signers
 from bot.features.minutes.content import collect, name_person, with_current_dissents
 from bot.features.minutes.differences import list_changes
@@ -199,8 +198,7 @@ def is_asked_to_sign(context: Context, state: MinutesState, person_id: int) -> b
         return False
     if not edition.awaits_signature or edition.asked_id != person_id:
         return False
-    has_access = may_see(context.as_person(person_id), state.meeting)
-    return has_access and signers.may_sign(context, person_id, edition, state.issued_content)
+    return signers.is_able_to_sign(context, person_id, edition, state.issued_content)
 
 
 def _schedule_reminder(context: Context, edition: Edition) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from bot.features.assembly.models import Meeting
-from bot.features.assembly.policies import runs_meeting
+from bot.features.assembly.policies import may_see, runs_meeting
 from bot.features.minutes.content import name_person
 from bot.features.minutes.models import Content, Edition
 from bot.features.minutes.state import MinutesState, needs_signature
@@ -71,6 +71,13 @@ def may_sign(context: Context, person_id: int | None, edition: Edition, content:
     return any(voter.organisation_id in ids for voter in content.attending_voters)
 
 
+def is_able_to_sign(context: Context, person_id: int, edition: Edition, content: Content) -> bool:
+    """Return whether a person `may_sign`, and has not lost access by leaving the cluster."""
+    if not may_sign(context, person_id, edition, content):
+        return False
+    return may_see(context.as_person(person_id), context.store.meetings.get(edition.meeting_id))
+
+
 def identify(context: Context, person_id: int) -> str:
     """Return the name under which a signature or a scan is shown, with the person's places.
 
@@ -93,7 +100,11 @@ def name_signers(context: Context, edition: Edition, content: Content) -> list[T
     if edition.asked_id:
         lines.append(Text.of("minutes-asked-to-sign", name=identify(context, edition.asked_id)))
     chair_id = content.chair_id
-    if chair_id in edition.signer_ids and chair_id != edition.asked_id:
+    if (
+        chair_id
+        and chair_id != edition.asked_id
+        and is_able_to_sign(context, chair_id, edition, content)
+    ):
         lines.append(Text.of("minutes-chair-may-sign", name=identify(context, chair_id)))
     return lines
 

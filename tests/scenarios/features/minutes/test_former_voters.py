@@ -117,3 +117,14 @@ async def test_no_button_offers_to_check_in_a_former_member(world, meeting, chan
     assert ru("attendance-mark-former") in listed
     assert has_text(seat, "attendance-is-former", name=name_of(8))
     assert ru("attendance-set-question") not in seat
+
+
+async def test_chair_who_has_left_the_cluster_is_not_said_to_be_able_to_sign(world, meeting):
+    await samples.close(world, meeting)
+    await change_status(world, name_of(1), OrganisationStatus.FORMER)
+
+    await issue_minutes(world, meeting)
+
+    notice = world.screen(CHAIR + 2)
+    assert "Протокол № 1" in notice
+    assert "Подписать вправе председатель" not in notice
