@@ -86,6 +86,8 @@ typed-was-before = Yes, before they left
 typed-was-after = No, afterwards
 typed-is-no-decision = This is an understanding, not a decision
 typed-was-before-after-all = In fact it was before they left
+typed-is-voted-already = This item already has a vote on these words
+typed-keep-only-vote = Keep only that vote
 typed-vote-left-out = Left out of the resolution: “{ $words }”. If that is a part of it, press “Edit”.
 
 dissent-button = Add a dissent

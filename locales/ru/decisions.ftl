@@ -86,6 +86,8 @@ typed-was-before = Да, до их ухода
 typed-was-after = Нет, после
 typed-is-no-decision = Это договорённость, а не решение
 typed-was-before-after-all = Всё же решили до их ухода
+typed-is-voted-already = По этой формулировке голосование уже есть
+typed-keep-only-vote = Оставить только голосование
 typed-vote-left-out = Из текста решения убрано: «{ $words }». Если это его часть, нажмите «Изменить».
 
 dissent-button = Особое мнение

@@ -34,8 +34,9 @@ _CHOICE = (
 )
 _NUMBER = "(?:" + "|".join(["[0-9]{1,3}", *ballot_words.TOTAL_NUMBER_WORDS]) + ")"
 _GAP = r"[ :–—-]{1,3}"
-_TOTAL = rf"(?:{_CHOICE}{_GAP}{_NUMBER}|{_NUMBER}{_GAP}{_CHOICE})"
-"""Such as "for 12" or "2 against"."""
+_WHO = r"(?: \([^()\n]{1,200}\))?"
+_TOTAL = rf"(?:{_CHOICE}{_GAP}{_NUMBER}|{_NUMBER}{_GAP}{_CHOICE}){_WHO}"
+"""Such as "for 12" or "2 against (Kim, Lee)"."""
 _VOTE_REMARK = re.compile(
     rf"^(?P<opening>{vocabulary.UNANIMOUSLY})[ ,:]+(?=\w)"
     rf"|(?:[,;.] ?|\n| [–—-] | ?(?P<bracket>\())\n?"

@@ -79,7 +79,7 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
-from bot.lib.parsing.text_folding import contains_words
+from bot.lib.parsing.text_folding import contains_words, fold_words
 from bot.lib.refusal import Refusal
 
 MAX_MATCHES = 5
@@ -189,6 +189,8 @@ def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Scr
     store = request.store
     meeting = services.get_meeting(request, agenda_item)
     place = typed.find_place(agenda_item, digest)
+    if ballot := _find_vote_on_same_words(request, agenda_item, place):
+        return _drop_repeated_resolution(request, agenda_item, place, ballot)
     item = typed.take_up_drafts(request, agenda_item)
     if doubtful := typed.list_undone_by_leavers(request, item).get(place):
         blocks = (Heading(Text("typed-before-they-left")), name_leavers(request, item, doubtful))
@@ -212,6 +214,28 @@ def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Scr
     if remarks:
         return shown.prepend(Text.of("typed-vote-left-out", words="; ".join(remarks)))
     return shown
+
+
+def _find_vote_on_same_words(request: Request, item: AgendaItem, place: int) -> Ballot | None:
+    """Return the item's ballot that has the very words of one of its typed resolutions."""
+    words, _remarks = typed.split_off_vote(typed.split_resolutions(item)[place])
+    for ballot in request.store.ballots.list_for_meeting(item.meeting_id):
+        is_standing = ballot.agenda_item_id == item.id and not ballot.cancel_reason
+        if is_standing and fold_words(ballot.question) == fold_words(words):
+            return ballot
+    return None
+
+
+def _drop_repeated_resolution(
+    request: Request, item: AgendaItem, place: int, ballot: Ballot
+) -> Screen:
+    """Offer to keep only the ballot. A second one would stay in the minutes even if cancelled."""
+    question = Heading(Text("typed-is-voted-already"), summary=ballot.question)
+    yes = Text("typed-keep-only-vote")
+    require_agreement(request, Confirmation([question], yes, is_destructive=False))
+    typed.take_out_resolution(request, item, place)
+    redraw_business(request, item.meeting_id)
+    return show_item(request, request.store.agenda.get(item.id))
 
 
 def start_ballot(request: Request, agenda_item: AgendaItem) -> Answers:

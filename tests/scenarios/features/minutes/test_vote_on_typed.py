@@ -13,7 +13,7 @@ from tests.support.labels import has_text, ru
 from tests.support.records.clients import ChatClient, Client, PageClient
 from tests.support.samples.minutes import CHAIR, add_members, hold_meeting, vote_by_hands
 from tests.support.snapshots import cached_step
-from tests.support.steps.agenda import list_items, open_item
+from tests.support.steps.agenda import adopt_unanimously, list_items, open_item
 from tests.support.steps.assembly import add_ballot
 from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import issue_minutes, load_content, review_minutes, sign_minutes
@@ -47,6 +47,16 @@ async def test_reply_to_the_note_warns_and_offers_the_vote(world: World, meeting
     assert ru("typed-record-vote") in world.labels(ORGANISER)
 
     await world.presses_keys(ORGANISER, "typed-record-vote", "hall-unanimously")
+
+    await assert_issued_as_one_voted_resolution(world, meeting)
+
+
+async def test_words_that_were_also_put_to_the_vote_get_no_second_ballot(
+    world: World, meeting: Meeting
+):
+    await adopt_unanimously(world, PLAN)
+    await open_item(world, meeting)
+    await world.presses_keys(ORGANISER, "typed-record-vote", "typed-keep-only-vote")
 
     await assert_issued_as_one_voted_resolution(world, meeting)
 
