@@ -311,6 +311,12 @@ WHERE subject_type = :type AND subject_id = :id AND organisation_id = :organisat
 UPDATE responses SET answered_at = NULL, answered_by = NULL, is_entered = 0
 WHERE subject_type = :type AND subject_id = :id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
+-- name: count_responses
+-- Count the participants' responses to a record: all, and those that have been given.
+SELECT count(*) AS asked, count(s.answered_at) AS answered
+FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status <> 'former'
+WHERE s.subject_type = :type AND s.subject_id = :id;
+
 -- name: count_responses_to_remind
 -- Count the participants' missing responses to a record; 0 if staff have reminded by hand at :since or later.
 SELECT count(*) FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status <> 'former'

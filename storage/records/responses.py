@@ -103,6 +103,10 @@ class ResponseRepository(Repository):
         params = {**subject._asdict(), "organisation_id": organisation_id}
         return bool(self._sql.change("clear_entered_response", **params))
 
+    def count_asked_and_answered(self, subject: Subject) -> tuple[int, int]:
+        [row] = self._sql.all("count_responses", **subject._asdict())
+        return row["asked"], row["answered"]
+
     def count_to_remind(self, subject: Subject, *, since: datetime) -> int:
         """Count the missing responses; 0 if staff have reminded anybody since then."""
         return int(self._sql.value("count_responses_to_remind", **subject._asdict(), since=since))

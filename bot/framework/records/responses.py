@@ -9,6 +9,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from enum import Enum, auto
+from itertools import repeat
 
 from bot.framework.acting import ActingFor
 from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
@@ -409,20 +410,13 @@ def list_remind_button(request: Request, record: Record) -> list[Button]:
 
 
 def list_reminder_grounds(request: Request, subject: Subject) -> list[object]:
-    """Return what "Remind" rests on, so that it reaches nobody whom its label did not count.
+    """Return what "Remind" rests on, so that it writes to no more than its label has counted.
 
     An answer that has come since only spares somebody the reminder, and outdates nothing.
     """
-    responses = request.store.responses.list_for(subject)
-    asked_ids = sorted(response.organisation_id for response in responses)
-    answers = sorted(
-        (each.answered_at, each.organisation_id) for each in responses if each.answered_at
-    )
-    return [
-        *list_wordings(request, {subject.type: subject.id}),
-        asked_ids,
-        *(HarmlessEntry(organisation_id) for _at, organisation_id in answers),
-    ]
+    asked_count, answered_count = request.store.responses.count_asked_and_answered(subject)
+    wordings = list_wordings(request, {subject.type: subject.id})
+    return [*wordings, asked_count, *repeat(HarmlessEntry(), answered_count)]
 
 
 def remind_by_hand(request: Request, callback: callbacks.RemindByHand) -> Screen:
