@@ -50,7 +50,7 @@ def card(  # noqa: PLR0913 - each is an independent option
         edit_row: The `Button.row` of Edit, which follows the `buttons` of that row. "Who has not
             answered" is the blue button, unless one of `buttons` is.
         is_pending: People know of it and it is still to come or open, so that "Move" and "Cancel"
-            are in view.
+            are in view. A chat then has Edit beside them, in place of its `edit_row`.
     """
     record_type = type_of(request, record)
     source = record_type.show(record.id)
@@ -77,19 +77,20 @@ def card(  # noqa: PLR0913 - each is an independent option
         told = Text.of("record-changes-told-at", time=dates.clock_time(request, tell_at))
         content = content.append(Group(told))
     if is_editable and not _is_fixed(request, record):
-        if is_pending and record_type.editing.move_key:
-            move = callbacks.EditRecord.at(record, record_type.editing.move_key)
-            label = Text.of("record-move", type=record_type.name)
-            all_buttons.append(Button(label, move).as_common())
         edit = Button(
             Text("record-edit"),
             callbacks.EditRecord.of(record),
             long_job=record_type.editing.long_job,
         )
         if edit_row:
-            all_buttons.append(edit.in_row(edit_row).chat_only())
+            in_chat = edit.as_common() if is_pending else edit.in_row(edit_row)
+            all_buttons.append(in_chat.chat_only())
             edit = edit.not_in_chat()
         all_buttons.insert(0, edit)
+        if is_pending and record_type.editing.move_key:
+            move = callbacks.EditRecord.at(record, record_type.editing.move_key)
+            label = Text.of("record-move", type=record_type.name)
+            all_buttons.append(Button(label, move).as_common())
     all_buttons.append(as_text_button(request, record))
     if access.may_see_history(request, record):
         history = Button(Text("record-history"), callbacks.ShowHistory.of(record))

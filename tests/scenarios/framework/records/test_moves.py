@@ -146,7 +146,7 @@ async def test_a_meetings_card_reminds_once_a_day_and_offers_to_cancel(cluster: 
     await open_meeting(cluster)
     remind = ru("record-remind", count=3)
     assert [remind] in cluster.keyboard(ORGANISER)
-    assert [MOVE, ru("meeting-cancel")] in cluster.keyboard(ORGANISER)
+    assert [ru("record-edit"), MOVE, ru("meeting-cancel")] in cluster.keyboard(ORGANISER)
 
     assert ru("reminder-sent") in await cluster.presses(ORGANISER, remind)
 
