@@ -44,7 +44,7 @@ from bot.framework.feature import Command
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.runtime.inbound.events import FileMessage
 from bot.runtime.inbound.reply import Reply
-from tests.support.simulation.cluster import Cluster
+from tests.support.simulation.cluster import Cluster, Row
 from tests.support.simulation.counting import Question, Rules, split_marks
 from tests.support.simulation.model import (
     ZONE,
@@ -146,6 +146,7 @@ class Actions:
         self.was_accepted = True
         """Of the last action."""
         self._serial = 100
+        self._rows_of_credentials: list[list[Row]] = []
 
     def _agree(self, reply: Reply, must_accept: bool) -> bool:
         self.was_accepted = not (reply.refused or reply.field_errors)
@@ -640,7 +641,20 @@ class Actions:
                 least = now.replace(second=0) + timedelta(days=1)
                 meeting.ends_at = self._read_deadline(meeting.id, not_before=least)
                 meeting.is_owed_a_day, meeting.is_extended = False, True
+        self._read_credentials()
         self.model.settle()
+
+    def _read_credentials(self) -> None:
+        """What minutes print beside a name can change only with a listing, a seat or an edition."""
+        tables = ("listings", "seats", "minutes")
+        rows = [self.cluster.rows(f"SELECT * FROM {name}") for name in tables]
+        if rows == self._rows_of_credentials:
+            return
+        self._rows_of_credentials = rows
+        for meeting in self.model.meetings:
+            for edition in meeting.editions[-1:]:
+                if not (edition.is_signed or meeting.is_cancelled):
+                    edition.has_other_credentials = self.cluster.has_other_credentials(meeting.id)
 
     def _read_attendees(self, meeting: Meeting) -> dict[int, int]:
         """A check-in that is removed and entered again may name somebody else."""

@@ -21,6 +21,8 @@ from typing import Any, TypeVar
 from structlog.testing import capture_logs
 
 from bot.features.assembly.counting.rules import count_box
+from bot.features.minutes.models import Topic
+from bot.features.minutes.state import load_state
 from bot.framework.callbacks import Callback, ShowPage
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import (
@@ -32,7 +34,7 @@ from bot.framework.forms.callbacks import (
     SubmitForm,
 )
 from bot.framework.rendered import RenderedScreen
-from bot.framework.request import Request, Sender
+from bot.framework.request import Context, Request, Sender
 from bot.lib.address import TELEGRAM, Address, telegram_address
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.runtime.inbound.events import (
@@ -169,6 +171,16 @@ class Cluster:
         def read(store: Store) -> int:
             ballot = store.ballots.get(ballot_id)
             return len(count_box(ballot, store.votes.load_box(ballot)).winners)
+
+        return self._run(self._app.database.read(read))
+
+    def has_other_credentials(self, meeting_id: int) -> bool:
+        """Return whether unsigned minutes print something else beside a name than a card has."""
+
+        def read(store: Store) -> bool:
+            context = Context(self.clock.now(), store, self._app.context)
+            state = load_state(context, store.meetings.get(meeting_id))
+            return Topic.CREDENTIALS in state.differences
 
         return self._run(self._app.database.read(read))
 

@@ -670,8 +670,11 @@ class Simulation(RuleBasedStateMachine):
                 self.do(actions.remove_resolution, ORGANISER, meeting, meeting.resolutions[-1])
 
     def strike_off_the_absent(self, meeting: Meeting) -> None:
-        """They return once the meeting is finished."""
-        absent = sorted(self.model.list_invited(meeting).keys() - meeting.came)[:2]
+        """They return once the meeting is finished. Nobody in another hall can be struck off."""
+        candidates = self.model.list_invited(meeting).keys() - meeting.came
+        for other in filter(self.model.is_running, self.model.meetings):
+            candidates -= other.came - other.left
+        absent = sorted(candidates)[:2]
         note(f"organisations {absent} are struck off until meeting {meeting.id} is finished")
         for organisation in absent:
             self.actions.strike_off(ORGANISER, organisation)

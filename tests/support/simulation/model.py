@@ -130,6 +130,8 @@ class Edition:
     """Those who could sign at the issue."""
     attendance: tuple[Collection[object], ...] = ()
     """Who had come and who had left, and `Meeting.attendees`, at the issue."""
+    has_other_credentials: bool = False
+    """Whether a printed organisation or power of attorney has changed: read, not predicted."""
     place: str = ""
     was_considered: bool = False
     needs_signature: bool = True
@@ -197,6 +199,7 @@ class Meeting:
         has_other_words |= edition.typed != self.list_typed()
         has_other_words |= bool(self.list_ballots("open"))
         has_other_words |= edition.attendance != (self.came, self.left, self.attendees)
+        has_other_words |= edition.has_other_credentials
         has_other_words |= (edition.place, edition.chair) != (self.place, self.chair)
         if has_other_words and edition.needs_signature and not edition.is_signed:
             return True
