@@ -8,7 +8,7 @@ from functools import partial
 from itertools import chain
 from unittest.mock import patch
 
-from bot.framework.callbacks import Callback
+from bot.framework.callbacks import Callback, ShowPage
 from bot.framework.confirmation import Confirm
 from bot.framework.email_links import subject_of
 from bot.framework.forms.callbacks import EditAnswer, StepCallback, SubmitForm
@@ -229,9 +229,16 @@ class PressCheck(ChatCrawler, Observer):
         return any(map(_list_changed_tables, visits))
 
     def _is_offered(self, visit: Visit, callback: Callback) -> bool:
-        """Whether the screen would have that very button if it were opened now."""
+        """Whether the screen would have that very button if it were opened now.
+
+        A new row, such as an answer in a thread, may have pushed it onto the next page.
+        """
         source = self._codec.find(visit.reply.rendered.source) or visit.request
-        return callback in map(self._codec.decode, self._show_screen(visit.role, source).buttons)
+        offered = list(map(self._codec.decode, self._show_screen(visit.role, source).buttons))
+        if callback in offered:
+            return True
+        pages = [self._show_screen(visit.role, each) for each in offered if type(each) is ShowPage]
+        return any(callback in map(self._codec.decode, page.buttons) for page in pages)
 
     def _show_screen(self, role: Role, action: Action) -> Visit:
         with self._rolled_back():

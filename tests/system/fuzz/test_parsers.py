@@ -61,6 +61,7 @@ OTHER_ARGUMENTS = {
         ),
     ],
     "Sequence[int]": [(1, 2)],
+    "Iterable[str]": [("орлова", "smith")],
     "date": [NOW.date()],
     "datetime": [NOW],
     "ZoneInfo": [ZONE],
