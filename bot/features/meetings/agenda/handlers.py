@@ -225,9 +225,7 @@ def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessag
 
 def add_note(request: Request, item: AgendaItem, text: str) -> Screen:
     """Save a note and show its receipt; raise Refusal unless the meeting is being minuted."""
-    meeting = _get_minuted_meeting(request, item)
-    if item.id != get_current(request.store.agenda.list_for(meeting.id), meeting).id:
-        item = take_up_drafts(request, item)  # she has come to it without "Next item"
+    _get_minuted_meeting(request, item)
     noted = replace(rules.add_note(item, _parse_note(text)), is_reached=True)
     _save_notes(request, noted)
     request.link_message(noted)

@@ -352,12 +352,11 @@ async def test_draft_is_asked_about_without_next_item(cluster: World, item_id: i
     assert not has_text(review, "minutes-will-resolve", clause=f"{item_id}.1")
 
 
-@pytest.mark.parametrize("way", ["next item", "note", "return"])
+@pytest.mark.parametrize("way", ["next item", "return"])
 async def test_draft_is_not_doubted_if_they_were_there_for_it(cluster: World, way: str):
-    item_id = 2 if way == "note" else 1
-    meeting = await begin_with_draft(cluster, item_id)
+    meeting = await begin_with_draft(cluster, 1)
     story = Story(cluster, meeting, came=set())
-    await open_item(cluster, meeting, item_id)
+    await open_item(cluster, meeting)
     await cluster.says(ORGANISER, "Обсудили план")
     if way == "next item":
         await cluster.presses_keys(ORGANISER, "item-next")
@@ -368,7 +367,19 @@ async def test_draft_is_not_doubted_if_they_were_there_for_it(cluster: World, wa
 
     review = await review_minutes(cluster, meeting)
 
-    assert has_text(review, "minutes-will-resolve", clause=f"{item_id}.1")
+    assert has_text(review, "minutes-will-resolve", clause="1.1")
+
+
+async def test_an_undone_note_does_not_settle_when_a_draft_was_decided(cluster: World):
+    meeting = await begin_with_draft(cluster, 2)
+    await open_item(cluster, meeting)
+    await cluster.says(ORGANISER, "Собрание открыто")
+    await open_item(cluster, meeting, 2)
+    await cluster.says(ORGANISER, "Не туда")
+    await cluster.presses_keys(ORGANISER, "item-note-undo")
+    await Story(cluster, meeting, came=set()).three_leave()
+
+    assert has_text(await review_minutes(cluster, meeting), "minutes-ask-about-leavers", number=2)
 
 
 async def test_draft_counts_those_who_are_there_when_its_item_is_taken_up(cluster: World):
