@@ -155,6 +155,9 @@ class CardRepository(Repository):
             "mark_cards_of_records_stale", subject_type=subject_type, ids=json.dumps(ids), now=now
         )
 
+    def mark_stale_of_type(self, subject_type: str, now: datetime) -> None:
+        self._sql.change("mark_cards_of_type_stale", subject_type=subject_type, now=now)
+
     def mark_stale_for_rights(
         self, person_id: int | None, organisation_id: int | None, now: datetime
     ) -> None:

@@ -53,6 +53,10 @@ WHERE subject_type = :subject_type AND subject_id = :subject_id AND is_watched =
 UPDATE cards SET due_at = :now, version = version + 1
 WHERE subject_type = :subject_type AND subject_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
+-- name: mark_cards_of_type_stale!
+-- Ask for the cards of all records of one type to be redrawn, except those with unconfirmed marks.
+UPDATE cards SET due_at = :now, version = version + 1 WHERE subject_type = :subject_type AND has_marks = 0;
+
 -- name: mark_cards_of_people_stale!
 -- Ask for these people's cards of a record to be redrawn.
 UPDATE cards SET due_at = :now, version = version + 1

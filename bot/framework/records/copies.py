@@ -541,7 +541,9 @@ def remove_corrections(context: Context, subject: Subject) -> None:
     copies = context.store.copies.list_current(subject)
     corrections = [copy for copy in copies if copy.kind in kinds and not copy.is_being_sent]
     _remove(context, subject, corrections, Text("record-placeholder"))
-    context.redraw_cards(subject, keeps_marks=True)  # a notice that they had shrunk comes back
+    # A notice that they had shrunk comes back, and another record's news may name this one, as
+    # that of a reached milestone names the next.
+    context.store.cards.mark_stale_of_type(subject.type, context.now)
     context.redraw_cards(COMBINED_NEWS)
     context.store.copies.erase_emailed_titles(subject)
 

@@ -437,3 +437,16 @@ async def test_the_withdrawal_of_a_question_keeps_its_reason_but_no_deleted_ques
 
     await change_status(cluster, OTHER_NAME, OrganisationStatus.FORMER)
     assert "Нет сметы" not in news.text
+
+
+async def test_erased_title_leaves_the_paragraph_about_the_next_milestone(cluster: World) -> None:
+    await add_milestones(cluster, "Catalogue", "Secret fair")
+    await reach(cluster, 1)
+    news = Sent(cluster, OTHER)
+    assert "Secret fair" in news.text
+
+    await rename(cluster, SECOND, "Fair")
+    await erase_history(cluster, SECOND)
+    await advance_time(cluster, hours=1)
+
+    assert "Secret" not in news.text
