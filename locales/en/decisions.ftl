@@ -86,7 +86,7 @@ typed-was-before = Yes, before they left
 typed-was-after = No, afterwards
 typed-is-no-decision = This is an understanding, not a decision
 typed-was-before-after-all = It was before they left
-typed-is-voted-already = This item already has a vote on these words
+typed-is-voted-already = A vote has already adopted these words
 typed-keep-only-vote = Keep only that vote
 typed-vote-left-out = Left out of the resolution: “{ $words }”. If that is a part of it, press “Edit”.
 

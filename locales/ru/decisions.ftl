@@ -86,7 +86,7 @@ typed-was-before = Да, до их ухода
 typed-was-after = Нет, после
 typed-is-no-decision = Это договорённость, а не решение
 typed-was-before-after-all = Всё же решили до их ухода
-typed-is-voted-already = По этой формулировке голосование уже есть
+typed-is-voted-already = Это решение уже принято голосованием
 typed-keep-only-vote = Оставить только голосование
 typed-vote-left-out = Из текста решения убрано: «{ $words }». Если это его часть, нажмите «Изменить».
 

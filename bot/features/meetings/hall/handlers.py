@@ -18,6 +18,7 @@ from bot.features.assembly.models import (
     MeetingStage,
     Procedure,
     Timing,
+    Verdict,
 )
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.agenda import make_current
@@ -79,7 +80,7 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
-from bot.lib.parsing.text_folding import contains_words, fold_words
+from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
 MAX_MATCHES = 5
@@ -189,7 +190,7 @@ def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Scr
     store = request.store
     meeting = services.get_meeting(request, agenda_item)
     place = typed.find_place(agenda_item, digest)
-    if ballot := _find_vote_on_same_words(request, agenda_item, place):
+    if ballot := _find_adopted_motion(request, agenda_item, place):
         return _drop_repeated_resolution(request, agenda_item, place, ballot)
     item = typed.take_up_drafts(request, agenda_item)
     if doubtful := typed.list_undone_by_leavers(request, item).get(place):
@@ -216,12 +217,13 @@ def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Scr
     return shown
 
 
-def _find_vote_on_same_words(request: Request, item: AgendaItem, place: int) -> Ballot | None:
-    """Return the item's ballot that has the very words of one of its typed resolutions."""
+def _find_adopted_motion(request: Request, item: AgendaItem, place: int) -> Ballot | None:
+    """Return the item's adopted motion that has the very words of a typed resolution."""
     words, _remarks = typed.split_off_vote(typed.split_resolutions(item)[place])
     for ballot in request.store.ballots.list_for_meeting(item.meeting_id):
         is_standing = ballot.agenda_item_id == item.id and not ballot.cancel_reason
-        if is_standing and fold_words(ballot.question) == fold_words(words):
+        has_same_words = ballot.question.casefold().rstrip(".") == words.casefold().rstrip(".")
+        if is_standing and has_same_words and ballot.verdict is Verdict.ADOPTED:
             return ballot
     return None
 

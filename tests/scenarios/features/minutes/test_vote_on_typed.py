@@ -13,7 +13,7 @@ from tests.support.labels import has_text, ru
 from tests.support.records.clients import ChatClient, Client, PageClient
 from tests.support.samples.minutes import CHAIR, add_members, hold_meeting, vote_by_hands
 from tests.support.snapshots import cached_step
-from tests.support.steps.agenda import adopt_unanimously, list_items, open_item
+from tests.support.steps.agenda import adopt_unanimously, list_items, move, open_item
 from tests.support.steps.assembly import add_ballot
 from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import issue_minutes, load_content, review_minutes, sign_minutes
@@ -59,6 +59,19 @@ async def test_words_that_were_also_put_to_the_vote_get_no_second_ballot(
     await world.presses_keys(ORGANISER, "typed-record-vote", "typed-keep-only-vote")
 
     await assert_issued_as_one_voted_resolution(world, meeting)
+
+
+@pytest.mark.parametrize("is_rejected", [False, True])
+async def test_a_motion_that_was_not_adopted_does_not_replace_the_same_typed_words(
+    world: World, meeting: Meeting, is_rejected: bool
+):
+    await move(world, PLAN)
+    if is_rejected:
+        await vote_by_hands(world, meeting, PLAN, "+----")
+    await open_item(world, meeting)
+    await world.presses_keys(ORGANISER, "typed-record-vote")
+
+    assert ru("hall-unanimously") in world.labels(ORGANISER)
 
 
 @pytest.mark.parametrize("channel", [ChatClient, PageClient])
