@@ -52,7 +52,9 @@ def list_facts(value: object) -> object:
     if not isinstance(value, dict):
         return value
     if value.get("person_id") and "position" in value:
-        return value["person_id"]
+        power = value["power"] or {}
+        credentials = (value["position"], value["organisation_id"], power.get("number"))
+        return value["person_id"], *credentials, power.get("issued")
     names = {"name", "assignee"} if value.get("organisation_id") else set()
     return {key: list_facts(part) for key, part in value.items() if key not in names | _NOT_FACTS}
 
