@@ -188,10 +188,12 @@ def _save_with_moments(
             moments.append(before[old_places[index]][1])
         else:
             moments.append(fix_moment(context, item.meeting_id))
+    undone_moments = set(context.store.agenda.get(item.id).moments) - set(moments)
     item = _with_moments(item, moments)
     _check_keeps_final(context, item)
     context.store.agenda.update(item)
-    release_newcomers(context, item.meeting_id)
+    if undone_moments:
+        release_newcomers(context, item.meeting_id)
 
 
 def take_up_drafts(context: Context, item: AgendaItem) -> AgendaItem:

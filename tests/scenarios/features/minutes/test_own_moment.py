@@ -25,7 +25,7 @@ from tests.support.labels import has_text, ru
 from tests.support.records.clients import ChatClient, Client, PageClient
 from tests.support.samples.minutes import CHAIR, add_members, hold_meeting, name_of
 from tests.support.snapshots import cached_step
-from tests.support.steps.agenda import move, open_item
+from tests.support.steps.agenda import list_items, move, open_item
 from tests.support.steps.assembly import check_in
 from tests.support.steps.callbacks import press, press_forged
 from tests.support.steps.minutes import (
@@ -380,6 +380,17 @@ async def test_an_undone_note_does_not_settle_when_a_draft_was_decided(cluster: 
     await Story(cluster, meeting, came=set()).three_leave()
 
     assert has_text(await review_minutes(cluster, meeting), "minutes-ask-about-leavers", number=2)
+
+
+async def test_a_later_note_takes_nobody_off_the_roll_of_a_finished_meeting(cluster: World):
+    story = await tell(cluster, 5, "type check_in_newcomer finish")
+    await cluster.execute(f"UPDATE seats SET is_present = 0 WHERE organisation_id = {NEWCOMER}")
+    roll = await cluster.rows("SELECT organisation_id FROM seats ORDER BY 1")
+    await open_item(cluster, story.meeting)
+    await cluster.says(ORGANISER, "Обсудили смету")
+
+    assert (await list_items(cluster, story.meeting))[0].remarks.endswith("Обсудили смету")
+    assert await cluster.rows("SELECT organisation_id FROM seats ORDER BY 1") == roll
 
 
 async def test_draft_counts_those_who_are_there_when_its_item_is_taken_up(cluster: World):
