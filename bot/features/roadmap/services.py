@@ -201,8 +201,8 @@ def delete(request: Request, item: ActionItem) -> None:
     news.tell_withdrawn(request, item, is_deleted=True)
     request.store.action_items.delete(item.id)
     request.redraw_cards(news.ROADMAP)
-    for milestone in request.store.action_items.list_milestones():
-        request.redraw_cards(milestone)  # its news may name this one as the next
+    # Another milestone's news may name this one as the next.
+    request.store.cards.mark_stale_of_type(Subject.of(item).type, request.now)
 
 
 def cancel(request: Request, item: ActionItem, _reason: str) -> None:
