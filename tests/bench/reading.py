@@ -48,7 +48,7 @@ async def _time_slowest_text(folder: Path, effort: Effort) -> float:
         for case in cases[: effort.scale(len(cases))]:
             times = []
             for _ in range(effort.scale(REPEATS)):
-                await typed_texts.return_to_menu(world)
+                await world.reset()
                 started_at = time.process_time()
                 await typed_texts.send_to_job(world, case)
                 times.append(1000 * (time.process_time() - started_at))
