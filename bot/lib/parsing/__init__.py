@@ -13,6 +13,7 @@ Nothing here reads the clock or the database. The words that the parsers look fo
 * `sentences`, `spoken_dates`, `choices`: the parts of a whole message, for the forms that read one.
 * `person_names`, `phone_and_email`: people and their contact details.
 * `tax_numbers`, `legal_forms`: the numbers and names of organisations.
+* `name_ends`: where an organisation's name ends, and a link or a remark begins.
 * `requisite_labels`, `requisites`: a whole sheet of company details, pasted as one text.
 * `organisation_lines`, `organisation_text`: organisations and their people in typed words.
 * `shapes`: whether a text looks like a person, an organisation or a place.

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from itertools import pairwise
 
 from bot.lib.parsing import shapes
 from bot.lib.parsing.legal_forms import ABBREVIATIONS_PATTERN, detect_legal_form
+from bot.lib.parsing.name_ends import ASIDE
 from bot.lib.parsing.person_names import JOB_TITLE, NAME_WITH_PATRONYMIC, is_given_name_with_surname
 from bot.lib.parsing.tax_numbers import is_valid_inn
 from bot.lib.parsing.text import has_letters
@@ -50,6 +52,8 @@ PIECE = re.compile(
     r"""|://|«[^«»]*»|"[^"]*"|(?! [-–] | {2})[^,;|\t:—])+"""
 )
 """The text between two separators. One in quotes does not count, nor the comma of "Acme, Inc."."""
+_ROW_NUMBER = re.compile(r"^(\d{1,4}) (?=\S)(?!\(?\d{3}\b)", re.MULTILINE)
+"""A bare number at the start of a line, but not the 8 of the telephone 8 913 111-22-33."""
 _NAMED_AFTER = re.compile(rf"\b({NAMED_AFTER}) ")
 _DEPARTMENT = re.compile(DEPARTMENTS, re.IGNORECASE)
 _BRACKETS = re.compile(r" \(([^()«»]{1,100})\)(?!»)")
@@ -60,6 +64,14 @@ def is_surely_person(name: str) -> bool:
     """Return whether a name has a patronymic or a common given name, unlike "Blue Sky"."""
     is_certain = is_given_name_with_surname(name) or NAME_WITH_PATRONYMIC.fullmatch(name)
     return bool(is_certain) and shapes.looks_like_person(name)
+
+
+def mark_row_numbers(text: str) -> str:
+    """Turn "1 Acme" into "1. Acme" if such numbers count up. One alone may be part of a name."""
+    numbers = map(int, _ROW_NUMBER.findall(text))
+    if any(second == first + 1 for first, second in pairwise(numbers)):
+        return _ROW_NUMBER.sub(r"\1. ", text)
+    return text
 
 
 def unbracket_people(line: str) -> str:
@@ -111,7 +123,7 @@ def _split_pieces(text: str) -> Iterator[str]:
 
 def _split_words(text: str) -> Iterator[Part]:
     """Yield the organisations, people and job titles in a text without numbers and addresses."""
-    for words in _split_pieces(text):
+    for words in _split_pieces(ASIDE.sub(r";\1;", text)):
         if not has_letters(words):
             if re.search(r"\d.*\d.*\d", words):  # perhaps a telephone without its area code
                 yield "rest", words

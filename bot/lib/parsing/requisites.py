@@ -19,6 +19,8 @@ from bot.lib.parsing.legal_forms import (
     detect_legal_form,
     is_abbreviation,
 )
+from bot.lib.parsing.name_ends import trim_name
+from bot.lib.parsing.organisation_lines import mark_row_numbers
 from bot.lib.parsing.phone_and_email import parse_email, parse_phone
 from bot.lib.parsing.requisite_labels import LabelledText, split_into_sections
 from bot.lib.parsing.tax_numbers import is_valid_inn, is_valid_kpp, is_valid_ogrn, to_ascii_digits
@@ -120,11 +122,11 @@ def extract_requisites(text: str, *, phone_region: str | None = "RU") -> Requisi
 
     A telephone number without "+" is read as dialled in the country `phone_region`.
     """
-    sections = split_into_sections(to_ascii_digits(text))
+    sections = split_into_sections(mark_row_numbers(to_ascii_digits(text)))
     inns = _find_inns(sections)
     own_inn = inns[0] if len(inns) == 1 else ""
     non_bank = [section for section in sections if not section.is_bank_detail]
-    full_name, short_name = _find_names(non_bank)
+    full_name, short_name = map(trim_name, _find_names(non_bank))
     ogrn = _find_ogrn(non_bank)
     wrong_inn = _find_wrong_number(non_bank, {Label.INN, Label.INN_KPP}, is_valid_inn)
     if short_name and not (inns or wrong_inn):

@@ -429,11 +429,15 @@ BRANCH = "филиал|подразделение|branch"
 TOWN_ABBREVIATION = r"г\. ?"
 WORDS_BEFORE_NAME = (
     r"(?:добав(?:ь|ьте|ить)|внес(?:и|ите|ти)|включи(?:те|ть)?|запиши(?:те)?|принять|add|register)"
+    r"(?:,? (?:ещ[её]|также|пожалуйста|also|please|(?-i:the))\b,?){0,3}"
     r"(?: в (?:реестр|список|кластер|участники)| организацию| компанию| участника)?"
 )
 """A request to add, enter, include or accept, perhaps "to the register" or "the organisation"."""
+AND_OTHERS = r"(?:и (?:др|другие|пр|т\. ?[дп])|etc|and others)\b\.?"
+"""What ends a list that is not complete."""
 WORDS_AFTER_NAME = (
     "просит|хочет|вступает|в (?:состав|список|реестр|кластер|участники)|пожалуйста"
+    "|как(?= наблюдател| участник)"
     "|wants|would|is joining|to the|as an?|please"
 )
 """The rest of such a request: "asks", "wants", "is joining", "to the list", "please"."""

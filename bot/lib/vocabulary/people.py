@@ -169,6 +169,9 @@ FILLER_WORDS = (
 )
 """A pattern for the words of a question that say nothing about its subject."""
 
+PRONOUNS = "я|мы|он[аи]?|это|меня|i|we|they"
+"""The words with which a remark or an introduction begins: "I", "we", "they", "this"."""
+
 SELF_INTRODUCTION = r"(?i)^(?:я|меня зовут|i am|i['’]m|my name is) +(?:[-–—] +)?"
 """The words before the name in an answer to "What is your name?"."""
 

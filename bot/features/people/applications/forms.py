@@ -29,6 +29,7 @@ from bot.framework.forms.phone_question import COUNTRY, ContactFields, parse_add
 from bot.framework.screen import Text, by_channel
 from bot.lib.parsing import requisites
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form
+from bot.lib.parsing.organisation_text import is_more_than_name, strip_greeting
 from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_introduction
 from bot.lib.parsing.phone_and_email import reject_contacts
 from bot.lib.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
@@ -99,6 +100,8 @@ def _read_organisation(text: str, context: ParseContext) -> _Updates:
     if _MORE_THAN_A_NAME.search(text.strip()):
         return _read_details(text, context)
     name = normalise_text(text)
+    if is_more_than_name(name):
+        raise Refusal("organisation-name-unclear")
     short_name = abbreviate_legal_form(name)
     if visible_length(short_name) > requisites.MAX_SHORT_NAME_CHARS:
         raise PartlyReadError(
@@ -137,6 +140,8 @@ def has_inn(text: str) -> bool:
 def _read_details(text: str, context: ParseContext) -> _Updates:
     """Fill what the text gives. Details with another INN replace all the earlier ones."""
     found = requisites.extract_requisites(text, phone_region=context.answers.get(COUNTRY))
+    if is_more_than_name(found.short_name):  # as "We are Acme Ltd" is
+        found = replace(found, short_name="", full_name="")
     if found.wrong_inn and found.short_name and not found.wrong_ogrn:
         updates = _to_updates(found, context)
         raise PartlyReadError("application-inn-wrong", updates, number=found.wrong_inn)
@@ -182,7 +187,7 @@ def _parse_ogrn(text: str, context: ParseContext) -> str:
 
 def _read_name_and_position(text: str, context: ParseContext) -> _Updates:
     words, updates = _CONTACTS.read(text, context)
-    person = split_introduction(re.sub(SELF_INTRODUCTION, "", words))
+    person = split_introduction(re.sub(SELF_INTRODUCTION, "", strip_greeting(words)))
     if not person.name and (person.position or updates):
         raise Refusal("application-name-first")
     updates[NAME] = _parse_person(person.name)
