@@ -13,6 +13,7 @@ from bot.features.people.sheet_labels import CHOICES
 from bot.framework.i18n import Language, Translator
 from bot.lib.parsing import shapes
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, find_legal_form
+from bot.lib.parsing.name_ends import cut_at_aside
 from bot.lib.parsing.person_names import split_leading_title
 from bot.lib.parsing.phone_and_email import (
     cut_at_contact,
@@ -132,12 +133,7 @@ class RowParser:
             typed = {key: cell for key, cell in typed.items() if key not in _OWN_COLUMNS}
             typed["name"] = people[0]
         typed = dict(typed)
-        for column in sorted(NAME_COLUMNS & typed.keys()):
-            name, contacts = cut_at_contact(typed[column][:MAX_MESSAGE_UTF16_UNITS])
-            if contacts:
-                typed[column] = name.rstrip(" \n,;:(<—–-")
-                quote = excerpt(contacts, MAX_UNREAD_CHARS)
-                notes.append(Note(NoteKind.NOT_UNDERSTOOD, values={"cell": quote}))
+        notes += _trim_names(typed)
         cells = _with_derived_cells(typed)
         values: dict[str, str] = {}
         for column in COLUMNS:
@@ -222,6 +218,22 @@ class RowParser:
         if column == "legal_form":
             return "other"
         raise Refusal("form-choose-button")
+
+
+def _trim_names(cells: dict[str, str]) -> list[Note]:
+    """Cut contact details, a link or "and others" off a row's names, and return notes of them."""
+    notes = []
+    for column in sorted(NAME_COLUMNS & cells.keys()):
+        cell = cells[column][:MAX_MESSAGE_UTF16_UNITS]
+        name, _contacts = cut_at_contact(cell)
+        name = cut_at_aside(name)
+        if rest := cell[len(name) :].lstrip(" \n,;:—–-"):
+            cells[column] = name.rstrip(" \n,;:(<—–-")
+            quote = excerpt(rest, MAX_UNREAD_CHARS)
+            notes.append(Note(NoteKind.NOT_UNDERSTOOD, values={"cell": quote}))
+        if not name:
+            del cells[column]
+    return notes
 
 
 def _with_derived_cells(typed: Mapping[str, str]) -> dict[str, str]:

@@ -68,6 +68,8 @@ class NoteKind(StrEnum):
 
     # The whole row is left out.
     NO_NAME = "no-name"
+    RUN_ON = "run-on"
+    """The row is from a table that has lost its tabs, and nothing shows where its name ends."""
     FORMER = "former"
     REPEATED = "repeated"
     DOUBTFUL = "doubtful"
@@ -89,6 +91,7 @@ UNREAD_KINDS = frozenset(
         NoteKind.INVALID,
         NoteKind.NOT_UNDERSTOOD,
         NoteKind.NO_NAME,
+        NoteKind.RUN_ON,
         NoteKind.REPEATED,
         NoteKind.DOUBTFUL,
         NoteKind.SURPLUS,

@@ -13,7 +13,7 @@ from bot.lib.parsing.shapes import looks_like_organisation, normalise_heading
 from bot.lib.parsing.tax_numbers import is_valid_inn
 from bot.lib.parsing.text import join_filled
 from bot.plugins.figures.columns.models import RegisterColumn
-from bot.plugins.spreadsheet_import import other_columns, pasted
+from bot.plugins.spreadsheet_import import lost_tabs, other_columns, pasted
 from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, RowParser, excerpt
 from bot.plugins.spreadsheet_import.headers import (
     MAX_COLUMNS,
@@ -169,11 +169,13 @@ def parse_pasted(
     text = pasted.join_messages(messages)
     if rows := pasted.split_table(text):
         return parse_sheets({"": rows}, layout, parser, own_columns=own_columns)
-    text = "\n".join(map(split_enumeration, text.splitlines()))
+    table, run_on_text = lost_tabs.restore_separators(text)
+    text = table or "\n".join(map(split_enumeration, text.splitlines()))
     rows = pasted.split_lines(text)
     sheets = {"": rows} if rows else {}
     parsed = parse_sheets(sheets, layout, parser, pasted.LINE_KEYS)
-    return replace(parsed, entries=list(_mark_lines(parsed.entries, text.splitlines())))
+    entries = _mark_lines(parsed.entries, text.splitlines())
+    return replace(parsed, entries=[lost_tabs.check_names(each, run_on_text) for each in entries])
 
 
 def _mark_lines(entries: Sequence[Entry], lines: Sequence[str]) -> Iterator[Entry]:

@@ -102,6 +102,7 @@ _NOTE_TEXT_KEYS = {
     NoteKind.ADDRESS_NOT_ADDED: "import-note-address-not-added",
     NoteKind.ENDED: "import-note-ended",
     NoteKind.NO_NAME: "import-note-no-name",
+    NoteKind.RUN_ON: "import-note-run-on",
     NoteKind.FORMER: "import-note-former",
     NoteKind.REPEATED: "import-note-repeated",
     NoteKind.NOT_AN_ORGANISATION: "import-note-as-is",

@@ -130,6 +130,7 @@ import-note-doubtful = { $cell } looks like a subheading or a signature. If it i
 import-note-kept = { $column } stays “{ $value }”, not “{ $cell }”
 import-note-address-not-added = { $cell } is not added: { $name } already uses the bot, and can add an email to their own account
 import-note-ended = { $cell } is not added: this person or address was removed from the organisation. You can add them again on its card
+import-note-run-on = “{ $cell }” { $outcome }: the cells have run together, and it is not clear where the name ends. Send the table as a file, or put a semicolon after the name
 import-note-no-name = { $cell }: the organisation has no name
 import-note-former = { $cell } is a former participant. You can bring it back on its card
 import-note-repeated = { $cell } has the same INN or OGRN as { $name }. Correct the number or the name

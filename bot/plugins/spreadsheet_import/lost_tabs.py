@@ -1,0 +1,89 @@
+"""Reads a pasted table whose tabs have become spaces, as they do in Telegram.
+
+Its rows look like «1 АО «Альфа» Производство имплантатов www.alfa.example». A closing quote or
+"Ltd" shows where a name ends. A row in which nothing shows that is left out, with a note.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from itertools import filterfalse
+
+from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, is_abbreviation
+from bot.lib.parsing.name_ends import AFTER_WHOLE_NAME, LINK, OUTSIDE_QUOTES
+from bot.lib.parsing.organisation_lines import PIECE, is_surely_person, mark_row_numbers
+from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, excerpt
+from bot.plugins.spreadsheet_import.headers import is_built_in_heading
+from bot.plugins.spreadsheet_import.models import Entry, Note, NoteKind
+
+_GAP_AFTER_NAME = re.compile(
+    rf"(?<=\S\S){AFTER_WHOLE_NAME}(?<!^LLC)(?<!\. LLC) (?=\w){OUTSIDE_QUOTES}"
+)
+_WHOLE_NAME = re.compile(rf"{AFTER_WHOLE_NAME}\.?$")
+_SEPARATOR = re.compile(r"[;|\t]| [—–-] | {2}")
+_LINK = re.compile(LINK)
+_MIN_HEADINGS = 3
+"""Two such words may be a name: «Компания Контакт»."""
+_MAX_HEADINGS = 40
+
+
+def restore_separators(text: str) -> tuple[str, str]:
+    """Return a table as a list with markers and separators, and the lines whose cells run on.
+
+    The list is "" if the text is no such table.
+    """
+    marked = mark_row_numbers(text)
+    is_numbered = marked != text
+    lines = marked.split("\n")
+    has_header = _is_header(lines[0])
+    if has_header:
+        lines[0] = ""
+
+    unseparated = list(filterfalse(_SEPARATOR.search, lines))
+    with_cells = set(filter(_GAP_AFTER_NAME.search, unseparated))
+    with_links = set(filter(_LINK.search, unseparated))
+    # Words after a quote are not enough: «ФГБУ «НИИТО» Минздрава России» is one name.
+    if not (has_header or is_numbered or with_cells & with_links):
+        return "", ""
+    for index, line in enumerate(lines):
+        if line in with_cells:
+            lines[index] = _GAP_AFTER_NAME.sub("; ", line, count=1)
+    if has_header or with_cells or with_links:
+        return "\n".join(lines), "\n".join(unseparated)
+    return marked, ""  # a single column
+
+
+def _is_header(line: str) -> bool:
+    words = line.split()[:_MAX_HEADINGS]
+    return bool(PIECE.fullmatch(line)) and sum(map(is_built_in_heading, words)) >= _MIN_HEADINGS
+
+
+def check_names(entry: Entry, run_on_text: str) -> Entry:
+    """Return the entry without a name that may have the words of another cell."""
+    values = dict(entry.values)
+    name = values.get("full_name") or values.get("short_name", "")
+    if name in run_on_text and not _has_clear_end(name):
+        values.pop("short_name", None)
+        values.pop("full_name", None)
+        note = Note(NoteKind.RUN_ON, "short_name", {"cell": excerpt(name, MAX_UNREAD_CHARS)})
+        return replace(entry, values=values, notes=[note])
+
+    person = values.get("name", "")
+    if person in run_on_text and not _is_blank_or_person(person):
+        del values["name"]
+        note = Note(NoteKind.NOT_UNDERSTOOD, values={"cell": excerpt(person)})
+        return replace(entry, values=values, notes=[*entry.notes, note], typed_name="")
+    return entry
+
+
+def _is_blank_or_person(person: str) -> bool:
+    """Return False for a cell such as «Наука» or "Wholesale Trade": capitals prove nothing."""
+    has_initials = "." in person
+    return not person or has_initials or is_surely_person(person)
+
+
+def _has_clear_end(name: str) -> bool:
+    words = [word for word in abbreviate_legal_form(name).split() if not is_abbreviation(word)]
+    is_entrepreneur = detect_legal_form(name) == "ip" and is_surely_person(" ".join(words))
+    return len(words) <= 1 or is_entrepreneur or bool(_WHOLE_NAME.search(name))
