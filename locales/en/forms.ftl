@@ -30,6 +30,7 @@ form-review = Is everything right?
 form-late-review = Is this your answer to an earlier question?
 form-late-answer = <blockquote>{ $answer }</blockquote>
 form-what-to-change = <b>What should change?</b>
+form-correction-fits-nothing = It is not clear where “{ $text }” goes. Check it and send only the new value, or use the buttons below.
 form-which-answer = <b>Where does “{ $text }” go?</b>
 form-review-question = <b>{ $question }</b>
 form-correct-rest = Edit the rest

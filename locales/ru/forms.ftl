@@ -30,6 +30,7 @@ form-review = Всё верно?
 form-late-review = Это ответ на прежний вопрос?
 form-late-answer = <blockquote>{ $answer }</blockquote>
 form-what-to-change = <b>Что изменить?</b>
+form-correction-fits-nothing = Непонятно, куда записать «{ $text }». Проверьте и пришлите только новое значение или воспользуйтесь кнопками ниже.
 form-which-answer = <b>Куда записать «{ $text }»?</b>
 form-review-question = <b>{ $question }</b>
 form-correct-rest = Изменить другое

@@ -26,5 +26,8 @@ AGREEMENT_PATTERN = (
 OBJECTION_PATTERN = "нет|ой|стоп|извини(?:те)?|точнее|no|oh|oops|wait|sorry|actually"
 """The word before the comma in a correction such as "no, at 4 pm"."""
 
+CONTRAST_PATTERN = r"\b(?:а|but)\b|, (?:не|not)\b"
+"""What joins the two halves of "not room 2 but room 5" and "room 5, not room 2"."""
+
 PREFERENCE_PATTERN = "лучше|давай(?:те)?|make (?:it|that)"
 """The words before the new value in a correction such as "make it 4 pm"."""
