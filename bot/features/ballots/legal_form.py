@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -14,6 +14,7 @@ from bot.features.assembly.ballot_words import (
 from bot.features.assembly.callbacks import CompareAllLegalForms
 from bot.features.assembly.models import LEGAL_FORM_KEYS, Option
 from bot.features.ballots.milestones import list_open_milestones
+from bot.features.ballots.named_forms import DENIAL, find_named_forms
 from bot.features.ballots.resolutions import find_title
 from bot.features.roadmap.rules import LEGAL_FORM_CODE
 from bot.framework.forms import questions
@@ -21,6 +22,7 @@ from bot.framework.forms.engine import Answers, Draft, ParseContext, Question
 from bot.framework.forms.questions import Condition
 from bot.framework.request import Context
 from bot.framework.screen import Button, Text
+from bot.lib.parsing.sentences import Reading, Sentence, says
 
 
 class _OptionTexts(NamedTuple):
@@ -131,6 +133,24 @@ def _ask_with_own_options(answers: Answers) -> Text | None:
     if own := answers.get(OWN_LEGAL_FORMS):
         return Text.of("guide-ask-with-own", options="; ".join(own.splitlines()))
     return None
+
+
+def read_named_forms(reading: Reading, sentences: Sequence[Sentence], answers: Answers) -> None:
+    """Tick the forms that a message names, unless she has ticked her own.
+
+    One form is no choice yet, so the question is then asked.
+    """
+    numbers = set()
+    for sentence in sentences:
+        if says(rf"(?:{DENIAL}).*:$", sentence.text):  # "We are not considering:" above a list
+            break
+        keys, other_pieces = find_named_forms(sentence.rest)
+        if keys:
+            numbers |= {LEGAL_FORM_KEYS.index(key) + 1 for key in keys}
+            reading.unused += other_pieces
+            sentence.take_all()
+    if len(numbers) > 1 and OFFERED not in answers:
+        reading.add(OFFERED, [questions.to_picked(numbers)])
 
 
 def build_options(context: Context, answers: Answers) -> tuple[Option, ...]:

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from bot.features.assembly.models import BallotKind
-from bot.features.ballots import forms
+from bot.features.ballots import forms, legal_form
 from bot.framework.forms.engine import ParseContext
 from bot.framework.request import Request
 from bot.lib.parsing.choices import ChoiceKeys, read_choice
@@ -49,7 +49,9 @@ def read_ballot(_request: Request, text: str, context: ParseContext) -> Reading:
     reading = Reading(is_plain=forms.KIND in answers)
     sentences = to_sentences(split_lines(text))
     read_closing(reading, DEADLINE, sentences, context.now)
-    reading.unused = list_unused(sentences)
+    if answers.get(forms.KIND) == forms.LEGAL_FORM:
+        legal_form.read_named_forms(reading, sentences, answers)
+    reading.unused += list_unused(sentences)
     return reading
 
 

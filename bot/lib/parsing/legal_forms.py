@@ -62,6 +62,15 @@ def find_legal_form(name: str) -> str:
     return detect_legal_form(match[0] if match else name)
 
 
+def list_spellings(form_id: str) -> list[str]:
+    """Return the short and the full spellings of the legal form with an id such as "ooo"."""
+    spellings = []
+    for form in LEGAL_FORM_NAMES:
+        if form.id == form_id:
+            spellings += [form.abbreviation, form.full_name]
+    return spellings
+
+
 def is_abbreviation(word: str) -> bool:
     """Return whether a word is the short spelling of a legal form, in any case."""
     return bool(re.fullmatch(ABBREVIATIONS_PATTERN, word, re.IGNORECASE))

@@ -24,6 +24,9 @@ BUILT_IN_CHOICE_PATTERN = (
 )
 """An option that means "against all" or "abstain", as lower-case words with single spaces."""
 
+EXCLUDING_PATTERN = r"без|ни|вместо|исключ\w+|no|neither|without|instead"
+"""The words besides a negation that rule an option out: "without", "instead of", "exclude"."""
+
 # Typed totals, in lower case: «за 12, против 2, воздержавшихся нет»
 
 TOTAL_FOR_PATTERN = r"за|for|in favou?r"
