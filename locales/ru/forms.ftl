@@ -60,6 +60,7 @@ form-use-new-text = Заменить новым сообщением
 form-offer-number = Вариант { $number }
 form-offer-numbered = <b>Вариант { $number }:</b> { $offer }
 form-offer-yes = Как в сообщении
+form-doubt = <i>В сообщении есть «{ $words }», но ответ из этого не ясен. Нажмите кнопку или напишите только сам ответ.</i>
 form-offer = В вашем сообщении:
     { $offer }
 form-files-left-out = <b>Файлы не войдут:</b> сюда их приложить нельзя.

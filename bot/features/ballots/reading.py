@@ -13,7 +13,6 @@ from bot.framework.request import Request
 from bot.lib.parsing.choices import ChoiceKeys, read_choice
 from bot.lib.parsing.sentences import (
     CUT,
-    EDGES,
     CutText,
     Reading,
     Sentence,
@@ -21,12 +20,15 @@ from bot.lib.parsing.sentences import (
     cut_marked_list,
     is_filler,
     list_unused,
+    names_time,
     number_lines,
     says,
+    split_clauses,
     split_lines,
     to_sentences,
+    trim,
 )
-from bot.lib.parsing.spoken_dates import read_closing
+from bot.lib.parsing.spoken_dates import ask_if_deadline_left, read_closing
 from bot.lib.parsing.text import strip_list_markers
 from bot.lib.vocabulary import reading as words
 
@@ -44,11 +46,13 @@ def read_ballot(_request: Request, text: str, context: ParseContext) -> Reading:
     if answers.get(forms.KIND) == BallotKind.MOTION:
         return _read_motions(text, context.now)
     if forms.has_options(answers):
-        return read_choice(text, context.now, ChoiceKeys(forms.QUESTION, forms.OPTIONS, DEADLINE))
+        keys = ChoiceKeys(forms.QUESTION, forms.OPTIONS, DEADLINE)
+        return read_choice(text, context.now, keys, is_final=True)
     # A ready-made ballot, such as that on the legal form, has its own words and options.
     reading = Reading(is_plain=forms.KIND in answers)
     sentences = to_sentences(split_lines(text))
-    read_closing(reading, DEADLINE, sentences, context.now)
+    read_closing(reading, DEADLINE, sentences, context.now, is_final=True)
+    ask_if_deadline_left(reading, DEADLINE, sentences, context.now)
     if answers.get(forms.KIND) == forms.LEGAL_FORM:
         legal_form.read_named_forms(reading, sentences, answers)
     reading.unused += list_unused(sentences)
@@ -62,18 +66,34 @@ def _read_motions(text: str, now: datetime) -> Reading:
     cut = cut_marked_list(lines) or CutText(lines, [], [])
     before = to_sentences(cut.before)
     after = to_sentences(cut.after)
-    is_introduced = says(_LEAD, text)
-    # Any other date is the motion's own: "Finish the audit by 1 March".
-    voting = [each for each in before + after if is_introduced or says(words.VOTING, each.text)]
-    read_closing(reading, DEADLINE, voting, now)
+    read_closing(reading, DEADLINE, before + after, now, is_final=True)
     if cut.items:
         _read_list(reading, cut, before, after)
-    elif is_introduced or reading.list_keys():
+    elif says(_LEAD, text) or reading.list_keys():
         _read_motions_in_line(reading, before)
     else:
         reading.add(forms.QUESTION, [text])
         reading.is_plain = len(lines) == 1
+    about_vote = before if cut.items else _list_about_vote(before)
+    ask_if_deadline_left(reading, DEADLINE, about_vote + after, now)
     return reading
+
+
+def _list_about_vote(sentences: Sequence[Sentence]) -> list[Sentence]:
+    """Return the sentences in which a date may be the vote's.
+
+    That of "Finish the audit by 1 March" is the motion's own. It may be the vote's beside a word
+    such as "vote", before the colon that introduces the motion, or in a later sentence.
+    """
+    about_vote = []
+    for index, sentence in enumerate(sentences):
+        clauses = filter(names_time, split_clauses(sentence.rest))
+        is_beside = any(
+            says(words.ANSWERING, each) or f"{each}:" in sentence.rest for each in clauses
+        )
+        if is_beside or (index > 0 and any(each.is_limit for each in sentence.dates)):
+            about_vote.append(sentence)
+    return about_vote
 
 
 def _read_list(
@@ -92,9 +112,13 @@ def _read_motions_in_line(reading: Reading, sentences: Sequence[Sentence]) -> No
     text = "\n".join(sentence.rest for sentence in sentences)
     *opening, motion = re.split(f"(?i){_LEAD}", text, maxsplit=1)
     reading.unused = list_unused(to_sentences("".join(opening).splitlines()))
-    pieces = [piece.strip(EDGES) for piece in re.split(rf"{CUT}|\n", motion)]
+    pieces = [trim(piece) for piece in re.split(rf"{CUT}|\n", motion)]
     pieces = [capitalise(re.sub("^that ", "", piece)) for piece in pieces if not is_filler(piece)]
     motions = ". ".join(pieces).split("; ")
     if len(motions) > 1:
         motions = number_lines(motions)
-    reading.add(forms.QUESTION, ["\n".join(motions)], is_sure=len(motions) == len(pieces) == 1)
+    readings = ["\n".join(motions)]
+    if any(DEADLINE in offer for offer in reading.offers):  # "by 1 March" may be the motion's own
+        typed = " ".join(sentence.typed for sentence in sentences)
+        readings.append(capitalise(trim(re.split(f"(?i){_LEAD}", typed, maxsplit=1)[-1])))
+    reading.add(forms.QUESTION, readings, is_sure=len(motions) == len(pieces) == 1)

@@ -43,14 +43,15 @@ from bot.lib.parsing.phone_and_email import check_no_contacts, parse_email
 from bot.lib.parsing.text import (
     filled_lines,
     join_filled,
-    line_parser,
     name_parser,
     normalise_filled,
     paragraph_parser,
+    parse_line,
     strip_list_markers,
 )
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.meetings import SAME_TIME
+from bot.lib.vocabulary.reading import SAME_PLACE
 
 MAX_TITLE_CHARS = 200
 MAX_PLACE_CHARS = 300
@@ -153,6 +154,14 @@ def _parse_link(text: str) -> str:
     return link
 
 
+def _parse_place(text: str, context: ParseContext) -> str:
+    """Read an address. "The same place" is the present one."""
+    present = context.answers.get(PLACE) or context.answers.get(_former_key(PLACE))
+    if present and re.fullmatch(rf"(?i)(?:{SAME_PLACE})\W*", text):
+        return present
+    return parse_line(text, limit=MAX_PLACE_CHARS)
+
+
 def _former_key(key: str) -> str:
     """Return the entry of a draft that keeps the place or the link while it is asked again."""
     return f"former_{key}"
@@ -190,7 +199,9 @@ def _is_online(answers: Answers) -> bool:
     return answers.get(FORMAT) in {MeetingFormat.ONLINE, MeetingFormat.BOTH}
 
 
-def _where_question(key: str, parse: Callable[[str], str], when: Condition) -> Question:
+def _where_question(
+    key: str, parse: Callable[[str, ParseContext], str], when: Condition
+) -> Question:
     """Build the question about the place or the link, either of which can be said later."""
 
     def suggest_former(answers: Answers) -> Suggestions:
@@ -200,8 +211,11 @@ def _where_question(key: str, parse: Callable[[str], str], when: Condition) -> Q
         now = Text.of("form-current-line", value=Linkified(former))
         return Suggestions(((Text("meeting-as-before"), former),), hint=now)
 
-    return replace(
-        questions.text_question(key, parse, when=when, optional=True),
+    return Question(
+        key,
+        parse,
+        when=when,
+        optional=True,
         display=Linkified,
         skip_key="meeting-say-later",
         suggest=suggest_former,
@@ -341,8 +355,8 @@ MEETING_FORM = Form(
             ),
             suggest=_suggest_other_hall,
         ),
-        _where_question(PLACE, line_parser(MAX_PLACE_CHARS), _has_hall),
-        _where_question(LINK, _parse_link, _is_online),
+        _where_question(PLACE, _parse_place, _has_hall),
+        _where_question(LINK, lambda text, _context: _parse_link(text), _is_online),
         AGENDA_QUESTION,
         questions.files(FILES),
         _pick_officer(CHAIR),

@@ -32,7 +32,7 @@ from bot.framework.screen import Text, Value
 from bot.lib.parsing import spoken_dates
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.document_dates import parse_document_date
-from bot.lib.parsing.sentences import Reading, list_unused, split_lines, to_sentences
+from bot.lib.parsing.sentences import Reading, list_unused
 from bot.lib.parsing.text import line_parser, paragraph_parser
 from bot.lib.refusal import Refusal
 
@@ -271,10 +271,10 @@ def _needs_review(_request: Request, draft: Draft) -> bool:
 def _read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     """Read a new due date, also one such as "two weeks later"."""
     old = datetime.combine(date.fromisoformat(context.answers[DUE]), time(), context.now.tzinfo)
-    sentences = to_sentences(split_lines(text))
-    days, is_sure = spoken_dates.read_move(sentences, context.now, old)
+    sentences = spoken_dates.split_move(text, old)
+    move = spoken_dates.read_move(sentences, context.now, old)
     reading = Reading(unused=list_unused(sentences), asked=[DUE], is_plain=True)
-    reading.add(DUE, [day.split()[0] for day in days], is_sure=is_sure)
+    replace(move, readings=[day.split()[0] for day in move.readings]).add_to(reading, DUE)
     return reading
 
 

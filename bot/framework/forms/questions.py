@@ -24,8 +24,8 @@ from bot.framework.screen import Markup, Text, by_channel, date_with_weekday
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_past_date
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.rich_text import html_text_length, sanitise_html
-from bot.lib.parsing.sentences import Reading, list_dates, list_unused, split_lines, to_sentences
-from bot.lib.parsing.spoken_dates import read_move
+from bot.lib.parsing.sentences import Reading, list_dates, list_unused, to_sentences
+from bot.lib.parsing.spoken_dates import read_move, split_move
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.dates import UNTIL
@@ -360,10 +360,10 @@ def read_new_deadline(key: str, _request: Request, text: str, context: ParseCont
     except (KeyError, ValueError):
         # There is no time to count from: the ballot has closed, or the answer is "as usual".
         return Reading(is_plain=True)
-    sentences = to_sentences(split_lines(text))
-    deadlines, is_sure = read_move(sentences, context.now, old)
+    sentences = split_move(text, old)
+    move = read_move(sentences, context.now, old)
     reading = Reading(unused=list_unused(sentences), asked=[key], is_plain=True)
-    reading.add(key, deadlines, is_sure=is_sure)
+    move.add_to(reading, key)
     return reading
 
 

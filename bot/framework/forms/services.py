@@ -279,6 +279,7 @@ def show_step(
         step = pickers.picker_screen(request, form, draft, question, only_ids)
     elif engine.TYPED_DAY_KEY in draft.answers:
         step = hour_step.hour_screen(request, form, draft, question, refusal)
+        step = step.append(*reading.explain_doubt(request, form, draft))
     elif question.is_file_list:
         step = pickers.file_list_screen(request, form, draft, question)
     else:
@@ -288,7 +289,8 @@ def show_step(
         step = views.question_screen(request, form, draft, question, refusal=refusal)
         step = step.append(*_attached_files(request, form, draft, question))
         offers = reading.show_offers(request, form, draft)
-        step = step.append(*offers.blocks).prepend_buttons(*offers.buttons)
+        step = step.append(*reading.explain_doubt(request, form, draft), *offers.blocks)
+        step = step.prepend_buttons(*offers.buttons)
     if question:
         step = step.append_buttons(*question.buttons(request, draft))
     if form.build_for:  # the summary says whose questions these are
@@ -442,7 +444,7 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
         step = show_step(request, draft, refusal=refusal)
         return views.refused_answer_screen(step, question, refusal) if question else step
     if question and text in question.choices and reading.TEXTS_KEY in updated.answers:
-        updated = reading.read_again(request, route.form, replace(updated, step=draft.step))
+        updated = reading.read_after_choice(request, route.form, replace(updated, step=draft.step))
     # One text may answer several questions.
     changed = {key for key, value in updated.answers.items() if value != draft.answers.get(key)}
     return _run_checks(request, updated, changed | {draft.step}) or continue_form(request, updated)

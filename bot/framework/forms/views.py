@@ -220,7 +220,11 @@ def _list_navigation(form: Form, draft: Draft, question: Question) -> list[Butto
     """Return the buttons that keep, remove or skip the answer, and those that lead away."""
     has_answer = bool(draft.answers.get(draft.step))
     buttons = []
-    if has_answer and not engine.is_reopened(form, draft):
+    # Where she has reopened a question herself, "Back" keeps its answer.
+    is_raised_by_message = (
+        form.is_edit and draft.step in draft.answers.get(engine.ASKED_KEY, "").split()
+    )
+    if has_answer and (is_raised_by_message or not engine.is_reopened(form, draft)):
         buttons.append(Button(Text("form-keep"), callbacks.KeepAnswer(draft.version)))
     skip = callbacks.SkipQuestion(draft.version)
     if question.optional and has_answer:

@@ -1,0 +1,162 @@
+"""Finds the place in an invitation or a move, among the words that other readers have left."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import takewhile
+
+from bot.features.meetings.keys import PLACE
+from bot.lib.parsing.sentences import (
+    CUT,
+    EDGES,
+    Reading,
+    Sentence,
+    is_filler,
+    is_quoted,
+    is_reason,
+    reword,
+    says,
+    search,
+    split_clauses,
+)
+from bot.lib.parsing.text import join_filled
+from bot.lib.vocabulary import reading as words
+from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
+
+ROOM = rf"\b(?:{words.ROOM})\b"
+EVENT = rf"(?<![\w-])(?:{words.EVENT})(?![\w-])(?! (?=[a-z]){ROOM})"
+"""Matches a kind of meeting, unless it only describes a room, as in "conference room"."""
+REQUEST = rf"(?<![\w-])(?:{words.REQUEST_WORDS})(?![\w-])"
+
+_MAX_OFFERS = 2
+_MAX_DESCRIBING_WORDS = 3
+_NAME = rf"(?-i:[«\"A-Z{CYRILLIC_UPPER}])"
+_PREPOSITION = re.compile(rf"(?i)\b(?:{words.AT_ADDRESS}|{words.AT_PLACE}):? (?:the |our )?")
+_CLAUSE_START = re.compile(r"(?i)(?:^|[,(—:]) ?(?:the )?")
+_PLACE_END = re.compile(
+    rf"(?i){REQUEST}| (?:{words.OR}|{words.BECAUSE}|to|for)\b| [—–|-] |[;!?]"
+    r"|(?<=\))|(?<=\d)\. (?=\w{5})"
+)
+_NUMBERED = re.compile(r"(?:[^\W\d]{4,} ){1,2}(?:№ ?)?\d+\.?(?=,|$)")
+"""Matches "Studio 2" and «Приборный проезд 9»."""
+
+
+@dataclass(frozen=True)
+class Place:
+    """Words of a sentence that look like a place."""
+
+    text: str
+    lead: str
+    """The words between the previous value, or the start of the sentence, and it."""
+    sentence: Sentence
+
+
+def read_place(
+    reading: Reading,
+    sentences: Sequence[Sentence],
+    is_likely: Callable[[Place], bool] = lambda _place: True,
+) -> None:
+    """Fill in a place that has a label. Offer any other that `is_likely`, the most exact first."""
+    labelled = []
+    for sentence in sentences:
+        place = Sentence(sentence.rest.partition(CUT)[0]).find_labelled(words.PLACE_LABEL)
+        place = re.sub(rf"(?i)\W*\b(?:\w+ )?(?:{words.ONLINE}).*", "", place)
+        if place and not is_quoted(sentence.text):
+            labelled.append(place)
+            sentence.take(place)
+    if labelled:
+        reading.add(PLACE, [join_filled(", ", labelled)])
+        return
+    found = [place for sentence in sentences for place in _find_places(sentence, is_likely)]
+    found.sort(key=lambda place: (not says(ROOM, place.text), not place.sentence.dates))
+    texts = [reword(place.text, words.PLACE_TO_NOMINATIVE) for place in found]
+    reading.add(PLACE, texts[:_MAX_OFFERS], is_sure=False)
+    for place in found[:1]:
+        place.sentence.take(place.text)
+
+
+def is_new_place(place: Place) -> bool:
+    """Return whether a move's words say where to, and are not its reason.
+
+    True for "to Friday at the library" and "room 5", but not for "hall taken" or "the chair is in
+    Leeds".
+    """
+    if not is_filler(split_clauses(place.lead)[-1]):
+        return False
+    follows_date = not place.lead.strip() and not place.sentence.prose.startswith(place.text)
+    last_word = place.text.partition(",")[0].split()[-1]
+    is_named = " " in place.text and says(rf"^{_NAME}|\d|»|{ROOM}", last_word)
+    return follows_date or is_named
+
+
+def _find_places(sentence: Sentence, is_likely: Callable[[Place], bool]) -> Iterator[Place]:
+    """Yield the first place between each two values: it begins like one, and goes on like one."""
+    for part in sentence.prose.split(CUT):
+        for start, head_end in sorted(_list_starts(part, is_dated=bool(sentence.dates))):
+            text = _read_from(part, start, head_end)
+            is_label = f"{text}: http" in sentence.text  # "Wait in the room: https://…"
+            place = Place(text, part[:start], sentence)
+            if text and not is_label and is_likely(place):
+                yield place
+                break
+
+
+def _read_from(part: str, start: int, head_end: int) -> str:
+    """Return the address that begins at `start`; "" if its clause shows that it is none."""
+    ending = _PLACE_END.search(part, head_end)
+    end = ending.start() if ending else len(part)
+    first, *clauses = part[start:end].split(",")
+    lead = split_clauses(part[:start])[-1]
+    if says(words.NEGATION, f"{lead} {first}") or is_reason(lead):
+        return ""
+    has_verb = not clauses and says(f"^{REQUEST}", part[end:])
+    has_verb |= says(f" (?-i:{words.PARTICIPLE})$", first)
+    if has_verb and not _PREPOSITION.match(first):
+        return ""  # it is what the clause is about: "Room 3 is taken", "The college invites"
+    is_event = says(EVENT, first) and not says(ROOM, part[start:head_end])
+    if is_event or is_filler(first) or says(words.ONLINE, first):
+        return ""
+    address = ",".join([first, *takewhile(_is_part_of_address, clauses)]).strip(EDGES)
+    return re.sub(r"^([^(]*)\).*", r"\1", address)
+
+
+def _list_starts(part: str, *, is_dated: bool) -> Iterator[tuple[int, int]]:
+    """Yield where a place may begin, and where the words end by which it is known."""
+    for preposition in _PREPOSITION.finditer(part):  # "in the small hall", "at 12 Mill Lane"
+        rest = part[preposition.end() :]
+        head = _find_room(rest)
+        if head or says(rf"^(?:\d+ )?{_NAME}", rest) or says(words.AT_ADDRESS, preposition[0]):
+            yield preposition.start(), preposition.end() + len(head)
+    for clause in _CLAUSE_START.finditer(part):  # "small hall", ««Гармония», зал 2»
+        start = clause.end()
+        name = re.match(r"(?:(?:\w+ )?«[^»]*», ?)?", part[start:])
+        room_start = start + len(name[0]) if name else start
+        if head := _find_room(part[room_start:]):
+            yield start, room_start + len(head)
+        elif is_dated and clause[0].startswith(",") and _NUMBERED.match(part, start):
+            yield start, start
+    if is_dated and says(
+        rf"^, {_NAME}[^\s,]*(?: (?:{_NAME}|\d|&)[^\s,]*)*(?: ?[,(]| ?$|(?<=\.) )", part
+    ):  # "at 10, Riverside"
+        yield len(", "), len(", ")
+
+
+def _find_room(text: str) -> str:
+    """Return the first words up to a noun such as "hall", if those before it only describe it."""
+    first_words = text.split(" ", _MAX_DESCRIBING_WORDS + 2)
+    for index, word in enumerate(first_words[: _MAX_DESCRIBING_WORDS + 1]):
+        rest = " ".join(first_words[index:])
+        if room := search(f"^{ROOM}", rest):
+            return " ".join([*first_words[:index], room[0]])
+        is_small_word = says(rf"^(?:{words.SMALL_WORDS})$", word)
+        if is_small_word or says(rf"^(?:{EVENT}|{REQUEST})", rest) or says(r"[^\w'’.-]", word):
+            break
+    return ""
+
+
+def _is_part_of_address(clause: str) -> bool:
+    is_short_name = says(rf"^ ?(?:\d|{_NAME})\S*(?: \S+){{0,2}}$|^ ?\w\. ", clause)
+    is_other = says(f"{EVENT}(?! {ROOM})|{words.REPLY}|{words.ONLINE}|{words.NEGATION}", clause)
+    return (is_short_name or says(ROOM, clause)) and not is_other

@@ -1,0 +1,320 @@
+"""Finds the start, the end and the reply date among the dates of an invitation or a move."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from bot.features.meetings.keys import END, REPLY_BY, START
+from bot.lib.parsing import spoken_dates
+from bot.lib.parsing.date_tokens import any_of
+from bot.lib.parsing.sentences import (
+    DateWords,
+    Reading,
+    Sentence,
+    is_only_about_answers,
+    is_quoted,
+    keep_first_days,
+    list_content_words,
+    list_dates,
+    names_time,
+    says,
+    search,
+    split_clauses,
+)
+from bot.lib.parsing.spoken_dates import Move, join_dates, list_coming, list_days, resolve
+from bot.lib.vocabulary import reading as words
+from bot.lib.vocabulary.dates import DURATION_UNITS, NUMBER_WORDS, UNTIL, DurationUnit
+
+_SHORT_UNITS = [
+    word for word, (unit, _size) in DURATION_UNITS.items() if unit is DurationUnit.MINUTE
+]
+_LENGTH = rf"\b(?:(?:\d+|{any_of(NUMBER_WORDS)}) )?(?:{any_of(_SHORT_UNITS)})\b"
+"""Matches "half an hour", "45 minutes" and «два часа»."""
+_AFTER_OR = f"^(?:{words.OR}|/)$"
+
+
+def read_times(reading: Reading, sentences: Sequence[Sentence], now: datetime) -> list[DateWords]:
+    """Read the start, the end and the reply date of a new meeting. Return the start's words."""
+    for sentence in sentences:
+        sentence.dates = [each for each in sentence.dates if not _is_length(each)]
+    start = _choose_start(sentences, now)
+    rivals = _list_rivals(start, sentences, now)
+    readings, is_sure = ([], False) if rivals else spoken_dates.take_moment(start, now)
+    end_doubt = _find_last_day(start)
+    if not end_doubt:
+        readings = _add_end(readings, sentences, now)
+        end_doubt = _find_unread_end(readings, sentences)
+    if end_doubt:  # an end that came with the start is only that of the first day or item
+        reading.doubts[END] = end_doubt
+        readings = [text.partition("-")[0] for text in readings]
+    if len(start) > 1 and any(map(_is_side_event, start)):
+        is_sure = False
+    reading.add(START, readings, is_sure=is_sure)
+    if START not in reading.values or any(each in list_dates(sentences) for each in start):
+        _explain_start(reading, start + rivals, sentences)
+    _read_reply_date(reading, sentences, now, readings)
+    return start
+
+
+def read_new_times(sentences: Sequence[Sentence], now: datetime, old: datetime) -> Move:
+    """Return where words move a meeting. Each reading has an hour, and the end if she gives it."""
+    ends = [each for each in list_dates(sentences) if _is_end(each) and not each.is_limit]
+    for each in ends:
+        each.take_with_clause()
+    dates = list_dates(sentences)
+    move = spoken_dates.read_move(sentences, now, old)
+    left = list_dates(sentences)
+    for each in filter(spoken_dates.is_in_unknown_zone, left):  # its hour is asked
+        return replace(move, doubt=each.sentence.typed)
+    # A month's last day suits a deadline, but not a meeting.
+    unclear = [each for each in dates if "period" in each.tokens and each not in left]
+    unclear += [each for each in dates if each.has_day and _has_hour_as_limit(each)]
+    if unclear:
+        return Move([], doubt=unclear[0].sentence.typed)
+    if ends and not (move.readings or move.doubt):
+        move = Move([f"{old:%d.%m.%Y}"], is_sure=True)
+    starts = [start if " " in start else f"{start} {old:%H:%M}" for start in move.readings]
+    if ends:
+        starts = [_until(start, ends, now) for start in starts]
+    if not all(starts):
+        return Move([], doubt=ends[0].sentence.typed)
+    return replace(move, readings=starts)
+
+
+def _has_hour_as_limit(each: DateWords) -> bool:
+    """Return True for "to 25 May, until 18:00", where the hour is no start."""
+    return says(rf"^(?:{words.UNTIL})\b", each.tokens.get("time", ""))
+
+
+# The start
+
+
+def _is_side_event(each: DateWords) -> bool:
+    """Return True for "registration from 9:30" and "9:30 registration"."""
+    follows = "" if each.has_day else each.rest_of_clause
+    return says(words.SIDE_EVENT, each.clause) or says(f"^(?:{words.SIDE_EVENT})", follows)
+
+
+def _is_length(each: DateWords) -> bool:
+    """Return True for «два часа» after "it will take", which elsewhere is two o'clock."""
+    return says(f"^{_LENGTH}", each.text) and says(rf"(?:{words.LASTING})$", each.clause)
+
+
+def _choose_start(sentences: Sequence[Sentence], now: datetime) -> list[DateWords]:
+    """Return the words for the day and the hour. An hour alone is not taken for today's.
+
+    "Lunch on 5 March at 12" is a start only if the text has no other, and denies none.
+    """
+    dates = [
+        each
+        for each in list_coming(sentences, now)
+        if not (each.is_limit or _ends_span(each) or says(words.ENDING, each.clause))
+    ]
+    days = _choose_days([each for each in dates if not _is_side_event(each)])
+    is_any_denied = any(each.is_denied and each.has_day for each in list_dates(sentences))
+    if not (days or is_any_denied) and any(each.has_hour for each in dates):
+        days = _choose_days(dates)
+    if not days or _is_changed_by_period(days[0]):
+        return []
+    if days[-1].has_hour:
+        return days
+    hours = [each for each in dates if each.has_hour and not each.has_day]
+    hours = [each for each in hours if not _is_side_event(each)] or hours
+    hours = [each for each in hours if each.sentence is days[0].sentence] or hours
+    is_choice = any(says(_AFTER_OR, each.before) for each in hours)
+    return days + (hours if is_choice else _choose_hours(hours))
+
+
+def _choose_hours(hours: Sequence[DateWords]) -> list[DateWords]:
+    """Return only the first hour of a programme, whose lines each begin with one."""
+    is_programme = all(each.sentence.text.startswith(each.text) for each in hours[1:])
+    return list(hours[:1] if is_programme else hours)
+
+
+def _choose_days(dates: Sequence[DateWords]) -> list[DateWords]:
+    """Prefer days after "Date:", then those with their own hour, then those beside an hour."""
+    days = [each for each in dates if each.has_day]
+    labelled = [each for each in days if each.sentence.find_labelled(words.WHEN_LABEL)]
+    whole = [each for each in days if each.has_hour and not says(_AFTER_OR, each.before)]
+    return labelled or whole or list(filter(_is_beside_hour, days)) or days
+
+
+def _is_beside_hour(day: DateWords) -> bool:
+    return any(each.has_hour for each in day.sentence.dates)
+
+
+def _is_changed_by_period(day: DateWords) -> bool:
+    """Return whether a month or a week makes a weekday another one: «в первый вторник марта»."""
+    periods = [each for each in day.sentence.dates if each.tokens.keys() & {"period", "week"}]
+    return not (day.tokens.keys() & {"day", "first"} or all(each.has_day for each in periods))
+
+
+def _list_rivals(
+    start: Sequence[DateWords], sentences: Sequence[Sentence], now: datetime
+) -> list[DateWords]:
+    """Return the other days that are named with next to nothing said of them: "better the 19th"."""
+    rivals = []
+    for each in list_coming(sentences, now):
+        is_explained = (
+            each.is_limit or _ends_span(each) or says(f"{words.ENDING}|{words.REPLY}", each.clause)
+        )
+        says_more = len(list_content_words(f"{each.clause} {each.rest_of_clause}")) > 1
+        is_other_day = "date" in each.tokens and list_days([each], now) - list_days(start, now)
+        if is_other_day and not (is_explained or says_more or _is_side_event(each)):
+            rivals.append(each)
+    return rivals
+
+
+def _explain_start(
+    reading: Reading, dates: Sequence[DateWords], sentences: Sequence[Sentence]
+) -> None:
+    """Quote the words that leave the start or its hour in doubt, if there are any.
+
+    Of a single date, such as one that has passed, the question's parser says what is wrong.
+    """
+    days = [each for each in list_dates(sentences) if each.has_day and not each.is_limit]
+    unclear = list(dates or days)
+    if spoken_dates.is_one_moment(unclear) and not any(each.is_denied for each in unclear):
+        reading.doubts[START] = join_dates(unclear)
+    elif unclear:
+        reading.doubts[START] = " ".join(dict.fromkeys(each.sentence.typed for each in unclear))
+
+
+# The end
+
+
+def _is_end(each: DateWords) -> bool:
+    """Return True for "until 6" and "we finish at 6", but not for "reply by 6"."""
+    if each.has_day or not each.has_hour or each.is_denied or _is_side_event(each):
+        return False
+    return (each.is_limit or says(words.ENDING, each.clause)) and not says(words.REPLY, each.clause)
+
+
+def _until(start: str, ends: Sequence[DateWords], now: datetime) -> str:
+    """Return "05.07.2016 10:00-12:00" for a start and its one end; "" if they do not fit."""
+    day, _space, hour = start.partition(" ")
+    readings = resolve(f"{day} {join_dates(ends)}", now)[0]
+    end = "".join(readings).partition(" ")[2]
+    return f"{start}-{end}" if len(ends) == 1 and len(hour) == len(end) and hour < end else ""
+
+
+def _add_end(starts: list[str], sentences: Sequence[Sentence], now: datetime) -> list[str]:
+    """Add "it should finish by noon", or else a length, to each start that has only an hour."""
+    if not starts or not all(says(r" \d\d:\d\d$", start) for start in starts):
+        return starts
+    ends = list(filter(_is_end, list_dates(sentences)))
+    periods = [_until(start, ends, now) for start in starts]
+    if all(periods):
+        ends[0].take_with_clause()
+        return periods
+    for sentence in sentences:
+        match = search(rf"(?:{words.LASTING}) ({_LENGTH})\W*(?:$|,)", sentence.rest)
+        if match and not ends and not says(words.SIDE_EVENT, sentence.rest):
+            sentence.take(match[0])
+            return [f"{start} for {match[1]}" for start in starts]
+    return starts
+
+
+def _ends_span(each: DateWords) -> bool:
+    """Return True for the second day of "16 March – 17 March" and «с 16 марта по 17 марта»."""
+    if not (each.previous and each.previous.has_day and each.has_day):
+        return False
+    between = each.previous.after
+    is_dash = says(r"[—–-]$", f"{each.previous.text}{between}") and len(between) <= 1
+    return is_dash or says(f"^(?:{UNTIL})$", between) or (each.is_limit and not between)
+
+
+def _find_last_day(start: Sequence[DateWords]) -> str:
+    """Return the start's sentence if it names several days, as "16–17 March" does."""
+    for first in start[:1]:
+        typed = first.sentence.typed
+        is_shortened = keep_first_days(typed) != typed and first.text not in typed
+        following = [each for each in first.sentence.dates if each.previous is first]
+        if is_shortened or any(map(_ends_span, following)):
+            return typed
+    return ""
+
+
+def _find_unread_end(starts: Sequence[str], sentences: Sequence[Sentence]) -> str:
+    """Return a sentence that may say when the meeting ends, and that has not been read.
+
+    That is a length, "we finish on Friday", or a line of a programme that begins with its hour.
+    """
+    has_end = any(says(r"-| for ", start) for start in starts)
+    for sentence in reversed(sentences):
+        dates = [each for each in list_dates([sentence]) if not each.is_denied]
+        hours = [each for each in dates if each.has_hour and not each.has_day]
+        is_programme = any(not (each.clause or _is_side_event(each)) for each in hours)
+        if starts and is_programme and _may_outlast(hours, starts):
+            return sentence.typed
+        is_aside = is_quoted(sentence.text) or says(words.SIDE_EVENT, sentence.rest)
+        has_length = says(_LENGTH, sentence.prose) and not is_aside
+        if not has_end and (has_length or any(map(_names_end, dates))):
+            return sentence.typed
+    return ""
+
+
+def _names_end(each: DateWords) -> bool:
+    """Return True also for "we finish on Friday", but not for "nominations close on Friday"."""
+    content = list_content_words(each.clause)
+    return _is_end(each) or (bool(content) and all(says(words.ENDING, word) for word in content))
+
+
+def _may_outlast(hours: Sequence[DateWords], starts: Sequence[str]) -> bool:
+    """Return whether a line of a programme goes beyond the end, if the start has one."""
+    end = starts[0].partition("-")[2]
+    last = hours[-1].tokens
+    last_hour = last.get("end", last.get("hour", ""))
+    return f"{last_hour:0>2}:{last.get('end_minute', last.get('minute', '00'))}" > end
+
+
+# The reply date
+
+
+def _read_reply_date(
+    reading: Reading, sentences: Sequence[Sentence], now: datetime, starts: Sequence[str]
+) -> None:
+    """Fill in "please confirm by Friday". Offer another deadline, or ask if it is unclear."""
+    days = [each for each in list_coming(sentences, now) if each.has_day]
+    limits = [each for each in days if each.is_limit]
+    replies = [each for each in limits if says(words.REPLY, each.sentence.text)]
+    replies = [each for each in replies if is_only_about_answers(each.clause)] or replies
+    others = [each for each in limits if not _is_after(each, starts, now)]
+    others += [each for each in days if is_only_about_answers(each.clause)]
+    for last in (replies or others)[-1:]:
+        _add_reply_date(reading, last, now, is_sure=len(replies) == 1)
+        return
+    for sentence in sentences:
+        clauses = split_clauses(sentence.rest)
+        has_limit = any(
+            says(rf"\b(?:{words.LIMIT}) ", each) and names_time(each) for each in clauses
+        )
+        if has_limit and says(words.REPLY, sentence.text) and not is_quoted(sentence.text):
+            reading.doubts[REPLY_BY] = sentence.typed
+
+
+def read_new_reply_date(reading: Reading, sentences: Sequence[Sentence], now: datetime) -> None:
+    """Read "please confirm by Friday" in a move, where "until Friday" alone may be the new day."""
+    for each in list_coming(sentences, now):
+        if each.has_day and each.is_limit and says(words.REPLY, each.clause):
+            _add_reply_date(reading, each, now, is_sure=True)
+            each.take_with_clause()
+
+
+def _is_after(limit: DateWords, starts: Sequence[str], now: datetime) -> bool:
+    """Return whether a deadline falls after the meeting, and so is for something else."""
+    days = [text[:10].split(".")[::-1] for text in [*starts[:1], *resolve(limit.text, now)[0][:1]]]
+    return days[0] < days[-1]
+
+
+def _add_reply_date(reading: Reading, limit: DateWords, now: datetime, *, is_sure: bool) -> None:
+    """One that is only offered stays among the unused words: it may be for something else."""
+    readings, is_certain = resolve(limit.text, now)
+    is_span = limit.text not in limit.sentence.typed
+    reading.add(REPLY_BY, [] if is_span else readings, is_sure=is_sure and is_certain)
+    if REPLY_BY in reading.values:
+        limit.take()
+    else:
+        reading.doubts[REPLY_BY] = limit.sentence.typed

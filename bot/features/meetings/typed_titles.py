@@ -1,0 +1,116 @@
+"""Finds a meeting's title among the words that other readers have left."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from bot.features.meetings.keys import TITLE
+from bot.features.meetings.typed_places import EVENT, REQUEST
+from bot.lib.parsing.sentences import (
+    CUT,
+    EDGES,
+    DateWords,
+    Reading,
+    Sentence,
+    capitalise,
+    is_filler,
+    list_dates,
+    reword,
+    says,
+    search,
+)
+from bot.lib.vocabulary import reading as words
+
+_MAX_TITLE_CHARS = 120
+_OUTSIDE_QUOTES = r"(?![^«“]{0,100}[»”])"
+_SEPARATOR = rf"(?i)(?:[,;:!?()|>]| @ |{CUT}| [—–-] |{REQUEST}|https?\S+){_OUTSIDE_QUOTES}"
+_LEADING = rf"(?i)^(?:(?:{words.SMALL_WORDS}|{words.BEFORE_TITLE})(?::? |$))+"
+_TRAILING = rf"(?i)(?: (?:{words.SMALL_WORDS}|{words.ONLINE}|{words.INSTEAD_OF}))+$"
+
+
+def read_title(reading: Reading, sentences: Sequence[Sentence], start: DateWords | None) -> None:
+    """Fill in a title that has a label, and otherwise offer the likeliest phrase.
+
+    Args:
+        start: The words that say when the meeting is.
+    """
+    for sentence in sentences:
+        title = Sentence(sentence.prose).find_labelled(words.TITLE_LABEL)
+        if title and CUT not in title:
+            reading.add(TITLE, [capitalise(re.sub(r"(?i)^(?:(?:re|fwd?): )+", "", title))])
+            sentence.take_all()
+            return
+    for sentence, phrase in _list_candidates(sentences, start)[:1]:
+        sentence.take(phrase)
+        reading.add(TITLE, [_to_title(phrase)], is_sure=False)
+
+
+def _list_candidates(
+    sentences: Sequence[Sentence], start: DateWords | None
+) -> list[tuple[Sentence, str]]:
+    """Return what may be the title, the likeliest first.
+
+    A phrase that names a kind of meeting leads: the nearest before the date, or else one after it
+    or in another sentence. Then come a heading above the date, and the first words beside it.
+    """
+    above = sentences
+    beside = []
+    nearest = []
+    if start:
+        above = sentences[: sentences.index(start.sentence)]
+        beside = _list_phrases([start.sentence])
+        lead = start.sentence.text.partition(start.text)[0]
+        nearest = [pair for pair in reversed(beside) if pair[1] in lead]
+    undated = _list_phrases([each for each in sentences if not list_dates([each])])
+    events = [pair for pair in [*nearest, *beside, *undated] if says(EVENT, pair[1])]
+    headings = [pair for pair in _list_phrases(above) if _is_heading(*pair)]
+    # A single word is a name only at the beginning or after the date, not as in "Colleagues, …".
+    opening = [
+        (sentence, phrase)
+        for sentence, phrase in beside[:1]
+        if " " in phrase or says(rf"(?:^|{CUT} ){re.escape(phrase)}(?!, \w)", sentence.prose)
+    ]
+    candidates = [*events, *headings, *opening]
+    return sorted(candidates, key=lambda pair: is_filler(pair[1]))  # "meeting" alone says least
+
+
+def _is_heading(sentence: Sentence, phrase: str) -> bool:
+    """Return whether a phrase of several words is all that its line says, without a full stop."""
+    is_whole = is_filler(re.sub(_LEADING, "", sentence.rest).replace(phrase, ""))
+    return is_whole and " " in phrase and not says(r"[.,:?]$|\d", sentence.text)
+
+
+def _list_phrases(sentences: Sequence[Sentence]) -> list[tuple[Sentence, str]]:
+    """Cut at punctuation and at such words as "we invite you", and trim what leads up to a name."""
+    phrases = []
+    for sentence in sentences:
+        for piece in re.split(_SEPARATOR, sentence.prose):
+            phrase = _cut_before_event(piece.strip(EDGES))
+            phrase = re.sub(_TRAILING, "", re.sub(_LEADING, "", phrase))
+            if _may_be_title(phrase):
+                phrases.append((sentence, phrase))
+    return phrases
+
+
+def _cut_before_event(phrase: str) -> str:
+    """Turn "the engineers to a workshop on welding" into "a workshop on welding"."""
+    event = search(EVENT, phrase)
+    lead = event and search(rf".*\b(?:{words.BEFORE_EVENT}) ", phrase[: event.start()])
+    return phrase[lead.end() :] if lead else phrase
+
+
+def _may_be_title(phrase: str) -> bool:
+    """Return False for a greeting, a label, an address, a denial, an order or those invited."""
+    label = rf"(?:{words.PLACE_LABEL}|{words.WHEN_LABEL})$"
+    if says(rf"^(?:{words.GREETING}|{label})|@|{words.NEGATION}", phrase):
+        return False
+    if says(rf"^(?:{words.NOT_A_NAME})\b", phrase) and not says(f"^{EVENT}", phrase):
+        return False
+    return says(r"[^\W\d]{3}", phrase) and len(phrase) <= _MAX_TITLE_CHARS
+
+
+def _to_title(phrase: str) -> str:
+    if phrase.isupper() and " " in phrase:
+        phrase = phrase.lower()
+    return capitalise(reword(phrase, words.TO_NOMINATIVE))
