@@ -29,6 +29,7 @@ from bot.lib.parsing.sentences import Reading
 
 NOW = datetime(2027, 2, 1, 9, tzinfo=ZoneInfo("Europe/Moscow"))
 OLD_PLACE = "12 Mill Lane, room 3"
+ASKED = "asked, with her words and without an offer"
 
 
 def _read_with(form: Any, answers: dict[str, str], text: str) -> Reading:
@@ -56,6 +57,13 @@ READERS: dict[str, Callable[[str], Reading]] = {
 def list_offered(reading: Reading, key: str) -> list[str]:
     """Return the different texts that are offered for a question, in the order of the buttons."""
     return list(dict.fromkeys(offer[key] for offer in reading.offers if key in offer))
+
+
+def outcome(reading: Reading, key: str) -> str | list[str] | None:
+    """Return a question's value if it is filled, else the list of its offers, else ASKED or None."""
+    if key in reading.values:
+        return reading.values[key]
+    return list_offered(reading, key) or (ASKED if key in reading.doubts else None)
 
 
 def describe(job: str, text: str) -> list[str]:

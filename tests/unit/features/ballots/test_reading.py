@@ -1,0 +1,80 @@
+"""What a ballot's text fills in, offers and asks. `tests.support.read_text` sets the day."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.features.ballots.forms import OPTIONS, QUESTION
+from bot.features.ballots.reading import DEADLINE
+from tests.support.read_text import ASKED, READERS, outcome
+
+
+@pytest.mark.parametrize(
+    ("line", "is_doubtful", "deadline"),
+    [
+        ("Платить до 1 июля", False, None),
+        ("Pay by 1 July", False, None),
+        ("До 1 июля", True, ["01.07.2027"]),
+        ("Закрыть до 1 июля", True, ASKED),
+        ("Отложить голосование до 1 июля", True, ASKED),
+    ],
+)
+def test_a_line_that_may_be_an_option_stays_one(line: str, is_doubtful: bool, deadline: object):
+    reading = READERS["choice_ballot"](f"Как быть?\nРаз в год\nРаз в квартал\n{line}")
+    options = f"Раз в год\nРаз в квартал\n{line}"
+    expected = [options, "Раз в год\nРаз в квартал"] if is_doubtful else options
+    assert (outcome(reading, OPTIONS), outcome(reading, DEADLINE)) == (expected, deadline)
+
+
+@pytest.mark.parametrize(
+    ("words", "deadline"),
+    [
+        ("Голосуем до 10 марта", "10.03.2027"),
+        ("Voting closes on 10 March at 12:00", "10.03.2027 12:00"),
+        ("Срок до 10 марта", ["10.03.2027"]),
+        ("Closes 10 March", ["10.03.2027"]),
+        ("Votes must reach me by 10 March", ["10.03.2027"]),
+        ("Голосуем две недели", ASKED),
+        ("We meet the bank on 10 March", ASKED),
+        ("Nominations closed on 25 January", None),
+        ("Хорошей недели!", None),
+    ],
+)
+def test_a_deadline_is_filled_in_only_if_voting_ends_then(words: str, deadline: object):
+    reading = READERS["choice_ballot"](f"Which bank?\n1. Harlby\n2. Northreach\n{words}")
+    assert outcome(reading, OPTIONS) == "Harlby\nNorthreach"
+    assert outcome(reading, DEADLINE) == deadline
+
+
+@pytest.mark.parametrize(
+    ("text", "motion", "deadline"),
+    [
+        ("Провести аудит до 25 марта", None, None),
+        ("Продлить голосование до 25 марта", None, ASKED),
+        ("Голосуем за то, чтобы продлить аренду до 1 июня", None, ASKED),
+        ("Взнос 10.000 руб. Голосуем до 10 февраля", "Взнос 10.000 руб.", "10.02.2027"),
+        ("1. Смета 2. План, голосуем до пятницы", "1. Смета\n2. План", "05.02.2027"),
+        (
+            "Провести аудит. Срок: до 25 марта",
+            ["Провести аудит", "Провести аудит. Срок: до 25 марта"],
+            ["25.03.2027"],
+        ),
+    ],
+)
+def test_a_motion_keeps_its_own_date(text: str, motion: object, deadline: object):
+    reading = READERS["motions"](text)
+    assert (outcome(reading, QUESTION), outcome(reading, DEADLINE)) == (motion or text, deadline)
+
+
+@pytest.mark.parametrize(
+    ("text", "deadline"),
+    [
+        ("с 10 до 17 марта", "17.03.2027"),
+        ("продлить с 10.03 до 17.03", "17.03.2027"),
+        ("extend from 10 to 17 March", "17.03.2027"),
+        ("продлеваем на неделю, потому что 12 марта праздник", "17.03.2027 18:00"),
+        ("с 10 по 17 марта директор в отпуске", ASKED),
+    ],
+)
+def test_an_extension_of_a_vote_that_ends_on_10_march(text: str, deadline: object):
+    assert outcome(READERS["extension"](text), DEADLINE) == deadline

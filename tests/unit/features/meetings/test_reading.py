@@ -1,0 +1,239 @@
+"""What an invitation or a move fills in, offers and asks. `tests.support.read_text` sets the day."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from bot.features.meetings.agenda_question import AGENDA
+from bot.features.meetings.keys import END, LINK, PLACE, REPLY_BY, START, TITLE
+from bot.lib.parsing.sentences import list_dates, to_sentences
+from bot.lib.parsing.spoken_dates import list_days
+from tests.support.read_text import ASKED, NOW, READERS, list_offered, outcome
+from tests.support.typed_texts import FIXTURES, load_cases
+
+read_invitation = READERS["meeting"]
+read_move = READERS["move"]
+
+
+@pytest.mark.parametrize(
+    ("text", "start"),
+    [
+        ("Совет 17 февраля в 14:00", "17.02.2027 14:00"),
+        ("Совет не 17 февраля, а 18 февраля в 14:00", "18.02.2027 14:00"),
+        ("Не забудьте про совет 17 февраля в 14:00, не опаздывайте", "17.02.2027 14:00"),
+        ("Совет 19 марта в 11:00 не в технопарке, а в мэрии", "19.03.2027 11:00"),
+        ("Давайте лучше 19-го\n> 17 февраля в 14:00", "19.02.2027"),
+        ("> Hello. We meet on 17 February at 14:00.", ASKED),
+        ("Давайте лучше 19-го\nСовет 17 февраля в 14:00", ASKED),
+        ("Совет 17 февраля в 14:00 отменяется", ASKED),
+        ("Council on 17 February at 14:00 (cancelled)", ASKED),
+        ("Council, but not on 17 or 18 February", ASKED),
+        ("Совет 19 марта (четверг) в 11:00", ["19.03.2027 11:00"]),
+        ("Council on 2 or 4 March at 10", ["02.03.2027 10:00", "04.03.2027 10:00"]),
+        ("Board on 3 March at 10. Doors: 9:30. We finish at noon.", "03.03.2027 10:00-12:00"),
+        ("Совет 3 марта в 10. Займёт два часа", "03.03.2027 10:00 for два часа"),
+        ("Family day, room 5", None),
+    ],
+)
+def test_the_start_of_an_invitation(text: str, start: object):
+    assert outcome(read_invitation(text), START) == start
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Совет 16 марта в 10:00. Управимся за час",
+        "Council on 16 March at 10:00, probably no more than an hour or so",
+        "Конференция 16–17 марта, начало в 10:00",
+        "Конференция с 16 по 17 марта в 10:00",
+        "Конференция 16.03 - 17.03, начало в 10:00",
+        "Conference March 16-17 at 10am",
+        "Conference on 16 March at 10:00. We finish on Wednesday 17 March.",
+        "Семинар 16 марта\n10:00–10:30 Открытие\n10:30–12:00 Доклады",
+        "Семинар 16 марта 10:00–10:30 открытие, 10:30–12:00 доклады",
+    ],
+)
+def test_an_end_that_she_may_have_stated_is_asked(text: str):
+    reading = read_invitation(text)
+    assert (outcome(reading, START), outcome(reading, END)) == ("16.03.2027 10:00", ASKED)
+
+
+@pytest.mark.parametrize(
+    ("words", "reply_by"),
+    [
+        ("Подтвердите участие до 15 марта", "15.03.2027"),
+        ("Повестка: 1. Устав 2. Взносы. Подтвердите участие до 15 марта", "15.03.2027"),
+        ("Срок ответа 15 марта", ["15.03.2027"]),
+        ("Proxy forms must reach us by 15 March", ["15.03.2027"]),
+        ("Ответьте до конца недели", ASKED),
+        ("Регистрация с 1 по 10 марта", ASKED),
+        ("Договор действует до 31 марта", None),
+        ("Nominations close on 10 March", None),
+    ],
+)
+def test_the_reply_date(words: str, reply_by: object):
+    assert outcome(read_invitation(f"Совет 19 марта в 11:00. {words}"), REPLY_BY) == reply_by
+
+
+@pytest.mark.parametrize(
+    ("text", "place"),
+    [
+        ("Совет 19 марта в 11:00\nМесто: зал 2", "зал 2"),
+        ("Совет 19 марта в 11:00\n📍 Кафе «Лад»", "Кафе «Лад»"),
+        (
+            "Совет 19 марта в 11:00. Адрес: Приборный проезд, корпус Б. Вход со двора",
+            "Приборный проезд, корпус Б",
+        ),
+        ("Совет 19 марта в 11:00 в технопарке, конференц-зал", ["технопарк, конференц-зал"]),
+        ("AGM on 21 April at 6pm in the conference room", ["conference room"]),
+        ("Board on 21 April at 6pm, Riverside", ["Riverside"]),
+        ("Совет 19 марта в 11:00 не в технопарке, а в мэрии", ["мэрия"]),
+        ("Совет 19 марта в 11:00, зал занят, поэтому онлайн", None),
+        ("Совет 19 марта в 11:00, Захар скажет точнее", None),
+        ("Университет приглашает на совет 19 марта в 11:00", None),
+    ],
+)
+def test_the_place_of_an_invitation(text: str, place: object):
+    assert outcome(read_invitation(text), PLACE) == place
+
+
+@pytest.mark.parametrize(
+    ("text", "title"),
+    [
+        ("Тема: RE: экспорт\n19 марта в 11:00", "Экспорт"),
+        ("Позвать технологов на круглый стол по сварке 19 марта", ["Круглый стол по сварке"]),
+        ("О проведении очередного общего собрания 19 марта", ["Очередное общее собрание"]),
+        ("After our phone call, I confirm the briefing on 17 March", ["Briefing"]),
+        ("субботник 24 апреля", ["Субботник"]),
+        ("Собираемся 25.02 в 14-00. Кто не сможет — дайте знать до понедельника", None),
+        ("25.02 в 14:00 в технопарке. Просьба подтвердить участие", None),
+        ("собери юристов 17 февраля", None),
+        ("Давайте лучше 19-го", None),
+    ],
+)
+def test_the_title(text: str, title: object):
+    assert outcome(read_invitation(text), TITLE) == title
+
+
+def test_a_link_with_a_label_of_its_own_is_not_for_joining():
+    assert outcome(read_invitation("Совет 19 марта. Фото: https://example.org/a"), LINK) is None
+
+
+def test_an_agenda_item_may_have_a_deadline():
+    reading = read_invitation("Совет 19 марта\nПовестка:\nУстав\nОтчёт до 1 апреля\nВзносы")
+    assert outcome(reading, AGENDA) == "1. Устав\n2. Отчёт до 1 апреля\n3. Взносы"
+
+
+@pytest.mark.parametrize(
+    "words",
+    ["Nominations close on 31 March.", "The show is open 1–26 March.", "Reply by 1 or 2 March."],
+)
+def test_a_sentence_that_fills_nothing_is_left_out_as_she_typed_it(words: str):
+    assert read_invitation(f"AGM on 21 April at 6pm. {words}").unused == [words]
+
+
+@pytest.mark.parametrize(
+    ("text", "start"),
+    [
+        ("Переносим с 18 на 25 февраля", "25.02.2027 15:00"),
+        ("с 18.02 на 25.02", "25.02.2027 15:00"),
+        ("from 18 to 25 February", "25.02.2027 15:00"),
+        ("с 15:00 на 17:00", "18.02.2027 17:00"),
+        ("начнём в 16:30 а не в 15", "18.02.2027 16:30"),
+        ("на 25 февраля, закончим в 18:00", "25.02.2027 15:00-18:00"),
+        ("на неделю позже, в 11:00", "25.02.2027 11:00"),
+        ("директор в отпуске до 25 февраля, переносим на 1 марта", "01.03.2027 15:00"),
+        ("Давайте лучше 19-го\n> 17 февраля в 14:00", "19.02.2027 15:00"),
+        ("в зал 5", "18.02.2027 15:00"),
+        ("на неделю, потому что 19 февраля у директора суд", ["25.02.2027 15:00"]),
+        ("на пятницу", ["19.02.2027 15:00", "05.02.2027 15:00"]),
+        ("на 25 февраля на час позже", ASKED),
+        ("на неделю позже, на 4 марта", ASKED),
+        ("на неделю позже и на час раньше", ASKED),
+        ("на 25 или 26 февраля", ASKED),
+        ("с 18 на 25", ASKED),
+        ("с 18 февраля на 20", ASKED),
+        ("на 25 февраля, до 18:00", ASKED),
+        ("только не 25 февраля", ASKED),
+        ("19 февраля у директора суд, переносим", ASKED),
+        ("The chair is away until 25 February", ASKED),
+        ("на апрель, зал 5", ASKED),
+    ],
+)
+def test_the_start_of_a_move(text: str, start: object):
+    assert outcome(read_move(text), START) == start
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        ("Зал занят. Переносим на пятницу, 26-е, на два часа дня, место то же", "Зал занят."),
+        ("на 26 февраля, директор заболел", "директор заболел"),
+        ("на 26 февраля, Иванов в Москве", "Иванов в Москве"),
+        ("на 26 февраля там же, в зале ремонт", "в зале ремонт"),
+        ("Room 3 is booked, so we move to 26 February", "Room 3 is booked"),
+        ("Из-за ремонта в большом зале переносим на 26 февраля", "Из-за ремонта в большом зале"),
+        ("Совет переносим на 26 февраля потому что не готов устав", "потому что не готов устав"),
+    ],
+)
+def test_the_reason_for_a_move_is_left_whole_and_is_no_place(text: str, reason: str):
+    reading = read_move(text)
+    assert (outcome(reading, PLACE), reading.unused) == (None, [reason])
+
+
+@pytest.mark.parametrize(
+    ("text", "places"),
+    [
+        ("26 February, Room 4 at the same address", ["12 Mill Lane, Room 4"]),
+        ("Зал 3 занят, переносим в зал 5", ["12 Mill Lane, зал 5", "зал 5"]),
+        ("22 февраля в 12:00 в музее связи", ["в музее связи"]),
+        ("26 февраля\nМесто: там же", None),
+    ],
+)
+def test_the_place_of_a_move(text: str, places: object):
+    assert outcome(read_move(text), PLACE) == places
+
+
+def test_a_reply_date_in_a_move_is_not_its_new_day():
+    reading = read_move("на 25 февраля, подтвердите до 20 февраля")
+    assert reading.values == {START: "25.02.2027 15:00", REPLY_BY: "20.02.2027"}
+
+
+def _rule_out(line: str, day: str, way: str) -> str:
+    """Deny each mention of a day in a line, or quote the line if it has one."""
+    dates = list_dates(to_sentences([" ".join(line.split())]))
+    mentions = [each.text for each in dates if day in list_days([each], NOW)]
+    if mentions and way == ">":
+        return f"> {line}"
+    for mention in mentions:
+        words = r"\s+".join(map(re.escape, mention.rstrip(".!?").split()))
+        line = re.sub(words, way.format(r"\g<0>"), line, count=1)
+    return line
+
+
+@pytest.mark.parametrize(
+    "ways",
+    [
+        {"ru": ">", "en": ">"},
+        {"ru": "не {}", "en": "not {}"},
+        {"ru": "{} не получится", "en": "{} won't work"},
+        {"ru": "{} (отменено)", "en": "{} (cancelled)"},
+    ],
+    ids=["quoted", "denied before", "denied after", "cancelled"],
+)
+def test_no_labelled_invitation_starts_on_a_day_that_is_ruled_out(ways: dict[str, str]):
+    tried = 0
+    for case in (case for path in FIXTURES.iterdir() for case in load_cases(path)):
+        if case["job"] != "meeting" or "start" not in case["want"]:
+            continue
+        day = ".".join(reversed(case["want"]["start"][:10].split("-")))
+        lines = case["text"].splitlines()
+        changed = [_rule_out(line, day, ways[case["lang"]]) for line in lines]
+        if changed != lines:
+            tried += 1
+            reading = read_invitation("\n".join(changed))
+            starts = [reading.values.get(START, ""), *list_offered(reading, START)]
+            assert day not in " ".join(starts), "\n".join(changed)
+    assert tried > 120
