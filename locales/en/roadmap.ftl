@@ -146,6 +146,7 @@ question-action_rows = <b>What is to be done?</b>
     You can paste a list or a table with dates.
 roadmap-is-public = All members will see this on the road map.
 roadmap-rows-without-dates = These lines have no dates. Add one to each, as in “Trade fair — 15 May”, and send the list again.
+roadmap-row-several-dates = A line has several dates, and it is not clear which is due. Write each milestone on a line of its own with one date, as in “Trade fair — 15 May”, and send it again.
 roadmap-rows-review = Add { $count } { $count ->
         [one] milestone
        *[other] milestones
@@ -157,6 +158,7 @@ roadmap-rows-added = { $count ->
 roadmap-rows-hint = The phase is “{ phase-development }”.
 roadmap-rows-left-out = <b>Left out, as the date is missing, unclear or past:</b>
     { $lines }
+    To add them, correct your list: one milestone and one date on each line.
 roadmap-row = { $number }. { $row }
 roadmap-row-period = { $due } (“{ $words }”)
 roadmap-row-unused = <i>left out: { $words }</i>

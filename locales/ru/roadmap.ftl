@@ -147,6 +147,7 @@ question-action_rows = <b>Что нужно сделать?</b>
     Можно вставить список или таблицу со сроками.
 roadmap-is-public = Это увидят все участники кластера в дорожной карте.
 roadmap-rows-without-dates = В этих строках нет сроков. Допишите срок к каждой, например «Выставка — 15 мая», и отправьте список ещё раз.
+roadmap-row-several-dates = В одной строке несколько дат, и неясно, какая из них срок. Напишите каждый пункт с новой строки и с одним сроком, например «Выставка — 15 мая», и отправьте ещё раз.
 roadmap-rows-review = Добавить { $count } { $count ->
         [one] пункт
         [few] пункта
@@ -160,6 +161,7 @@ roadmap-rows-added = { $count ->
 roadmap-rows-hint = Этап — «{ phase-development }».
 roadmap-rows-left-out = <b>Не вошло, срок не указан, неясен или прошёл:</b>
     { $lines }
+    Чтобы добавить и это, исправьте список: в каждой строке один пункт и один срок.
 roadmap-row = { $number }. { $row }
 roadmap-row-period = { $due } («{ $words }»)
 roadmap-row-unused = <i>не вошло: { $words }</i>

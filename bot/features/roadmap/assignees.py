@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.features.people.models import Listing, Organisation, OrganisationDetails
+from bot.features.people.models import Listing, Organisation, OrganisationDetails, Organiser
 from bot.features.people.organisations.rules import ENTREPRENEUR
 from bot.features.roadmap.models import ActionItem
 from bot.framework.request import Context
@@ -27,6 +27,11 @@ class Assignees:
         self._participants = {organisation.id: organisation for organisation in participants}
         self._listings = context.store.listings.list_of_participants()
         self._organisers = context.store.organisers.list_all()
+
+    def is_person(self, name: str) -> bool:
+        """Return whether the name fits an organiser, or somebody listed for a participant."""
+        people: list[Listing | Organiser] = [*self._listings, *self._organisers]
+        return any(matches_name(name, person.name or "") for person in people)
 
     def assign(self, item: ActionItem, name: str, number: int = 1) -> ActionItem:
         """Return the item as given to the first of these that the name fits.

@@ -32,8 +32,8 @@ from bot.framework.screen import Text, Value
 from bot.lib.parsing import spoken_dates
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.document_dates import parse_document_date
-from bot.lib.parsing.sentences import Reading, list_unused
-from bot.lib.parsing.text import line_parser, paragraph_parser
+from bot.lib.parsing.sentences import Reading, capitalise, list_unused
+from bot.lib.parsing.text import has_letters, line_parser, paragraph_parser
 from bot.lib.refusal import Refusal
 
 MAX_TEXT_CHARS = 500
@@ -223,11 +223,14 @@ def _unless_list(question: Question) -> Question:
 def _parse_text_or_rows(text: str, context: ParseContext) -> str:
     """Return one line for an item, and a line for each row of a list (product rule 6)."""
     rows = read_rows(text, context.now)
+    has_milestones = any(map(is_milestone, rows))
+    if not has_milestones and any(row.has_several_dates for row in rows):
+        raise Refusal("roadmap-row-several-dates")
     if len(rows) <= 1:
         return line_parser(MAX_TEXT_CHARS)(text)
     if len(rows) > MAX_ROWS:
         raise Refusal("action-too-many", limit=MAX_ROWS)
-    if not any(map(is_milestone, rows)):
+    if not has_milestones:
         raise Refusal("roadmap-rows-without-dates")
     return "\n".join(split_rows(text))
 
@@ -241,15 +244,21 @@ def to_item(row: Row, assignees: Assignees) -> tuple[ActionItem, list[str]]:
 
     It has an owner only if exactly one cell names exactly one participant or person.
     """
+    if row.names and assignees.is_person(row.title):  # «Орлов — до 15 мая — смета»
+        first, *others = row.names
+        turned = replace(row, title=capitalise(first), names=[row.title, *others])
+        if is_milestone(turned):
+            row = turned
     item = ActionItem(text=row.title, due=row.due or date.min, phase=DEFAULT_PHASE)
     owned = {}
-    for name in row.names:
+    for name in filter(has_letters, row.names):  # a sum could pass for the start of an INN
         with suppress(Refusal):
             owned[name] = assignees.assign(item, name)
+    unused = [name for name in row.names if name not in row.title]
     if len(owned) != 1:
-        return replace(item, is_unassigned=True), row.names
+        return replace(item, is_unassigned=True), unused
     [(name, item)] = owned.items()
-    return item, [other for other in row.names if other != name]
+    return item, [other for other in unused if other != name]
 
 
 def _read_item(request: Request, text: str, context: ParseContext) -> Reading:
