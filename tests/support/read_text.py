@@ -60,7 +60,7 @@ def list_offered(reading: Reading, key: str) -> list[str]:
 
 
 def outcome(reading: Reading, key: str) -> str | list[str] | None:
-    """Return a question's value if it is filled, else the list of its offers, else ASKED or None."""
+    """Return a question's filled value, or else the list of its offers, or else ASKED or None."""
     if key in reading.values:
         return reading.values[key]
     return list_offered(reading, key) or (ASKED if key in reading.doubts else None)

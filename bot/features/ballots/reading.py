@@ -11,6 +11,7 @@ from bot.features.ballots import forms, legal_form
 from bot.framework.forms.engine import ParseContext
 from bot.framework.request import Request
 from bot.lib.parsing.choices import ChoiceKeys, read_choice
+from bot.lib.parsing.deadlines import ask_if_deadline_left, read_closing
 from bot.lib.parsing.sentences import (
     CUT,
     CutText,
@@ -28,7 +29,6 @@ from bot.lib.parsing.sentences import (
     to_sentences,
     trim,
 )
-from bot.lib.parsing.spoken_dates import ask_if_deadline_left, read_closing
 from bot.lib.parsing.text import strip_list_markers
 from bot.lib.vocabulary import reading as words
 

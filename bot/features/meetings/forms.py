@@ -20,7 +20,7 @@ from bot.features.meetings.agenda.parser import decode_agenda, format_agenda
 from bot.features.meetings.agenda_question import AGENDA, AGENDA_QUESTION
 from bot.features.meetings.attendance.forms import MAX_GUEST_CHARS
 from bot.features.meetings.keys import END, FORMAT, LINK, PLACE, REPLY_BY, START, TITLE
-from bot.features.meetings.reading import read_invitation, read_move
+from bot.features.meetings.reading.messages import read_invitation, read_move
 from bot.features.meetings.rules import GuestLine
 from bot.framework.dates import clock_time, local_day, weekday_and_time
 from bot.framework.forms import questions

@@ -29,10 +29,10 @@ from bot.framework.forms.questions import in_user_language, to_picked_id
 from bot.framework.forms.reading import TEXTS_KEY
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text, Value
-from bot.lib.parsing import spoken_dates
+from bot.lib.parsing import moves
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.document_dates import parse_document_date
-from bot.lib.parsing.sentences import Reading, capitalise, list_unused
+from bot.lib.parsing.sentences import Reading, capitalise, list_dates, list_unused, to_sentences
 from bot.lib.parsing.text import has_letters, line_parser, paragraph_parser
 from bot.lib.refusal import Refusal
 
@@ -265,7 +265,8 @@ def _read_item(request: Request, text: str, context: ParseContext) -> Reading:
     """Read "what, by when, who". A list stays whole: the review shows its rows."""
     rows = read_rows(text, context.now)
     if len(rows) != 1 or not is_milestone(rows[0]):
-        return Reading({TEXT: text}, is_plain=True)
+        is_due_unclear = len(rows) == 1 and list_dates(to_sentences([rows[0].line]))
+        return Reading({TEXT: text}, doubts={DUE: text} if is_due_unclear else {}, is_plain=True)
     item, unused = to_item(rows[0], Assignees(request))
     values = {key: answer for key, answer in to_answers(item).items() if answer}
     return Reading(values, unused=unused)
@@ -280,8 +281,8 @@ def _needs_review(_request: Request, draft: Draft) -> bool:
 def _read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     """Read a new due date, also one such as "two weeks later"."""
     old = datetime.combine(date.fromisoformat(context.answers[DUE]), time(), context.now.tzinfo)
-    sentences = spoken_dates.split_move(text, old)
-    move = spoken_dates.read_move(sentences, context.now, old)
+    sentences = moves.split_move(text, old)
+    move = moves.read_move(sentences, context.now, old)
     reading = Reading(unused=list_unused(sentences), asked=[DUE], is_plain=True)
     replace(move, readings=[day.split()[0] for day in move.readings]).add_to(reading, DUE)
     return reading

@@ -23,9 +23,9 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import Markup, Text, by_channel, date_with_weekday
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_past_date
 from bot.lib.parsing.document_dates import parse_document_date
+from bot.lib.parsing.moves import read_move, split_move
 from bot.lib.parsing.rich_text import html_text_length, sanitise_html
 from bot.lib.parsing.sentences import Reading, list_dates, list_unused, to_sentences
-from bot.lib.parsing.spoken_dates import read_move, split_move
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.dates import UNTIL

@@ -10,6 +10,7 @@ import pytest
 from bot.framework.forms import reading
 from bot.framework.forms.services import load_route
 from bot.framework.request import Request
+from bot.lib.parsing.text import normalise_filled
 from tests.support import typed_texts
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
@@ -41,7 +42,7 @@ async def start(world: World, text: str, *labels: str) -> str:
 
 
 async def move(world: World, text: str) -> str:
-    await open_meeting(world, ORGANISER, ru("record-move", type="meeting"))
+    await open_meeting(world, ORGANISER, ru("record-move", type="meeting"), title="Совет")
     return await world.says(ORGANISER, text)
 
 
@@ -141,7 +142,7 @@ async def test_only_whole_sentences_of_the_labelled_texts_can_be_added(tmp_path:
                 continue
             await world.reset()
             await typed_texts.send_to_job(world, case)
-            lines = [" ".join(line.split()) for line in case["text"].splitlines()]
+            lines = normalise_filled(case["text"].splitlines())
             for added in await as_organiser(world, _list_added_words):
                 added_count += 1
                 whole = rf"(?:^|[.!?] ){re.escape(added)}(?:$|(?<=[.!?]) )"

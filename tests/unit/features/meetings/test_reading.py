@@ -1,4 +1,4 @@
-"""What an invitation or a move fills in, offers and asks. `tests.support.read_text` sets the day."""
+"""What an invitation or a move fills in, offers and asks. For the day, see `read_text`."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def test_the_start_of_an_invitation(text: str, start: object):
         "Council on 16 March at 10:00, probably no more than an hour or so",
         "Конференция 16–17 марта, начало в 10:00",
         "Конференция с 16 по 17 марта в 10:00",
-        "Конференция 16.03 - 17.03, начало в 10:00",
+        "Конференция 16.03 - 17.03. Начало в 10:00",
         "Conference March 16-17 at 10am",
         "Conference on 16 March at 10:00. We finish on Wednesday 17 March.",
         "Семинар 16 марта\n10:00–10:30 Открытие\n10:30–12:00 Доклады",
@@ -160,6 +160,7 @@ def test_a_sentence_that_fills_nothing_is_left_out_as_she_typed_it(words: str):
         ("19 февраля у директора суд, переносим", ASKED),
         ("The chair is away until 25 February", ASKED),
         ("на апрель, зал 5", ASKED),
+        ("after 1 March", ASKED),
     ],
 )
 def test_the_start_of_a_move(text: str, start: object):

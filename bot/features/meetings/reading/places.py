@@ -73,8 +73,8 @@ def read_place(
     found.sort(key=lambda place: (not says(ROOM, place.text), not place.sentence.dates))
     texts = [reword(place.text, words.PLACE_TO_NOMINATIVE) for place in found]
     reading.add(PLACE, texts[:_MAX_OFFERS], is_sure=False)
-    for place in found[:1]:
-        place.sentence.take(place.text)
+    for best in found[:1]:
+        best.sentence.take(best.text)
 
 
 def is_new_place(place: Place) -> bool:

@@ -9,6 +9,7 @@ from datetime import datetime
 from bot.features.meetings.keys import END, REPLY_BY, START
 from bot.lib.parsing import spoken_dates
 from bot.lib.parsing.date_tokens import any_of
+from bot.lib.parsing.moves import Move, read_move
 from bot.lib.parsing.sentences import (
     DateWords,
     Reading,
@@ -23,7 +24,7 @@ from bot.lib.parsing.sentences import (
     search,
     split_clauses,
 )
-from bot.lib.parsing.spoken_dates import Move, join_dates, list_coming, list_days, resolve
+from bot.lib.parsing.spoken_dates import join_dates, list_coming, list_days, resolve
 from bot.lib.vocabulary import reading as words
 from bot.lib.vocabulary.dates import DURATION_UNITS, NUMBER_WORDS, UNTIL, DurationUnit
 
@@ -32,7 +33,6 @@ _SHORT_UNITS = [
 ]
 _LENGTH = rf"\b(?:(?:\d+|{any_of(NUMBER_WORDS)}) )?(?:{any_of(_SHORT_UNITS)})\b"
 """Matches "half an hour", "45 minutes" and «два часа»."""
-_AFTER_OR = f"^(?:{words.OR}|/)$"
 
 
 def read_times(reading: Reading, sentences: Sequence[Sentence], now: datetime) -> list[DateWords]:
@@ -64,7 +64,7 @@ def read_new_times(sentences: Sequence[Sentence], now: datetime, old: datetime) 
     for each in ends:
         each.take_with_clause()
     dates = list_dates(sentences)
-    move = spoken_dates.read_move(sentences, now, old)
+    move = read_move(sentences, now, old)
     left = list_dates(sentences)
     for each in filter(spoken_dates.is_in_unknown_zone, left):  # its hour is asked
         return replace(move, doubt=each.sentence.typed)
@@ -123,7 +123,7 @@ def _choose_start(sentences: Sequence[Sentence], now: datetime) -> list[DateWord
     hours = [each for each in dates if each.has_hour and not each.has_day]
     hours = [each for each in hours if not _is_side_event(each)] or hours
     hours = [each for each in hours if each.sentence is days[0].sentence] or hours
-    is_choice = any(says(_AFTER_OR, each.before) for each in hours)
+    is_choice = any(each.is_alternative for each in hours)
     return days + (hours if is_choice else _choose_hours(hours))
 
 
@@ -137,7 +137,7 @@ def _choose_days(dates: Sequence[DateWords]) -> list[DateWords]:
     """Prefer days after "Date:", then those with their own hour, then those beside an hour."""
     days = [each for each in dates if each.has_day]
     labelled = [each for each in days if each.sentence.find_labelled(words.WHEN_LABEL)]
-    whole = [each for each in days if each.has_hour and not says(_AFTER_OR, each.before)]
+    whole = [each for each in days if each.has_hour and not each.is_alternative]
     return labelled or whole or list(filter(_is_beside_hour, days)) or days
 
 

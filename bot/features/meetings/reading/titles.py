@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 
 from bot.features.meetings.keys import TITLE
-from bot.features.meetings.typed_places import EVENT, REQUEST
+from bot.features.meetings.reading.places import EVENT, REQUEST
 from bot.lib.parsing.sentences import (
     CUT,
     EDGES,

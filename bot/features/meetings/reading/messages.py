@@ -15,16 +15,16 @@ from datetime import datetime
 from itertools import chain, filterfalse, pairwise
 
 from bot.features.assembly.models import MeetingFormat
-from bot.features.meetings import typed_times
 from bot.features.meetings.agenda.parser import format_agenda, parse_agenda
 from bot.features.meetings.agenda_question import AGENDA
 from bot.features.meetings.keys import FORMAT, LINK, PLACE, START
+from bot.features.meetings.reading import times
+from bot.features.meetings.reading.places import is_new_place, read_place
+from bot.features.meetings.reading.titles import read_title
 from bot.features.meetings.rules import URL
-from bot.features.meetings.typed_places import is_new_place, read_place
-from bot.features.meetings.typed_titles import read_title
 from bot.framework.forms.engine import ParseContext
 from bot.framework.request import Request
-from bot.lib.parsing import spoken_dates
+from bot.lib.parsing.moves import split_move
 from bot.lib.parsing.sentences import (
     CUT,
     EDGES,
@@ -63,7 +63,7 @@ def read_invitation(_request: Request, text: str, context: ParseContext) -> Read
     lines = _read_agenda(reading, split_lines(_write_out_labels(text)))
     sentences = to_sentences(lines, _spell_out_days)
     _read_link(reading, sentences)
-    start = typed_times.read_times(reading, sentences, context.now)
+    start = times.read_times(reading, sentences, context.now)
     read_place(reading, sentences)
     read_title(reading, sentences, next(iter(start), None))
     _offer_format(reading, sentences, {})
@@ -94,12 +94,12 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     """Read the new time, place and link of a meeting. A new day keeps the hour and the length."""
     reading = Reading(asked=[START])
     old = datetime.fromisoformat(context.answers[START]).astimezone(context.now.tzinfo)
-    sentences = spoken_dates.split_move(_write_out_labels(text), old)
+    sentences = split_move(_write_out_labels(text), old)
     _read_link(reading, sentences)
     _read_new_place(reading, sentences, context.answers.get(PLACE, ""))
     names_time = any(sentence.dates for sentence in sentences)
-    typed_times.read_new_reply_date(reading, sentences, context.now)
-    move = typed_times.read_new_times(sentences, context.now, old)
+    times.read_new_reply_date(reading, sentences, context.now)
+    move = times.read_new_times(sentences, context.now, old)
     has_new_time = bool(move.readings or move.doubt)
     if reading.list_keys() and not has_new_time:
         # "In room 5" keeps the time. If she has repeated the old date, that is only offered.

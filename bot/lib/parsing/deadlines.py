@@ -1,0 +1,97 @@
+"""Reads until when people answer a poll or vote on a ballot (product rule 6)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from datetime import datetime
+
+from bot.lib.parsing.sentences import (
+    Reading,
+    Sentence,
+    is_filler,
+    is_only_about_answers,
+    is_only_about_end,
+    is_quoted,
+    list_dates,
+    names_time,
+    says,
+    split_clauses,
+)
+from bot.lib.parsing.spoken_dates import (
+    list_coming,
+    list_days,
+    resolve,
+)
+from bot.lib.vocabulary import reading as words
+
+_ABOUT_DEADLINE = f"{words.ANSWERING}|{words.ENDING}|{words.DUE_LABEL}"
+
+
+def read_closing(
+    reading: Reading, key: str, sentences: Sequence[Sentence], now: datetime, *, is_final: bool
+) -> None:
+    """Read until when people answer or vote, from a clause that says nothing else.
+
+    Args:
+        is_final: Whether the deadline cannot be brought forward, as a ballot's. Then "by Friday"
+            and "deadline: Friday" are only offered: the words must say that voting ends.
+    """
+    deadlines = []
+    is_sure = True
+    for each in list_coming(sentences, now):
+        clause = f"{each.clause} {each.rest_of_clause}".strip()
+        is_about_answers = is_only_about_answers(clause)
+        is_limit = each.is_limit or says(f"{words.ENDING}|{words.DUE_LABEL}", each.clause)
+        is_bare = is_only_about_end(clause)
+        is_after_dash = says(" [—–-]$", each.before) and is_filler(each.after)
+        if (
+            is_limit
+            and (is_about_answers or is_bare or is_after_dash)
+            and "?" not in each.after[:1]
+        ):
+            readings, is_certain = resolve(each.text, now)
+            deadlines += readings
+            is_sure &= is_certain and each.has_day and (is_about_answers or not is_final)
+            if is_about_answers or is_bare:
+                each.take_with_clause()
+            each.take()
+    reading.add(key, deadlines, is_sure=is_sure)
+
+
+def ask_if_deadline_left(
+    reading: Reading, key: str, sentences: Sequence[Sentence], now: datetime
+) -> None:
+    """Ask for the deadline if words that nothing has explained may state it (product rule 6).
+
+    Their date is offered only after "by", or if its clause speaks of answers or of an end.
+    """
+    if key in reading.list_keys():
+        return
+    for sentence in sentences:
+        if _may_state_deadline(sentence, now):
+            reading.doubts[key] = sentence.typed
+    for each in list_coming(sentences, now):
+        clause = f"{each.clause} {each.rest_of_clause}"
+        is_decided = says(rf"\b(?:{words.DECIDING})", clause)  # "extend the lease until 1 June"
+        if each.has_day and not is_decided and (each.is_limit or says(_ABOUT_DEADLINE, clause)):
+            reading.add(key, resolve(each.text, now)[0], is_sure=False)
+
+
+def _may_state_deadline(sentence: Sentence, now: datetime) -> bool:
+    """Return True for a coming day that is left over, and for "two weeks to answer"."""
+    if is_quoted(sentence.text):
+        return False
+    # Such a date may have been taken with the question: "Who is going, please answer by Friday?"
+    limits = [
+        each for each in sentence.dates if each.is_limit and says(_ABOUT_DEADLINE, each.before)
+    ]
+    left = [
+        each
+        for each in list_dates([sentence])
+        if not each.is_denied or says(_ABOUT_DEADLINE, sentence.rest)
+    ]
+    if limits or list_days(left, now):
+        return True
+    clauses = split_clauses(re.sub(r"\d", "", sentence.prose))
+    return any(names_time(each) and says(_ABOUT_DEADLINE, each) for each in clauses)

@@ -1,0 +1,232 @@
+"""Reads where a message moves a meeting, a deadline or a milestone (product rule 6)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from bot.lib.parsing.date_tokens import SHIFT, any_of
+from bot.lib.parsing.datetimes import (
+    add_duration,
+    parse_duration,
+)
+from bot.lib.parsing.sentences import (
+    CUT,
+    MONTH,
+    DateWords,
+    Reading,
+    Sentence,
+    is_quoted,
+    is_reason,
+    join_day_spans,
+    list_content_words,
+    list_dates,
+    repeat_months,
+    says,
+    split_clauses,
+    split_lines,
+    to_sentences,
+)
+from bot.lib.parsing.spoken_dates import (
+    is_one_moment,
+    join_dates,
+    list_days,
+    resolve,
+    take_moment,
+)
+from bot.lib.parsing.text_folding import fold_case
+from bot.lib.vocabulary import reading as words
+from bot.lib.vocabulary.dates import (
+    AT,
+    DAY_OFFSETS,
+    DURATION_UNITS,
+    EARLIER,
+    FOR_DURATION,
+    FROM,
+    LATER,
+    UNTIL,
+    WEEK,
+    WEEKDAYS,
+)
+from bot.lib.vocabulary.meetings import SAME_TIME
+
+_MAX_OFFERS = 3
+_MIN_REMARK_WORDS = 2
+_INSTEAD_OF_CUT = rf"(?i)\b(?:{words.INSTEAD_OF}) {CUT}"
+_NAMED_TIME = (
+    # "March", "Friday", "tomorrow", "next week"
+    rf"\b(?!may\b)(?:{MONTH}|{any_of([*WEEKDAYS, *DAY_OFFSETS])}|{WEEK})\b"
+    # A second shift, as in "a week later and an hour earlier"
+    rf"|\b(?:{LATER}|{EARLIER})\b|\b(?:{FOR_DURATION}) (?:\w+ )?(?:{any_of(DURATION_UNITS)})\b"
+    # "17:3", «25-е», «на 25»
+    rf"|\d:\d|\d-?(?:{words.DAY_ENDING})\b|\b(?:{words.TO_NEW_DATE}|{AT}) \d\d?\W*$"
+)
+
+
+@dataclass(frozen=True)
+class Move:
+    """Where words move something."""
+
+    readings: list[str]
+    """As `resolve` returns them. A day without an hour stays so."""
+    is_sure: bool = False
+    doubt: str = ""
+    """Her words, if they name a time that has no single reading."""
+
+    def add_to(self, reading: Reading, key: str) -> None:
+        reading.add(key, self.readings, is_sure=self.is_sure)
+        if self.doubt:
+            reading.doubts[key] = self.doubt
+
+
+def split_move(text: str, old: datetime) -> list[Sentence]:
+    """Return the sentences of a move from `old`. Its day goes from "from 10 to 17 March"."""
+    old_day = rf"\b(?:{FROM}) 0?{old.day}(?:\.{old:%m})? (?!{words.THROUGH} )"
+    new_day = rf"(?:{UNTIL}) \d\d?(?:\.[01]\d| (?:{MONTH}))\b"
+
+    def rewrite(text: str) -> str:
+        text = re.sub(f"(?i){old_day}(?={new_day})", "", text)
+        text = join_day_spans(re.sub(f"(?i){SAME_TIME}", CUT, text))
+        return repeat_months(text, also_after_commas=False)
+
+    return to_sentences(split_lines(text), rewrite)
+
+
+def read_move(sentences: Sequence[Sentence], now: datetime, old: datetime) -> Move:
+    """Return where words move something that is at `old`.
+
+    The old date, which people often repeat, is passed over, and so are the dates of her reasons. If
+    any other day or hour is left over, nothing is read: it may be the one that she means.
+    """
+    dates = list_dates(sentences)
+    new = []
+    passed_over = []
+    for each in dates:
+        if _is_old(each, now, old):
+            _take_old(each)
+        elif each.is_denied or _is_in_remark(each):
+            passed_over.append(each)
+            if says(f"^(?:{words.INSTEAD_OF})$", each.clause):
+                _take_old(each)
+        else:
+            new.append(each)
+    moved, is_sure = _take_shift(sentences, old)
+    readings = [f"{moved:%d.%m.%Y %H:%M}"] if moved != old else []
+    if new:
+        # Beside a new date, a shift can only be another way of saying it, or contradict it.
+        is_clear = is_one_moment(new) and moved.time() == old.time()
+        readings, is_sure = _take_new(new, now, old, moved) if is_clear else ([], False)
+    days = {reading.split()[0] for reading in readings}
+    ruled_out = list_days(passed_over, now)
+    if moved.date() != old.date():
+        ruled_out |= days - {f"{moved:%d.%m.%Y}"}
+    left = [each for each in sentences if _has_time_left(each, old)]
+    if left or days & ruled_out or (new and not readings):
+        unclear = [*left, *(each.sentence for each in dates)][0]
+        _take_unclear(sentences, new)
+        is_one_date = len(dates) == 1 and not (left or readings)  # its parser says what is wrong
+        return Move([], doubt=dates[0].text if is_one_date else unclear.typed)
+    if not is_sure and (readings or passed_over):
+        return Move(readings, doubt=join_dates(new) or " ".join(each.typed for each in sentences))
+    return Move(readings, is_sure)
+
+
+def _take_unclear(sentences: Sequence[Sentence], new: Sequence[DateWords]) -> None:
+    """Keep the words about which she is asked from being offered as the reason."""
+    for each in new:
+        each.take()
+    for sentence in sentences:
+        for clause in split_clauses(sentence.prose):
+            if says(_NAMED_TIME, clause) and not is_reason(clause):
+                sentence.take(clause)
+
+
+def _is_old(words_of_date: DateWords, now: datetime, old: datetime) -> bool:
+    """Return whether a date is the one that is moved, or follows "from"."""
+    base = now
+    if words_of_date.tokens.keys() == {"weekday"}:
+        base = max(now, old - timedelta(days=1))
+    readings = resolve(words_of_date.text, base, old.date())[0]
+    is_former = not words_of_date.has_hour and says(rf"\b(?:{FROM})$", words_of_date.before)
+    return is_former or readings[:1] in ([f"{old:%d.%m.%Y}"], [f"{old:%d.%m.%Y %H:%M}"])
+
+
+def _take_old(old: DateWords) -> None:
+    """Take the old date, unless it is part of a reason such as "the chair is away on 18 May"."""
+    if len(list_content_words(f"{old.clause} {old.rest_of_clause}")) < _MIN_REMARK_WORDS:
+        old.take()
+        old.sentence.rest = re.sub(_INSTEAD_OF_CUT, CUT, old.sentence.rest)
+
+
+def _is_in_remark(each: DateWords) -> bool:
+    """Return whether a clause says something about a date, and not that it is the new one.
+
+    True for "on 19 May the chair is away" and "the chair is away until 19 May", but not for "to
+    19 May at the chair's request".
+    """
+    is_move = says(words.PUT_OFF, each.clause)
+    if not each.is_limit:
+        is_move |= says(rf"\b(?:{words.REQUEST_WORDS})\b", each.clause)
+    preposition = rf"\b(?:{words.TO_NEW_DATE})\b"
+    is_target = says(f"^{preposition}", each.text) or says(f"{preposition}$", each.clause)
+    if is_reason(each.clause):
+        return not (is_target and is_move)
+    following = [
+        word for word in list_content_words(each.rest_of_clause) if word in each.sentence.rest
+    ]
+    if is_target or (is_move and each.is_limit):
+        return False
+    leading = [] if is_move or each.before.endswith(":") else list_content_words(each.clause)
+    return max(len(leading), len(following)) >= _MIN_REMARK_WORDS
+
+
+def _has_time_left(sentence: Sentence, old: datetime) -> bool:
+    """Return whether a day or an hour is named that the grammar of dates has made nothing of."""
+    rest = re.sub(rf"\b{old.day}-?(?:{words.DAY_ENDING})\b", "", sentence.rest)
+    for each in sentence.dates:
+        rest = rest.replace(each.text, CUT, 1)
+    clauses = [each for each in split_clauses(rest) if not is_reason(each)]
+    return not is_quoted(rest) and any(says(_NAMED_TIME, each) for each in clauses)
+
+
+def _take_new(
+    new: Sequence[DateWords], now: datetime, old: datetime, moved: datetime
+) -> tuple[list[str], bool]:
+    """Return the new date's readings. "Friday" or "the 17th" may be counted from the old one."""
+    keys = set().union(*(each.tokens for each in new))
+    if "bare" in keys and says(rf"\b(?:{FROM})$", new[0].before):  # «с 18 февраля на 20»
+        return [], False
+    readings, is_sure = take_moment(new, now, moved.date())
+    bases = []
+    if "number" in keys:
+        bases = [old.replace(day=1)]
+    elif keys & {"weekday", "date", "qualifier"} == {"weekday"}:
+        bases = [old.replace(hour=23, minute=59), old - timedelta(days=old.weekday() + 1)]
+    from_old = [text for base in bases for text in take_moment(new, max(base, now))[0]]
+    distinct = list(dict.fromkeys([*from_old, *readings]))
+    return distinct[:_MAX_OFFERS], is_sure and len(distinct) == 1
+
+
+def _take_shift(sentences: Sequence[Sentence], old: datetime) -> tuple[datetime, bool]:
+    """Return the time that "an hour later" or «на неделю» gives, and whether it says which way."""
+    for sentence in sentences:
+        match = SHIFT.search(fold_case(sentence.rest))
+        if not match or is_quoted(sentence.text):
+            continue
+        lead = split_clauses(sentence.rest[: match.start()])[-1]
+        is_in_date = any(match[0] in fold_case(each.text) for each in sentence.dates)
+        # Without a direction, "for a week" is a shift only where nothing else is said to last.
+        is_length = (
+            is_in_date or " " not in match[0] or len(list_content_words(lead)) > _MIN_REMARK_WORDS
+        )
+        if says(words.NEGATION, lead) or is_reason(lead):
+            continue
+        if match["later"] or match["earlier"] or not is_length:
+            sentence.rest = sentence.rest[: match.start()] + CUT + sentence.rest[match.end() :]
+            unit, amount = parse_duration(match.groupdict())
+            if says(words.BROUGHT_FORWARD, sentence.text):
+                return add_duration(old, unit, -amount), True
+            return add_duration(old, unit, amount), says(words.PUT_OFF, sentence.text)
+    return old, False
