@@ -372,6 +372,9 @@ def offer(request: Request, held: InboxItem) -> Screen:
     first with `Options` asks its question in place of any other, whose buttons follow its own.
     None is then blue: only the sender knows what the message is for. A part's `Closing`, such as
     a warning, always stays.
+
+    A member with tasks is led to them. An organiser always gets the menu: her text may be a
+    question, such as "Who has not voted?", which none of the jobs answers.
     """
     if warning := find_reply_warning(request, held):
         return _offer_of_reply(request, held, warning)
@@ -389,7 +392,9 @@ def offer(request: Request, held: InboxItem) -> Screen:
             buttons = [*question.buttons, *buttons]
         buttons = [button.demoted() for button in buttons]
 
-    task_count = count_tasks(request) if request.has_permission(Permission.READ) else 0
+    task_count = 0
+    if request.has_permission(Permission.READ) and not request.actor.is_organiser:
+        task_count = count_tasks(request)
     if task_count:
         buttons.append(Button(Text.of("inbox-tasks", count=task_count), ShowTasks()).as_fallback())
     else:
