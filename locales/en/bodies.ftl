@@ -59,7 +59,7 @@ body-days-shape = Enter a number of days from { $least } to { $most }.
 label-body_legal_force = Status of decisions
 question-body_legal_force = <b>What is the status of its decisions?</b>
 
-    Choose the charter only if a registered organisation’s charter allows this way of voting. The program gives decisions no legal force.
+    Advisory decisions do not bind the members. Choose the charter only if a registered organisation’s charter allows this way of voting. The program gives decisions no legal force.
 body-legal-force-advisory = Advisory
 body-legal-force-founding_preparatory = Preparing the founding
 body-legal-force-statutory = Under the charter
@@ -106,7 +106,7 @@ body-rule-ballot = A remote ballot is open for at least { $days } { $days ->
        *[other] working days
     }.
 body-rule-force = { $force ->
-       *[advisory] Decisions are advisory.
+       *[advisory] Decisions are only recommendations: they do not bind the members.
         [founding_preparatory] Decisions prepare the founding of an organisation.
         [statutory] Decisions are taken under a charter: every result is final only when its minutes are signed.
     }

@@ -139,6 +139,7 @@ def _show_questions(request: Request, vote: AbsenteeVote) -> Screen:
         return _question_row(ballot, outcomes.get(ballot.id), own_states.get(ballot.id))
 
     blocks.append(Table(vote.ballots, to_row, is_numbered=True))
+    blocks.append(status_and_terms.advisory_note(*vote.ballots))
     blocks += minutes.blocks
     blocks.append(Aside(views.find_common_terms(request, vote)))
     return card(

@@ -190,11 +190,12 @@ def _questions_part(context: Context, vote: AbsenteeVote, first: Ballot) -> Scre
             show_wording(ballot), [status_and_terms.left_out_line(context, vote, ballot)], link=link
         )
 
+    advisory = status_and_terms.advisory_note(*vote.ballots)
     changes = roll_change_line(context, first)
     links = [button.not_in_chat() for button in reference_buttons(context, vote)]
     return screen(
-        NotInChat(*_describe_questions(context, vote), Aside(changes)),
-        ChatOnly(Table(vote.ballots, to_row), changes, Folded(covering_text(vote))),
+        NotInChat(*_describe_questions(context, vote), advisory, Aside(changes)),
+        ChatOnly(Table(vote.ballots, to_row), advisory, changes, Folded(covering_text(vote))),
         buttons=[*links, details_button(first).chat_only()],
     )
 
@@ -382,7 +383,11 @@ def _tell_results(vote: AbsenteeVote, outcomes: Mapping[int, Outcome]) -> list[B
             return withdrawn_row(ballot)
         return Row(show_wording(ballot), short_result(ballot, outcomes[ballot.id]), link=link)
 
-    return [Heading(Text("absentee-results-title")), Table(vote.ballots, to_row)]
+    return [
+        Heading(Text("absentee-results-title")),
+        Table(vote.ballots, to_row),
+        status_and_terms.advisory_note(*vote.ballots),
+    ]
 
 
 def withdrawn_row(ballot: Ballot) -> Row:
@@ -465,8 +470,10 @@ def result_notice(context: Context, vote: AbsenteeVote, outcomes: Mapping[int, O
         summary = lines(opening, question_heading.summary(first))
         head = Heading(question_heading.title(first), email_kind(context, vote, title), summary)
         blocks = _describe_only_result(context, first, outcomes.get(first.id))
-    if is_unsigned and len(vote.ballots) > MAX_FULL_RESULTS:  # a full result says that itself
-        blocks.append(Text("result-unsigned"))
+    if len(vote.ballots) > MAX_FULL_RESULTS:  # a full result says these itself
+        if is_unsigned:
+            blocks.append(Text("result-unsigned"))
+        blocks.append(status_and_terms.advisory_note(*vote.ballots))
     subject = Text.of("email-subject-results", questions=_name_questions(vote))
     return message.reworded_for_email(head, *blocks, subject=subject)
 

@@ -157,12 +157,14 @@ def list_blocks(
     context: Context, meeting: Meeting, ballot: Ballot, roll: RollNotes
 ) -> list[Block | None]:
     """Return what a voter must read before an uncounted ballot's options, and a chat's fold."""
-    notes = []
+    notes: list[Text | None] = []
     if len(ballot.options) == 1:
         notes.append(Text.of("ballot-single-option", option=show_title(ballot.options[0])))
     for note in status_and_terms.list_rule_notes(context, ballot):
         is_in_heading = note.key == "ballot-seats" and ballot.seats > 1
         notes.append(by_channel(elsewhere=note) if is_in_heading else note)
+    if meeting.is_remote:
+        notes.append(status_and_terms.advisory_note(ballot))
     return [
         full_words(ballot),
         ChatOnly(summary(ballot)),

@@ -74,7 +74,7 @@ _EDITS = (
 )
 """The named buttons. Each kind of ballot has those of its own questions."""
 _LEGAL_FORCES = {
-    LegalForce.ADVISORY: Text("ballot-review-force-advisory"),
+    LegalForce.ADVISORY: Text("ballot-is-advisory"),
     LegalForce.FOUNDING_PREPARATORY: Text("ballot-review-force-founding_preparatory"),
     LegalForce.STATUTORY: Text("ballot-review-force-statutory"),
 }
@@ -139,7 +139,10 @@ def _describe_rules(context: Context, meeting: Meeting, ballot: Ballot) -> Value
     terms = apply_body_terms(ballot, get_meeting_terms(context, meeting))
     eligible = len(list_voter_ids(context, meeting, ballot))
     needed = quorum_needed(terms.quorum, eligible)
-    effects = [] if ballot.is_procedural else [_LEGAL_FORCES[terms.legal_force]]
+    effects = []
+    is_on_card = meeting.is_remote and terms.legal_force is LegalForce.ADVISORY
+    if not (ballot.is_procedural or is_on_card):
+        effects.append(_LEGAL_FORCES[terms.legal_force])
     if ballot.milestone_id:
         title = list_milestone_titles(context).get(ballot.milestone_id, "")
         effects.append(Text.of("ballot-review-milestone", title=title))

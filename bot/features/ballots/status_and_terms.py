@@ -26,6 +26,7 @@ from bot.features.assembly.models import (
     Ballot,
     BallotKind,
     Bilingual,
+    LegalForce,
     Meeting,
     Option,
     Procedure,
@@ -148,6 +149,22 @@ def verdict_text(ballot: Ballot, verdict: Verdict) -> Text:
     if ballot.is_procedural:
         return _PROCEDURAL_VERDICT_LABELS[verdict]
     return _VERDICT_LABELS[verdict]
+
+
+def advisory_note(*ballots: Ballot) -> Text | None:
+    """Say that the results of these ballots are only recommendations; None unless all are.
+
+    It passes over a ballot that decides nothing (a procedural, cancelled or inquorate one), and
+    over a prepared one, whose rules are not fixed yet.
+    """
+    forces = set()
+    for ballot in ballots:
+        is_void = ballot.cancel_reason or ballot.verdict is Verdict.NO_QUORUM
+        if ballot.opened_at and not (is_void or ballot.is_procedural):
+            forces.add(ballot.terms.legal_force)
+    if forces == {LegalForce.ADVISORY}:
+        return Text("ballot-is-advisory")
+    return None
 
 
 # The question

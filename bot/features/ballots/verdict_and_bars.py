@@ -127,7 +127,11 @@ def chat_numbers(ballot: Ballot, outcome: Outcome, *, if_final: Text | None = No
     numbers = lines(
         _describe_turnout(ballot, outcome), *list_turnout_notes(ballot, outcome), *explanations
     )
-    force = lines(_describe_force(ballot, outcome) or if_final, _describe_check_code(ballot))
+    force = lines(
+        _describe_force(ballot, outcome) or if_final,
+        status_and_terms.advisory_note(ballot),
+        _describe_check_code(ballot),
+    )
     return ChatOnly(*blocks, numbers, force)
 
 
@@ -150,7 +154,8 @@ def election_aloud(ballot: Ballot, outcome: Outcome, silent_names: Sequence[str]
         notes = [Text.of("result-silent-names", names="; ".join(silent_names))]
     _votes, *ties = _explain_verdict(ballot, outcome)
     turnout = _describe_turnout(ballot, outcome)
-    return [*blocks, ChatOnly(lines(*ties, turnout, *notes, _describe_force(ballot, outcome)))]
+    force = [_describe_force(ballot, outcome), status_and_terms.advisory_note(ballot)]
+    return [*blocks, ChatOnly(lines(*ties, turnout, *notes, *force))]
 
 
 def worded_result(ballot: Ballot, outcome: Outcome) -> tuple[Callout, list[Block]]:
@@ -176,7 +181,11 @@ def verdict_callout(ballot: Ballot, outcome: Outcome, ending: Text | None = None
     explanation = _explain_verdict(ballot, outcome)
     if unfilled := count_unfilled(ballot, outcome):
         explanation.append(Text.of("result-empty-seats", count=unfilled))
-    explanation += [_describe_force(ballot, outcome), ending]
+    explanation += [
+        _describe_force(ballot, outcome),
+        ending,
+        status_and_terms.advisory_note(ballot),
+    ]
     return Callout(
         _choose_tone(ballot, outcome),
         status_and_terms.verdict_text(ballot, outcome.verdict),

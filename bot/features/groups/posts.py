@@ -20,7 +20,7 @@ from bot.features.announcements.models import Announcement
 from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meeting, MeetingStage
 from bot.features.assembly.operations import ballots
-from bot.features.ballots.status_and_terms import round_note
+from bot.features.ballots.status_and_terms import advisory_note, round_note
 from bot.features.groups.models import GroupChat
 from bot.features.meetings.attendance.quorum import quorum_sentence
 from bot.features.meetings.attendance.rules import takes_rsvps
@@ -218,7 +218,12 @@ def _vote_card(context: Context, vote: AbsenteeVote) -> Screen | None:
             questions.append(show_wording(ballot, _public))
     subject = _numbered(questions) if len(questions) > 1 else None
 
-    post = screen(Heading(_vote_title(vote)), subject, round_note(context, vote.ballots[0]))
+    post = screen(
+        Heading(_vote_title(vote)),
+        subject,
+        round_note(context, vote.ballots[0]),
+        advisory_note(*standing),
+    )
     if vote.stage(context.now) is MeetingStage.AFTER:
         post = post.amend_heading(summary=Text("absentee-is-over"))
         return post.append_buttons(_open_button(context, vote))
@@ -254,7 +259,7 @@ def _results(context: Context, meeting: Meeting) -> Screen | None:
         outcome = ballots.count(context, ballot)
         result = absentee_views.short_result(_with_public_options(ballot), outcome)
         blocks.append(lines(question, round_note(context, ballot), *result))
-    blocks.append(_describe_rest(published))
+    blocks += [_describe_rest(published), advisory_note(*published)]
     return screen(*blocks, buttons=[_open_button(context, meeting)])
 
 

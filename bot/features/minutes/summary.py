@@ -14,7 +14,7 @@ from bot.features.assembly.ballot_words import (
     show_question,
     with_correction,
 )
-from bot.features.assembly.models import Dissent
+from bot.features.assembly.models import Dissent, LegalForce
 from bot.features.ballots.status_and_terms import mark_if_procedural
 from bot.features.decisions.wording import typed_resolution
 from bot.features.minutes import wording
@@ -71,11 +71,25 @@ def summarise(content: Content, dissents: Sequence[Dissent]) -> list[Block]:
     return [
         NotInChat(*_titled(Text("minutes-resolutions"), resolutions)),
         ChatOnly(lines(*clauses)),
+        lines(_describe_force(content)),
         *_titled(Text("minutes-without-quorum"), _list_inquorate_notes(content)),
         *_titled(Text("minutes-other-results"), others),
         NotInChat(*_titled(Text.of("minutes-dissents", count=len(dissents)), objections)),
         ChatOnly(Quoted(*(_chat_dissent(content, dissent) for dissent in dissents))),
     ]
+
+
+def _describe_force(content: Content) -> Text | None:
+    """Say that the resolutions are only recommendations, as the file does; None unless all are."""
+    forces = set()
+    for section, resolution in list_resolutions(content):
+        if resolution.ballot_id is None:
+            forces.add(content.legal_force)
+        else:
+            forces.add(section.get_result(resolution.ballot_id).ballot.terms.legal_force)
+    if forces == {LegalForce.ADVISORY}:
+        return Text.of("minutes-are-advisory", count=len(content.resolutions))
+    return None
 
 
 def _chat_clause(section: MinutedItem, resolution: Resolution) -> Text:

@@ -147,7 +147,6 @@ label-ballot_left_out_reason = Reason
 ballot-echo-item = Item { $number } · { $title }
 ballot-review-for-item = { $body }, { $day }: add this ballot to item { $number }?
 ballot-review-milestone = It completes the milestone “{ $title }”.
-ballot-review-force-advisory = The decision is advisory.
 ballot-review-force-founding_preparatory = The decision prepares the founding, which all founders sign separately.
 ballot-review-force-statutory = The decision is taken under the charter.
 ballot-give-options = Give options

@@ -31,6 +31,7 @@ ballot-round-after-recount = It was called before the count of the previous roun
 ballot-single-option = The proposal is <b>{ $option }</b>
 ballot-corrected = <i>Editorial correction: { $text }</i>
 ballot-procedural = <i>Procedure, not a decision.</i>
+ballot-is-advisory = The result is only a recommendation: it does not bind the members.
 ballot-seats = There { $seats ->
         [one] is { $seats } seat
        *[other] are { $seats } seats
@@ -309,7 +310,6 @@ result-voted = { $took_part } of { $eligible } voted{ $quorum ->
        *[other] ; the quorum is { $quorum }.
     }
 result-news = { $verdict ->
-        [adopted] Decided
         [no_quorum] Failed: no quorum
        *[other] { $label }
     }

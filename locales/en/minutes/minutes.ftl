@@ -21,6 +21,10 @@ minutes-draft = Draft minutes
 minutes-not-issued = The minutes are not issued yet
 minutes-resolutions = Resolved
 minutes-no-resolutions = These minutes have no resolutions. The agenda and the discussion are in their file.
+minutes-are-advisory = { $count ->
+        [1] This decision is only a recommendation: it does not bind the members.
+       *[other] These decisions are only recommendations: they do not bind the members.
+    }
 minutes-clause = <b>{ $clause }.</b> { $text }
 minutes-clause-caption = <b>{ $clause }. { $verdict }</b>
 minutes-carried = Carried: { $count } of { $of } for

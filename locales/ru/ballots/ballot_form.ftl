@@ -147,7 +147,6 @@ label-ballot_left_out_reason = Причина
 ballot-echo-item = Вопрос { $number } · { $title }
 ballot-review-for-item = { $body }, { $day }: добавить голосование к вопросу { $number }?
 ballot-review-milestone = Решение закроет пункт дорожной карты «{ $title }».
-ballot-review-force-advisory = Решение рекомендательное.
 ballot-review-force-founding_preparatory = Решение готовит учреждение, которое оформляют и подписывают отдельно.
 ballot-review-force-statutory = Решение принимается по уставу.
 ballot-give-options = Дать варианты

@@ -31,6 +31,7 @@ ballot-round-after-recount = Его назначили до того, как и�
 ballot-single-option = Предлагается <b>{ $option }</b>
 ballot-corrected = <i>Редакционная поправка: { $text }</i>
 ballot-procedural = <i>Процедурный вопрос, не решение.</i>
+ballot-is-advisory = Итог голосования — только рекомендация: участников он не обязывает.
 ballot-seats = Нужно заполнить { $seats ->
         [one] { $seats } место
         [few] { $seats } места
@@ -321,7 +322,6 @@ result-voted = { $took_part ->
        *[other] , кворум — { $quorum }.
     }
 result-news = { $verdict ->
-        [adopted] Решение принято
         [no_quorum] Не состоялось: нет кворума
        *[other] { $label }
     }

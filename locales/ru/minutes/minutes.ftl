@@ -24,6 +24,10 @@ minutes-draft = Проект протокола
 minutes-not-issued = Протокол ещё не оформлен
 minutes-resolutions = Решили
 minutes-no-resolutions = Решений в этом протоколе нет. Повестка и выступления — в его файле.
+minutes-are-advisory = { $count ->
+        [1] Это решение — рекомендация: участников оно не обязывает.
+       *[other] Эти решения — рекомендации: участников они не обязывают.
+    }
 minutes-clause = <b>{ $clause }.</b> { $text }
 minutes-clause-caption = <b>{ $clause }. { $verdict }</b>
 minutes-carried = Принято: за — { $count } из { $of }
