@@ -231,16 +231,30 @@ def _fold(meeting: Meeting, ballot: Ballot, roll: RollNotes) -> Block | None:
         paragraphs.append(Text.of("ballot-captioned", caption=Text("ballot-draft"), text=gist))
     if meeting.is_remote:
         paragraphs.append(covering_text(meeting))
-    hints = []
-    for option in ballot.options:
-        if option.hint and not option.typed_resolution:
-            hint = status_and_terms.describe_option(option)
-            hints.append(Text.of("ballot-captioned", caption=show_title(option), text=hint))
+    hints = _list_hinted_options(ballot)
     if hints or any(paragraphs):
         return Folded(*paragraphs, lines(*hints), roll.terms)
     if always_states_rules(meeting, ballot) or needs_more_than_simple_majority(ballot.terms):
         return roll.terms
     return None
+
+
+def _list_hinted_options(ballot: Ballot) -> list[Text]:
+    """Return a line for every option if any has a hint: a part of them would read as the choice.
+
+    An option with a typed resolution has only its title, since those words stand above the fold.
+    """
+    hinted = [option for option in ballot.options if option.hint and not option.typed_resolution]
+    if not hinted:
+        return []
+    options = []
+    for option in ballot.options:
+        if option in hinted:
+            hint = status_and_terms.describe_option(option)
+            options.append(Text.of("ballot-captioned", caption=show_title(option), text=hint))
+        else:
+            options.append(Text.of("ballot-option-title", option=show_title(option)))
+    return options
 
 
 def option_list(ballot: Ballot) -> Block | None:
