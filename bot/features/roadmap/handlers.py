@@ -266,23 +266,23 @@ def _staff_buttons(milestones: Sequence[Milestone]) -> list[Button]:
 
 @routes.page(callbacks.ShowMilestonesInProgress, path="/roadmap/in-progress")
 def show_milestones_in_progress(request: Request) -> Screen:
-    """Ask which milestone is done: one that is in progress, or something that was not planned."""
+    """Ask which milestone is done: an open one, or something that was not planned.
+
+    Those in progress come first, and then the others by date: any of them may be done early.
+    """
     milestones = request.store.action_items.list_milestones()
-    under_way = [
-        item
-        for item in milestones
-        if item.is_open and rules.is_under_way(item, milestones, request.today)
-    ]
+    open_items = [item for item in milestones if item.is_open]
+    open_items.sort(key=lambda item: not rules.is_under_way(item, milestones, request.today))
 
     def to_row(item: ActionItem) -> Row:
         stage = item.stage(request.today)
-        if stage is ActionItemStage.SOON:  # "in progress" is true of them all
+        if stage is ActionItemStage.SOON:  # its date tells them apart, and "in progress" does not
             stage = ActionItemStage.PLANNED
         return views.short_row(request, item, stage)
 
     return screen(
         Heading(Text("roadmap-which-done")),
-        Table(under_way, to_row),
+        Table(open_items, to_row),
         buttons=[
             Button(Text("roadmap-something-else"), callbacks.NewReachedMilestone()),
             Button(Text("roadmap-whole"), callbacks.ShowRoadmap()),
