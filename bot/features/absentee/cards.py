@@ -55,7 +55,7 @@ def _part_for_ballot(request: Request, vote: AbsenteeVote) -> Screen:
         has_own_turnout=True,
         is_pending=_is_open(request, vote),
     )
-    blocks = _describe_delivery(request, vote_card)
+    blocks = [*_describe_delivery(request, vote_card), *_explain_early_close(request, vote)]
     buttons = _list_staff_buttons(request, vote)
     if vote.closed_at:
         minutes = card_part(request, vote)
@@ -74,6 +74,15 @@ def _part_for_ballot(request: Request, vote: AbsenteeVote) -> Screen:
 
 def _is_open(request: Request, vote: AbsenteeVote) -> bool:
     return vote.stage(request.now) is MeetingStage.RUNNING
+
+
+def _explain_early_close(request: Request, vote: AbsenteeVote) -> list[Block]:
+    """Tell staff why a running vote has no button that closes it."""
+    if not (request.actor.is_organiser and _is_open(request, vote)):
+        return []
+    if services.may_close_early(request, vote):
+        return []
+    return [Text("absentee-closes-early-if")]
 
 
 def _describe_delivery(request: Request, vote_card: Screen) -> list[Block]:
@@ -140,7 +149,7 @@ def _show_questions(request: Request, vote: AbsenteeVote) -> Screen:
 
     blocks.append(Table(vote.ballots, to_row, is_numbered=True))
     blocks.append(status_and_terms.advisory_note(*vote.ballots))
-    blocks += minutes.blocks
+    blocks += [*_explain_early_close(request, vote), *minutes.blocks]
     blocks.append(Aside(views.find_common_terms(request, vote)))
     return card(
         request,

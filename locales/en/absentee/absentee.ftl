@@ -44,8 +44,8 @@ question-absentee_split = <b>Separate votes, or one?</b>
 absentee-too-many-questions = One vote can have at most { $most } questions. Send the others separately.
 question-absentee_open_until = <b>When does voting close?</b>
 
-    Type a date and time or, for example, “in 2 weeks at 18:00”. Once announced, the deadline can only be extended.
-field-absentee_open_until = <b>When does voting close?</b> Once announced, the deadline can only be extended.
+    Type a date and time or, for example, “in 2 weeks at 18:00”. Once announced, the deadline can only be extended. { absentee-closes-early-if }
+field-absentee_open_until = <b>When does voting close?</b> Once announced, the deadline can only be extended. { absentee-closes-early-if }
 label-absentee_open_until = Deadline
 absentee-deadline-usual = The usual period
 absentee-too-short = That is too soon. Voters get at least { $days ->
@@ -131,6 +131,7 @@ absentee-cancelled-notice = Votes already cast do not count. Reason: { $reason }
 absentee-extended-title = Voting extended: { $title }
 absentee-extended = Because of a technical fault on the last day, you can now vote { $until }. Votes already cast stand.
 absentee-close = Count now
+absentee-closes-early-if = Voting can be closed early only once every organisation has cast its own vote.
 absentee-close-sure = <b>Close the vote early?</b>
     Every organisation has voted.
 
