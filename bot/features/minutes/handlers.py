@@ -57,7 +57,7 @@ from bot.framework.confirmation import Confirmation
 from bot.framework.dates import short_day
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
 from bot.framework.forms.engine import Answers
-from bot.framework.forms.questions import SCAN_EXTENSIONS, YES
+from bot.framework.forms.questions import NO, SCAN_EXTENSIONS, YES
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.subjects import pack_callback
 from bot.framework.i18n import Language
@@ -79,6 +79,7 @@ from bot.framework.screen import (
     Screen,
     Text,
     joined,
+    lines,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -178,7 +179,7 @@ def get_scan(request: Request, minutes: Meeting, number: int) -> Screen:
 def _issue(
     request: Request, meeting: Meeting, answers: Answers, *, counters: str | None, typo: str | None
 ) -> Screen:
-    services.issue(
+    edition = services.issue(
         request,
         meeting,
         asked_id=forms.read_person_id(answers, forms.SIGNER),
@@ -187,7 +188,10 @@ def _issue(
         typo=typo,
     )
     closed_meeting = request.store.meetings.get(meeting.id)
-    return show_minutes(request, closed_meeting).prepend(Text("minutes-issued"))
+    receipt = [Text("minutes-issued")]
+    if edition.edition > 1 and answers.get(forms.TELL) != NO:  # the page says so of the first
+        receipt.append(Text("minutes-went-to-all"))
+    return show_minutes(request, closed_meeting).prepend(lines(*receipt))
 
 
 @routes.form(

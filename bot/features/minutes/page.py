@@ -127,9 +127,10 @@ def _issued_screen(
     signing = _signing_callout(request, state, edition, content, dissents)
 
     is_asked = signing is not None and edition.asked_id == request.actor.person_id
-    blocks: list[Block] = [
+    blocks: list[Block | None] = [
         ChatOnly(views.chat_heading(edition, content, is_asked=is_asked)),
         NotInChat(_heading(state, edition, content)),
+        views.describe_delivery(request, state, edition),
     ]
     if not is_asked or state.awaited_scan:  # whoever is asked reads that beside the button
         blocks.append(_state_block(request, state, edition, content))

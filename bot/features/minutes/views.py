@@ -237,6 +237,20 @@ def state_callout(request: Request, state: MinutesState, edition: Edition) -> Ca
     return Callout("warning", Text("minutes-state-unsigned"), text=awaited)
 
 
+def describe_delivery(request: Request, state: MinutesState, edition: Edition) -> Text | None:
+    """Tell whoever runs the meeting that the members have the minutes, so nothing is left to send.
+
+    A later edition may have been issued without a message, so it is only said to be open to them.
+    """
+    if not (state.is_current and runs_meeting(request, state.meeting)):
+        return None
+    if edition.edition > 1:
+        return Text("minutes-edition-is-open")
+    if edition.issued_by is None:
+        return Text("minutes-went-with-result")
+    return Text("minutes-went-to-all")
+
+
 def card_part(request: Request, meeting: Meeting) -> Screen:
     """Return the state and the buttons of the minutes for a meeting's or absentee vote's card.
 
@@ -249,7 +263,8 @@ def card_part(request: Request, meeting: Meeting) -> Screen:
         return _unissued_card_part(request, state)
 
     callout = state_callout(request, state, state.edition)
-    text = lines(title(state.edition, state.issued_content.day), callout.text)
+    delivery = describe_delivery(request, state, state.edition)
+    text = lines(title(state.edition, state.issued_content.day), callout.text, delivery)
     callout = replace(callout, text=text)
     show = open_button(meeting.id)
     if state.is_outdated and may_issue_now(request, state):

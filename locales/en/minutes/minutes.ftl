@@ -201,6 +201,9 @@ minutes-skipped = ⚠️ { $count ->
        *[other] Items { $numbers } will be minuted as not considered.
     }
 minutes-issued = The minutes are issued.
+minutes-went-to-all = The minutes have already been sent to all members.
+minutes-went-with-result = All members have already been sent the result, which leads to the minutes.
+minutes-edition-is-open = All members can already open this edition.
 minutes-close-sure = Close the vote without minutes?
 minutes-close-told = Everybody who was asked to vote will be told that it is cancelled, since nothing was decided.
 minutes-nothing-decided = nothing was decided, and no minutes are needed
