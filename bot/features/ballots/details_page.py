@@ -25,7 +25,7 @@ from bot.features.assembly.operations.ballots import get_body_terms, get_summary
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.operations.votes import load_own_box
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import altered_callout, body_name
+from bot.features.assembly.views import altered_callout, body_name, join_texts
 from bot.features.ballots import (
     downloads,
     question_heading,
@@ -266,21 +266,39 @@ def _roll_tables(request: Request, meeting: Meeting, ballot: Ballot, eligible: i
     last = roll_changes.find_last_counted(request, ballot)
     if last:
         return [roll_changes.roll_changes_table(request, ballot, last), roll]
-    representatives = paged_table(list_representatives, Text("roll-with-representatives"))
-    if shows_votes:
-        return [NotInChat(roll, representatives), ChatOnly(_merge(roll, representatives))]
+    caption = Text("roll-with-representatives")
+    representatives = paged_table(list_representatives, caption)
+    if shows_votes:  # a chat has one list for both, since it pages through all its lists
+        both = paged_table(partial(_list_votes_with_people, request, meeting, ballot), caption)
+        return [NotInChat(roll, representatives), ChatOnly(both)]
     return [representatives]
 
 
-def _merge(votes: Table[int], representatives: Table[int]) -> Table[int]:
-    """Make one list of two with the same voters, since a chat pages through all its lists."""
+def _list_votes_with_people(
+    context: Context, meeting: Meeting, ballot: Ballot, page: BallotBox
+) -> list[Row]:
+    """Return each voter with its vote and its representatives, naming each person once.
 
-    def to_row(position: int) -> Row:
-        vote = votes.to_row(position)
-        people = representatives.to_row(position).details
-        return replace(vote, details=(*vote.details, *people))
-
-    return replace(representatives, to_row=to_row)
+    For example: "For · by its representative, Nina Newman · also represented by Tom Reed".
+    """
+    representatives = roll_changes.name_representatives(context, page.voters)
+    rows = []
+    for entry, line in zip(
+        page.voters, _describe_votes(context, meeting, ballot, page), strict=True
+    ):
+        names = representatives[entry.organisation_id]
+        vote = page.votes.get(entry.organisation_id)
+        source = line.source
+        people: Text | None = Text("roll-no-representative")
+        if vote and vote.source.is_pressed and vote.person_id in names:
+            source = Text.of(_SOURCE_TEXT_KEYS[vote.source], person=names.pop(vote.person_id))
+            people = None
+            if names:
+                people = Text.of("roll-also-represented-by", names=join_texts(names.values()))
+        elif names:
+            people = Text.of("roll-represented-by", names=join_texts(names.values()))
+        rows.append(Row(entry.name, (line.vote, source, people)))
+    return rows
 
 
 def _describe_votes(

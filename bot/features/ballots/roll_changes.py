@@ -96,6 +96,16 @@ def representative_rows(context: Context, voters: Sequence[RollEntry]) -> list[R
     return [Row(entry.name, [_describe_all(people[entry.organisation_id])]) for entry in voters]
 
 
+def name_representatives(
+    context: Context, voters: Sequence[RollEntry]
+) -> dict[int, dict[int, Text]]:
+    """Return {organisation id: {person id: name}} for the people of `representative_rows`."""
+    names = {}
+    for organisation_id, listings in _load_representatives(context, voters).items():
+        names[organisation_id] = {listing.person_id: _describe(listing) for listing in listings}
+    return names
+
+
 def _compare(context: Context, ballot: Ballot, last: Ballot) -> _Changes:
     store = context.store
     old_roll = store.votes.list_roll_difference(last.id, ballot.id)

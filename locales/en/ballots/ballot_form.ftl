@@ -176,6 +176,8 @@ roll-first-with-organisers = The voters and their representatives are under “D
 roll-with-representatives = Voters and their representatives
 roll-organiser = { $name } (organiser)
 roll-no-representative = no representative
+roll-represented-by = represented by { $names }
+roll-also-represented-by = also represented by { $names }
 roll-count-added = { $count ->
         [one] { $count } organisation
        *[other] { $count } organisations

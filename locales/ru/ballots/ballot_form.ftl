@@ -177,6 +177,8 @@ roll-first-with-organisers = Список голосующих и их пред�
 roll-with-representatives = Голосующие и их представители
 roll-organiser = { $name } (организатор)
 roll-no-representative = представителя нет
+roll-represented-by = представляет: { $names }
+roll-also-represented-by = также представляет: { $names }
 roll-count-added = в список { $count ->
         [one] добавилась { $count } организация
         [few] добавились { $count } организации
