@@ -39,6 +39,7 @@ record-move-sure = { $type ->
         [poll] <b>Move the deadline?</b>
        *[other] <b>Move it?</b>
     }
+record-moves-to = <b>New date: { $date }</b>
 record-goes = { $count ->
         [one] { $count } person
        *[other] { $count } people

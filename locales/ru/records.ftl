@@ -39,6 +39,7 @@ record-move-sure = { $type ->
         [poll] <b>Переносим срок?</b>
        *[other] <b>Переносим?</b>
     }
+record-moves-to = <b>Новая дата: { $date }</b>
 record-goes = { $count ->
         [one] Получит { $count } человек
         [few] Получат { $count } человека

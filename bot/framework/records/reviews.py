@@ -21,7 +21,7 @@ from bot.framework.forms.reviews import Review, list_notes, quote_card
 from bot.framework.records import editing, history
 from bot.framework.records.declaration import CancelText, RecordType, TellingChoice
 from bot.framework.request import Notification, Request
-from bot.framework.screen import Block, Button, Closing, Screen, Text, lines, screen
+from bot.framework.screen import Block, Button, ChatOnly, Closing, Screen, Text, lines, screen
 
 
 def needs_review(record_type: RecordType[Any], request: Request, draft: Draft) -> bool:
@@ -81,7 +81,11 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
         if not messages and _describe_dropped(record_type, request, draft):
             save = save.as_confirmation()
         buttons = [save]
+    new_date = None
     if is_told_of_move:
+        # The quoted card opens with the date, but may be taller than a phone's screen.
+        question = form.questions_by_key[record_type.editing.move_key]
+        new_date = Text.of("record-moves-to", date=views.display_answer(question, new))
         give_reason = Button(Text("move-give-reason"), EditAnswer(draft.version, MOVE_REASON))
         buttons.append(give_reason.in_row(3).chat_only())
 
@@ -90,7 +94,7 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
         question_text,
         *changes,
         *messages,
-        Closing(*_list_warnings(record_type, request, draft)),
+        Closing(ChatOnly(new_date), *_list_warnings(record_type, request, draft)),
         buttons=[
             *buttons,
             more.as_fallback().chat_only(),
