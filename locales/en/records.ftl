@@ -47,6 +47,10 @@ record-goes = { $count ->
         [0] at once
        *[other] within 10 minutes
     }.
+record-goes-to = { $name } will get this message { $delayed ->
+        [0] at once
+       *[other] within 10 minutes
+    }.
 record-ask-to-tell = <b>Tell them of the correction?</b>
 record-save-and-tell = Correct it and tell them
 record-save-silently = Correct it without telling

@@ -48,6 +48,10 @@ record-goes = { $count ->
         [0] сразу
        *[other] в течение 10 минут
     }.
+record-goes-to = Это сообщение получит { $name }, { $delayed ->
+        [0] сразу
+       *[other] в течение 10 минут
+    }.
 record-ask-to-tell = <b>Сообщить о правке?</b>
 record-save-and-tell = Исправить и сообщить
 record-save-silently = Исправить без сообщения

@@ -53,6 +53,8 @@ class QuotedCard:
     """Its text. Folds and quotations are plain paragraphs, since Telegram nests none."""
     answers: Sequence[str]
     """The labels of the buttons that answer it."""
+    recipients: Text | None = None
+    """Who gets it, for a card of `every_notice`. Otherwise the review words its audience."""
 
 
 @dataclass(frozen=True)
@@ -78,9 +80,25 @@ def commonest_notice(rehearsal: Rehearsal) -> list[Screen]:
 
 
 def every_notice(rehearsal: Rehearsal) -> list[Screen]:
-    """Return each of the messages once, for a form that tells different people different things."""
+    """Return each of the messages once, for a form that tells different people different things.
+
+    The review says under each who gets it.
+    """
     screens = {id(each.screen): each.screen for each in rehearsal.notifications}
     return list(screens.values())
+
+
+def describe_recipients(request: Request, notifications: Sequence[Notification]) -> Text:
+    """Say how many people get a message, and when. Staff are told the name of a single one.
+
+    A member is not: she may know a person only by the address that she has listed.
+    """
+    first = notifications[0]
+    delayed = int(first.rehearsed_at != request.now)
+    name = request.store.people.get(first.recipient.person_id).name
+    if name and len(notifications) == 1 and request.actor.is_organiser:
+        return Text.of("record-goes-to", name=name, delayed=delayed)
+    return Text.of("record-goes", count=len(notifications), delayed=delayed)
 
 
 def rehearse(
@@ -110,7 +128,13 @@ def rehearse(
             reply = _run_with_jobs(collecting, [UPDATE_POSTS_JOB], send)
             personal = [each for each in notifications if each.recipient.person_id not in groups]
             screens = choose(Rehearsal(collecting, reply, personal))
-            cards = [render_card(collecting, screen) for screen in screens]
+            cards = []
+            for screen in screens:
+                card = render_card(collecting, screen)
+                if choose is every_notice:
+                    copies = [each for each in personal if each.screen is screen]
+                    card = replace(card, recipients=describe_recipients(collecting, copies))
+                cards.append(card)
     except (Refusal, engine.QuestionNeededError):
         return Outgoing()
     told_ids = {each.recipient.person_id for each in notifications if not each.replaces_message_id}

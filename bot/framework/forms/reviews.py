@@ -154,10 +154,10 @@ def review_late_answer(request: Request, route: FormRoute, draft: Draft) -> Revi
 
 
 def quote_card(card: QuotedCard) -> list[Block]:
-    """Return the card for a chat and for a page, and last the line of its answers."""
+    """Return the card for a chat and for a page, and last its answers and recipients."""
     text = Text.of("as-is", text=Markup(card.html))
     on_page = Callout("neutral", Text("review-card"), text=text)
-    return [ChatOnly(Quoted(text)), NotInChat(on_page), lines(_list_answers(card))]
+    return [ChatOnly(Quoted(text)), NotInChat(on_page), lines(_list_answers(card), card.recipients)]
 
 
 def _list_answers(card: QuotedCard) -> Text | None:

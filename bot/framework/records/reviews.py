@@ -14,6 +14,7 @@ from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.forms.rehearsal import (
     Rehearsal,
     commonest_notice,
+    describe_recipients,
     rehearse,
     rehearse_consequences,
 )
@@ -159,8 +160,7 @@ def _quote_messages(request: Request, draft: Draft, *, is_silent: bool = False) 
     def choose(rehearsal: Rehearsal) -> list[Screen]:
         screens = []
         for group in _group_new_messages(rehearsal.notifications):
-            is_delayed = group[0].rehearsed_at != request.now
-            captions.append(Text.of("record-goes", count=len(group), delayed=int(is_delayed)))
+            captions.append(describe_recipients(request, group))
             screens += commonest_notice(replace(rehearsal, notifications=group))
         return screens
 
