@@ -122,7 +122,8 @@ async def test_remote_ballot_takes_four_actions_and_a_vote_takes_one(cluster: Wo
     receipt = await member.presses(ru("ballot-choice-for"))
 
     assert (staff.actions, member.actions) == (4, 1)
-    assert "Решение рекомендательное.\nОбщее собрание, заочно и открыто. 4 организации" in review
+    assert ru("ballot-is-advisory") in review
+    assert "Общее собрание, заочно и открыто. 4 организации" in review
     assert QUESTION in notice
     assert "Голосование до 10 марта, 18:00" in notice
     assert "✓ Голос " in receipt

@@ -11,7 +11,7 @@ from tests.support.steps.announcements import send_announcement
 from tests.support.steps.inbox import SEND, let_staff_hear, reply_to_newest
 from tests.support.steps.meetings import call_meeting
 from tests.support.steps.records import wait
-from tests.support.steps.voters import add_voters
+from tests.support.steps.voters import add_representative, add_voters
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
@@ -38,6 +38,14 @@ async def test_every_text_gets_the_same_offer(cluster: World, procedure: str) ->
         assert [first, last] == [SEND, ru("inbox-tasks", count=2)]
     assert await cluster.rows("SELECT 1 FROM votes") == []
     assert await cluster.rows("SELECT DISTINCT state FROM inbox_items") == [("held",)]
+
+
+async def test_an_organiser_with_tasks_gets_the_menu(cluster: World) -> None:
+    await add_representative(cluster, 2, ORGANISER)
+    await send_vote(cluster)
+    await cluster.says(ORGANISER, "Кто не проголосовал?")
+    assert "Новый опрос или голосование" in cluster.labels(ORGANISER)
+    assert ru("menu-button") in cluster.labels(ORGANISER)
 
 
 async def test_without_tasks_the_last_button_is_the_menu(cluster: World) -> None:

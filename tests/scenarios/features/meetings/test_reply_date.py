@@ -8,6 +8,7 @@ import pytest
 
 from bot.features.assembly.callbacks import CopyMeeting
 from bot.framework.records.callbacks import GetGeneratedFile
+from tests.support.heights import PHONE_LINES, measure_height
 from tests.support.labels import has_text, ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.emails import ANNA_EMAIL, email_text, open_email_world
@@ -112,6 +113,16 @@ async def test_a_move_keeps_it_only_on_the_same_day_and_drops_one_that_has_passe
     assert has_text(review, "meeting-edit-keeps-reply-by", at=...) == ("11 марта" in deadline)
     await cluster.presses(ORGANISER, ru("record-save"))
     assert deadline in await open_meeting(cluster, MEMBER)
+
+
+async def test_review_of_a_move_has_the_new_date_near_its_buttons(cluster: World) -> None:
+    agenda = "\n".join(f"Вопрос о проекте номер {number}" for number in range(1, 13))
+    await call_meeting(cluster, reply_by="10 марта", agenda=agenda)
+    await wait(cluster, minutes=11)
+    await cluster.says(ORGANISER, "Переносим на 30 апреля")
+    review = await cluster.presses(ORGANISER, ru("typed-change-meeting"), "1")
+    from_date_down = review[review.rindex("30 апреля") :]
+    assert measure_height(from_date_down, len(cluster.keyboard(ORGANISER))) < PHONE_LINES / 2
 
 
 async def test_it_moves_with_the_meeting_and_so_do_the_reminders(cluster: World) -> None:

@@ -87,6 +87,18 @@ async def upload_scan(world: World) -> str:
     return await world.presses(ORGANISER, ru("form-send-minutes_scan"))
 
 
+async def test_issued_minutes_say_whom_they_reached_and_that_they_only_recommend(
+    world: World, meeting: Meeting
+) -> None:
+    advisory = ru("minutes-are-advisory", count=1)
+    sent = ru("minutes-went-to-all")
+    assert advisory in await review_minutes(world, meeting)
+    assert sent in await world.presses_keys(ORGANISER, "form-send-minutes_issue")
+    assert advisory in world.unfolded(MEMBER)
+    assert sent not in await sign_minutes(world, meeting, CHAIR + 1)
+    assert sent in await open_minutes(world, meeting)
+
+
 async def test_the_review_adds_five_lines_to_the_card_and_has_six_buttons(world, meeting):
     await world.execute("UPDATE seats SET attendee_name = 'Ким Олег'")
     await open_minutes(world, meeting)

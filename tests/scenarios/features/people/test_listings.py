@@ -179,6 +179,12 @@ async def test_a_director_is_replaced_in_six_actions(cluster: EmailWorld) -> Non
     assert LAD not in await cluster.says(ANNA, "/participants")
 
 
+async def test_review_of_a_replacement_says_who_gets_the_farewell(cluster: EmailWorld) -> None:
+    await open_person(cluster, IMPLANT.short_name, IMPLANT.name, ru("listing-replace"))
+    review = await cluster.says(ORGANISER, "Ким Олег", "kim@example.org")
+    assert ru("record-goes-to", name=IMPLANT.name, delayed=0) in review
+
+
 async def test_a_director_is_replaced_on_the_page(cluster: EmailWorld) -> None:
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/participants/1")

@@ -49,6 +49,13 @@ async def test_expected_result_is_announced_only_if_she_chooses_it(
     assert "Каталог" not in str(planned.labels(ORGANISER))
 
 
+async def test_milestones_that_are_not_due_soon_are_listed_too(cluster: World) -> None:
+    await add_item(cluster, "Выставка", OWNER_NAME, "04.12.2026", ru("phase-initiation"))
+    await add_item(cluster, "Каталог", OWNER_NAME, "04.11.2026", ru("phase-initiation"))
+    listed = await press(cluster, ORGANISER, ShowMilestonesInProgress())
+    assert listed.index("Каталог") < listed.index("Выставка")
+
+
 async def test_page_does_not_fill_in_the_expected_result(planned: World) -> None:
     page = await telegram_user_browser(planned, ORGANISER)
     await page.opens("/action-items/1")
