@@ -131,7 +131,7 @@ absentee-cancelled-notice = Votes already cast do not count. Reason: { $reason }
 absentee-extended-title = Voting extended: { $title }
 absentee-extended = Because of a technical fault on the last day, you can now vote { $until }. Votes already cast stand.
 absentee-close = Count now
-absentee-closes-early-if = Voting can be closed early only once every organisation has cast its own vote.
+absentee-closes-early-if = Voting can be closed early only once every organisation has voted itself.
 absentee-close-sure = <b>Close the vote early?</b>
     Every organisation has voted.
 

@@ -76,7 +76,7 @@ async def test_a_milestone_moves_and_everybody_hears_why_in_seven_actions(cluste
     review = await cluster.says(ORGANISER, "зал занят")
     await cluster.presses(ORGANISER, ru("action-tell-all"))
 
-    assert review.count("20 мая") == 1
+    assert review.count("20 мая") == 2, "in the message, and beside the buttons"
     await wait(cluster, minutes=11)
     for messages in (texts(cluster, OWNER), texts(cluster, OTHER), list_posts(cluster, group)):
         [news] = [each for each in messages if REASON in each]

@@ -87,7 +87,7 @@ async def test_unanimously_counts_those_present_sends_nothing_and_stays_on_the_i
         ORGANISER, ru("item-add-vote"), ru("ballot-kind-motion"), ru("hall-use-title")
     )
     shown = await world.presses(ORGANISER, ru("hall-unanimously"))
-    assert shown.endswith(ru("result-unsigned"))
+    assert shown.splitlines()[-2:] == [ru("result-unsigned"), ru("ballot-is-advisory")]
     assert world.labels(ORGANISER)[0] == ru("item-next")
     ballot = await assembly.load_ballot(world, 1)
     assert (ballot.question, ballot.verdict) == ("Утвердить план", Verdict.ADOPTED)
