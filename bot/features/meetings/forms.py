@@ -25,6 +25,7 @@ from bot.features.meetings.rules import GuestLine
 from bot.framework.dates import clock_time, local_day, weekday_and_time
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
+    ASKED_KEY,
     Answers,
     Draft,
     Form,
@@ -109,18 +110,20 @@ def _parse_start(text: str, context: ParseContext) -> str:
     return _to_stored(start)
 
 
-def apply_start(text: str, context: ParseContext) -> dict[str, str]:
+def apply_start(text: str, context: ParseContext) -> dict[str, str | None]:
     """Return the answers that a typed start changes.
 
     A period such as "5 July, 11:00–13:00" also sets the end. Otherwise an end that was given before
-    moves with the start.
+    moves with the start, unless her message has put it in doubt: then it is asked.
     """
     start, end = _read_period(START, text, context)
     old_start = _read_stored(context.answers.get(START, ""), context)
     old_end = _read_stored(context.answers.get(END, ""), context)
-    if end is None and old_start and old_end:
+    answers: dict[str, str | None] = {START: _to_stored(start)}
+    if end is None and END in context.answers.get(ASKED_KEY, "").split():
+        answers[END] = None
+    elif end is None and old_start and old_end:
         end = rules.move_end(old_start, old_end, start)
-    answers = {START: _to_stored(start)}
     if end:
         answers[END] = _to_stored(end)
     return answers

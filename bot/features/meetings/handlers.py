@@ -31,7 +31,7 @@ from bot.features.polls import services as polls
 from bot.features.polls.models import Poll
 from bot.framework.dates import local_day, short_day
 from bot.framework.feature import CommandPlace, Feature, MenuSection, Task, merge_features
-from bot.framework.forms.engine import PRESET_KEY, Answers, ParseContext
+from bot.framework.forms.engine import PRESET_KEY, Answers, ParseContext, merge
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
@@ -307,7 +307,7 @@ def start_for_body(request: Request, body: Body) -> Screen:
 def start_from_poll(request: Request, poll: Poll, start: Annotated[str, 32]) -> Screen:
     services.check_may_meet(request, poll.body_id)
     answers = {forms.BODY: str(poll.body_id), PRESET_KEY: str(poll.id)}
-    answers |= forms.apply_start(start, ParseContext({}, request.local_now))
+    answers = merge(answers, forms.apply_start(start, ParseContext({}, request.local_now)))
     return open_form_with_defaults(request, forms.MEETING_FORM, answers=answers)
 
 

@@ -7,12 +7,15 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from bot.lib.parsing.sentences import (
+    ENDING,
+    DateWords,
     Reading,
     Sentence,
     is_filler,
     is_only_about_answers,
     is_only_about_end,
     is_quoted,
+    list_content_words,
     list_dates,
     names_time,
     says,
@@ -25,7 +28,8 @@ from bot.lib.parsing.spoken_dates import (
 )
 from bot.lib.vocabulary import reading as words
 
-_ABOUT_DEADLINE = f"{words.ANSWERING}|{words.ENDING}|{words.DUE_LABEL}"
+_MAX_WORDS_OF_DEADLINE = 3
+_ABOUT_DEADLINE = f"{words.ANSWERING}|{ENDING}|{words.DUE_LABEL}"
 
 
 def read_closing(
@@ -42,7 +46,7 @@ def read_closing(
     for each in list_coming(sentences, now):
         clause = f"{each.clause} {each.rest_of_clause}".strip()
         is_about_answers = is_only_about_answers(clause)
-        is_limit = each.is_limit or says(f"{words.ENDING}|{words.DUE_LABEL}", each.clause)
+        is_limit = each.is_limit or says(f"{ENDING}|{words.DUE_LABEL}", each.clause)
         is_bare = is_only_about_end(clause)
         is_after_dash = says(" [—–-]$", each.before) and is_filler(each.after)
         if (
@@ -64,18 +68,26 @@ def ask_if_deadline_left(
 ) -> None:
     """Ask for the deadline if words that nothing has explained may state it (product rule 6).
 
-    Their date is offered only after "by", or if its clause speaks of answers or of an end.
+    Their date is offered only if it is likely to be the deadline: people press what is offered.
     """
     if key in reading.list_keys():
         return
     for sentence in sentences:
         if _may_state_deadline(sentence, now):
             reading.doubts[key] = sentence.typed
-    for each in list_coming(sentences, now):
-        clause = f"{each.clause} {each.rest_of_clause}"
-        is_decided = says(rf"\b(?:{words.DECIDING})", clause)  # "extend the lease until 1 June"
-        if each.has_day and not is_decided and (each.is_limit or says(_ABOUT_DEADLINE, clause)):
-            reading.add(key, resolve(each.text, now)[0], is_sure=False)
+    for each in filter(_is_likely_deadline, list_coming(sentences, now)):
+        reading.add(key, resolve(each.text, now)[0], is_sure=False)
+
+
+def _is_likely_deadline(each: DateWords) -> bool:
+    """Return True for "tick one by Friday", but not for "extend the lease until 1 June"."""
+    clause = f"{each.clause} {each.rest_of_clause}"
+    if not each.has_day or says(rf"\b(?:{words.DECIDING})", clause):
+        return False
+    if says(words.ANSWERING, clause):
+        return True
+    is_short = len(list_content_words(clause)) <= _MAX_WORDS_OF_DEADLINE
+    return is_short and (each.is_limit or says(_ABOUT_DEADLINE, clause))
 
 
 def _may_state_deadline(sentence: Sentence, now: datetime) -> bool:

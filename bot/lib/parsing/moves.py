@@ -55,11 +55,12 @@ from bot.lib.vocabulary.meetings import SAME_TIME
 _MAX_OFFERS = 3
 _MIN_REMARK_WORDS = 2
 _INSTEAD_OF_CUT = rf"(?i)\b(?:{words.INSTEAD_OF}) {CUT}"
+_UNIT = f"(?:{any_of(DURATION_UNITS)})"
 _NAMED_TIME = (
     # "March", "Friday", "tomorrow", "next week"
     rf"\b(?!may\b)(?:{MONTH}|{any_of([*WEEKDAYS, *DAY_OFFSETS])}|{WEEK})\b"
     # A second shift, as in "a week later and an hour earlier"
-    rf"|\b(?:{LATER}|{EARLIER})\b|\b(?:{FOR_DURATION}) (?:\w+ )?(?:{any_of(DURATION_UNITS)})\b"
+    rf"|\b{_UNIT} (?:{LATER}|{EARLIER})\b|\b(?:{FOR_DURATION}) (?:\w+ )?{_UNIT}\b"
     # "17:3", «25-е», «на 25»
     rf"|\d:\d|\d-?(?:{words.DAY_ENDING})\b|\b(?:{words.TO_NEW_DATE}|{AT}) \d\d?\W*$"
 )

@@ -49,7 +49,7 @@ from bot.lib.parsing.sentences import (
 from bot.lib.parsing.text import has_list_marker, join_filled, split_list, strip_list_markers
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary import reading as words
-from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
+from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
 from bot.lib.vocabulary.ballots import AND_PATTERN
 from bot.lib.vocabulary.meetings import AGENDA as AGENDA_NOUN
 
@@ -99,7 +99,7 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     _read_new_place(reading, sentences, context.answers.get(PLACE, ""))
     names_time = any(sentence.dates for sentence in sentences)
     times.read_new_reply_date(reading, sentences, context.now)
-    move = times.read_new_times(sentences, context.now, old)
+    move = times.read_new_times(reading, sentences, context.now, old)
     has_new_time = bool(move.readings or move.doubt)
     if reading.list_keys() and not has_new_time:
         # "In room 5" keeps the time. If she has repeated the old date, that is only offered.
@@ -109,8 +109,8 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     lacking_keys = {MeetingFormat.HALL: {LINK}, MeetingFormat.ONLINE: {PLACE}}
     if reading.list_keys() & lacking_keys.get(MeetingFormat(context.answers[FORMAT]), set()):
         _offer_format(reading, sentences, reading.values)
-    reading.unused = list_unused(sentences)
-    reading.is_plain = not (has_new_time and reading.list_keys() - {START})
+    reading.unused = list(filterfalse(_only_says_online, list_unused(sentences)))
+    reading.is_plain = not (has_new_time and {*reading.list_keys(), *reading.doubts} - {START})
     return reading
 
 
@@ -123,7 +123,9 @@ def _read_new_place(reading: Reading, sentences: Sequence[Sentence], old_place: 
             is_at_old_address = True
     read_place(reading, sentences, is_new_place)
     room = next((offer[PLACE] for offer in reading.offers if PLACE in offer), "")
-    if says(rf"^(?:\w+ ){{,2}}(?:{words.INNER_ROOM})[^,]*$", room):
+    if says(
+        rf"^(?:\w+ ){{,2}}(?:{words.INNER_ROOM})\S*(?: (?-i:[^a-z{CYRILLIC_LOWER}])\S*)*$", room
+    ):
         address = re.sub(rf"(?i),? ?[^,]*\b(?:{words.INNER_ROOM})[^,]*$", "", old_place)
         if is_at_old_address:
             reading.offers.remove({PLACE: room})

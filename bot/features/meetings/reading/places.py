@@ -16,6 +16,7 @@ from bot.lib.parsing.sentences import (
     is_filler,
     is_quoted,
     is_reason,
+    list_dates,
     reword,
     says,
     search,
@@ -61,11 +62,12 @@ def read_place(
     """Fill in a place that has a label. Offer any other that `is_likely`, the most exact first."""
     labelled = []
     for sentence in sentences:
-        place = Sentence(sentence.rest.partition(CUT)[0]).find_labelled(words.PLACE_LABEL)
-        place = re.sub(rf"(?i)\W*\b(?:\w+ )?(?:{words.ONLINE}).*", "", place)
-        if place and not is_quoted(sentence.text):
-            labelled.append(place)
-            sentence.take(place)
+        text = Sentence(sentence.rest.partition(CUT)[0]).find_labelled(words.PLACE_LABEL)
+        text = re.sub(rf"(?i)\W*\b(?:\w+ )?(?:{words.ONLINE}).*", "", text)
+        # Words such as "unchanged" and "to follow" name no place.
+        if says(rf"{_NAME}|\d|{ROOM}", text) and not is_quoted(sentence.text):
+            labelled.append(text)
+            sentence.take(text)
     if labelled:
         reading.add(PLACE, [join_filled(", ", labelled)])
         return
@@ -83,7 +85,8 @@ def is_new_place(place: Place) -> bool:
     True for "to Friday at the library" and "room 5", but not for "hall taken" or "the chair is in
     Leeds".
     """
-    if not is_filler(split_clauses(place.lead)[-1]):
+    before, _place, after = place.sentence.prose.partition(place.text)
+    if not is_filler(f"{split_clauses(before)[-1].rpartition(CUT)[2]} {split_clauses(after)[0]}"):
         return False
     follows_date = not place.lead.strip() and not place.sentence.prose.startswith(place.text)
     last_word = place.text.partition(",")[0].split()[-1]
@@ -93,14 +96,24 @@ def is_new_place(place: Place) -> bool:
 
 def _find_places(sentence: Sentence, is_likely: Callable[[Place], bool]) -> Iterator[Place]:
     """Yield the first place between each two values: it begins like one, and goes on like one."""
+    if says(f"^(?:{words.BEFORE_TITLE}):", sentence.text):  # "Subject: Clean room tour"
+        return
     for part in sentence.prose.split(CUT):
         for start, head_end in sorted(_list_starts(part, is_dated=bool(sentence.dates))):
             text = _read_from(part, start, head_end)
             is_label = f"{text}: http" in sentence.text  # "Wait in the room: https://…"
             place = Place(text, part[:start], sentence)
-            if text and not is_label and is_likely(place):
+            if text and not (is_label or _goes_with_other_date(place)) and is_likely(place):
                 yield place
                 break
+
+
+def _goes_with_other_date(place: Place) -> bool:
+    """Return True for the place of "on 5 January at the ministry", if that day is not ours."""
+    unused = list_dates([place.sentence])
+    has_start = len(unused) < len(place.sentence.dates)
+    first_clause = place.text.partition(",")[0]
+    return has_start and any(each.rest_of_clause.startswith(first_clause) for each in unused)
 
 
 def _read_from(part: str, start: int, head_end: int) -> str:

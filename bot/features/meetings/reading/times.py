@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
 from bot.features.meetings.keys import END, REPLY_BY, START
 from bot.lib.parsing import spoken_dates
-from bot.lib.parsing.date_tokens import any_of
+from bot.lib.parsing.date_tokens import any_of, tokenise
+from bot.lib.parsing.datetimes import parse_duration
 from bot.lib.parsing.moves import Move, read_move
 from bot.lib.parsing.sentences import (
+    ENDING,
     DateWords,
     Reading,
     Sentence,
+    is_filler,
     is_only_about_answers,
     is_quoted,
     keep_first_days,
@@ -26,13 +30,16 @@ from bot.lib.parsing.sentences import (
 )
 from bot.lib.parsing.spoken_dates import join_dates, list_coming, list_days, resolve
 from bot.lib.vocabulary import reading as words
-from bot.lib.vocabulary.dates import DURATION_UNITS, NUMBER_WORDS, UNTIL, DurationUnit
+from bot.lib.vocabulary.dates import DURATION_UNITS, FOR_DURATION, NUMBER_WORDS, UNTIL, DurationUnit
 
-_SHORT_UNITS = [
+_SHORT_UNIT = any_of(
     word for word, (unit, _size) in DURATION_UNITS.items() if unit is DurationUnit.MINUTE
-]
-_LENGTH = rf"\b(?:(?:\d+|{any_of(NUMBER_WORDS)}) )?(?:{any_of(_SHORT_UNITS)})\b"
+)
+_SPELLED_NUMBER = any_of(NUMBER_WORDS.keys() - {"a", "an"})
+_LENGTH = rf"\b(?:(?:\d+|{any_of(NUMBER_WORDS)}) )?(?:{_SHORT_UNIT})\b"
 """Matches "half an hour", "45 minutes" and «два часа»."""
+_MIN_OFFERED_MINUTES = 30
+"""A shorter time is more likely that of a speech or a break."""
 
 
 def read_times(reading: Reading, sentences: Sequence[Sentence], now: datetime) -> list[DateWords]:
@@ -48,6 +55,7 @@ def read_times(reading: Reading, sentences: Sequence[Sentence], now: datetime) -
         end_doubt = _find_unread_end(readings, sentences)
     if end_doubt:  # an end that came with the start is only that of the first day or item
         reading.doubts[END] = end_doubt
+        _offer_length(reading, end_doubt)
         readings = [text.partition("-")[0] for text in readings]
     if len(start) > 1 and any(map(_is_side_event, start)):
         is_sure = False
@@ -58,11 +66,18 @@ def read_times(reading: Reading, sentences: Sequence[Sentence], now: datetime) -
     return start
 
 
-def read_new_times(sentences: Sequence[Sentence], now: datetime, old: datetime) -> Move:
-    """Return where words move a meeting. Each reading has an hour, and the end if she gives it."""
+def read_new_times(
+    reading: Reading, sentences: Sequence[Sentence], now: datetime, old: datetime
+) -> Move:
+    """Return where words move a meeting. Each reading has an hour, and the end if she gives it.
+
+    An end that goes with no start is asked.
+    """
     ends = [each for each in list_dates(sentences) if _is_end(each) and not each.is_limit]
     for each in ends:
         each.take_with_clause()
+    for sentence in filter(_names_end, sentences):
+        reading.doubts[END] = sentence.typed
     dates = list_dates(sentences)
     move = read_move(sentences, now, old)
     left = list_dates(sentences)
@@ -76,10 +91,11 @@ def read_new_times(sentences: Sequence[Sentence], now: datetime, old: datetime) 
     if ends and not (move.readings or move.doubt):
         move = Move([f"{old:%d.%m.%Y}"], is_sure=True)
     starts = [start if " " in start else f"{start} {old:%H:%M}" for start in move.readings]
+    periods = [_until(start, [each.text for each in ends], now) for start in starts]
+    if periods and all(periods):
+        return replace(move, readings=periods)
     if ends:
-        starts = [_until(start, ends, now) for start in starts]
-    if not all(starts):
-        return Move([], doubt=ends[0].sentence.typed)
+        reading.doubts[END] = ends[0].sentence.typed
     return replace(move, readings=starts)
 
 
@@ -110,7 +126,7 @@ def _choose_start(sentences: Sequence[Sentence], now: datetime) -> list[DateWord
     dates = [
         each
         for each in list_coming(sentences, now)
-        if not (each.is_limit or _ends_span(each) or says(words.ENDING, each.clause))
+        if not (each.is_limit or _ends_span(each) or says(ENDING, each.clause))
     ]
     days = _choose_days([each for each in dates if not _is_side_event(each)])
     is_any_denied = any(each.is_denied and each.has_day for each in list_dates(sentences))
@@ -155,10 +171,13 @@ def _list_rivals(
     start: Sequence[DateWords], sentences: Sequence[Sentence], now: datetime
 ) -> list[DateWords]:
     """Return the other days that are named with next to nothing said of them: "better the 19th"."""
+    days = [each for each in start if each.has_hour and each.has_day]
+    if len({id(each.sentence) for each in days}) > 1 and len(list_days(days, now)) > 1:
+        return days  # as in a copied chat, where a later line may overrule any of them
     rivals = []
     for each in list_coming(sentences, now):
         is_explained = (
-            each.is_limit or _ends_span(each) or says(f"{words.ENDING}|{words.REPLY}", each.clause)
+            each.is_limit or _ends_span(each) or says(f"{ENDING}|{words.REPLY}", each.clause)
         )
         says_more = len(list_content_words(f"{each.clause} {each.rest_of_clause}")) > 1
         is_other_day = "date" in each.tokens and list_days([each], now) - list_days(start, now)
@@ -186,16 +205,19 @@ def _explain_start(
 
 
 def _is_end(each: DateWords) -> bool:
-    """Return True for "until 6" and "we finish at 6", but not for "reply by 6"."""
+    """Return True for "until 6" and "we finish at 6", but not for "parking closes at 6"."""
     if each.has_day or not each.has_hour or each.is_denied or _is_side_event(each):
         return False
-    return (each.is_limit or says(words.ENDING, each.clause)) and not says(words.REPLY, each.clause)
+    is_bare_limit = each.is_limit and is_filler(each.clause)
+    return is_bare_limit or (
+        says(words.FINISHING, each.clause) and not says(words.REPLY, each.clause)
+    )
 
 
-def _until(start: str, ends: Sequence[DateWords], now: datetime) -> str:
+def _until(start: str, ends: Sequence[str], now: datetime) -> str:
     """Return "05.07.2016 10:00-12:00" for a start and its one end; "" if they do not fit."""
     day, _space, hour = start.partition(" ")
-    readings = resolve(f"{day} {join_dates(ends)}", now)[0]
+    readings = resolve(" ".join([day, *ends]), now)[0]
     end = "".join(readings).partition(" ")[2]
     return f"{start}-{end}" if len(ends) == 1 and len(hour) == len(end) and hour < end else ""
 
@@ -205,11 +227,19 @@ def _add_end(starts: list[str], sentences: Sequence[Sentence], now: datetime) ->
     if not starts or not all(says(r" \d\d:\d\d$", start) for start in starts):
         return starts
     ends = list(filter(_is_end, list_dates(sentences)))
-    periods = [_until(start, ends, now) for start in starts]
+    periods = [_until(start, [each.text for each in ends], now) for start in starts]
     if all(periods):
         ends[0].take_with_clause()
         return periods
     for sentence in sentences:
+        # Elsewhere, the lone number of "we finish by 12" is no hour.
+        match = search(
+            rf"\w*(?:{words.FINISHING})\w* \w\w? (\d\d?|{_SPELLED_NUMBER})\W*$", sentence.rest
+        )
+        periods = [_until(start, [f"at {match[1]}"], now) for start in starts] if match else [""]
+        if match and all(periods):
+            sentence.take(match[0])
+            return periods
         match = search(rf"(?:{words.LASTING}) ({_LENGTH})\W*(?:$|,)", sentence.rest)
         if match and not ends and not says(words.SIDE_EVENT, sentence.rest):
             sentence.take(match[0])
@@ -249,17 +279,36 @@ def _find_unread_end(starts: Sequence[str], sentences: Sequence[Sentence]) -> st
         is_programme = any(not (each.clause or _is_side_event(each)) for each in hours)
         if starts and is_programme and _may_outlast(hours, starts):
             return sentence.typed
-        is_aside = is_quoted(sentence.text) or says(words.SIDE_EVENT, sentence.rest)
-        has_length = says(_LENGTH, sentence.prose) and not is_aside
-        if not has_end and (has_length or any(map(_names_end, dates))):
+        is_aside = is_quoted(sentence.text) or says(rf"^\W*(?:{words.SIDE_EVENT})", sentence.rest)
+        has_length = says(_LENGTH, sentence.prose)
+        if not has_end and not is_aside and (has_length or _names_end(sentence)):
             return sentence.typed
     return ""
 
 
-def _names_end(each: DateWords) -> bool:
-    """Return True also for "we finish on Friday", but not for "nominations close on Friday"."""
-    content = list_content_words(each.clause)
-    return _is_end(each) or (bool(content) and all(says(words.ENDING, word) for word in content))
+def _names_end(sentence: Sentence) -> bool:
+    """Return True for "we finish on Friday", "done by five" and "the hall is ours until 6"."""
+    hours = [each for each in list_dates([sentence]) if not each.has_day]
+    if any(each.is_limit and not says(words.REPLY, each.clause) for each in hours):
+        return True
+    for clause in split_clauses(sentence.rest):
+        has_time = names_time(clause) or says(rf"\b(?:{_SPELLED_NUMBER})\b", clause)
+        if has_time and says(words.FINISHING, clause) and not says(words.REPLY, clause):
+            return True
+    return False
+
+
+def _offer_length(reading: Reading, text: str) -> None:
+    """Offer the end that "we need about an hour" or «минут на 40» gives."""
+    if says(words.FINISHING, text):
+        return
+    text = re.sub(rf"(?i)\b({_SHORT_UNIT}) (?:{FOR_DURATION}) (\w+)", r"\2 \1", text)
+    for clause in split_clauses(text):
+        length = search(_LENGTH, clause)
+        if length and len(list_content_words(clause.replace(length[0], ""))) <= 1:
+            tokens = tokenise(f"in {length[0]}")
+            if parse_duration(tokens)[1] >= _MIN_OFFERED_MINUTES:
+                reading.add(END, [f"in {length[0]}"], is_sure=False)
 
 
 def _may_outlast(hours: Sequence[DateWords], starts: Sequence[str]) -> bool:
@@ -287,12 +336,17 @@ def _read_reply_date(
         _add_reply_date(reading, last, now, is_sure=len(replies) == 1)
         return
     for sentence in sentences:
-        clauses = split_clauses(sentence.rest)
-        has_limit = any(
-            says(rf"\b(?:{words.LIMIT}) ", each) and names_time(each) for each in clauses
-        )
-        if has_limit and says(words.REPLY, sentence.text) and not is_quoted(sentence.text):
+        if _may_state_reply_date(sentence):
             reading.doubts[REPLY_BY] = sentence.typed
+
+
+def _may_state_reply_date(sentence: Sentence) -> bool:
+    """Return True for "reply by the end of the week" and "if I don't hear from you by 3 May"."""
+    if is_quoted(sentence.text):
+        return False
+    is_about_replies = says(f"{words.REPLY}|{words.NEGATION}", sentence.text)
+    limits = [search(rf"\b(?:{words.UNTIL}) (.+)", each) for each in split_clauses(sentence.rest)]
+    return is_about_replies and any(names_time(limit[1]) for limit in limits if limit)
 
 
 def read_new_reply_date(reading: Reading, sentences: Sequence[Sentence], now: datetime) -> None:

@@ -20,6 +20,7 @@ from bot.lib.parsing.sentences import (
     says,
     search,
 )
+from bot.lib.parsing.shapes import looks_like_person
 from bot.lib.vocabulary import reading as words
 
 _MAX_TITLE_CHARS = 120
@@ -52,27 +53,41 @@ def _list_candidates(
     """Return what may be the title, the likeliest first.
 
     A phrase that names a kind of meeting leads: the nearest before the date, or else one after it
-    or in another sentence. Then come a heading above the date, and the first words beside it.
+    or above it. Then come a heading, the first words beside the date, and the sentences below.
     """
     above = sentences
+    below: Sequence[Sentence] = []
     beside = []
     nearest = []
     if start:
         above = sentences[: sentences.index(start.sentence)]
+        below = sentences[len(above) + 1 :]
         beside = _list_phrases([start.sentence])
         lead = start.sentence.text.partition(start.text)[0]
         nearest = [pair for pair in reversed(beside) if pair[1] in lead]
-    undated = _list_phrases([each for each in sentences if not list_dates([each])])
-    events = [pair for pair in [*nearest, *beside, *undated] if says(EVENT, pair[1])]
-    headings = [pair for pair in _list_phrases(above) if _is_heading(*pair)]
-    # A single word is a name only at the beginning or after the date, not as in "Colleagues, …".
-    opening = [
-        (sentence, phrase)
-        for sentence, phrase in beside[:1]
-        if " " in phrase or says(rf"(?:^|{CUT} ){re.escape(phrase)}(?!, \w)", sentence.prose)
+    phrases_above = _list_phrases([each for each in above if not list_dates([each])])
+    phrases_below = _list_phrases([each for each in below if not list_dates([each])])
+    candidates = [
+        *filter(_names_event, [*nearest, *beside, *phrases_above]),
+        *(pair for pair in phrases_above if _is_heading(*pair)),
+        *(pair for pair in beside[:1] if _may_be_name(*pair)),
+        *filter(_names_event, phrases_below),
     ]
-    candidates = [*events, *headings, *opening]
     return sorted(candidates, key=lambda pair: is_filler(pair[1]))  # "meeting" alone says least
+
+
+def _names_event(found: tuple[Sentence, str]) -> bool:
+    return says(EVENT, found[1])
+
+
+def _may_be_name(sentence: Sentence, phrase: str) -> bool:
+    """Return False for a person, and for a single plain word unless the sentence begins with it.
+
+    Nor is the word of "Colleagues, …" a name.
+    """
+    if " " in phrase:
+        return not (phrase.istitle() and not phrase.isascii() and looks_like_person(phrase))
+    return "-" in phrase or says(rf"^{re.escape(phrase)}(?!, \w)", sentence.prose)
 
 
 def _is_heading(sentence: Sentence, phrase: str) -> bool:

@@ -89,6 +89,13 @@ async def test_a_move_that_contradicts_itself_is_asked_and_gives_no_reason(clust
     assert "23 марта, 11:00" in await save_move(cluster)
 
 
+async def test_the_end_of_an_unclear_move_is_asked_after_its_start(cluster: World):
+    await start(cluster, "на 23 или 24 марта, закончим в 14:30", MOVE, "Совет")
+    assert "Когда закончится?" in await cluster.says(ORGANISER, "23 марта в 11:00")
+    await cluster.says(ORGANISER, "14:30")
+    assert "11:00–14:30" in await save_move(cluster)
+
+
 @pytest.mark.parametrize("text", ["с 16 на 23 марта", "с 16.03 на 23.03"])
 async def test_the_old_day_of_a_move_is_no_hour(cluster: World, text: str):
     await move(cluster, text)

@@ -44,8 +44,8 @@ def test_the_start_of_an_invitation(text: str, start: object):
 @pytest.mark.parametrize(
     "text",
     [
-        "Совет 16 марта в 10:00. Управимся за час",
-        "Council on 16 March at 10:00, probably no more than an hour or so",
+        "Council on 16 March at 10:00. The hall is ours until 14:00.",
+        "Council on 16 March at 10:00, it takes about ninety minutes",
         "Конференция 16–17 марта, начало в 10:00",
         "Конференция с 16 по 17 марта в 10:00",
         "Конференция 16.03 - 17.03. Начало в 10:00",
@@ -58,6 +58,21 @@ def test_the_start_of_an_invitation(text: str, start: object):
 def test_an_end_that_she_may_have_stated_is_asked(text: str):
     reading = read_invitation(text)
     assert (outcome(reading, START), outcome(reading, END)) == ("16.03.2027 10:00", ASKED)
+
+
+@pytest.mark.parametrize(
+    ("words", "start", "end"),
+    [
+        ("Закончим к 12", "10:00-12:00", None),
+        ("Парковка закрывается в 19:00", "10:00", None),
+        ("Управимся за час", "10:00", ["in час"]),
+        ("Минут на 40", "10:00", ["in 40 Минут"]),
+        ("Доклады по 10 минут", "10:00", ASKED),
+    ],
+)
+def test_the_end_of_an_invitation(words: str, start: str, end: object):
+    reading = read_invitation(f"Совет 16 марта в 10:00. {words}")
+    assert (outcome(reading, START), outcome(reading, END)) == (f"16.03.2027 {start}", end)
 
 
 @pytest.mark.parametrize(
@@ -191,6 +206,7 @@ def test_the_reason_for_a_move_is_left_whole_and_is_no_place(text: str, reason: 
         ("Зал 3 занят, переносим в зал 5", ["12 Mill Lane, зал 5", "зал 5"]),
         ("22 февраля в 12:00 в музее связи", ["в музее связи"]),
         ("26 февраля\nМесто: там же", None),
+        ("26 February. The venue is unchanged.", None),
     ],
 )
 def test_the_place_of_a_move(text: str, places: object):
