@@ -33,6 +33,8 @@ REQUEST = rf"(?<![\w-])(?:{words.REQUEST_WORDS})(?![\w-])"
 
 _MAX_OFFERS = 2
 _MAX_DESCRIBING_WORDS = 3
+_MAX_STARTS = 5
+"""How many beginnings of a place are tried between two values. It bounds the processor time."""
 _NAME = rf"(?-i:[«\"A-Z{CYRILLIC_UPPER}])"
 _PREPOSITION = re.compile(rf"(?i)\b(?:{words.AT_ADDRESS}|{words.AT_PLACE}):? (?:the |our )?")
 _CLAUSE_START = re.compile(r"(?i)(?:^|[,(—:]) ?(?:the )?")
@@ -99,7 +101,8 @@ def _find_places(sentence: Sentence, is_likely: Callable[[Place], bool]) -> Iter
     if says(f"^(?:{words.BEFORE_TITLE}):", sentence.text):  # "Subject: Clean room tour"
         return
     for part in sentence.prose.split(CUT):
-        for start, head_end in sorted(_list_starts(part, is_dated=bool(sentence.dates))):
+        starts = sorted(_list_starts(part, is_dated=bool(sentence.dates)))
+        for start, head_end in starts[:_MAX_STARTS]:
             text = _read_from(part, start, head_end)
             is_label = f"{text}: http" in sentence.text  # "Wait in the room: https://…"
             place = Place(text, part[:start], sentence)

@@ -60,7 +60,7 @@ def read_times(reading: Reading, sentences: Sequence[Sentence], now: datetime) -
     if len(start) > 1 and any(map(_is_side_event, start)):
         is_sure = False
     reading.add(START, readings, is_sure=is_sure)
-    if START not in reading.values or any(each in list_dates(sentences) for each in start):
+    if START not in reading.values or set(start).intersection(list_dates(sentences)):
         _explain_start(reading, start + rivals, sentences)
     _read_reply_date(reading, sentences, now, readings)
     return start
@@ -172,15 +172,16 @@ def _list_rivals(
 ) -> list[DateWords]:
     """Return the other days that are named with next to nothing said of them: "better the 19th"."""
     days = [each for each in start if each.has_hour and each.has_day]
-    if len({id(each.sentence) for each in days}) > 1 and len(list_days(days, now)) > 1:
+    if len({each.sentence for each in days}) > 1 and len(list_days(days, now)) > 1:
         return days  # as in a copied chat, where a later line may overrule any of them
     rivals = []
+    start_days = list_days(start, now)
     for each in list_coming(sentences, now):
         is_explained = (
             each.is_limit or _ends_span(each) or says(f"{ENDING}|{words.REPLY}", each.clause)
         )
         says_more = len(list_content_words(f"{each.clause} {each.rest_of_clause}")) > 1
-        is_other_day = "date" in each.tokens and list_days([each], now) - list_days(start, now)
+        is_other_day = "date" in each.tokens and list_days([each], now) - start_days
         if is_other_day and not (is_explained or says_more or _is_side_event(each)):
             rivals.append(each)
     return rivals

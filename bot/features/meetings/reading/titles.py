@@ -27,7 +27,7 @@ _MAX_TITLE_CHARS = 120
 _OUTSIDE_QUOTES = r"(?![^«“]{0,100}[»”])"
 _SEPARATOR = rf"(?i)(?:[,;:!?()|>]| @ |{CUT}| [—–-] |{REQUEST}|https?\S+){_OUTSIDE_QUOTES}"
 _LEADING = rf"(?i)^(?:(?:{words.SMALL_WORDS}|{words.BEFORE_TITLE})(?::? |$))+"
-_TRAILING = rf"(?i)(?: (?:{words.SMALL_WORDS}|{words.ONLINE}|{words.INSTEAD_OF}))+$"
+_TRAILING = rf"(?i)(?: (?:{words.SMALL_WORDS}|{words.ONLINE}|{words.INSTEAD_OF})){{1,9}}$"
 
 
 def read_title(reading: Reading, sentences: Sequence[Sentence], start: DateWords | None) -> None:
@@ -92,6 +92,8 @@ def _may_be_name(sentence: Sentence, phrase: str) -> bool:
 
 def _is_heading(sentence: Sentence, phrase: str) -> bool:
     """Return whether a phrase of several words is all that its line says, without a full stop."""
+    if len(sentence.text) > 2 * _MAX_TITLE_CHARS:
+        return False
     is_whole = is_filler(re.sub(_LEADING, "", sentence.rest).replace(phrase, ""))
     return is_whole and " " in phrase and not says(r"[.,:?]$|\d", sentence.text)
 
