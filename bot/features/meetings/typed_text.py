@@ -53,6 +53,8 @@ from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.READ)
 
+_MAX_MEETINGS = 3
+
 
 @routes.part(SendToOrganisers)
 def offer_to_note(request: Request, inbox_item: InboxItem) -> Screen:
@@ -85,18 +87,27 @@ def note_message(request: Request, agenda_item: AgendaItem, inbox_item: InboxIte
 
 @routes.part(SendToOrganisers)
 def point_to_meetings(request: Request, inbox_item_id: int) -> Screen:
+    """Warn a member that her answers stand. Only she knows which meeting she has written about."""
     if request.actor.is_organiser:
         return _for_staff(request, inbox_item_id)
+    notes = []
+    buttons = []
     for meeting in services.list_visible_upcoming(request):
-        for seat in list_seats(request, meeting, request.list_own_ids()):
-            if seat.rsvp and takes_rsvps(meeting, request.now):
-                day = local_day(request, meeting.starts_at)
-                answer = RSVP_LABELS[seat.rsvp]
-                note = Text.of("typed-keeps-rsvp", title=meeting.title, day=day, answer=answer)
-                send = SendAndChangeAnswer(meeting.id, inbox_item_id)
-                change = Button(Text("typed-change-rsvp"), send)
-                return screen(Options(lines(Text("inbox-offer"), note), [change]))
-    return screen()
+        seats = list_seats(request, meeting, request.list_own_ids())
+        if not (seats and takes_rsvps(meeting, request.now)):
+            continue
+        day = local_day(request, meeting.starts_at)
+        for answer in [RSVP_LABELS[seat.rsvp] for seat in seats if seat.rsvp][:1]:
+            notes.append(Text.of("typed-keeps-rsvp", title=meeting.title, day=day, answer=answer))
+        label = Text.of("typed-answer-for-day", day=day)
+        buttons.append(Button(label, SendAndChangeAnswer(meeting.id, inbox_item_id)))
+        if len(buttons) == _MAX_MEETINGS:
+            break
+    if not notes:
+        return screen()
+    if len(buttons) == 1:
+        buttons = [replace(buttons[0], label=Text("typed-change-rsvp"))]
+    return screen(Options(lines(Text("inbox-offer"), *notes), buttons))
 
 
 def check_may_send(request: Request, meeting_id: int, inbox_item_id: int) -> None:

@@ -213,6 +213,7 @@ typed-what-is-cancelled = What is being cancelled?
 typed-to-roadmap = New milestone
 typed-to-vote = New poll or vote
 typed-keeps-rsvp = <b>{ $title }, { $day }: your answer stays “{ $answer }”.</b> A message does not change it.
+typed-answer-for-day = Send, answer for { $day }
 typed-change-rsvp = Send and change my answer
 typed-sent-change-rsvp = <b>The organisers have your message.</b> Now choose your answer.
 meeting-moved = The meeting has moved { $to }

@@ -223,6 +223,7 @@ typed-what-is-cancelled = Что отменяем?
 typed-to-roadmap = Новый пункт дорожной карты
 typed-to-vote = Новый опрос или голосование
 typed-keeps-rsvp = <b>{ $title }, { $day }: ваш ответ остаётся «{ $answer }».</b> Сообщение его не меняет.
+typed-answer-for-day = Отправить, ответ на { $day }
 typed-change-rsvp = Отправить и изменить ответ
 typed-sent-change-rsvp = <b>Сообщение передали организаторам.</b> Теперь выберите ответ.
 meeting-moved = Собрание перенесено { $to }

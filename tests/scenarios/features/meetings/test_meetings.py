@@ -578,7 +578,9 @@ async def test_typed_apology_is_filed_only_for_its_own_meeting(cluster: World) -
     await cluster.presses(FIRST, ru("rsvp-coming"))
     await call_meeting(cluster, title="Совет", when="17.03.2026 10:00")
     await cluster.says(FIRST, "Извините, не смогу")
-    await cluster.presses_keys(FIRST, "typed-change-rsvp")
+    days = [ru("typed-answer-for-day", day=day) for day in ("16 марта", "17 марта")]
+    assert cluster.labels(FIRST)[:2] == days
+    await cluster.presses(FIRST, days[0])
     await wait(cluster, minutes=10)
     notice = "\n".join([cluster.screen(ORGANISER), *cluster.labels(ORGANISER)])
     assert "Извините, не смогу" in notice
