@@ -163,3 +163,9 @@ def test_words_around_a_name_are_never_the_name(text: str, name: str) -> None:
 )
 def test_an_introduction_is_more_than_a_name(text: str) -> None:
     assert is_more_than_name(text)
+
+
+def test_unused_words_are_quoted_as_they_were_typed():
+    typed = TypedText("Просим включить нас в кластер.\nООО «Оптика», производим эндоскопы")
+    unused = typed.quote_unused(["ООО «Оптика»"])
+    assert unused == "Просим включить нас в кластер. … производим эндоскопы"
