@@ -59,7 +59,8 @@ form-use-new-text = Replace with the new message
 form-offer-number = Option { $number }
 form-offer-numbered = <b>Option { $number }:</b> { $offer }
 form-offer-yes = As in my message
-form-doubt = <i>Your message says “{ $words }”, which does not settle this. Press a button, or type just the answer.</i>
+form-doubt = <i>Your message says “{ $words }”, which does not settle this. Type just the answer.</i>
+form-doubt-with-offer = <i>Your message says “{ $words }”. Confirm what you meant, or type just the answer.</i>
 form-offer = Your message says:
     { $offer }
 form-files-left-out = <b>The files are left out:</b> none can be attached here.

@@ -67,15 +67,21 @@ def _read_motions(text: str, now: datetime) -> Reading:
     before = to_sentences(cut.before)
     after = to_sentences(cut.after)
     read_closing(reading, DEADLINE, before + after, now, is_final=True)
+    about_vote = before if cut.items else _list_about_vote(before)
+    ask_if_deadline_left(reading, DEADLINE, about_vote + after, now)
+    # "Vote yes or no by Friday" after a motion is probably no part of it.
+    closing = [
+        each for each in about_vote if each is not before[0] and says(words.ANSWERING, each.rest)
+    ]
     if cut.items:
         _read_list(reading, cut, before, after)
-    elif says(_LEAD, text) or reading.list_keys():
+    elif closing or says(_LEAD, text) or any(CUT in each.rest for each in before):
+        for sentence in closing:
+            sentence.take_all()
         _read_motions_in_line(reading, before)
     else:
         reading.add(forms.QUESTION, [text])
         reading.is_plain = len(lines) == 1
-    about_vote = before if cut.items else _list_about_vote(before)
-    ask_if_deadline_left(reading, DEADLINE, about_vote + after, now)
     return reading
 
 
@@ -102,7 +108,7 @@ def _read_list(
     items = cut.items
     if not items[0][0].isdigit():
         items = number_lines(strip_list_markers(items))
-    if reading.list_keys():
+    if any(CUT in each.rest for each in [*before, *after]):
         cut = CutText(list_unused(before), items, list_unused(after))
     reading.add(forms.QUESTION, ["\n".join([*cut.before, *items, *cut.after])])
 
@@ -118,7 +124,8 @@ def _read_motions_in_line(reading: Reading, sentences: Sequence[Sentence]) -> No
     if len(motions) > 1:
         motions = number_lines(motions)
     readings = ["\n".join(motions)]
-    if any(DEADLINE in offer for offer in reading.offers):  # "by 1 March" may be the motion's own
+    # A deadline that was taken out, but is not certain, may be the motion's own.
+    if DEADLINE in reading.doubts and CUT in text:
         typed = " ".join(sentence.typed for sentence in sentences)
         readings.append(capitalise(trim(re.split(f"(?i){_LEAD}", typed, maxsplit=1)[-1])))
     reading.add(forms.QUESTION, readings, is_sure=len(motions) == len(pieces) == 1)

@@ -21,6 +21,7 @@ from bot.features.meetings.agenda_question import AGENDA, AGENDA_QUESTION
 from bot.features.meetings.attendance.forms import MAX_GUEST_CHARS
 from bot.features.meetings.keys import END, FORMAT, LINK, PLACE, REPLY_BY, START, TITLE
 from bot.features.meetings.reading.messages import read_invitation, read_move
+from bot.features.meetings.reading.places import is_same_place
 from bot.features.meetings.rules import GuestLine
 from bot.framework.dates import clock_time, local_day, weekday_and_time
 from bot.framework.forms import questions
@@ -39,6 +40,7 @@ from bot.framework.forms.questions import Condition, to_picked_id
 from bot.framework.forms.reading import TEXTS_KEY, list_offers
 from bot.framework.request import Context, Request
 from bot.framework.screen import Capitalised, Linkified, ShortDate, Text, Value, lines
+from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_period
 from bot.lib.parsing.phone_and_email import check_no_contacts, parse_email
 from bot.lib.parsing.text import (
@@ -52,7 +54,6 @@ from bot.lib.parsing.text import (
 )
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.meetings import SAME_TIME
-from bot.lib.vocabulary.reading import SAME_PLACE
 
 MAX_TITLE_CHARS = 200
 MAX_PLACE_CHARS = 300
@@ -132,6 +133,8 @@ def apply_start(text: str, context: ParseContext) -> dict[str, str | None]:
 def _parse_end(text: str, context: ParseContext) -> str:
     """Read the end of the meeting. A time alone is on the day of the old end, or of the start."""
     start = _read_stored(context.answers.get(START, ""), context)
+    if "unit" in tokenise(f"in {text}"):  # a length, such as "40 minutes"
+        text = f"in {text}"
     first, second = _read_period(END, text, replace(context, now=start or context.now))
     end = second or first
     if start and end <= start:
@@ -160,7 +163,7 @@ def _parse_link(text: str) -> str:
 def _parse_place(text: str, context: ParseContext) -> str:
     """Read an address. "The same place" is the present one."""
     present = context.answers.get(PLACE) or context.answers.get(_former_key(PLACE))
-    if present and re.fullmatch(rf"(?i)(?:{SAME_PLACE})\W*", text):
+    if present and is_same_place(text):
         return present
     return parse_line(text, limit=MAX_PLACE_CHARS)
 

@@ -138,7 +138,8 @@ class ParseContext:
         """
         if self.typed_day:
             return self.typed_day
-        if key in self.answers.get(ASKED_KEY, "").split():
+        is_asked = key in self.answers.get(ASKED_KEY, "").split()
+        if is_asked and first_offer_key(key) in self.answers:
             key = first_offer_key(key)
         try:
             answer = datetime.fromisoformat(self.answers[key])

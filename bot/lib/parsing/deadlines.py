@@ -49,14 +49,13 @@ def read_closing(
         is_limit = each.is_limit or says(f"{ENDING}|{words.DUE_LABEL}", each.clause)
         is_bare = is_only_about_end(clause)
         is_after_dash = says(" [—–-]$", each.before) and is_filler(each.after)
-        if (
-            is_limit
-            and (is_about_answers or is_bare or is_after_dash)
-            and "?" not in each.after[:1]
-        ):
+        stands_apart = is_about_answers or is_bare or is_after_dash
+        if is_limit and stands_apart and not each.after.startswith("?"):
             readings, is_certain = resolve(each.text, now)
             deadlines += readings
             is_sure &= is_certain and each.has_day and (is_about_answers or not is_final)
+            if not is_sure:
+                reading.doubts[key] = each.sentence.typed
             if is_about_answers or is_bare:
                 each.take_with_clause()
             each.take()

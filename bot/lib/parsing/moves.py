@@ -56,6 +56,7 @@ _MAX_OFFERS = 3
 _MIN_REMARK_WORDS = 2
 _INSTEAD_OF_CUT = rf"(?i)\b(?:{words.INSTEAD_OF}) {CUT}"
 _UNIT = f"(?:{any_of(DURATION_UNITS)})"
+_WHOLE_SHIFT = rf"(?:{FOR_DURATION}) (?:\w+ )?{_UNIT} (?:{LATER}|{EARLIER})\b"
 _NAMED_TIME = (
     # "March", "Friday", "tomorrow", "next week"
     rf"\b(?!may\b)(?:{MONTH}|{any_of([*WEEKDAYS, *DAY_OFFSETS])}|{WEEK})\b"
@@ -89,6 +90,8 @@ def split_move(text: str, old: datetime) -> list[Sentence]:
 
     def rewrite(text: str) -> str:
         text = re.sub(f"(?i){old_day}(?={new_day})", "", text)
+        # A shift is no part of the date before it.
+        text = re.sub(f"(?i) (?={_WHOLE_SHIFT})", f" {CUT} ", text)
         text = join_day_spans(re.sub(f"(?i){SAME_TIME}", CUT, text))
         return repeat_months(text, also_after_commas=False)
 
@@ -116,9 +119,12 @@ def read_move(sentences: Sequence[Sentence], now: datetime, old: datetime) -> Mo
     moved, is_sure = _take_shift(sentences, old)
     readings = [f"{moved:%d.%m.%Y %H:%M}"] if moved != old else []
     if new:
-        # Beside a new date, a shift can only be another way of saying it, or contradict it.
-        is_clear = is_one_moment(new) and moved.time() == old.time()
-        readings, is_sure = _take_new(new, now, old, moved) if is_clear else ([], False)
+        readings, is_sure = _take_new(new, now, old, moved) if is_one_moment(new) else ([], False)
+    if (
+        moved.time() != old.time()
+    ):  # a shift of the hour completes a new day, or must agree with its hour
+        readings = [text if " " in text else f"{text} {moved:%H:%M}" for text in readings]
+        readings = [text for text in readings if f" {moved:%H:%M}" in text]
     days = {reading.split()[0] for reading in readings}
     ruled_out = list_days(passed_over, now)
     if moved.date() != old.date():
@@ -174,11 +180,12 @@ def _is_in_remark(each: DateWords) -> bool:
     is_target = says(f"^{preposition}", each.text) or says(f"{preposition}$", each.clause)
     if is_reason(each.clause):
         return not (is_target and is_move)
-    following = [
-        word for word in list_content_words(each.rest_of_clause) if word in each.sentence.rest
-    ]
+    after = re.sub(rf"(?i)\b(?:{words.INSTEAD_OF})$", "", each.rest_of_clause)
+    following = [word for word in list_content_words(after) if word in each.sentence.rest]
     if is_target or (is_move and each.is_limit):
         return False
+    if following and not each.clause:  # «25 февраля неудобно»
+        return True
     leading = [] if is_move or each.before.endswith(":") else list_content_words(each.clause)
     return max(len(leading), len(following)) >= _MIN_REMARK_WORDS
 
@@ -189,6 +196,7 @@ def _has_time_left(sentence: Sentence, old: datetime) -> bool:
     for each in sentence.dates:
         rest = rest.replace(each.text, CUT, 1)
     clauses = [each for each in split_clauses(rest) if not is_reason(each)]
+    clauses = [each for each in clauses if not says(words.NEGATION, each)]
     return not is_quoted(rest) and any(says(_NAMED_TIME, each) for each in clauses)
 
 
@@ -203,7 +211,7 @@ def _take_new(
     bases = []
     if "number" in keys:
         bases = [old.replace(day=1)]
-    elif keys & {"weekday", "date", "qualifier"} == {"weekday"}:
+    elif keys & {"weekday", "date"} == {"weekday"} and not ("qualifier" in keys and is_sure):
         bases = [old.replace(hour=23, minute=59), old - timedelta(days=old.weekday() + 1)]
     from_old = [text for base in bases for text in take_moment(new, max(base, now))[0]]
     distinct = list(dict.fromkeys([*from_old, *readings]))

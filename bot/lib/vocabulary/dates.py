@@ -120,7 +120,7 @@ DURATION_UNITS = _expand_synonyms(
         "сутки|суток": (DurationUnit.DAY, 1),
         "fortnight": (DurationUnit.DAY, 14),
         "день|дня|дней|day|days": (DurationUnit.DAY, 1),
-        "неделю|недели|недель|week|weeks": (DurationUnit.DAY, 7),
+        "неделя|неделю|недели|недель|week|weeks": (DurationUnit.DAY, 7),
         "месяц|месяца|месяцев|month|months": (DurationUnit.MONTH, 1),
         "полгода|half a year": (DurationUnit.MONTH, 6),
         "год|года|лет|year|years": (DurationUnit.MONTH, 12),

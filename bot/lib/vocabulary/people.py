@@ -169,7 +169,7 @@ FILLER_WORDS = (
 )
 """A pattern for the words of a question that say nothing about its subject."""
 
-PRONOUNS = "я|мы|он[аи]?|это|меня|i|we|they"
+PRONOUNS = "я|мы|он[аи]?|это|меня|[ку] на[мс]|i|we|they"
 """The words with which a remark or an introduction begins: "I", "we", "they", "this"."""
 
 SELF_INTRODUCTION = r"(?i)^(?:я|меня зовут|i am|i['’]m|my name is) +(?:[-–—] +)?"

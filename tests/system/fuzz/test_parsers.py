@@ -52,6 +52,7 @@ OTHER_ARGUMENTS = {
     "int": [100],
     "bool": [False, True],
     "Regex": [r"\w"],
+    "Sequence[tuple[Regex, str]]": [[(r"\w", "")]],
     "ChoiceKeys": [ChoiceKeys("question", "options", "deadline")],
     "Ballot": [
         MOTION,

@@ -92,7 +92,7 @@ def _only_says_online(text: str) -> bool:
 
 def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     """Read the new time, place and link of a meeting. A new day keeps the hour and the length."""
-    reading = Reading(asked=[START])
+    reading = Reading()
     old = datetime.fromisoformat(context.answers[START]).astimezone(context.now.tzinfo)
     sentences = split_move(_write_out_labels(text), old)
     _read_link(reading, sentences)
@@ -104,12 +104,15 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     if reading.list_keys() and not has_new_time:
         # "In room 5" keeps the time. If she has repeated the old date, that is only offered.
         move = replace(move, readings=[f"{old:%d.%m.%Y %H:%M}"], is_sure=not names_time)
-        reading.asked = [START] if names_time else []
     move.add_to(reading, START)
+    if START not in reading.values:
+        reading.asked = [START]
     lacking_keys = {MeetingFormat.HALL: {LINK}, MeetingFormat.ONLINE: {PLACE}}
     if reading.list_keys() & lacking_keys.get(MeetingFormat(context.answers[FORMAT]), set()):
         _offer_format(reading, sentences, reading.values)
-    reading.unused = list(filterfalse(_only_says_online, list_unused(sentences)))
+    reading.unused = list_unused(sentences)
+    if LINK in reading.list_keys():
+        reading.unused = list(filterfalse(_only_says_online, reading.unused))
     reading.is_plain = not (has_new_time and {*reading.list_keys(), *reading.doubts} - {START})
     return reading
 

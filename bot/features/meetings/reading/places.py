@@ -39,9 +39,12 @@ _NAME = rf"(?-i:[«\"A-Z{CYRILLIC_UPPER}])"
 _PREPOSITION = re.compile(rf"(?i)\b(?:{words.AT_ADDRESS}|{words.AT_PLACE}):? (?:the |our )?")
 _CLAUSE_START = re.compile(r"(?i)(?:^|[,(—:]) ?(?:the )?")
 _PLACE_END = re.compile(
-    rf"(?i){REQUEST}| (?:{words.OR}|{words.BECAUSE}|to|for)\b| [—–|-] |[;!?]"
-    r"|(?<=\))|(?<=\d)\. (?=\w{5})"
+    rf"(?i){REQUEST}| (?:{words.OR}|{words.BECAUSE}|{words.INSTEAD_OF}|instead|to|for)\b"
+    r"| [—–|-] |[;!?]|(?<=\))|(?<=\d)\. (?=\w{5})"
 )
+_VERB_OF_MOVING = r"^\w+(?:ем|им|ся|ed)\b"
+"""Matches the first word of «переезжаем в» and "moved to"."""
+_TO_ROOM = re.compile(r"(?i)\bto (?:the |our )?")
 _NUMBERED = re.compile(r"(?:[^\W\d]{4,} ){1,2}(?:№ ?)?\d+\.?(?=,|$)")
 """Matches "Studio 2" and «Приборный проезд 9»."""
 
@@ -88,12 +91,25 @@ def is_new_place(place: Place) -> bool:
     Leeds".
     """
     before, _place, after = place.sentence.prose.partition(place.text)
-    if not is_filler(f"{split_clauses(before)[-1].rpartition(CUT)[2]} {split_clauses(after)[0]}"):
+    lead = split_clauses(before)[-1].rpartition(CUT)[2]
+    lead = re.sub(rf"(?i)\b(?:{words.MOVED_FROM}) .*|{_VERB_OF_MOVING}", "", lead)
+    following = re.sub(rf"(?i)^(?:{words.INSTEAD_OF}|instead)\b.*", "", split_clauses(after)[0])
+    if not is_filler(f"{lead} {following}"):
         return False
-    follows_date = not place.lead.strip() and not place.sentence.prose.startswith(place.text)
-    last_word = place.text.partition(",")[0].split()[-1]
-    is_named = " " in place.text and says(rf"^{_NAME}|\d|»|{ROOM}", last_word)
-    return follows_date or is_named
+    follows_date = not place.lead.strip() and bool(before)
+    return follows_date or _is_named(place.text)
+
+
+def is_same_place(text: str) -> bool:
+    """Return True for «там же, где обычно», but not for "same address, room 4"."""
+    rest, count = re.subn(rf"(?i)\b(?:{words.SAME_PLACE})\b", "", text)
+    return count > 0 and not says(rf"\d|{ROOM}", rest)
+
+
+def _is_named(text: str) -> bool:
+    """Return True for "room 5", "in the small hall" and "Oak Room", but not for "hall taken"."""
+    first, *others = text.split(",")
+    return " " in text and (bool(others) or says(rf"^{_NAME}|\d|»|{ROOM}", first.split()[-1]))
 
 
 def _find_places(sentence: Sentence, is_likely: Callable[[Place], bool]) -> Iterator[Place]:
@@ -106,7 +122,13 @@ def _find_places(sentence: Sentence, is_likely: Callable[[Place], bool]) -> Iter
             text = _read_from(part, start, head_end)
             is_label = f"{text}: http" in sentence.text  # "Wait in the room: https://…"
             place = Place(text, part[:start], sentence)
-            if text and not (is_label or _goes_with_other_date(place)) and is_likely(place):
+            # «В офисе ремонт» is a sentence about a place, and no address.
+            is_remark = sentence.text.startswith(text) and " " in text and not _is_named(text)
+            if (
+                text
+                and not (is_label or is_remark or _goes_with_other_date(place))
+                and is_likely(place)
+            ):
                 yield place
                 break
 
@@ -116,7 +138,9 @@ def _goes_with_other_date(place: Place) -> bool:
     unused = list_dates([place.sentence])
     has_start = len(unused) < len(place.sentence.dates)
     first_clause = place.text.partition(",")[0]
-    return has_start and any(each.rest_of_clause.startswith(first_clause) for each in unused)
+    return has_start and any(
+        each.has_day and each.rest_of_clause.startswith(first_clause) for each in unused
+    )
 
 
 def _read_from(part: str, start: int, head_end: int) -> str:
@@ -145,6 +169,9 @@ def _list_starts(part: str, *, is_dated: bool) -> Iterator[tuple[int, int]]:
         head = _find_room(rest)
         if head or says(rf"^(?:\d+ )?{_NAME}", rest) or says(words.AT_ADDRESS, preposition[0]):
             yield preposition.start(), preposition.end() + len(head)
+    for preposition in _TO_ROOM.finditer(part):  # "moved to room 5", but not "to the Board"
+        if head := _find_room(part[preposition.end() :]):
+            yield preposition.end(), preposition.end() + len(head)
     for clause in _CLAUSE_START.finditer(part):  # "small hall", ««Гармония», зал 2»
         start = clause.end()
         name = re.match(r"(?:(?:\w+ )?«[^»]*», ?)?", part[start:])

@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.features.meetings.keys import END, REPLY_BY, START
+from bot.features.meetings.reading.places import EVENT
 from bot.lib.parsing import spoken_dates
 from bot.lib.parsing.date_tokens import any_of, tokenise
 from bot.lib.parsing.datetimes import parse_duration
@@ -17,6 +18,7 @@ from bot.lib.parsing.sentences import (
     DateWords,
     Reading,
     Sentence,
+    is_courtesy,
     is_filler,
     is_only_about_answers,
     is_quoted,
@@ -30,7 +32,15 @@ from bot.lib.parsing.sentences import (
 )
 from bot.lib.parsing.spoken_dates import join_dates, list_coming, list_days, resolve
 from bot.lib.vocabulary import reading as words
-from bot.lib.vocabulary.dates import DURATION_UNITS, FOR_DURATION, NUMBER_WORDS, UNTIL, DurationUnit
+from bot.lib.vocabulary.dates import (
+    DURATION_UNITS,
+    FOR_DURATION,
+    MINUTES,
+    NUMBER_WORDS,
+    PARTS_OF_DAY,
+    UNTIL,
+    DurationUnit,
+)
 
 _SHORT_UNIT = any_of(
     word for word, (unit, _size) in DURATION_UNITS.items() if unit is DurationUnit.MINUTE
@@ -38,14 +48,19 @@ _SHORT_UNIT = any_of(
 _SPELLED_NUMBER = any_of(NUMBER_WORDS.keys() - {"a", "an"})
 _LENGTH = rf"\b(?:(?:\d+|{any_of(NUMBER_WORDS)}) )?(?:{_SHORT_UNIT})\b"
 """Matches "half an hour", "45 minutes" and «два часа»."""
+_MINUTES = rf"[12]?\d (?:{MINUTES}|min\w*)\b"
+_FEW_MINUTES = (
+    rf"\b(?!{FOR_DURATION})(?:{words.SMALL_WORDS}) {_MINUTES}"
+    rf"|\b{_MINUTES} (?:{words.SMALL_WORDS})\b"
+)
+"""Matches «за 15 минут» and "5 minutes from", which are no lengths of a meeting."""
+_VAGUE_END = rf"{words.WHOLE_DAY}|\b(?:{words.UNTIL}) (?:the )?(?:{any_of(PARTS_OF_DAY)})\b"
 _MIN_OFFERED_MINUTES = 30
 """A shorter time is more likely that of a speech or a break."""
 
 
 def read_times(reading: Reading, sentences: Sequence[Sentence], now: datetime) -> list[DateWords]:
     """Read the start, the end and the reply date of a new meeting. Return the start's words."""
-    for sentence in sentences:
-        sentence.dates = [each for each in sentence.dates if not _is_length(each)]
     start = _choose_start(sentences, now)
     rivals = _list_rivals(start, sentences, now)
     readings, is_sure = ([], False) if rivals else spoken_dates.take_moment(start, now)
@@ -73,35 +88,73 @@ def read_new_times(
 
     An end that goes with no start is asked.
     """
-    ends = [each for each in list_dates(sentences) if _is_end(each) and not each.is_limit]
+    ends = list(filter(_is_new_end, list_dates(sentences)))
     for each in ends:
         each.take_with_clause()
     for sentence in filter(_names_end, sentences):
         reading.doubts[END] = sentence.typed
-    dates = list_dates(sentences)
-    move = read_move(sentences, now, old)
-    left = list_dates(sentences)
-    for each in filter(spoken_dates.is_in_unknown_zone, left):  # its hour is asked
-        return replace(move, doubt=each.sentence.typed)
-    # A month's last day suits a deadline, but not a meeting.
-    unclear = [each for each in dates if "period" in each.tokens and each not in left]
-    unclear += [each for each in dates if each.has_day and _has_hour_as_limit(each)]
-    if unclear:
-        return Move([], doubt=unclear[0].sentence.typed)
+    move = _read_new_start(sentences, now, old)
     if ends and not (move.readings or move.doubt):
-        move = Move([f"{old:%d.%m.%Y}"], is_sure=True)
-    starts = [start if " " in start else f"{start} {old:%H:%M}" for start in move.readings]
-    periods = [_until(start, [each.text for each in ends], now) for start in starts]
+        move = Move([f"{old:%d.%m.%Y %H:%M}"], is_sure=True)
+    periods = [_until(start, [each.text for each in ends], now) for start in move.readings]
     if periods and all(periods):
         return replace(move, readings=periods)
     if ends:
         reading.doubts[END] = ends[0].sentence.typed
+    return move
+
+
+def _read_new_start(sentences: Sequence[Sentence], now: datetime, old: datetime) -> Move:
+    """Return the new start. A day keeps the old hour, unless her words speak of another."""
+    dates = list_dates(sentences)
+    move = read_move(sentences, now, old)
+    taken = set(dates) - set(list_dates(sentences))
+    for each in dates:
+        # A month's last day suits a deadline, but not a meeting.
+        if each in taken and ("period" in each.tokens or _has_hour_as_limit(each)):
+            return Move([], doubt=each.sentence.typed)
+    if move.readings and " " not in move.readings[0]:
+        for sentence in filter(_has_unread_hour, sentences):
+            return replace(move, doubt=sentence.typed)
+    for sentence in sentences:
+        if new_start := _find_new_hour(sentence, move, old):
+            return Move([new_start, *move.readings], doubt=sentence.typed)
+    starts = [start if " " in start else f"{start} {old:%H:%M}" for start in move.readings]
     return replace(move, readings=starts)
+
+
+def _is_new_end(each: DateWords) -> bool:
+    """Return True also for "we work until 6", but not for "postponed until 6"."""
+    if each.is_limit and not each.has_day and len(list_content_words(each.clause)) == 1:
+        return not says(words.MOVED, each.clause)
+    return _is_end(each) and not says(words.MOVED, each.clause)
 
 
 def _has_hour_as_limit(each: DateWords) -> bool:
     """Return True for "to 25 May, until 18:00", where the hour is no start."""
-    return says(rf"^(?:{words.UNTIL})\b", each.tokens.get("time", ""))
+    is_until = says(rf"^(?:{words.UNTIL})\b", each.tokens.get("time", ""))
+    return is_until and not says(words.MOVED, each.clause)
+
+
+def _has_unread_hour(sentence: Sentence) -> bool:
+    """Return True for "after 4", "in the morning" and an hour in an unknown zone."""
+    if is_quoted(sentence.text) or is_courtesy(sentence.text):
+        return False
+    has_part_of_day = says(
+        rf"\b(?:{any_of(PARTS_OF_DAY.keys() - {'am', *DURATION_UNITS})})\b", sentence.text
+    )
+    return has_part_of_day or any(each.has_hour for each in list_dates([sentence]))
+
+
+def _find_new_hour(sentence: Sentence, move: Move, old: datetime) -> str:
+    """Return 4 pm for "from 3 pm to 4 pm" if it was at 3: it may be the new start or the end."""
+    start, _dash, end = "".join(move.readings).partition("-")
+    is_from_to = any(
+        says(rf"\d\w* (?:{words.TO_NEW_DATE}) \d|\d \d", each.text) for each in sentence.dates
+    )
+    if end and is_from_to and start == f"{old:%d.%m.%Y %H:%M}":
+        return f"{old:%d.%m.%Y} {end}"
+    return ""
 
 
 # The start
@@ -111,11 +164,6 @@ def _is_side_event(each: DateWords) -> bool:
     """Return True for "registration from 9:30" and "9:30 registration"."""
     follows = "" if each.has_day else each.rest_of_clause
     return says(words.SIDE_EVENT, each.clause) or says(f"^(?:{words.SIDE_EVENT})", follows)
-
-
-def _is_length(each: DateWords) -> bool:
-    """Return True for «два часа» after "it will take", which elsewhere is two o'clock."""
-    return says(f"^{_LENGTH}", each.text) and says(rf"(?:{words.LASTING})$", each.clause)
 
 
 def _choose_start(sentences: Sequence[Sentence], now: datetime) -> list[DateWords]:
@@ -128,6 +176,7 @@ def _choose_start(sentences: Sequence[Sentence], now: datetime) -> list[DateWord
         for each in list_coming(sentences, now)
         if not (each.is_limit or _ends_span(each) or says(ENDING, each.clause))
     ]
+    dates = [each for each in dates if not says(words.MOVED, each.rest_of_clause)]
     days = _choose_days([each for each in dates if not _is_side_event(each)])
     is_any_denied = any(each.is_denied and each.has_day for each in list_dates(sentences))
     if not (days or is_any_denied) and any(each.has_hour for each in dates):
@@ -180,7 +229,8 @@ def _list_rivals(
         is_explained = (
             each.is_limit or _ends_span(each) or says(f"{ENDING}|{words.REPLY}", each.clause)
         )
-        says_more = len(list_content_words(f"{each.clause} {each.rest_of_clause}")) > 1
+        clause = f"{each.clause} {each.rest_of_clause}"
+        says_more = len(list_content_words(clause)) > 1 or says(EVENT, each.clause)
         is_other_day = "date" in each.tokens and list_days([each], now) - start_days
         if is_other_day and not (is_explained or says_more or _is_side_event(each)):
             rivals.append(each)
@@ -199,7 +249,8 @@ def _explain_start(
     if spoken_dates.is_one_moment(unclear) and not any(each.is_denied for each in unclear):
         reading.doubts[START] = join_dates(unclear)
     elif unclear:
-        reading.doubts[START] = " ".join(dict.fromkeys(each.sentence.typed for each in unclear))
+        dated = {each.sentence for each in unclear}
+        reading.doubts[START] = " … ".join(each.typed for each in sentences if each in dated)
 
 
 # The end
@@ -277,24 +328,33 @@ def _find_unread_end(starts: Sequence[str], sentences: Sequence[Sentence]) -> st
     for sentence in reversed(sentences):
         dates = [each for each in list_dates([sentence]) if not each.is_denied]
         hours = [each for each in dates if each.has_hour and not each.has_day]
-        is_programme = any(not (each.clause or _is_side_event(each)) for each in hours)
+        is_programme = any(map(_opens_item, hours))
         if starts and is_programme and _may_outlast(hours, starts):
             return sentence.typed
         is_aside = is_quoted(sentence.text) or says(rf"^\W*(?:{words.SIDE_EVENT})", sentence.rest)
-        has_length = says(_LENGTH, sentence.prose)
+        has_length = says(_LENGTH, re.sub(f"(?i){_FEW_MINUTES}", "", sentence.prose))
         if not has_end and not is_aside and (has_length or _names_end(sentence)):
             return sentence.typed
     return ""
 
 
+def _opens_item(hour: DateWords) -> bool:
+    """Return True for "12:00–13:00 Lunch", but not for "9:30 coffee" or "(15:00 in Omsk)"."""
+    is_aside = hour.text.startswith("(") or (_is_side_event(hour) and "end" not in hour.tokens)
+    return not (hour.clause or is_aside)
+
+
 def _names_end(sentence: Sentence) -> bool:
     """Return True for "we finish on Friday", "done by five" and "the hall is ours until 6"."""
     hours = [each for each in list_dates([sentence]) if not each.has_day]
-    if any(each.is_limit and not says(words.REPLY, each.clause) for each in hours):
+    if any(
+        each.is_limit and not says(f"{words.REPLY}|{words.MOVED}", each.clause) for each in hours
+    ):
         return True
     for clause in split_clauses(sentence.rest):
-        has_time = names_time(clause) or says(rf"\b(?:{_SPELLED_NUMBER})\b", clause)
-        if has_time and says(words.FINISHING, clause) and not says(words.REPLY, clause):
+        has_time = names_time(clause) or says(rf"\b(?:{_SPELLED_NUMBER}|{words.UNTIL})\b", clause)
+        is_end = (has_time and says(words.FINISHING, clause)) or says(_VAGUE_END, clause)
+        if is_end and not says(words.REPLY, clause):
             return True
     return False
 
@@ -342,9 +402,13 @@ def _read_reply_date(
 
 
 def _may_state_reply_date(sentence: Sentence) -> bool:
-    """Return True for "reply by the end of the week" and "if I don't hear from you by 3 May"."""
+    """Return True for "reply this week" and "if I don't hear from you by 3 May"."""
     if is_quoted(sentence.text):
         return False
+    has_week = any("week" in each.tokens for each in sentence.dates)
+    clauses = split_clauses(re.sub(r"\d", "", sentence.rest if has_week else sentence.prose))
+    if any(says(words.REPLY, each) and names_time(each) for each in clauses):
+        return True
     is_about_replies = says(f"{words.REPLY}|{words.NEGATION}", sentence.text)
     limits = [search(rf"\b(?:{words.UNTIL}) (.+)", each) for each in split_clauses(sentence.rest)]
     return is_about_replies and any(names_time(limit[1]) for limit in limits if limit)

@@ -26,7 +26,7 @@ from bot.lib.vocabulary import reading as words
 _MAX_TITLE_CHARS = 120
 _OUTSIDE_QUOTES = r"(?![^«“]{0,100}[»”])"
 _SEPARATOR = rf"(?i)(?:[,;:!?()|>]| @ |{CUT}| [—–-] |{REQUEST}|https?\S+){_OUTSIDE_QUOTES}"
-_LEADING = rf"(?i)^(?:(?:{words.SMALL_WORDS}|{words.BEFORE_TITLE})(?::? |$))+"
+_LEADING = rf"(?i)^(?:(?:{words.SMALL_WORDS}|{words.BEFORE_TITLE}|{words.THEREFORE})(?::? |$))+"
 _TRAILING = rf"(?i)(?: (?:{words.SMALL_WORDS}|{words.ONLINE}|{words.INSTEAD_OF})){{1,9}}$"
 
 
@@ -85,6 +85,8 @@ def _may_be_name(sentence: Sentence, phrase: str) -> bool:
 
     Nor is the word of "Colleagues, …" a name.
     """
+    if sentence.prose.partition(phrase)[0].count(CUT) > 1:  # after the place come only remarks
+        return False
     if " " in phrase:
         return not (phrase.istitle() and not phrase.isascii() and looks_like_person(phrase))
     return "-" in phrase or says(rf"^{re.escape(phrase)}(?!, \w)", sentence.prose)
@@ -119,7 +121,7 @@ def _cut_before_event(phrase: str) -> str:
 
 def _may_be_title(phrase: str) -> bool:
     """Return False for a greeting, a label, an address, a denial, an order or those invited."""
-    label = rf"(?:{words.PLACE_LABEL}|{words.WHEN_LABEL})$"
+    label = rf"(?:(?:{words.BEFORE_LABEL}) )?(?:{words.PLACE_LABEL}|{words.WHEN_LABEL})$"
     if says(rf"^(?:{words.GREETING}|{label})|@|{words.NEGATION}", phrase):
         return False
     if says(rf"^(?:{words.NOT_A_NAME})\b", phrase) and not says(f"^{EVENT}", phrase):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
@@ -82,18 +83,32 @@ async def test_a_reply_date_after_the_start_is_asked_with_the_reason(cluster: Wo
 
 
 async def test_a_move_that_contradicts_itself_is_asked_and_gives_no_reason(cluster: World):
-    text = "на 23 марта, на час позже"
+    text = "на неделю позже, на 30 марта"
     assert f"«{text}»" in await start(cluster, text, MOVE, "Совет")
     review = await cluster.says(ORGANISER, "23 марта в 11:00")
     assert "Не вошло" not in review
     assert "23 марта, 11:00" in await save_move(cluster)
 
 
+async def test_an_hour_alone_after_a_doubt_is_on_the_meetings_day(cluster: World):
+    await start(cluster, "на час раньше, в 12:00", MOVE, "Совет")
+    await cluster.says(ORGANISER, "12:00")
+    assert "16 марта, 12:00" in await save_move(cluster)
+
+
+async def test_a_corrected_day_keeps_the_hour_of_her_first_message(cluster: World):
+    await start(cluster, "на 23 марта в 12:00", MOVE, "Совет")
+    await start(cluster, "ой, 24 марта", "Начало")
+    assert "24 марта, 12:00" in await save_move(cluster)
+
+
 async def test_the_end_of_an_unclear_move_is_asked_after_its_start(cluster: World):
     await start(cluster, "на 23 или 24 марта, закончим в 14:30", MOVE, "Совет")
     assert "Когда закончится?" in await cluster.says(ORGANISER, "23 марта в 11:00")
     await cluster.says(ORGANISER, "14:30")
-    assert "11:00–14:30" in await save_move(cluster)
+    await save_move(cluster)
+    meeting = await as_organiser(cluster, lambda request: request.store.meetings.get(1))
+    assert meeting.ends_at - meeting.starts_at == timedelta(hours=3, minutes=30)
 
 
 @pytest.mark.parametrize("text", ["с 16 на 23 марта", "с 16.03 на 23.03"])
