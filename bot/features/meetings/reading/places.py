@@ -42,8 +42,6 @@ _PLACE_END = re.compile(
     rf"(?i){REQUEST}| (?:{words.OR}|{words.BECAUSE}|{words.INSTEAD_OF}|instead|to|for)\b"
     r"| [—–|-] |[;!?]|(?<=\))|(?<=\d)\. (?=\w{5})"
 )
-_VERB_OF_MOVING = r"^\w+(?:ем|им|ся|ed)\b"
-"""Matches the first word of «переезжаем в» and "moved to"."""
 _TO_ROOM = re.compile(r"(?i)\bto (?:the |our )?")
 _NUMBERED = re.compile(r"(?:[^\W\d]{4,} ){1,2}(?:№ ?)?\d+\.?(?=,|$)")
 """Matches "Studio 2" and «Приборный проезд 9»."""
@@ -92,7 +90,7 @@ def is_new_place(place: Place) -> bool:
     """
     before, _place, after = place.sentence.prose.partition(place.text)
     lead = split_clauses(before)[-1].rpartition(CUT)[2]
-    lead = re.sub(rf"(?i)\b(?:{words.MOVED_FROM}) .*|{_VERB_OF_MOVING}", "", lead)
+    lead = re.sub(rf"(?i)\b(?:{words.MOVED_FROM}) .*|^{words.VERB}", "", lead)
     following = re.sub(rf"(?i)^(?:{words.INSTEAD_OF}|instead)\b.*", "", split_clauses(after)[0])
     if not is_filler(f"{lead} {following}"):
         return False
