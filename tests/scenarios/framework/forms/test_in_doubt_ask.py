@@ -68,7 +68,7 @@ async def test_an_unclear_end_is_asked_once_with_her_words(cluster: World):
     text = "Правление 19 марта в 11:00 в офисе. Управимся за час. Повестка: смета; план"
     question = await start(cluster, text, CALL, "Правление")
     assert "Когда закончится?" in question
-    assert "«Управимся за час.»" in question
+    assert "«Управимся за час»" in question
     await cluster.presses(ORGANISER, ru("form-skip"), ru("meeting-other-place"))
     assert "Где зал?" in cluster.screen(ORGANISER)
 
