@@ -116,7 +116,8 @@ def read_move(sentences: Sequence[Sentence], now: datetime, old: datetime) -> Mo
                 _take_old(each)
         else:
             new.append(each)
-    moved, is_sure = _take_shift(sentences, old)
+    has_new_day = any(each.has_day for each in new)
+    moved, is_sure = _take_shift(sentences, old, is_beside_date=has_new_day)
     readings = [f"{moved:%d.%m.%Y %H:%M}"] if moved != old else []
     if new:
         readings, is_sure = _take_new(new, now, old, moved) if is_one_moment(new) else ([], False)
@@ -184,7 +185,7 @@ def _is_in_remark(each: DateWords) -> bool:
     following = [word for word in list_content_words(after) if word in each.sentence.rest]
     if is_target or (is_move and each.is_limit):
         return False
-    if following and not each.clause:  # «25 февраля неудобно»
+    if says(f"^(?:{words.UNSUITABLE})$", " ".join(following)):
         return True
     leading = [] if is_move or each.before.endswith(":") else list_content_words(each.clause)
     return max(len(leading), len(following)) >= _MIN_REMARK_WORDS
@@ -218,8 +219,13 @@ def _take_new(
     return distinct[:_MAX_OFFERS], is_sure and len(distinct) == 1
 
 
-def _take_shift(sentences: Sequence[Sentence], old: datetime) -> tuple[datetime, bool]:
-    """Return the time that "an hour later" or «на неделю» gives, and whether it says which way."""
+def _take_shift(
+    sentences: Sequence[Sentence], old: datetime, *, is_beside_date: bool
+) -> tuple[datetime, bool]:
+    """Return the time that "an hour later" or «на неделю» gives, and whether it says which way.
+
+    That of "we finish an hour later" is left, and so is "come 15 minutes earlier" beside a date.
+    """
     for sentence in sentences:
         match = SHIFT.search(fold_case(sentence.rest))
         if not match or is_quoted(sentence.text):
@@ -230,7 +236,9 @@ def _take_shift(sentences: Sequence[Sentence], old: datetime) -> tuple[datetime,
         is_length = (
             is_in_date or " " not in match[0] or len(list_content_words(lead)) > _MIN_REMARK_WORDS
         )
-        if says(words.NEGATION, lead) or is_reason(lead):
+        dated = " ".join(each.text for each in sentence.dates)
+        says_more = is_beside_date and any(word not in dated for word in list_content_words(lead))
+        if says(f"{words.NEGATION}|{words.FINISHING}", lead) or is_reason(lead) or says_more:
             continue
         if match["later"] or match["earlier"] or not is_length:
             sentence.rest = sentence.rest[: match.start()] + CUT + sentence.rest[match.end() :]

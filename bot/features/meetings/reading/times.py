@@ -18,7 +18,6 @@ from bot.lib.parsing.sentences import (
     DateWords,
     Reading,
     Sentence,
-    is_courtesy,
     is_filler,
     is_only_about_answers,
     is_quoted,
@@ -35,7 +34,6 @@ from bot.lib.vocabulary import reading as words
 from bot.lib.vocabulary.dates import (
     DURATION_UNITS,
     FOR_DURATION,
-    MINUTES,
     NUMBER_WORDS,
     PARTS_OF_DAY,
     UNTIL,
@@ -48,12 +46,6 @@ _SHORT_UNIT = any_of(
 _SPELLED_NUMBER = any_of(NUMBER_WORDS.keys() - {"a", "an"})
 _LENGTH = rf"\b(?:(?:\d+|{any_of(NUMBER_WORDS)}) )?(?:{_SHORT_UNIT})\b"
 """Matches "half an hour", "45 minutes" and «два часа»."""
-_MINUTES = rf"[12]?\d (?:{MINUTES}|min\w*)\b"
-_FEW_MINUTES = (
-    rf"\b(?!{FOR_DURATION})(?:{words.SMALL_WORDS}) {_MINUTES}"
-    rf"|\b{_MINUTES} (?:{words.SMALL_WORDS})\b"
-)
-"""Matches «за 15 минут» and "5 minutes from", which are no lengths of a meeting."""
 _VAGUE_END = rf"{words.WHOLE_DAY}|\b(?:{words.UNTIL}) (?:the )?(?:{any_of(PARTS_OF_DAY)})\b"
 _MIN_OFFERED_MINUTES = 30
 """A shorter time is more likely that of a speech or a break."""
@@ -88,12 +80,17 @@ def read_new_times(
 
     An end that goes with no start is asked.
     """
-    ends = list(filter(_is_new_end, list_dates(sentences)))
+    ends = [
+        each
+        for each in list_dates(sentences)
+        if _is_end(each) and says(words.FINISHING, each.clause)
+    ]
     for each in ends:
         each.take_with_clause()
-    for sentence in filter(_names_end, sentences):
-        reading.doubts[END] = sentence.typed
     move = _read_new_start(sentences, now, old)
+    for sentence in sentences:
+        if _names_end(sentence) or (_is_prolonged(sentence) and not move.readings):
+            reading.doubts[END] = sentence.typed
     if ends and not (move.readings or move.doubt):
         move = Move([f"{old:%d.%m.%Y %H:%M}"], is_sure=True)
     periods = [_until(start, [each.text for each in ends], now) for start in move.readings]
@@ -106,55 +103,48 @@ def read_new_times(
 
 def _read_new_start(sentences: Sequence[Sentence], now: datetime, old: datetime) -> Move:
     """Return the new start. A day keeps the old hour, unless her words speak of another."""
+    for sentence in filter(_is_prolonged, sentences):
+        return Move([], doubt=sentence.typed)
     dates = list_dates(sentences)
     move = read_move(sentences, now, old)
-    taken = set(dates) - set(list_dates(sentences))
+    left = list_dates(sentences)
     for each in dates:
-        # A month's last day suits a deadline, but not a meeting.
-        if each in taken and ("period" in each.tokens or _has_hour_as_limit(each)):
+        if each in left:
+            continue
+        if "period" in each.tokens:  # a month's last day suits a deadline, but not a meeting
             return Move([], doubt=each.sentence.typed)
-    if move.readings and " " not in move.readings[0]:
-        for sentence in filter(_has_unread_hour, sentences):
-            return replace(move, doubt=sentence.typed)
-    for sentence in sentences:
-        if new_start := _find_new_hour(sentence, move, old):
-            return Move([new_start, *move.readings], doubt=sentence.typed)
+        if readings := _list_start_or_end(each, move, old):
+            return Move(readings, doubt=each.sentence.typed)
+    days = [text for text in move.readings if " " not in text]
+    for each in dates:
+        # The hour of "after 4", "in the morning" or an unknown zone is asked, on the one day.
+        is_unread = "part" in each.tokens or (each.has_hour and each in left)
+        if days and is_unread and not is_quoted(each.sentence.text):
+            return Move([] if days[1:] else days, is_sure=True, doubt=each.sentence.typed)
     starts = [start if " " in start else f"{start} {old:%H:%M}" for start in move.readings]
     return replace(move, readings=starts)
 
 
-def _is_new_end(each: DateWords) -> bool:
-    """Return True also for "we work until 6", but not for "postponed until 6"."""
-    if each.is_limit and not each.has_day and len(list_content_words(each.clause)) == 1:
-        return not says(words.MOVED, each.clause)
-    return _is_end(each) and not says(words.MOVED, each.clause)
+def _is_prolonged(sentence: Sentence) -> bool:
+    """Return True for "extend it by an hour", which moves no start."""
+    return says(words.EXTENDING, sentence.text) and says(_LENGTH, sentence.prose)
 
 
-def _has_hour_as_limit(each: DateWords) -> bool:
-    """Return True for "to 25 May, until 18:00", where the hour is no start."""
+def _list_start_or_end(each: DateWords, move: Move, old: datetime) -> list[str]:
+    """Return both readings of an hour that may be the new start or the new end; [] for any other.
+
+    If the meeting was at 3, such hours are in "until 4" and "from 3 to 4".
+    """
+    day, _space, hours = "".join(move.readings[:1]).partition(" ")
+    start, _dash, end = hours.partition("-")
+    old_hour = f"{old:%H:%M}"
+    is_from_to = says(rf"\d\w* (?:{words.TO_NEW_DATE}) \d|\d \d\d?:", each.text)
     is_until = says(rf"^(?:{words.UNTIL})\b", each.tokens.get("time", ""))
-    return is_until and not says(words.MOVED, each.clause)
-
-
-def _has_unread_hour(sentence: Sentence) -> bool:
-    """Return True for "after 4", "in the morning" and an hour in an unknown zone."""
-    if is_quoted(sentence.text) or is_courtesy(sentence.text):
-        return False
-    has_part_of_day = says(
-        rf"\b(?:{any_of(PARTS_OF_DAY.keys() - {'am', *DURATION_UNITS})})\b", sentence.text
-    )
-    return has_part_of_day or any(each.has_hour for each in list_dates([sentence]))
-
-
-def _find_new_hour(sentence: Sentence, move: Move, old: datetime) -> str:
-    """Return 4 pm for "from 3 pm to 4 pm" if it was at 3: it may be the new start or the end."""
-    start, _dash, end = "".join(move.readings).partition("-")
-    is_from_to = any(
-        says(rf"\d\w* (?:{words.TO_NEW_DATE}) \d|\d \d", each.text) for each in sentence.dates
-    )
-    if end and is_from_to and start == f"{old:%d.%m.%Y %H:%M}":
-        return f"{old:%d.%m.%Y} {end}"
-    return ""
+    if is_until or (each.is_limit and not each.has_day):
+        end = start
+    elif not (is_from_to and start == old_hour):
+        return []
+    return [f"{day} {old_hour}-{end}", f"{day} {end}"] if end else []
 
 
 # The start
@@ -176,7 +166,7 @@ def _choose_start(sentences: Sequence[Sentence], now: datetime) -> list[DateWord
         for each in list_coming(sentences, now)
         if not (each.is_limit or _ends_span(each) or says(ENDING, each.clause))
     ]
-    dates = [each for each in dates if not says(words.MOVED, each.rest_of_clause)]
+    dates = [each for each in dates if not says(rf"(?:{words.MOVED})$", each.rest_of_clause)]
     days = _choose_days([each for each in dates if not _is_side_event(each)])
     is_any_denied = any(each.is_denied and each.has_day for each in list_dates(sentences))
     if not (days or is_any_denied) and any(each.has_hour for each in dates):
@@ -332,7 +322,7 @@ def _find_unread_end(starts: Sequence[str], sentences: Sequence[Sentence]) -> st
         if starts and is_programme and _may_outlast(hours, starts):
             return sentence.typed
         is_aside = is_quoted(sentence.text) or says(rf"^\W*(?:{words.SIDE_EVENT})", sentence.rest)
-        has_length = says(_LENGTH, re.sub(f"(?i){_FEW_MINUTES}", "", sentence.prose))
+        has_length = says(_LENGTH, sentence.prose)
         if not has_end and not is_aside and (has_length or _names_end(sentence)):
             return sentence.typed
     return ""
@@ -347,9 +337,7 @@ def _opens_item(hour: DateWords) -> bool:
 def _names_end(sentence: Sentence) -> bool:
     """Return True for "we finish on Friday", "done by five" and "the hall is ours until 6"."""
     hours = [each for each in list_dates([sentence]) if not each.has_day]
-    if any(
-        each.is_limit and not says(f"{words.REPLY}|{words.MOVED}", each.clause) for each in hours
-    ):
+    if any(each.is_limit and not says(words.REPLY, each.clause) for each in hours):
         return True
     for clause in split_clauses(sentence.rest):
         has_time = names_time(clause) or says(rf"\b(?:{_SPELLED_NUMBER}|{words.UNTIL})\b", clause)

@@ -96,6 +96,12 @@ async def test_an_hour_alone_after_a_doubt_is_on_the_meetings_day(cluster: World
     assert "16 марта, 12:00" in await save_move(cluster)
 
 
+async def test_a_move_to_a_morning_asks_the_hour_of_that_day(cluster: World):
+    await move(cluster, "на 23 марта утром")
+    await cluster.says(ORGANISER, "в 9:00")
+    assert "23 марта, 09:00" in await save_move(cluster)
+
+
 async def test_a_corrected_day_keeps_the_hour_of_her_first_message(cluster: World):
     await start(cluster, "на 23 марта в 12:00", MOVE, "Совет")
     await start(cluster, "ой, 24 марта", "Начало")

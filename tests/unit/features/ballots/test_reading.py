@@ -80,6 +80,7 @@ def test_a_motion_keeps_its_own_date(text: str, motion: object, deadline: object
         ("продлить с 10.03 до 17.03", "17.03.2027"),
         ("extend from 10 to 17 March", "17.03.2027"),
         ("продлеваем на неделю, потому что 12 марта праздник", "17.03.2027 18:00"),
+        ("Extend by two days because 8 March is a holiday", "12.03.2027 18:00"),
         ("с 10 по 17 марта директор в отпуске", ASKED),
     ],
 )
