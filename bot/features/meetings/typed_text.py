@@ -97,12 +97,13 @@ def point_to_meetings(request: Request, inbox_item_id: int) -> Screen:
         if not (seats and takes_rsvps(meeting, request.now)):
             continue
         day = local_day(request, meeting.starts_at)
-        for answer in [RSVP_LABELS[seat.rsvp] for seat in seats if seat.rsvp][:1]:
+        answers = [RSVP_LABELS[seat.rsvp] for seat in seats if seat.rsvp]
+        if len(buttons) >= _MAX_MEETINGS and (notes or not answers):
+            continue  # a later meeting is shown only if it is the first that she has answered
+        for answer in answers[:1]:
             notes.append(Text.of("typed-keeps-rsvp", title=meeting.title, day=day, answer=answer))
         label = Text.of("typed-answer-for-day", day=day)
         buttons.append(Button(label, SendAndChangeAnswer(meeting.id, inbox_item_id)))
-        if len(buttons) == _MAX_MEETINGS:
-            break
     if not notes:
         return screen()
     if len(buttons) == 1:
