@@ -47,6 +47,7 @@ from bot.framework.app_context import AppContext
 from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.address import EMAIL, TELEGRAM, Address
+from bot.lib.threads import wait_for_first
 from bot.runtime.delivery.outbox import OutboxWorker
 from bot.runtime.delivery.rate_limit import EMAILS_PER_SECOND, RateLimiter
 from bot.runtime.delivery.retry import OutageTracker
@@ -111,11 +112,17 @@ class App:
     """The workers that `serve` has started."""
 
     async def serve(
-        self, stop: asyncio.Event, *, use_polling: bool, extra_workers: Iterable[Worker] = ()
+        self,
+        stop: asyncio.Event,
+        *,
+        use_polling: bool,
+        connected: asyncio.Event | None = None,
+        extra_workers: Iterable[Worker] = (),
     ) -> None:
         """Run all workers until `stop` is set, then let them finish their current work.
 
         `use_polling` is False when Telegram updates arrive by webhook or Telegram is not used.
+        Polling waits for `connected`, if given: Telegram refuses it until an old webhook is gone.
         """
         workers: list[Worker] = []
         if TELEGRAM in self.context.channels:
@@ -128,12 +135,17 @@ class App:
         workers += [self.file_fetcher, self.minutes_writer, self.verifier, *extra_workers]
         self.workers[:] = workers
         if use_polling:
-            receiving = self.update_receiver.poll(self.telegram_sender, stop)
+            receiving = self._poll(stop, connected)
         else:
             receiving = self.update_receiver.wait_for_stop(stop)
         runs = [worker.run(stop, give_way=self.update_receiver.give_way) for worker in workers]
         await asyncio.gather(self._wake_workers(stop), *runs, receiving)
         await self.cleanup.record_sent_replies()
+
+    async def _poll(self, stop: asyncio.Event, connected: asyncio.Event | None) -> None:
+        if connected:
+            await wait_for_first(connected.wait(), stop.wait())
+        await self.update_receiver.poll(self.telegram_sender, stop)
 
     async def _wake_workers(self, stop: asyncio.Event) -> None:
         """Wake each worker when it is due, and all of them when `stop` is set."""

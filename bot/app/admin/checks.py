@@ -25,7 +25,7 @@ from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.client import create_configured_client
 from bot.channels.telegram.local_links import is_local_url
 from bot.channels.telegram.sender import TelegramSender
-from bot.channels.telegram.startup import find_webhook_fault
+from bot.channels.telegram.startup import NO_WEBHOOK_FAULT, find_webhook_fault
 from bot.config import data_dir
 from bot.config.cluster_marker import is_marker_kept
 from bot.config.draft import ENV_FILE
@@ -103,8 +103,8 @@ def check_cluster(settings: Settings) -> list[Problem]:
         problems += select_unchecked_engine(settings).read(
             lambda store: find_current_problems(Context(now, store, app))
         )
-    except NoDatabaseError:
-        return problems
+    except NoDatabaseError:  # the first start also sets the webhook
+        return [problem for problem in problems if problem != _telegram_problem(NO_WEBHOOK_FAULT)]
     except FatalError as error:
         return [*problems, database_problem(str(error))]
     if settings.has_channel:  # otherwise the bot cannot run to make any
@@ -220,15 +220,18 @@ async def probe_telegram(settings: Settings, identity: BotIdentity) -> list[Prob
         identity.link = f"https://t.me/{me.username}"
         if settings.webhook_url:
             webhook = await sender.call_api(lambda client: client.get_webhook_info())
-            if webhook.url:
-                fault = find_webhook_fault(webhook, settings.webhook_url)
+            fault = find_webhook_fault(webhook, settings.webhook_url)
     except DeliveryError as error:
         fault = _describe_failure(error)
     finally:
         await sender.close()
     if not fault:
         return []
-    return [Problem(Text.of("problem-telegram-down", detail=fault))]
+    return [_telegram_problem(fault)]
+
+
+def _telegram_problem(detail: str) -> Problem:
+    return Problem(Text.of("problem-telegram-down", detail=detail))
 
 
 async def probe_email(settings: Settings) -> list[Problem]:

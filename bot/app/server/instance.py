@@ -57,6 +57,7 @@ class Instance:
         """The event that ends `serve`. Also set if the token is refused and there is no website."""
         self.is_online = TELEGRAM not in app.context.channels
         """False until Telegram, if it is used, has accepted the token."""
+        self._connected = asyncio.Event()
         self._requests: set[asyncio.Future[None]] = set()
         if app.settings.webhook_url:
             path = app.settings.webhook_path
@@ -95,7 +96,9 @@ class Instance:
                 channel_tasks.append(asyncio.create_task(report))
         use_polling = has_telegram and not settings.webhook_url
         try:
-            await app.serve(self.stop, use_polling=use_polling, extra_workers=workers)
+            await app.serve(
+                self.stop, use_polling=use_polling, connected=self._connected, extra_workers=workers
+            )
         finally:
             for task in channel_tasks:
                 task.cancel()  # a hanging call must not delay shutdown
@@ -135,6 +138,7 @@ class Instance:
             await self.app.telegram_startup.connect_with_retries(self.stop)
             if not self.stop.is_set():
                 self.is_online = True
+                self._connected.set()
                 link = self.app.context.identity.link
                 _print_line(f"The bot is online: {link}")
                 if self._first_code:  # only now is the bot's name known

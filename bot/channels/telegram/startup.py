@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from textwrap import shorten
 
@@ -39,6 +39,14 @@ UNAUTHORISED_HINT = (
 CONNECT_FAILED_WARNING = (
     "cannot connect to Telegram, and will keep trying: check BOT_TOKEN and the network; "
     "if Telegram is blocked here, set PROXY_URL"
+)
+WEBHOOK_FAILED_WARNING = "cannot tell Telegram where to send updates, and will keep trying"
+WEBHOOK_ADVICE = (
+    "WEBHOOK_URL must be an https address whose DNS record gives this server's public IP address"
+)
+NO_WEBHOOK_FAULT = (
+    "no webhook is set, so no updates arrive; start or restart the bot, and if Telegram refuses "
+    f"the webhook, the log says why: {WEBHOOK_ADVICE}"
 )
 PROFILE_FAILED_WARNING = "Telegram start-up call failed"
 
@@ -93,6 +101,12 @@ class TelegramStartup:
         """
         await _retry_until_done(
             self._connect, stop, CONNECT_FAILED_WARNING, interval_seconds=CONNECT_RETRY_SECONDS
+        )
+        await _retry_until_done(
+            self._configure_webhook,
+            stop,
+            WEBHOOK_FAILED_WARNING,
+            interval_seconds=CONNECT_RETRY_SECONDS,
         )
 
     async def publish_profile_with_retries(self, stop: asyncio.Event) -> None:
@@ -149,25 +163,36 @@ class TelegramStartup:
         Raises FatalError for a rejected token and DeliveryError for other failures.
         """
         await self._connect()
+        await self._configure_webhook()
         await self._publish_profile()
 
     async def _connect(self) -> None:
         try:
             me = await self.sender.call_api(lambda client: client.get_me())
-            self.app_context.identity.username = me.username or ""
-            self.app_context.identity.link = f"https://t.me/{me.username}"
-            await self._configure_webhook()
         except DeliveryError as error:
             if error.failure.outcome is SendOutcome.UNAUTHORISED and not self.settings.public_url:
                 raise FatalError(UNAUTHORISED_HINT) from None
-            if self.settings.webhook_url:  # otherwise polling meets the same failure
-                self.update_receiver.record_failure(error.failure)
+            self.update_receiver.record_failure(error.failure)
             raise
+        self.app_context.identity.username = me.username or ""
+        self.app_context.identity.link = f"https://t.me/{me.username}"
 
     async def _configure_webhook(self) -> None:
-        if not self.settings.webhook_url:
-            await self.sender.call_api(lambda client: client.delete_webhook())
-            return
+        """Set the webhook, or delete it for polling. A failure is a problem of the cluster."""
+        try:
+            if self.settings.webhook_url:
+                await self._set_webhook()
+            else:
+                await self.sender.call_api(lambda client: client.delete_webhook())
+        except DeliveryError as error:
+            failure = error.failure
+            if failure.outcome is SendOutcome.REJECTED:
+                detail = f"Telegram refuses the webhook: {failure.detail}; {WEBHOOK_ADVICE}"
+                failure = replace(failure, detail=detail)
+            self.update_receiver.record_failure(failure)
+            raise
+
+    async def _set_webhook(self) -> None:
         await self.sender.call_api(
             lambda client: client.set_webhook(
                 self.settings.webhook_url,
@@ -253,6 +278,8 @@ async def keep_connections_warm(sender: TelegramSender, stop: asyncio.Event) -> 
 
 def find_webhook_fault(info: WebhookInfo, webhook_url: str) -> str:
     """Return why Telegram's updates do not arrive, with the remedy; "" if they do."""
+    if not info.url:
+        return NO_WEBHOOK_FAULT
     if info.url != webhook_url:
         return (
             "Telegram sends updates to an address that is not WEBHOOK_URL; restart the bot, "

@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
+from contextlib import suppress
+from ipaddress import ip_address
 from itertools import islice
 from urllib.parse import urlsplit
 
@@ -39,7 +42,7 @@ def set_webhook(call: ApiCall) -> bool:
     url = call.text("url")
     if not url:
         return delete_webhook(call)
-    _check_webhook_url(url)
+    _check_webhook_url(url, call.telegram.dns_records)
     secret = call.text("secret_token")
     if len(secret) > MAX_SECRET_CHARS:
         raise bad_request("Secret token is too long")
@@ -103,12 +106,22 @@ def _drop_pending_if_requested(call: ApiCall) -> None:
         call.telegram.data.updates = {}
 
 
-def _check_webhook_url(url: str) -> None:
-    """Require HTTPS and a port that Telegram supports, except on loopback."""
+def _check_webhook_url(url: str, dns_records: Mapping[str, str]) -> None:
+    """Require HTTPS, a port that Telegram supports and a public address.
+
+    Plain HTTP on loopback passes, so that a bot on this computer can get updates.
+    """
     parts = urlsplit(url)
-    if parts.hostname in LOOPBACK_HOSTS and parts.scheme in {"http", "https"}:
+    host = parts.hostname or ""
+    if host in LOOPBACK_HOSTS and parts.scheme == "http":
         return
     if parts.scheme != "https":
         raise bad_request("Bad webhook: An HTTPS URL must be provided for webhook")
     if parts.port not in WEBHOOK_PORTS:
         raise bad_request("Bad webhook: Webhook can be set up only on ports 80, 88, 443 or 8443")
+    address = dns_records.get(host, host)
+    if not address:
+        raise bad_request("Bad webhook: Failed to resolve host: Name or service not known")
+    with suppress(ValueError):  # any other name has a public address
+        if not ip_address(address).is_global:
+            raise bad_request(f"Bad webhook: IP address {address} is reserved")

@@ -62,6 +62,10 @@ class TelegramState:
         """The time that deliberate presses would have taken, for the bot's `press_clock`."""
         self.poll_count = 0
         """How many getUpdates calls have begun. A waiting one ends when this grows."""
+        self.dns_records = {"localhost": "127.0.0.1"}
+        """The IP addresses of webhooks' hosts; "" for a name that has no record."""
+        self.serves_files = True
+        """False imitates a self-hosted server, which answers getFile but has no `/file/`."""
 
     def clear(self) -> None:
         """Delete users, chats and files, but not id counters or the bot's global settings."""
@@ -214,7 +218,7 @@ class TelegramState:
         """
         self.check_token(token)
         for stored in self.data.files.values():
-            if stored.path == path:
+            if self.serves_files and stored.path == path:
                 return stored
         raise BotApiError(404, "Not Found")
 

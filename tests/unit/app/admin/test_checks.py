@@ -136,3 +136,21 @@ async def test_check_reports_a_webhook_that_telegram_cannot_deliver_to(tmp_path:
         assert (telegram.data.webhook.url, len(telegram.data.updates)) == (webhook_url, 1)
         telegram.data.updates.clear()  # Telegram keeps its last error after a delivery
         assert await run_in_thread(check_cluster, settings) == []
+
+
+async def test_check_reports_a_missing_webhook_once_the_bot_has_been_started(
+    tmp_path: Path, settings: Settings
+) -> None:
+    telegram = FakeTelegram(now=Clock(), token=TOKEN)
+    async with serve_asgi(create_bot_api_app(telegram)) as api_url:
+        with_webhook = {
+            "bot_token": SecretStr(TOKEN),
+            "telegram_api_url": api_url,
+            "webhook_url": "https://cluster.example/hook",
+        }
+        never_started = make_settings(tmp_path / "new", **with_webhook)
+        assert await run_in_thread(check_cluster, never_started) == []
+        started = settings.model_copy(update=with_webhook)
+        problem = by_code(await run_in_thread(check_cluster, started))["telegram-down"]
+    assert "no updates arrive" in problem
+    assert "DNS record" in problem

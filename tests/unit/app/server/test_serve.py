@@ -15,6 +15,7 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import DatabaseUnavailableError
 from storage.store import Store
+from tests.support.bot_process import wait_until
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import START_TIME, World, make_settings
 
@@ -47,6 +48,17 @@ async def test_connections_are_warmed_before_the_start_up_calls_end(
     monkeypatch.setattr("bot.app.server.instance.keep_connections_warm", warm)
     async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
         await Instance(world.app, []).serve()
+
+
+async def test_going_back_from_a_webhook_to_polling_meets_no_refusal(world: World) -> None:
+    world.telegram.call("setWebhook", {"url": "https://cluster.example/hook"})
+    world.telegram.line.round_trip_seconds = 0.02
+    instance = Instance(world.app, [])
+    serving = asyncio.create_task(instance.serve())
+    await wait_until(lambda: not world.app.update_receiver.readiness_problems())
+    instance.stop.set()
+    await serving
+    assert [call.description for call in world.telegram.log if call.description] == []
 
 
 async def test_a_refused_token_ends_the_process(

@@ -7,12 +7,15 @@ from dataclasses import replace
 
 import pytest
 from pydantic import SecretStr
+from structlog.testing import capture_logs
 from telegram import BotCommandScopeAllPrivateChats
 
+from bot.app.server.health import list_problems
 from bot.channels.telegram.startup import TelegramStartup
 from bot.config.errors import FatalError
 from bot.sandbox.telegram.faults import Fault
 from tests.support.bot_process import wait_until
+from tests.support.problems import by_code
 from tests.support.world import World
 
 
@@ -134,3 +137,49 @@ async def test_owners_description_is_shown_to_everybody_until_they_remove_it(
     texts[f"{name}|"] = ""
     await world.app.telegram_startup.run_once()
     assert all("Юг" in text for text in texts.values())
+
+
+@pytest.mark.parametrize(
+    ("url", "address", "reason"),
+    [
+        ("https://cluster.example/hook", "", "failed to resolve host"),
+        ("https://cluster.example/hook", "192.168.1.5", "192.168.1.5 is reserved"),
+        ("https://cluster.example:8080/hook", "8.8.8.8", "only on ports"),
+    ],
+)
+async def test_refused_webhook_is_a_problem_with_its_own_advice(
+    world: World, monkeypatch: pytest.MonkeyPatch, url: str, address: str, reason: str
+) -> None:
+    webhook = {"webhook_url": url, "webhook_secret": SecretStr("s" * 16)}
+    settings = world.settings.model_copy(update=webhook)
+    startup = replace(world.app.telegram_startup, settings=settings)
+    world.telegram.dns_records["cluster.example"] = address
+
+    async def stop_instead_of_waiting(stop: asyncio.Event, _seconds: float) -> None:
+        stop.set()
+
+    monkeypatch.setattr("bot.channels.telegram.startup.wait_for_event", stop_instead_of_waiting)
+    with capture_logs() as logged:
+        await startup.connect_with_retries(asyncio.Event())
+    for text in (str(logged), by_code(list_problems(world.app))["telegram-down"]):
+        assert reason in text
+        assert "WEBHOOK_URL must be" in text
+    assert "BOT_TOKEN" not in str(logged)
+    assert "PROXY_URL" not in str(logged)
+
+
+async def test_webhook_is_set_as_soon_as_its_name_resolves(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    webhook = {"webhook_url": "https://cluster.example/hook", "webhook_secret": SecretStr("s" * 16)}
+    settings = world.settings.model_copy(update=webhook)
+    startup = replace(world.app.telegram_startup, settings=settings)
+    world.telegram.dns_records["cluster.example"] = ""
+
+    async def add_record(_stop: asyncio.Event, _seconds: float) -> None:
+        world.telegram.dns_records["cluster.example"] = "8.8.8.8"
+
+    monkeypatch.setattr("bot.channels.telegram.startup.wait_for_event", add_record)
+    await startup.connect_with_retries(asyncio.Event())
+    assert world.telegram.data.webhook.url == settings.webhook_url
+    assert list_problems(world.app) == []
