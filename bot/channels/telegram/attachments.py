@@ -6,6 +6,7 @@ the Bot API's server, so they are always wrapped in the library's objects, which
 
 from __future__ import annotations
 
+import re
 import unicodedata
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
@@ -33,11 +34,21 @@ from bot.lib.archives import split_extension
 MAX_STEM_CHARS = 64
 KEPT_END_CHARS = 24
 """The end of a long name is kept, since a date or an edition there tells it from similar ones."""
-_ASCII_SIGNS = str.maketrans(
-    "№\N{EM DASH}\N{EN DASH}\N{NON-BREAKING HYPHEN}/",
-    "N----",
-    "«»„“”\"'\N{RIGHT SINGLE QUOTATION MARK}",
+_KEPT_SIGNS = str.maketrans(
+    {
+        **dict.fromkeys("«»„“”\"'`\N{LEFT SINGLE QUOTATION MARK}\N{RIGHT SINGLE QUOTATION MARK}"),
+        **dict.fromkeys(
+            "\N{EM DASH}\N{EN DASH}\N{HYPHEN}\N{MINUS SIGN}\N{FRACTION SLASH}/\\|", "-"
+        ),
+        **dict.fromkeys("*\N{MULTIPLICATION SIGN}", "x"),
+        "&": "+",
+        ":": ".",
+        "₽": "RUB",
+        "€": "EUR",
+        "£": "GBP",
+    }
 )
+"""Replaces the signs that Telegram would lose with some that it keeps, and drops quotes."""
 _ID_WRAPPERS: dict[str, Callable[..., object]] = {
     "document": Document,
     "photo": partial(PhotoSize, width=0, height=0),
@@ -109,11 +120,13 @@ def _to_input(file: Attachment, *, is_in_album: bool) -> object:
 def fit_file_name(name: str) -> str:
     """Return a name that stays readable in Telegram: "Plan № 1 — «A».pdf" is "Plan N 1 - A.pdf".
 
-    Telegram turns quotes and signs outside ASCII into spaces, and cuts off the end of a long stem.
-    Source: TDLib, `clean_filename`.
+    Telegram turns quotes, "&" and signs outside ASCII into spaces, drops all before a slash, and
+    cuts off the end of a long stem. Source: TDLib, `clean_filename`.
     """
-    plain = unicodedata.normalize("NFKC", name.translate(_ASCII_SIGNS))
+    plain = unicodedata.normalize("NFKC", name.replace("№", "N")).translate(_KEPT_SIGNS)
     stem, extension = split_extension(plain)
+    if not re.search(r"\w", stem):  # "📎.pdf" would arrive as "pdf", which no program opens
+        return f"file{extension}"
     if len(stem) <= MAX_STEM_CHARS:
         return plain
     end = f"...{stem[-KEPT_END_CHARS:]}"

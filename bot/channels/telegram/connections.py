@@ -31,7 +31,8 @@ connections that died with it have expired by then, and the next attempt gets a 
 """
 _SOCKS_SCHEMES = ("socks5", "socks5h")
 _SOCKS_ERRORS = (aiohttp_socks.ProxyError, aiohttp_socks.ProxyConnectionError)
-_UNSAFE_IN_FILE_NAME = re.compile(r'["\x00-\x1f\x7f]')
+_UNSAFE_IN_FILE_NAME = re.compile(r'["%\x00-\x1f\x7f]')
+"""Includes the percent sign, because the Bot API server percent-decodes the name of an upload."""
 
 
 class _ConnectionFailedError(Exception):

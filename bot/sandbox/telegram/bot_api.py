@@ -6,6 +6,7 @@ import asyncio
 import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from urllib.parse import unquote
 
 from starlette.applications import Starlette
 from starlette.datastructures import UploadFile
@@ -125,9 +126,19 @@ async def _parse_form_body(request: Request) -> tuple[dict[str, object], dict[st
             for name, part in form.multi_items():
                 if isinstance(part, UploadFile):
                     mime = part.content_type or "application/octet-stream"
-                    files[name] = Upload(part.filename or "file", await part.read(), mime)
+                    files[name] = Upload(
+                        _decode_name(part.filename or "file"), await part.read(), mime
+                    )
                 else:
                     values[name] = part
     except HTTPException:
         raise bad_request("Failed to parse multipart/form-data") from None
     return values, files
+
+
+def _decode_name(name: str) -> str:
+    """Percent-decode the name of an upload; one that is then not UTF-8 becomes "file"."""
+    try:
+        return unquote(name, errors="strict")
+    except UnicodeDecodeError:
+        return "file"

@@ -33,9 +33,9 @@ def sanitise_and_trim(text: str) -> str:
 
 def clean_file_name(name: str) -> str:
     """Return the name that Telegram gives a bot's upload: few signs, and a short stem."""
-    path = PurePosixPath(name)
+    path = PurePosixPath(name.replace("\\", "/"))
     stem = _NOT_IN_FILE_NAMES.sub(" ", path.stem).lstrip(". ")
-    return stem[:MAX_FILE_STEM_CHARS].rstrip(". ") + path.suffix
+    return (stem[:MAX_FILE_STEM_CHARS].rstrip(". ") + path.suffix).lstrip(".")
 
 
 def ascii_lower(text: str) -> str:
