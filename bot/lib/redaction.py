@@ -22,7 +22,10 @@ _SIGNED = re.compile(r"(\.key|\d-\d{9,11}-)[0-9a-f]{16,}", re.IGNORECASE)
 _WORD_START = r"(?:(?<![\w\\-])|(?<=\\n))"  # in JSON, a line break is written as \n
 _RANDOM = re.compile(rf"{_WORD_START}(?:[\w-]{{43}}|[\w-]{{32}}|[\w-]{{22}})(?![\w-])", re.ASCII)
 """Matches what `secrets.token_urlsafe` makes of 32, 24 and 16 bytes, and names of those lengths."""
-_CLASS_NAME = re.compile(r"_?(?:[A-Z][a-z]{2,})+")
+_CAMEL_CASE = re.compile(r"_?[A-Za-z][a-z]{2,}(?:[A-Z][a-z]{2,})*")
+"""Matches the name of a class or of a Bot API method, such as "editMessageReplyMarkup"."""
+_ERROR_CODE = re.compile(r"[A-Z][a-z]+\d*(?:_(?:[a-z]+\d*|\d+))+")
+"""Matches Telegram's reason for a refusal as the library spells it: "User_banned_in_channel"."""
 _SIGN_IN_CODE = re.compile(rf'{_WORD_START}(?<!id=)(?<!": )(?<![./])\d{{8}}(?![\w-]|\.\w)')
 """Matches eight digits, unless they are an id, a number in JSON or a part of a file's name."""
 
@@ -41,6 +44,7 @@ def redact_tokens(text: str) -> str:
 
 def _redact_unless_name(match: re.Match[str]) -> str:
     word = match[0]
-    if word in {word.lower(), word.upper()} or _CLASS_NAME.fullmatch(word):
+    is_in_one_case = word in {word.lower(), word.upper()}
+    if is_in_one_case or _CAMEL_CASE.fullmatch(word) or _ERROR_CODE.fullmatch(word):
         return word
     return REDACTED

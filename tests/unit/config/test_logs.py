@@ -146,6 +146,7 @@ def test_json_format_writes_one_object_per_line(read_log):
         ("/start@our_bot {}", "abcdefghijklmnopqrstuv"),
         ("no such code: 1-2-1772420400-{}", "0123456789abcdef01234567"),
         ("KeyError('{}')", "Zk3_vQx9TbLm0-aWcRe7Yg"),
+        ("KeyError('{}')", "Zk3_vqx9tblm0_awcre7yg"),
         ("session\n{}", "Zk3_vQx9TbLm0-aWcRe7YgZk3_vQx9TbLm0-aWcRe7Y"),
         ("550 rejected: One-time code: {}", "48151623"),
         ("cannot use '{}'.", "04815162"),
@@ -162,7 +163,16 @@ def test_tokens_and_codes_are_hidden_wherever_they_are_logged(read_log, text, se
 
 @pytest.mark.parametrize(
     "text",
-    ["TranslationFailedError", "_show_or_apologise_now", "veche-20260302-0300.zip", "3a9f01"],
+    [
+        "TranslationFailedError",
+        "_show_or_apologise_now",
+        "veche-20260302-0300.zip",
+        "3a9f01",
+        "editMessageReplyMarkup",
+        "User_banned_in_channel",
+        "Flood_premium_wait_120",
+        "Business_connection_not_possible",
+    ],
 )
 def test_names_and_ids_are_not_taken_for_tokens(read_log, text):
     structlog.get_logger("veche").warning(text, update_id=12345678)
