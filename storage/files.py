@@ -117,6 +117,14 @@ class FileRepository(Repository):
         """Return when the next download attempt is due, or None if no file is waiting."""
         return from_optional_micros(self._sql.value("find_next_download_time"))
 
+    def count_late_downloads(self, *, before: datetime) -> tuple[int, datetime | None]:
+        """Return how many files have waited since `before`, and when the first of them came.
+
+        A file that Telegram itself refuses does not count: it is given up, and its sender is told.
+        """
+        row = self._sql.one("count_late_downloads", before=before)
+        return row["total"], from_optional_micros(row["first_at"])
+
     def postpone_download(self, file: FileRecord, until: datetime, *, refusals: int) -> None:
         """Set the time of the next download attempt."""
         self._sql.change("postpone_file_download", id=file.id, until=until, refusals=refusals)

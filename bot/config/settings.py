@@ -88,8 +88,8 @@ class Settings(BaseSettings):
     telegram_api_url: validators.ApiUrl = Field(
         "https://api.telegram.org", description="an address that starts with https:// or http://"
     )
-    """The address of the Bot API.
-    Адрес Bot API."""
+    """The address of the Bot API. Your own server must serve /file/; --local is not supported.
+    Адрес Bot API. Собственный сервер должен отдавать /file/; режим --local не поддерживается."""
     proxy_url: validators.ProxyUrl = Field(
         SecretStr(""),
         description="http://, https://, socks5:// or socks5h:// with host and port, or nothing",

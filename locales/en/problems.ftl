@@ -31,6 +31,7 @@ problem-email-down = Email cannot be sent ({ $detail }). Check the host, port, u
 problem-mailbox-down = Replies and bounces cannot be read ({ $detail }). Check the host, user and password in MAILBOX_URL, and the server’s certificate.
 problem-messages-late = Messages have been waiting for over { $minutes } minutes. Check that the bot is running and can reach Telegram and the mail server.
 problem-messages-failed = Messages were given up in the last 24 hours ({ $count }) although their addresses work. Search the log for “delivery” and send those lines to the developers.
+problem-downloads-late = Files that people sent in Telegram are not being downloaded ({ $count }). Check that the bot is running, and search the log for “file download failed”. A self-hosted server at TELEGRAM_API_URL needs a web server in front of it for /file/, and its --local mode is not supported.
 problem-jobs-late = Scheduled jobs, such as closing a ballot, are late. Start the bot; if it is running, save the log and restart it.
 problem-jobs-failed = Scheduled jobs were given up after three failures ({ $count }). Search the log for “job failed” and remove the cause, or send those lines to the developers. An organiser can then run them again under “System status”.
 problem-closing-failed = The jobs that close ballots or polls are failing ({ $count }), and are retried until they succeed. Search the log for “job failed” and remove the cause, or send those lines to the developers.
@@ -74,6 +75,7 @@ status-effect = { $code ->
     [mailbox-down] Replies by email are not arriving
     [messages-late] Messages are delayed
     [messages-failed] Some messages could not be sent
+    [downloads-late] Files sent in Telegram are not being saved
     [jobs-late] Reminders and the closing of ballots are delayed
     [jobs-failed] A scheduled action failed
     [closing-failed] A ballot or poll could not be closed
@@ -89,6 +91,7 @@ status-advice = { $code ->
     [email-down] The emails will be sent later. Until then nobody can sign in with an emailed code.
     [mailbox-down] They wait in the mailbox and will come to the inbox later.
     [messages-failed] The card of each notice shows who did not get it.
+    [downloads-late] They wait in Telegram and will be saved later. Until then they cannot be opened on the website.
     [jobs-failed] The status page says which, and lets you run it again.
     [closing-failed] We keep trying until it works. No vote is accepted after the deadline.
     [ballot-altered] Its result cannot become final. The status page has its number.

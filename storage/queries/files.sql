@@ -28,6 +28,10 @@ WHERE state = 'pending' AND not_before <= :now ORDER BY not_before, id LIMIT :li
 -- Return when the next download attempt is due, or NULL if no file is waiting.
 SELECT min(not_before) FROM files WHERE state = 'pending';
 
+-- name: count_late_downloads^
+-- Count the files that have waited for their download since :before, although Telegram has not refused them.
+SELECT count(*) AS total, min(at) AS first_at FROM files WHERE state = 'pending' AND refusals = 0 AND at <= :before;
+
 -- name: postpone_file_download!
 -- Set the time of the next download attempt.
 UPDATE files SET not_before = :until, refusals = :refusals WHERE id = :id AND state = 'pending';

@@ -202,8 +202,10 @@ FROM outbox WHERE state IN ('ready', 'sending') AND priority <> 2;
 
 -- name: count_given_up_messages^
 -- Count the messages that recently failed for good although their recipients are reachable.
+-- A refused deletion is expected after 48 hours, and the record's history lists who still has the message.
 SELECT count(*) AS total, min(finished_at) AS first_at FROM outbox
-WHERE (state = 'quarantined' OR reason = 'payload') AND finished_at > :since;
+WHERE (state = 'quarantined' OR reason = 'payload') AND finished_at > :since
+    AND (state = 'quarantined' OR is_deletion = 0);
 
 -- name: erase_old_delivery_bodies!
 -- Erase the bodies of old messages, keeping their rows.

@@ -58,6 +58,7 @@ _CAUSES = {
     "jobs-late": _STORAGE_CODES,
     "worker-failing": (*_STORAGE_CODES, *_BACKUP_CODES),
     "messages-late": (*_STORAGE_CODES, "telegram-down", "email-down"),
+    "downloads-late": (*_STORAGE_CODES, "telegram-down"),
     "mailbox-down": ("email-down",),
     "operator-missing": ("no-organiser",),
 }

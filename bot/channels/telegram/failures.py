@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from datetime import timedelta
 
 from telegram.error import (
@@ -16,6 +17,7 @@ from telegram.error import (
     TelegramError,
 )
 
+from bot.channels.telegram.fallbacks import is_hopeless
 from bot.lib.redaction import redact_tokens
 from bot.runtime.delivery.channel import SendFailure, SendOutcome
 from bot.runtime.delivery.retry import MAX_RETRY_AFTER_SECONDS, MIN_RETRY_AFTER_SECONDS
@@ -67,8 +69,8 @@ def classify_error(error: BaseException) -> SendFailure:
         )
     if isinstance(error, ChatMigrated):
         return SendFailure(SendOutcome.NOT_SENT, new_chat_id=error.new_chat_id, detail=detail)
-    outcome = _outcome_for(error)
-    return SendFailure(outcome, detail=detail, reason=_failure_reason(outcome, detail.lower()))
+    failure = SendFailure(_outcome_for(error), detail=detail)
+    return replace(failure, reason=_failure_reason(failure))
 
 
 def is_text_caption_mismatch(failure: SendFailure) -> bool:
@@ -105,8 +107,12 @@ def _outcome_for(error: BaseException) -> SendOutcome:
     return SendOutcome.MAYBE_SENT
 
 
-def _failure_reason(outcome: SendOutcome, detail: str) -> str:
+def _failure_reason(failure: SendFailure) -> str:
     """Return the reason shown in delivery reports or to the operator; "" if there is none."""
+    outcome = failure.outcome
+    detail = failure.detail.lower()
+    if outcome is SendOutcome.REJECTED and is_hopeless(failure):
+        return "not allowed"
     if outcome is SendOutcome.UNAUTHORISED:
         return "Telegram refuses the bot token"
     if outcome is not SendOutcome.RECIPIENT_GONE:

@@ -25,6 +25,7 @@ _DATE_TAG = re.compile(r"</?tg-time[^<>]*>")
 _MENU_COMMAND = "/menu"
 _HOPELESS = re.compile(
     "topic_|thread not found|rights|message_id_invalid|to edit|can't be edited|chat_write"
+    "|banned|restricted|channel_private|admin_required|chat_send_plain"
 )
 """Matches a refusal of the chat or of the edited message, where no other content would pass."""
 _FILES_FORBIDDEN = re.compile(

@@ -24,6 +24,10 @@ CONNECT_TIMEOUT_SECONDS = 10.0
 READ_TIMEOUT_SECONDS = 30.0
 UPLOAD_TIMEOUT_SECONDS = 120.0
 """The wait for the answer to an upload, megabytes of which may still be in buffers on the way."""
+FILES_NOT_SERVED = (
+    "the Bot API server does not serve files (HTTP 404); a self-hosted one needs a web server "
+    "in front of it for /file/, and its --local mode is not supported"
+)
 _EDIT_METHODS = ("/editMessageText", "/editMessageCaption", "/editMessageReplyMarkup")
 _EDIT_DONE = b'{"ok": true, "result": true}'
 """Takes the place of an edited message, which nobody reads and the library is slow to parse."""
@@ -74,7 +78,7 @@ class BotApiRequest(BaseRequest):
         )
         status, body = await self._pool.fetch(method, url, request_data, timeouts)
         if not HTTPStatus.OK <= status < HTTPStatus.MULTIPLE_CHOICES:
-            _check_refusal(status, body)
+            check_refusal(method, status, body)
         elif url.endswith(_EDIT_METHODS) and _load_response(body).get("result"):
             return status, _EDIT_DONE
         return status, body
@@ -140,12 +144,15 @@ def _choose_timeout(requested: object, default: float) -> float:
     return default
 
 
-def _check_refusal(status: int, body: bytes) -> None:
+def check_refusal(http_method: str, status: int, body: bytes) -> None:
     """Raise unless the library may choose its exception by this status.
 
     Telegram's own refusal is JSON with "ok": false, the status as "error_code", and a
     "description". Source: Bot API, "Making requests".
     """
+    is_download = http_method == "GET"  # every call of a method is a POST
+    if is_download and status == HTTPStatus.NOT_FOUND:
+        raise NotSentError(FILES_NOT_SERVED)
     try:
         response = json.loads(body)
     except (ValueError, RecursionError):

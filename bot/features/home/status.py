@@ -44,6 +44,7 @@ NOTICED_BY_MEMBERS = frozenset(
         "mailbox-down",
         "messages-late",
         "messages-failed",
+        "downloads-late",
         "jobs-late",
         "jobs-failed",
         "closing-failed",

@@ -40,7 +40,8 @@ def decide_retry(
         case SendOutcome.RECIPIENT_GONE:
             return replace(failed, reason=failure.reason)
         case SendOutcome.REJECTED:
-            return replace(failed, reason="payload")
+            # Without another reason, such as a closed topic, the fault is in what we sent.
+            return replace(failed, reason=failure.reason or "payload")
         case SendOutcome.MAYBE_SENT:
             return replace(retry, added_uncertain_attempts=1, added_failed_attempts=1)
     if failure.new_chat_id:

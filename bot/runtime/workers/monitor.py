@@ -9,6 +9,7 @@ from bot.framework.app_context import AppContext
 from bot.framework.problems import Problem
 from bot.framework.request import Context
 from bot.framework.screen import Text
+from bot.lib.address import TELEGRAM
 from bot.runtime.metrics import ClusterMetrics
 from bot.runtime.workers.base import SleepingWorker, earliest
 from storage.database import Database
@@ -21,6 +22,7 @@ MAX_MESSAGE_DELAY = timedelta(minutes=15)
 A broadcast to 3,000 email addresses takes ten minutes.
 """
 MAX_JOB_DELAY = timedelta(minutes=1)
+MAX_DOWNLOAD_DELAY = timedelta(minutes=5)
 FAILURE_REPORT_PERIOD = timedelta(hours=24)
 """How long a failed message is a problem. The texts in problems.ftl repeat this."""
 CALENDAR_LOOKAHEAD = timedelta(days=31)
@@ -28,7 +30,7 @@ CALENDAR_LOOKAHEAD = timedelta(days=31)
 
 
 def find_current_problems(context: Context) -> list[Problem]:
-    """Return late and failed messages and jobs, an outdated calendar, and `Feature.problems`.
+    """Return late or failed messages, jobs and downloads, an old calendar and `Feature.problems`.
 
     Uses only quick queries.
     """
@@ -49,6 +51,9 @@ def _find_problems(context: Context, outbox: OutboxBacklog) -> list[Problem]:
     count, first_at = store.outbox.count_given_up(since=now - FAILURE_REPORT_PERIOD)
     if count:
         problems.append(Problem(Text.of("problem-messages-failed", count=count), since=first_at))
+    count, first_at = store.files.count_late_downloads(before=now - MAX_DOWNLOAD_DELAY)
+    if count and TELEGRAM in context.app.channels:
+        problems.append(Problem(Text.of("problem-downloads-late", count=count), since=first_at))
     count, first_at = store.jobs.count_failed()
     if count:
         problems.append(Problem(Text.of("problem-jobs-failed", count=count), since=first_at))

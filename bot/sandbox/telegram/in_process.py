@@ -11,7 +11,7 @@ from telegram.error import NetworkError, TimedOut
 from telegram.request import BaseRequest, RequestData
 
 from bot.channels.telegram.failures import NotSentError
-from bot.channels.telegram.request import BotApiRequest, UpdatesRequest
+from bot.channels.telegram.request import BotApiRequest, UpdatesRequest, check_refusal
 from bot.sandbox.telegram.fake import FakeTelegram, error_response
 from bot.sandbox.telegram.models import ApiResponse, BotApiError, Json, Upload
 from bot.sandbox.telegram.polling import LongPolling
@@ -56,7 +56,7 @@ class InProcessRequest(BaseRequest):
     async def do_request(
         self,
         url: str,
-        method: str,  # noqa: ARG002 - GET and POST are the same to the Bot API
+        method: str,
         request_data: RequestData | None = None,
         read_timeout: object = BaseRequest.DEFAULT_NONE,
         *_: object,
@@ -71,7 +71,9 @@ class InProcessRequest(BaseRequest):
                 return 200, self._telegram.get_file(token, name).content
             self._telegram.check_token(token)
         except BotApiError as error:
-            return _encode_response(error_response(error))
+            status, body = _encode_response(error_response(error))
+            check_refusal(method, status, body)
+            return status, body
         if request_data is None:
             request_data = RequestData()
         values = request_data.json_parameters

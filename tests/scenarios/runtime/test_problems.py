@@ -25,8 +25,12 @@ from tests.support.bot_process import wait_until
 from tests.support.jobs import patch_job
 from tests.support.problems import by_code
 from tests.support.running_workers import RunningWorkers, queue_message
+from tests.support.steps.announcements import ANNA, set_up_audience
 from tests.support.steps.callbacks import press
+from tests.support.steps.groups import connect_group
+from tests.support.steps.meetings import call_meeting
 from tests.support.steps.people import register_organisers
+from tests.support.steps.records import announce, attach, delete, edit, file_names, wait
 from tests.support.world import World
 
 MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
@@ -127,6 +131,59 @@ async def test_rejected_message_is_listed_for_a_day_but_a_blocked_bot_is_not(
 
     await workers.advance(DAY)
     await assert_both_list(cluster)
+
+
+async def test_files_that_are_too_old_to_delete_are_no_problem(world: World) -> None:
+    await set_up_audience(world)
+    await announce(world, files=("1.pdf", "2.pdf"))
+    world.clock.tick(hours=49)
+    await delete(world)
+    assert file_names(world, ANNA) == ["1.pdf", "2.pdf"]
+    assert await checked_problems(world) == {}
+
+
+async def test_correction_of_a_message_that_its_reader_has_deleted_is_no_problem(
+    world: World,
+) -> None:
+    await set_up_audience(world)
+    await announce(world)
+    world.telegram.delete(ANNA, world.messages(ANNA)[-1]["message_id"])
+    await edit(world, text="Собрание переносится на субботу")
+    await wait(world)
+    assert any("MESSAGE_ID_INVALID" in call.description for call in world.telegram.log)
+    assert await checked_problems(world) == {}
+
+
+@pytest.mark.parametrize("reason", ["TOPIC_CLOSED", "USER_BANNED_IN_CHANNEL"])
+async def test_group_that_takes_no_posts_is_told_to_staff_and_not_to_the_operator(
+    world: World, reason: str
+) -> None:
+    await set_up_audience(world)
+    group_id = await connect_group(world)
+    world.telegram.faults.add(
+        Fault("400", chat_id=group_id, description=f"Bad Request: {reason}", times=9)
+    )
+    await call_meeting(world)
+    await wait(world)
+    assert world.find_messages(users.ORGANISER, "group-chat-failed", title=...)
+    assert await checked_problems(world) == {}
+
+
+async def test_server_that_serves_no_files_is_listed_until_they_arrive(cluster: World) -> None:
+    cluster.telegram.serves_files = False
+    await cluster.says(users.ORGANISER, "/announce", "Устав")
+    await attach(cluster, "Устав.pdf")
+    assert await checked_problems(cluster) == {}
+    cluster.clock.tick(minutes=5)
+    async with RunningWorkers(cluster):
+        assert "--local" in running_problems(cluster)["downloads-late"]
+        await assert_both_list(cluster, "downloads-late")
+
+    cluster.telegram.serves_files = True
+    cluster.clock.tick(minutes=5)
+    await cluster.app.file_fetcher.download_pending()
+    async with RunningWorkers(cluster):
+        assert running_problems(cluster) == {}
 
 
 async def test_job_that_keeps_failing_is_listed_until_it_is_run_again(

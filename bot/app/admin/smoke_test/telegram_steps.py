@@ -20,6 +20,7 @@ from bot.app.admin.smoke_test.operator_updates import OperatorUpdates
 from bot.app.registry import list_commands
 from bot.channels.telegram import failures
 from bot.channels.telegram.client import BotApiClient
+from bot.channels.telegram.request import FILES_NOT_SERVED
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.startup import (
     UNAUTHORISED_HINT,
@@ -193,6 +194,8 @@ class TelegramTest:
     def _explain(self, failure: SendFailure) -> str:
         if failure.outcome is SendOutcome.UNAUTHORISED:
             return UNAUTHORISED_HINT
+        if failure.detail == FILES_NOT_SERVED:
+            return FILES_NOT_SERVED
         if failure.retry_after:
             remedy = f"try again in {failure.retry_after:.0f} seconds"
         elif failure.outcome is SendOutcome.CONFLICT:
@@ -240,7 +243,7 @@ class TelegramTest:
         self._has_webhook = bool(info.url)
         if not info.url:
             if self._settings.webhook_url:
-                return "none yet; the bot sets it at its start"
+                return "none yet; the bot sets it at its start, so run veche check after that"
             return "none; long polling"
         if fault := find_webhook_fault(info, self._settings.webhook_url):
             raise StepFailedError(fault)

@@ -14,8 +14,9 @@ from bot.channels.telegram.client import MAX_POLL_CONNECTIONS, create_client
 from bot.channels.telegram.failures import NotSentError, classify_error
 from bot.channels.telegram.sender import TelegramSender
 from bot.framework.rendered import RenderedScreen
-from bot.runtime.delivery.channel import SendOutcome
+from bot.runtime.delivery.channel import DeliveryError, SendOutcome
 from tests.support.stub_http_server import (
+    HELLO,
     MESSAGE_FIELDS,
     TOKEN,
     RawResponse,
@@ -95,6 +96,29 @@ async def test_a_wrong_path_is_blamed_on_the_address_and_retried(
     failure = await expect_send_failure(sender)
     assert (failure.outcome, failure.reason) == (SendOutcome.NOT_SENT, "")
     assert "TELEGRAM_API_URL" in failure.detail
+
+
+@pytest.mark.parametrize(
+    "body", [{"ok": False, "error_code": 404, "description": "Not Found"}, "<html>404</html>"]
+)
+async def test_a_server_that_serves_no_files_is_not_called_a_wrong_address(
+    server: StubHttpServer, sender: TelegramSender, body: object
+) -> None:
+    file = {"file_id": "a", "file_unique_id": "b", "file_path": "/var/lib/api/documents/1.pdf"}
+    server.queue_response(200, {"ok": True, "result": file})
+    server.queue_response(404, body)
+    with pytest.raises(DeliveryError, match=r"not_sent: .* does not serve files .* --local"):
+        await sender.download_file("document:a")
+
+
+async def test_a_reason_as_long_as_a_token_still_chooses_the_fallback(
+    server: StubHttpServer, sender: TelegramSender
+) -> None:
+    server.queue_error(400, "Bad Request: MEDIA_CAPTION_TOO_LONG")
+    server.queue_success()
+    server.queue_success()
+    await sender.send_file(7, HELLO, name="plan.pdf", content=b"content")
+    assert server.calls[-1][1]["text"] == HELLO.html
 
 
 async def test_migrated_group_reports_its_new_id(
