@@ -44,6 +44,8 @@ def _edit(call: ApiCall, part: str = "", **changes: Any) -> Json:  # noqa: ANN40
     telegram = call.telegram
     changes["inline_keyboard"] = parse_markup(call)
     chat = call.get_readable_chat()
+    if chat.kind == "private":
+        call.get_writable_chat()  # fails if the user has blocked the bot
     stored = telegram.data.messages.get(call.integer("message_id"))
     if stored is not None and stored.chat_id == chat.id and stored.is_deleted_by_user:
         raise bad_request("MESSAGE_ID_INVALID")

@@ -157,7 +157,7 @@ def _resolve_file(call: ApiCall, kind: str, reference: str) -> StoredFile:
     if stored is None and "." in reference:
         raise bad_request("Wrong file identifier/HTTP URL specified")
     if stored is None:
-        raise bad_request("Wrong remote file identifier specified: can't unserialize it")
+        raise bad_request("Invalid remote file identifier")
     if stored.kind != kind:
         names = f"{stored.kind.capitalize()} as {kind.capitalize()}"
         raise bad_request(f"Can't use file of type {names}")

@@ -51,7 +51,7 @@ def test_album_creates_one_message_per_item(
         ([{"type": "photo"}] * 2, "Bad Request: can't parse InputMedia: media not found"),
         (
             [{"type": "photo", "media": "nobody"}] * 2,
-            "Bad Request: wrong remote file identifier specified: can't unserialize it",
+            "Bad Request: invalid remote file identifier",
         ),
     ],
 )

@@ -40,7 +40,7 @@ INVALID_FILES = [
         "sendDocument",
         {"document": "AgADnone"},
         None,
-        "Bad Request: wrong remote file identifier specified: can't unserialize it",
+        "Bad Request: invalid remote file identifier",
     ),
     (
         "sendPhoto",
