@@ -23,14 +23,15 @@ from bot.sandbox.telegram.faults import Fault
 from tests.support import engines, users
 from tests.support.bot_process import wait_until
 from tests.support.jobs import patch_job
+from tests.support.labels import ru
 from tests.support.problems import by_code
 from tests.support.running_workers import RunningWorkers, queue_message
 from tests.support.steps.announcements import ANNA, set_up_audience
 from tests.support.steps.callbacks import press
-from tests.support.steps.groups import connect_group
+from tests.support.steps.groups import connect_group, list_messages
 from tests.support.steps.meetings import call_meeting
 from tests.support.steps.people import register_organisers
-from tests.support.steps.records import announce, attach, delete, edit, file_names, wait
+from tests.support.steps.records import announce, attach, delete, file_names, wait
 from tests.support.world import World
 
 MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
@@ -142,15 +143,18 @@ async def test_files_that_are_too_old_to_delete_are_no_problem(world: World) -> 
     assert await checked_problems(world) == {}
 
 
-async def test_correction_of_a_message_that_its_reader_has_deleted_is_no_problem(
+async def test_edit_of_a_post_that_was_deleted_in_its_group_is_no_problem(
     world: World,
 ) -> None:
     await set_up_audience(world)
-    await announce(world)
-    world.telegram.delete(ANNA, world.messages(ANNA)[-1]["message_id"])
-    await edit(world, text="Собрание переносится на субботу")
+    group_id = await connect_group(world)
+    await call_meeting(world)
     await wait(world)
-    assert any("MESSAGE_ID_INVALID" in call.description for call in world.telegram.log)
+    post = list_messages(world, group_id)[-1]
+    world.telegram.data.messages[post["message_id"]].deleted = True
+    await world.presses(ANNA, ru("rsvp-coming"))
+    await wait(world, minutes=1)
+    assert any("to edit not found" in call.description for call in world.telegram.log)
     assert await checked_problems(world) == {}
 
 
