@@ -30,6 +30,7 @@ SELECT min(not_before) FROM files WHERE state = 'pending';
 
 -- name: count_late_downloads^
 -- Count the files that have waited for their download since :before, although Telegram has not refused them.
+-- Full scan: partial index of pending files.
 SELECT count(*) AS total, min(at) AS first_at FROM files WHERE state = 'pending' AND refusals = 0 AND at <= :before;
 
 -- name: postpone_file_download!
