@@ -90,8 +90,8 @@ def point_to_meetings(request: Request, inbox_item_id: int) -> Screen:
     """Warn a member that her answers stand. Only she knows which meeting she has written about."""
     if request.actor.is_organiser:
         return _for_staff(request, inbox_item_id)
-    notes = []
-    buttons = []
+    notes: list[Text] = []
+    buttons: list[Button] = []
     for meeting in services.list_visible_upcoming(request):
         seats = list_seats(request, meeting, request.list_own_ids())
         if not (seats and takes_rsvps(meeting, request.now)):
