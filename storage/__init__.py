@@ -33,7 +33,7 @@ What else is here
 -----------------
 
 * `database.py` runs transactions and reads; `sqlite.py` and `postgresql/` are its two engines.
-* `migrations/` holds the schema, and `migrate.py` applies it.
+* `migrations/` holds the tables' history and, in `views.sql`, all views. `migrate.py` applies both.
 * `readonly.py` opens an SQLite file for console commands and backups.
 * `file_contents.py` keeps the bytes of uploaded files.
 * `message_retention.py` says how long messages and technical records are kept.
@@ -63,7 +63,8 @@ block, because PostgreSQL refuses further statements until the block is rolled b
 `migrations/`; only triggers and changes of constraints are written twice. The first file has the
 whole schema, and each later one the changes of one release. A start applies the new ones, with
 SQLite after saving a copy of the file. A database remembers the checksum of those changes, and is
-refused if they have been edited since.
+refused if they have been edited since. The views are not migrated but created anew, in the same
+transaction, whenever a migration was applied or `views.sql` has changed.
 
 **The number of statements in a request does not grow with the cluster.** To read or write many
 rows, pass their ids as one JSON array to a query with `json_each(:ids)`, as `get_many` does.

@@ -2,6 +2,10 @@
 
 A database's schema version is the number of the last file applied to it. A new database gets all
 the files, whose numbers begin at 25. An existing one is upgraded only from OLDEST_VERSION on.
+
+The views are in `views.sql`. They are dropped before a migration and created after the last one,
+because PostgreSQL fixes a view's columns when it is created, and refuses to change a column that a
+view reads. They are also created anew if only that file has changed.
 """
 
 from __future__ import annotations
@@ -19,8 +23,11 @@ FIRST_VERSION = 25
 """The number of the file with the whole schema."""
 OLDEST_VERSION = 26
 """The version of the databases that release 1.3.0 created or has served."""
+LAST_VERSION_WITH_VIEWS = 27
+"""The migrations up to this one create and drop views themselves, and expect to find them."""
 _APPLICATION_ID = 936127192
 """Marks the databases of all releases, so that each release recognises a newer one's."""
+_VIEW_NAME = re.compile(r"^(?:CREATE VIEW|DROP VIEW IF EXISTS) (\w+)", re.MULTILINE)
 
 
 class SchemaError(Exception):
@@ -32,7 +39,7 @@ class NewerSchemaError(SchemaError):
 
 
 class OlderSchemaError(SchemaError):
-    """The database has pending migrations, which starting the bot would apply."""
+    """The database has pending migrations or outdated views, which starting the bot would mend."""
 
 
 class UnsupportedSchemaError(SchemaError):
@@ -51,9 +58,9 @@ def list_migrations(folder: Path = MIGRATIONS_DIR) -> list[tuple[int, Path]]:
 def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
     """Create or upgrade a database and return the versions that were applied.
 
-    An existing database is first backed up to `<name>.before-<version>`. All migrations run in one
-    transaction, so any error leaves the database unchanged. If two processes start at once, the
-    second one waits.
+    An existing database is first backed up to `<name>.before-<version>`. The migrations and the
+    views are one transaction, so any error leaves the database unchanged. If two processes start at
+    once, the second one waits.
 
     Raises:
         NewerSchemaError: If a newer release wrote the database.
@@ -64,7 +71,7 @@ def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
         _check_upgradable(database, folder)
     with closing(sqlite3.connect(database, isolation_level=None)) as connection:
         connection.execute("PRAGMA journal_mode = WAL")
-        if not _pending_migrations(connection, folder):
+        if _is_up_to_date(connection, folder):
             return []
         connection.execute("BEGIN IMMEDIATE")
         with connection:  # commits, or rolls back after an error
@@ -73,6 +80,7 @@ def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
                 next_version, _path = pending[0]
                 _back_up(database, backup_name=f"{database.name}.before-{next_version:04}")
             _apply(connection, pending)
+            create_views(connection, folder)
         return [version for version, _ in pending]
 
 
@@ -83,18 +91,24 @@ def create_schema(connection: sqlite3.Connection, version: int) -> None:
     if version > latest_version:
         raise NewerSchemaError
     _apply(connection, [(number, path) for number, path in migrations if number <= version])
+    if version == latest_version:  # the views may not fit an earlier one
+        create_views(connection, MIGRATIONS_DIR)
 
 
 def check_schema(connection: sqlite3.Connection) -> None:
-    """Check that the database has exactly the schema version of this release.
+    """Check that the database has exactly the schema of this release.
 
     Raises:
-        OlderSchemaError: If migrations are pending.
+        OlderSchemaError: If migrations are pending, or the views are outdated.
         NewerSchemaError: If a newer release wrote the database.
         UnsupportedSchemaError: If no migration can upgrade the database.
     """
-    if _pending_migrations(connection, MIGRATIONS_DIR):
+    if not _is_up_to_date(connection, MIGRATIONS_DIR):
         raise OlderSchemaError
+
+
+def _is_up_to_date(connection: sqlite3.Connection, folder: Path) -> bool:
+    return not _pending_migrations(connection, folder) and has_current_views(connection, folder)
 
 
 def _check_upgradable(database: Path, folder: Path) -> None:
@@ -171,8 +185,43 @@ def _checksum(version: int, folder: Path) -> int:
     return zlib.crc32("".join(words).encode())
 
 
+def has_current_views(connection: RawConnection, folder: Path) -> bool:
+    """Whether a fully migrated database of either engine has the views of today's `views.sql`."""
+    stored_checksum: int = connection.execute("SELECT checksum FROM views_checksum").fetchone()[0]
+    return stored_checksum == zlib.crc32(_read_views(folder).encode())
+
+
+def drop_views(connection: RawConnection, folder: Path) -> None:
+    """Drop the views that `views.sql` names, on either engine. An operator's own views stay."""
+    for name in reversed(_VIEW_NAME.findall(_read_views(folder))):
+        connection.execute(f"DROP VIEW IF EXISTS {name}")
+    _record_views_checksum(connection, 0)
+
+
+def create_views(connection: RawConnection, folder: Path) -> None:
+    """Replace the views with those of `views.sql`, on either engine. Call it in a transaction."""
+    drop_views(connection, folder)
+    script = _read_views(folder)
+    for statement in split_statements(script):
+        connection.execute(statement)
+    _record_views_checksum(connection, zlib.crc32(script.encode()))
+
+
+def _read_views(folder: Path) -> str:
+    return _strip_comments((folder / "views.sql").read_text(encoding="utf-8"))
+
+
+def _record_views_checksum(connection: RawConnection, checksum: int) -> None:
+    """Note which edit of `views.sql` the database has, in the manner of `record_checksum`."""
+    connection.execute("DROP VIEW IF EXISTS views_checksum")
+    column = f"CAST({checksum} AS BIGINT) AS checksum"  # a prepared query needs a constant type
+    connection.execute(f"CREATE VIEW views_checksum AS SELECT {column}")
+
+
 def _apply(connection: sqlite3.Connection, pending: list[tuple[int, Path]]) -> None:
     for version, path in pending:
+        if version > LAST_VERSION_WITH_VIEWS:
+            drop_views(connection, path.parent)
         for statement in split_statements(path.read_text(encoding="utf-8")):
             connection.execute(statement)
         record_checksum(connection, version, path.parent)

@@ -27,35 +27,12 @@ WHERE is_anonymous = 1 AND NOT EXISTS (
 -- A postponed milestone stays in progress
 -- =============================================================================
 
--- Since when a milestone had been in progress before it was postponed. PostgreSQL fixes a view's columns, so it is made again.
-DROP VIEW action_items_with_assignees;
+-- Since when a milestone had been in progress before it was postponed.
 ALTER TABLE action_items ADD COLUMN started_on TEXT;
-CREATE VIEW action_items_with_assignees AS
-SELECT a.*, i.meeting_id, i.number AS item_number, m.body_id, o.short_name AS organisation, p.name AS person, j.title AS project,
-CASE WHEN a.organisation_id IS NULL THEN a.assignee_id ELSE (
-    SELECT r.person_id FROM listings r
-    WHERE r.organisation_id = a.organisation_id AND r.person_id = a.assignee_id
-        AND r.role <> 'contact' AND r.ended_at IS NULL
-) END AS person_id,
-CASE WHEN o.status = 'former' THEN 1 ELSE a.has_owner_left_project END AS has_owner_left,
-CASE WHEN o.status = 'observes' THEN 1 ELSE 0 END AS is_for_observer,
-COALESCE((
-    SELECT min(CASE WHEN s.answered_at IS NULL THEN 0 ELSE 1 END)
-    FROM responses s JOIN organisations asked ON asked.id = s.organisation_id AND asked.status <> 'former'
-    WHERE s.subject_type = 'action_item' AND s.subject_id = a.id
-), 0) AS is_reported
-FROM action_items a
-LEFT JOIN agenda_items i ON i.id = a.agenda_item_id
-LEFT JOIN meetings m ON m.id = i.meeting_id
-LEFT JOIN organisations o ON o.id = a.organisation_id
-LEFT JOIN people p ON p.id = a.assignee_id
-LEFT JOIN projects j ON j.id = a.project_id;
 
 -- =============================================================================
 -- An address stays on a listing that has passed to a Telegram account
 -- =============================================================================
-
-DROP VIEW current_listings;
 
 -- unconfirmed_email: plain text, like the telephone, for somebody who has signed in and has no email address of their own.
 ALTER TABLE listings ADD COLUMN unconfirmed_email TEXT;
@@ -68,18 +45,6 @@ UPDATE listings SET unconfirmed_email = (
     WHERE v.listing_id = listings.id ORDER BY v.id LIMIT 1
 )
 WHERE ended_at IS NULL AND person_id NOT IN (SELECT person_id FROM identities WHERE channel = 'email');
-
--- Present listings with all the columns of their record.
-CREATE VIEW current_listings AS
-SELECT r.id, r.organisation_id, r.person_id, r.role, r.position, r.phone, r.unconfirmed_email, r.listed_by, r.listed_at,
-    r.power_number, r.power_date, r.power_until, r.power_scan,
-    p.language, COALESCE(r.name, p.name) AS name, p.signed_in_at IS NOT NULL AS has_signed_in,
-    (SELECT i.address FROM identities i WHERE i.person_id = p.id AND i.channel = 'email') AS email,
-    COALESCE((
-        SELECT d.channel FROM reachable_identities d WHERE d.person_id = p.id ORDER BY d.channel <> 'telegram' LIMIT 1
-    ), 'none') AS channel
-FROM listings r JOIN people p ON p.id = r.person_id
-WHERE r.ended_at IS NULL;
 
 -- =============================================================================
 -- Minutes

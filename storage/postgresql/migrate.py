@@ -14,10 +14,14 @@ from pathlib import Path
 
 from storage.migrate import (
     FIRST_VERSION,
+    LAST_VERSION_WITH_VIEWS,
     MIGRATIONS_DIR,
     OlderSchemaError,
     UnsupportedSchemaError,
     check_version,
+    create_views,
+    drop_views,
+    has_current_views,
     list_migrations_after,
     record_checksum,
 )
@@ -33,7 +37,9 @@ _APPLICATION_ID = 1718274271
 
 
 def migrate(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None:
-    """Apply the pending migrations in one transaction. The connection must own the cluster.
+    """Apply the pending migrations and renew the views, in one transaction.
+
+    The connection must own the cluster.
 
     Raises:
         NewerSchemaError: If a newer release wrote the schema.
@@ -47,17 +53,22 @@ def apply_migrations(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None
     """Apply the pending migrations as `migrate` does, within the caller's transaction."""
     with connection.translate_errors():
         for version, path in _pending_migrations(connection, folder):
+            if version > LAST_VERSION_WITH_VIEWS:
+                drop_views(connection, folder)
             connection.driver.execute(_read_script(version, path).encode(), prepare=False)
             connection.execute(
                 "UPDATE schema_version SET version = :version, checksum = :checksum",
                 {"version": version, "checksum": _APPLICATION_ID},
             )
             record_checksum(connection, version, folder)
+        if not has_current_views(connection, folder):
+            create_views(connection, folder)
 
 
 def check_schema(connection: Adapter) -> None:
     """Check that the schema is that of this release; raises like `storage.migrate.check_schema`."""
-    if _pending_migrations(connection, MIGRATIONS_DIR):
+    pending = _pending_migrations(connection, MIGRATIONS_DIR)
+    if pending or not has_current_views(connection, MIGRATIONS_DIR):
         raise OlderSchemaError
 
 

@@ -153,6 +153,17 @@ def test_pending_migrations_are_applied_in_one_transaction(database: Path, folde
     assert dump_database(database) == before
 
 
+def test_faulty_view_leaves_the_database_unchanged_with_its_views(database: Path, folder: Path):
+    before = dump_database(database)
+    add_migration(folder, NEXT_VERSION, VALID_SQL)
+    with (folder / "views.sql").open("a", encoding="utf-8") as views:
+        views.write("CREATE VIEW unfinished AS;\n")
+
+    with pytest.raises(sqlite3.Error, match="syntax error"):
+        migrate(database, folder)
+    assert dump_database(database) == before
+
+
 def test_new_database_stays_empty_if_a_migration_fails(tmp_path: Path, folder: Path):
     add_migration(folder, NEXT_VERSION, FAILING_SQL)
 
