@@ -27,6 +27,8 @@ LAST_VERSION_WITH_VIEWS = 27
 """The migrations up to this one create and drop views themselves, and expect to find them."""
 _APPLICATION_ID = 936127192
 """Marks the databases of all releases, so that each release recognises a newer one's."""
+_LOCK_TIMEOUT_SECONDS = 60
+"""How long a process waits for another one's migration, which includes copying the database."""
 _VIEW_NAME = re.compile(r"^(?:CREATE VIEW|DROP VIEW IF EXISTS) (\w+)", re.MULTILINE)
 
 
@@ -69,8 +71,9 @@ def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
     """
     if database.exists():
         _check_upgradable(database, folder)
-    with closing(sqlite3.connect(database, isolation_level=None)) as connection:
-        connection.execute("PRAGMA journal_mode = WAL")
+    connection = sqlite3.connect(database, isolation_level=None, timeout=_LOCK_TIMEOUT_SECONDS)
+    with closing(connection):
+        _switch_to_wal(connection)
         if _is_up_to_date(connection, folder):
             return []
         connection.execute("BEGIN IMMEDIATE")
@@ -109,6 +112,16 @@ def check_schema(connection: sqlite3.Connection) -> None:
 
 def _is_up_to_date(connection: sqlite3.Connection, folder: Path) -> bool:
     return not _pending_migrations(connection, folder) and has_current_views(connection, folder)
+
+
+def _switch_to_wal(connection: sqlite3.Connection) -> None:
+    """If two processes do this at once, SQLite refuses one of them instead of making it wait."""
+    try:
+        connection.execute("PRAGMA journal_mode = WAL")
+    except sqlite3.OperationalError:
+        connection.execute("BEGIN IMMEDIATE")  # this does wait for the other
+        connection.execute("ROLLBACK")
+        connection.execute("PRAGMA journal_mode = WAL")
 
 
 def _check_upgradable(database: Path, folder: Path) -> None:

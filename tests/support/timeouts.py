@@ -38,6 +38,7 @@ PRODUCT_TIMEOUTS = (
     "bot.runtime.workers.watchdog.HANG_TIMEOUT_SECONDS",
     "bot.runtime.workers.watchdog.SHUTDOWN_TIMEOUT_SECONDS",
     "storage.database._STUCK_AFTER_SECONDS",
+    "storage.migrate._LOCK_TIMEOUT_SECONDS",
     "storage.sqlite._BUSY_TIMEOUT_SECONDS",
     "storage.sqlite._LOCK_ALERT_SECONDS",
 )

@@ -8,6 +8,7 @@ import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
+from functools import partial
 from pathlib import Path
 from threading import Barrier
 
@@ -235,6 +236,26 @@ def test_refused_database_of_a_killed_process_keeps_its_log(database: Path, tmp_
     with pytest.raises(UnsupportedSchemaError):
         migrate(killed / "veche.db")
     assert [path.read_bytes() for path in files] == before
+
+
+def test_start_waits_for_another_that_is_creating_the_same_file(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    """SQLite refuses a switch to WAL at once, without waiting, while another holds the lock."""
+    path = tmp_path / "veche.db"
+    other = sqlite3.connect(path, isolation_level=None)
+    other.execute("BEGIN IMMEDIATE")
+
+    class ConnectionThatOutwaitsTheOther(sqlite3.Connection):
+        def execute(self, sql: str, *parameters: object) -> sqlite3.Cursor:
+            if sql == "BEGIN IMMEDIATE":
+                other.close()
+            return super().execute(sql, *parameters)
+
+    connect = partial(sqlite3.connect, factory=ConnectionThatOutwaitsTheOther)
+    monkeypatch.setattr(sqlite3, "connect", connect)
+    with closing(other):
+        assert migrate(path) == [number for number, _ in list_migrations()]
 
 
 def test_only_one_of_several_concurrent_processes_migrates(tmp_path: Path):
