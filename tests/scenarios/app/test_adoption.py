@@ -4,10 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import shutil
-import sqlite3
 from collections import Counter
-from collections.abc import Iterator
-from contextlib import closing, contextmanager
 from datetime import timedelta
 from pathlib import Path
 
@@ -21,14 +18,14 @@ from bot.app.admin.restore import rehearse_restore, restore_backup
 from bot.app.admin.startup import open_configured_database
 from bot.app.registry import build_app_context
 from bot.config.errors import FatalError
-from bot.config.settings import POSTGRES_SCHEMA, Settings
+from bot.config.settings import Settings
 from storage.readonly import list_tables
-from storage.sql import RawConnection
 from tests.support.releases.saved import (
     RELEASE,
     TOO_OLD,
     TOO_OLD_DIR,
     cluster_settings,
+    connect,
     every_release,
     install_release,
     unpack,
@@ -54,18 +51,6 @@ UNION SELECT CAST(v AS text) FROM schema_version v
 def settings(tmp_path: Path) -> Settings:
     """Those of a saved cluster that has not been adopted yet."""
     return install_release(RELEASE, tmp_path / "saved")[0]
-
-
-@contextmanager
-def connect(settings: Settings) -> Iterator[RawConnection]:
-    if settings.uses_postgres:
-        psycopg = pytest.importorskip("psycopg")
-        connection = psycopg.connect(settings.database_url.get_secret_value(), autocommit=True)
-        connection.execute(f"SET search_path = {POSTGRES_SCHEMA}")
-    else:
-        connection = sqlite3.connect(settings.database_path, isolation_level=None)
-    with closing(connection):
-        yield connection
 
 
 def execute(settings: Settings, statement: str) -> list[tuple]:

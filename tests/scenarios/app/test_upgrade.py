@@ -8,7 +8,7 @@ from __future__ import annotations
 import asyncio
 import re
 import sqlite3
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import AsyncIterator
 from contextlib import closing
 from datetime import timedelta
@@ -19,6 +19,7 @@ import pytest
 from bot.app.admin.ballot_files import export_ballot_file, verify_ballot_file
 from bot.app.admin.checks import find_damage
 from bot.app.admin.restore import restore_backup
+from bot.app.admin.startup import open_configured_database
 from bot.config.settings import Settings
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.ballot_file import file_sha256, recount_ballot_file
@@ -27,16 +28,19 @@ from bot.features.assembly.operations import integrity
 from bot.features.inbox.services import is_held
 from bot.features.meetings.hall.callbacks import CloseInHall
 from bot.features.minutes.callbacks import SignMinutes
+from bot.features.minutes.state import find_differences
+from bot.features.people.callbacks import ShowListing
 from bot.features.polls.callbacks import ClosePoll, ShowPollAnswers
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
-from bot.framework.forms.callbacks import PickOption, SubmitForm
+from bot.framework.forms.callbacks import PickOption, ResumeForm, SubmitForm
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile, ShowHistory
 from bot.framework.request import Context, Request
 from bot.runtime.workers.monitor import find_current_problems
 from bot.sandbox.demo import cluster as demo
-from storage.sql import to_micros
+from storage.readonly import list_tables
+from storage.sql import RawConnection, to_micros
 from storage.store import Store
 from tests.support.labels import ru
 from tests.support.records.clients import open_chat
@@ -50,6 +54,7 @@ from tests.support.releases.activity import (
 from tests.support.releases.saved import (
     RELEASE,
     cluster_settings,
+    connect,
     every_release,
     install_release,
     start_cluster,
@@ -75,6 +80,87 @@ async def upgraded(release: Path, tmp_path: Path) -> AsyncIterator[World]:
     settings, facts = install_release(release, tmp_path)
     async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as world:
         yield world
+
+
+@pytest.mark.essential
+async def test_upgrade_keeps_every_value_of_every_row(release: Path, tmp_path: Path):
+    if "1.3.0" in release.name:
+        pytest.skip("the migration of 1.4 deleted some drafts and columns")
+    settings, _facts = install_release(release, tmp_path)
+    with connect(settings) as old:
+        queries = [select_present_columns(old, table) for table in list_tables(old)]
+        queries = [query for query in queries if not query.endswith(" schema_version")]
+        before = {query: Counter(old.execute(query)) for query in queries}
+
+    database = await open_configured_database(settings)
+    await database.close()
+
+    with connect(settings) as new:
+        for query, rows in before.items():
+            assert rows - Counter(new.execute(query)) == Counter(), query
+
+
+async def test_drafts_open_and_one_that_was_read_from_a_message_is_sent(
+    release: Path, tmp_path: Path
+):
+    if release.name != "1.4.0":
+        pytest.skip("each release leaves its drafts at other questions")
+    settings, facts = install_release(release, tmp_path)
+    async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as world:
+        await deliver_queue(world)
+        drafts = await world.rows(
+            """SELECT i.address, d.subject, d.form FROM drafts d
+            JOIN identities i ON i.person_id = d.person_id AND i.channel = 'telegram'"""
+        )
+        screens = {}
+        for account, subject, form in drafts:
+            screens[form] = await press(world, int(account), ResumeForm(subject, form))
+            assert not world.alert(int(account)), form
+        assert "Исправленный текст объявления." in screens["announcement_edit"]
+        assert "Черновик, начатый до обновления." in screens["announcement"]
+
+        # She had typed «Совет через две недели в 11:00 в офисе».
+        await press(world, SECOND_SECRETARY, ResumeForm(0, "meeting"))
+        await world.presses(SECOND_SECRETARY, "Общее собрание", "Совет", "В зале · офис")
+        await world.presses(
+            SECOND_SECRETARY, ru("meeting-agenda-add-later"), ru("meeting-invite", count=25)
+        )
+        await deliver_queue(world)
+
+        assert "19 марта, 11:00–13:00\nофис" in world.screen(CHAIR)
+        await assert_nothing_failed(world)
+
+
+async def test_no_minutes_are_outdated_by_the_upgrade(upgraded: World):
+    def list_differences(request: Request) -> list[tuple]:
+        editions = request.store.minutes.list_latest()
+        assert any(each.awaits_signature for each in editions)
+        meetings = [request.store.meetings.get(each.meeting_id) for each in editions]
+        return [
+            (each.title, topic) for each in meetings for topic in find_differences(request, each)
+        ]
+
+    assert await as_person(upgraded, SECRETARY, list_differences) == []
+
+
+async def test_address_that_was_lost_with_an_invitation_is_shown_again(
+    release: Path, tmp_path: Path
+):
+    """Only for somebody who has no address of their own, and only as an unconfirmed one."""
+    if release.name != "1.4.0":
+        pytest.skip("1.5 restores these addresses, and one release shows that")
+    settings, facts = install_release(release, tmp_path)
+    with connect(settings) as old:
+        without_address = add_taken_invitation(old, demo.CONTACT, "lost@example.org")
+        with_address = add_taken_invitation(old, CHAIR, "replaced@example.org")
+
+    async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as world:
+        await deliver_queue(world)
+        card = await press(world, SECRETARY, ShowListing(without_address))
+        assert ru("listing-email-unconfirmed", email="lost@example.org") in card
+        assert "replaced@" not in await press(world, SECRETARY, ShowListing(with_address))
+        restored = await world.rows("SELECT id FROM listings WHERE unconfirmed_email IS NOT NULL")
+        assert restored == [(without_address,)]
 
 
 async def test_open_work_is_finished_and_everything_verifies(upgraded: World, release: Path):
@@ -334,6 +420,45 @@ async def test_demo_is_served_and_verifies_on_either_engine(release: Path, tmp_p
         await assert_intact(world)
         browser = await telegram_user_browser(world, SECRETARY)
         assert "Обь-Имплант" in await browser.opens("/participants")
+
+
+# The data before the upgrade
+
+
+def select_present_columns(connection: RawConnection, table: str) -> str:
+    """Return a query for a table's rows that leaves out any column that is added later."""
+    columns = connection.execute(f"SELECT name FROM pragma_table_info('{table}')").fetchall()
+    names = ", ".join(f'"{name}"' for (name,) in columns)
+    return f"SELECT {names} FROM {table}"
+
+
+def add_taken_invitation(old: RawConnection, account: int, email: str) -> int:
+    """Store what 1.4.0 left when an account took over an entry with an address that staff typed.
+
+    Returns the id of the account's listing.
+    """
+    [(listing_id, organisation_id)] = old.execute(
+        f"""SELECT l.id, l.organisation_id FROM listings l
+        JOIN identities i ON i.person_id = l.person_id WHERE i.address = '{account}'"""
+    )
+    [(person_id,)] = old.execute(
+        f"""INSERT INTO people (ref, name, language, created_at)
+        VALUES ('{email}', 'Entered by staff', 'ru', 1) RETURNING id"""
+    )
+    old.execute(
+        f"""INSERT INTO identities (person_id, channel, address)
+        VALUES ({person_id}, 'email', '{email}')"""
+    )
+    [(former_id,)] = old.execute(
+        f"""INSERT INTO listings (organisation_id, person_id, role, listed_at, ended_at)
+        VALUES ({organisation_id}, {person_id}, 'contact', 1, 2) RETURNING id"""
+    )
+    old.execute(
+        f"""INSERT INTO invitations
+        (listing_id, former_listing_id, sha256, made_by, expires_at, taken_at, taker_name)
+        VALUES ({listing_id}, {former_id}, '{email}', 1, 3, 2, 'Taker')"""
+    )
+    return listing_id
 
 
 # Checks

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import json
+import sqlite3
 import tarfile
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager, closing, contextmanager
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from itertools import count
@@ -15,7 +16,7 @@ import pytest
 
 from bot.app.admin.engine import select_engine
 from bot.app.admin.startup import open_configured_database
-from bot.config.settings import Settings
+from bot.config.settings import POSTGRES_SCHEMA, Settings
 from bot.framework.i18n import Language
 from bot.lib.address import telegram_address
 from bot.lib.version import VERSION
@@ -25,6 +26,7 @@ from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.driver import InstantClock
 from bot.sandbox.telegram.persistence import TelegramPersistence
 from storage.plugin_tables import read_owners
+from storage.sql import RawConnection
 from tests.support import engines
 from tests.support.extended_telegram import ExtendedTelegram
 from tests.support.paths import FIXTURES
@@ -95,6 +97,19 @@ def install_release(release: Path, folder: Path) -> tuple[Settings, Facts]:
     facts = unpack(release / "postgres.tar.xz", folder)
     url = engines.current.create_from_dump((folder / "postgres.sql").read_bytes())
     return cluster_settings(folder, database_url=url), facts
+
+
+@contextmanager
+def connect(settings: Settings) -> Iterator[RawConnection]:
+    """Yield an autocommit connection to a cluster's database, without migrating it."""
+    if settings.uses_postgres:
+        psycopg = pytest.importorskip("psycopg")
+        connection = psycopg.connect(settings.database_url.get_secret_value(), autocommit=True)
+        connection.execute(f"SET search_path = {POSTGRES_SCHEMA}")
+    else:
+        connection = sqlite3.connect(settings.database_path, isolation_level=None)
+    with closing(connection):
+        yield connection
 
 
 def send_emails_without_waiting(world: World) -> None:
