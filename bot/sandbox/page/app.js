@@ -40,7 +40,7 @@ const handlers = () => ({
   edit: (message) => setContext({ kind: "edit", message }),
   forward,
   press,
-  waiting: (message) => [...state.presses.values()].find((pending) => pending.message === message.message_id)?.place,
+  waiting: (messageId) => [...state.presses.values()].find((pending) => pending.message === messageId)?.place,
 });
 
 // Follow a link to the bot: offer Start in the private chat, or add the bot to a group.

@@ -42,9 +42,19 @@ export function drawMessages(view, handlers) {
   const scroll = byId("scroll");
   const below = scroll.scrollHeight - scroll.scrollTop;
   reconcile(byId("messages"), withDays(view.history).map((entry) => item(entry, view, handlers)));
+  markWaitingButtons(handlers);
   byId("earlier").hidden = view.earlier === 0;
   if (handlers.jump) scrollToBottom();
   else if (handlers.preserveScroll) scroll.scrollTop = scroll.scrollHeight - below;
+}
+
+// The buttons stay the same elements: a click is lost if its button is replaced while the mouse is down.
+function markWaitingButtons(handlers) {
+  for (const button of byId("messages").querySelectorAll("button.key")) {
+    const messageId = Number(button.closest("li").dataset.id);
+    if (handlers.waiting(messageId) === button.dataset.place) button.setAttribute("aria-busy", "true");
+    else button.removeAttribute("aria-busy");
+  }
 }
 
 function withDays(history) {
@@ -61,7 +71,7 @@ function withDays(history) {
 
 function item({ date, message }, view, handlers) {
   if (!message) return { key: date, version: date, draw: () => make("li", { className: "day" }, make("span", {}, date)) };
-  const version = JSON.stringify([message, view.person.id, currentLanguage(), repliedTo(message, view)?.text, handlers.waiting(message)]);
+  const version = JSON.stringify([message, view.person.id, currentLanguage(), repliedTo(message, view)?.text]);
   return { key: message.message_id, version, draw: () => drawMessage(message, view, handlers) };
 }
 
@@ -111,9 +121,9 @@ function rows(message, handlers) {
   return make("div", { className: "rows" }, message.buttons.map((row, line) => make("div", {}, row.map((button, position) => {
     const className = `key ${button.style ?? ""}`.trim();
     if (button.url) return link(button.url, [make("span", {}, button.text), icon("out")], { ...handlers, className });
-    const isWaiting = handlers.waiting(message) === `${line}:${position}`;
-    const onclick = () => handlers.press(message, button.data, `${line}:${position}`);
-    return make("button", { type: "button", className, "aria-busy": isWaiting ? "true" : null, onclick }, make("span", {}, button.text));
+    const place = `${line}:${position}`;
+    const onclick = () => handlers.press(message, button.data, place);
+    return make("button", { type: "button", className, data: { place }, onclick }, make("span", {}, button.text));
   }))));
 }
 

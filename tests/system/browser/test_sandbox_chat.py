@@ -38,6 +38,16 @@ async def test_alert_needs_dismissing_and_unanswered_button_stays_busy(visit):
     await expect(button(page, "Молчать")).to_have_attribute("aria-busy", "true")
 
 
+async def test_click_counts_although_another_button_becomes_busy_during_it(visit):
+    page = await start_chat(visit)
+    await button(page, "Голосовать").hover()
+    await page.mouse.down()
+    await button(page, "Молчать").dispatch_event("click")
+    await expect(button(page, "Молчать")).to_have_attribute("aria-busy", "true")
+    await page.mouse.up()
+    await expect(page.get_by_text("Открыт опрос")).to_be_visible()
+
+
 async def test_tabs_show_different_people_with_unread_counts(visit, demo):
     ivan, maria = await visit(IVAN), await visit(MARIA)
     await expect(maria.get_by_text("вы — Мария Ким")).to_be_visible()
