@@ -31,6 +31,7 @@ def test_the_example_is_a_working_plugin(tmp_path: Path):
     copy_project(tmp_path)
     add_example(tmp_path)
     assert_passes(tmp_path, "ruff check bot tests")
+    assert_passes(tmp_path, "mypy")
     assert_passes(tmp_path, "pytest -q tests/unit/storage/test_migrations.py -k numbered")
     assert_passes(
         tmp_path,
