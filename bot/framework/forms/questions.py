@@ -345,12 +345,24 @@ def _parse_past_date_answer(text: str, context: ParseContext) -> str:
 
 
 def parse_deadline(key: str, text: str, context: ParseContext) -> str:
-    """Parse a future time to UTC in ISO format. A day alone means the end of its working hours."""
+    """Parse a future time to UTC in ISO format.
+
+    A day alone keeps the hour of a deadline that is still ahead. Otherwise, or if that hour of the
+    new day has passed, it means the end of its working hours.
+    """
     text = _BEFORE_DEADLINE.sub("", text)
     with suppress(Refusal):
         day = parse_future_date(text, context.now, _zone(context))
-        text = f"{day:%d.%m.%Y} {END_OF_WORKING_DAY:%H:%M}"
+        text = f"{day:%d.%m.%Y} {_choose_closing_hour(key, day, context):%H:%M}"
     return _parse_future_time(key, text, context)
+
+
+def _choose_closing_hour(key: str, day: date, context: ParseContext) -> time:
+    with suppress(ValueError):  # there is no deadline yet, or it is "as usual"
+        old = datetime.fromisoformat(context.answers.get(key, "")).astimezone(_zone(context))
+        if min(old, datetime.combine(day, old.timetz())) > context.now:
+            return old.time()
+    return END_OF_WORKING_DAY
 
 
 def read_new_deadline(key: str, _request: Request, text: str, context: ParseContext) -> Reading:
