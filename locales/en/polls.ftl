@@ -82,6 +82,7 @@ poll-totals-follow = The totals are shown after the close, if at least three peo
 poll-too-few-answers = The totals are not shown: fewer than three people answered, not counting organisers.
 poll-can-have-no-totals = ⚠️ <b>Nobody will see the totals, not even you.</b> They need three people from three organisations, not counting organisers, and fewer are asked.
 poll-would-have-no-totals = ⚠️ <b>Nobody will see the totals, not even you:</b> fewer than three people have answered so far, not counting organisers.
+poll-closes-too-late = ⚠️ The poll closes only on { $at }, and its first date is { $day }. Choose an earlier deadline to have the answers in time.
 poll-anonymous-is-awaited = An anonymous poll awaits your answer: “{ $question }”
 poll-reply-is-by-name = ⚠️ <b>A message is not anonymous, and does not count in the poll.</b> The organisers see it with your name. The poll itself is answered only with its buttons.
 poll-email-reply-is-by-name = { email-answer-can-change }. Please use the buttons: a reply to this email reaches the organisers with your name, and is not counted

@@ -84,7 +84,7 @@ def _warn_of_edit(request: Request, poll: Poll, answers: Answers) -> list[Text]:
             left_out_count += 1
         elif rules.surviving_marks(poll, edited, answer.keys) != answer.keys:
             dropped_count += 1
-    warnings = []
+    warnings = services.warn_of_late_deadline(request, edited)
     if dropped_count:
         warnings.append(Text.of("poll-edit-drops", count=dropped_count))
     if left_out_count:
@@ -270,6 +270,7 @@ def describe_sending(request: Request, answers: Answers) -> Review:
         warnings=[
             *warn_of_unreached(request, member_ids),
             *services.warn_of_no_totals(request, poll),
+            *services.warn_of_late_deadline(request, poll),
         ],
     )
 

@@ -115,6 +115,12 @@ def _last_moment_to_choose(day: date, local_now: datetime) -> datetime:
     return to_instant(day, DEFAULT_MEETING_TIME, local_now.tzinfo)
 
 
+def find_first_start(date_titles: Sequence[str], local_now: datetime) -> datetime | None:
+    """Return until when all the coming dates can be chosen; None if there is no such date."""
+    ends = [_last_moment_to_choose(day, local_now) for day in read_dates(date_titles)]
+    return min((end for end in ends if end > local_now), default=None)
+
+
 def default_deadline(
     date_titles: Sequence[str], local_now: datetime, calendar: WorkCalendar
 ) -> datetime:
@@ -124,8 +130,7 @@ def default_deadline(
     """
     last_day = calendar.add_working_days(local_now.date(), USUAL_WORKING_DAYS)
     usual = to_instant(last_day, END_OF_DAY, local_now.tzinfo)
-    ends = [_last_moment_to_choose(day, local_now) for day in read_dates(date_titles)]
-    first = min((end for end in ends if end > local_now), default=None)
+    first = find_first_start(date_titles, local_now)
     if first is None:
         return usual
     eve = first.date() - timedelta(days=1)

@@ -69,6 +69,14 @@ def warn_of_no_totals(context: Context, poll: Poll) -> list[Text]:
     return [Text("poll-can-have-no-totals")]
 
 
+def warn_of_late_deadline(context: Context, poll: Poll) -> list[Text]:
+    """Warn if a poll on dates is still open when its first date comes."""
+    first = rules.find_first_start(poll.titles, context.local_now)
+    if poll.is_on_dates and first and first < poll.closes_at:
+        return [Text.of("poll-closes-too-late", day=first.date(), at=poll.closes_at)]
+    return []
+
+
 def add(context: Context, poll: Poll) -> int:
     poll = replace(poll, id=context.store.polls.add(poll))
     save(context, poll, poll)

@@ -13,7 +13,7 @@ from bot.features.polls.callbacks import NewDatePoll, NewOpinionPoll, ShowPollAn
 from bot.framework.i18n import Language
 from bot.sandbox.demo.cluster import load_participants
 from tests.support import users
-from tests.support.labels import en, ru
+from tests.support.labels import en, has_text, ru
 from tests.support.steps.absentee import choose_kind
 from tests.support.steps.assembly import add_body
 from tests.support.steps.callbacks import dispatch_callbacks, press
@@ -643,3 +643,29 @@ async def test_website_asks_the_kind_once_and_has_the_deadline_in_view(cluster: 
 
     assert "poll_kind" not in page.input_form.inputs
     assert ru("form-defaults") not in page.text
+
+
+async def test_a_new_day_keeps_the_hour_of_the_deadline(cluster: World):
+    await send_poll(cluster)
+    await edit_poll(cluster, ru("label-poll_until"), "12 марта 17:00")
+
+    card = await edit_poll(cluster, ru("label-poll_until"), "13 марта")
+
+    assert "13 марта, 17:00" in card
+
+
+async def test_review_warns_of_a_deadline_after_the_first_date(cluster: World):
+    review = await write_poll(cluster, "Когда?\n10 марта\n11 марта", "poll-kind-date")
+    assert not has_text(review, "poll-closes-too-late", at=..., day=...)
+    await cluster.presses_keys(ORGANISER, "label-poll_until")
+    review = await cluster.says(ORGANISER, "12 марта")
+    assert has_text(review, "poll-closes-too-late", at=..., day=...)
+
+
+async def test_earlier_dates_warn_of_the_deadline_that_stays(cluster: World):
+    await send_date_poll(cluster)
+    await cluster.presses_keys(ORGANISER, "record-edit", "label-poll_dates")
+
+    review = await cluster.says(ORGANISER, "4 марта\n5 марта")
+
+    assert has_text(review, "poll-closes-too-late", at=..., day=...)
