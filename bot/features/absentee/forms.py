@@ -20,6 +20,7 @@ from bot.features.ballots import forms as ballot_forms
 from bot.features.ballots import reading, review
 from bot.features.bodies.forms import ask_body, list_body_names
 from bot.framework.forms import questions
+from bot.framework.forms.callbacks import ChooseAnswer
 from bot.framework.forms.engine import (
     HIDDEN_KEY,
     PRESET_KEY,
@@ -34,7 +35,7 @@ from bot.framework.forms.engine import (
 )
 from bot.framework.forms.questions import NOW
 from bot.framework.request import Context
-from bot.framework.screen import Text, Value
+from bot.framework.screen import Button, Text, Value
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 
@@ -105,9 +106,29 @@ def _resolve_deadline(context: Context, answers: Answers) -> str:
     if answers[DEADLINE] != USUAL:
         return answers[DEADLINE]
     starts_at = read_opening(context, answers.get(OPENS_AT, NOW))
+    days = _get_min_days(context, answers)
+    return rules.usual_deadline(context.app.calendar, starts_at, days).isoformat()
+
+
+def _get_min_days(context: Context, answers: Answers) -> int:
     bodies = context.store.bodies
     body = bodies.find(read_body_id(answers, ASSEMBLY_ID)) or bodies.get(ASSEMBLY_ID)
-    return rules.usual_deadline(context.app.calendar, starts_at, body.min_ballot_days).isoformat()
+    return body.min_ballot_days
+
+
+def _offer_earliest_deadline(context: Context, draft: Draft) -> list[Button]:
+    """Offer the deadline that the review advises, in place of one that is too soon."""
+    deadline = draft.answers.get(DEADLINE, USUAL)
+    if deadline == USUAL or OPENS_AT not in draft.answers:  # a sent vote has no such answer
+        return []
+    calendar = context.app.calendar
+    starts_at = read_opening(context, draft.answers[OPENS_AT])
+    days = _get_min_days(context, draft.answers)
+    if datetime.fromisoformat(deadline) >= rules.earliest_deadline(calendar, starts_at, days):
+        return []
+    advised = rules.advised_deadline(calendar, starts_at, days).astimezone(calendar.zone)
+    answer = ChooseAnswer(draft.version, f"{advised:%d.%m.%Y %H:%M}")
+    return [Button(Text.of("as-is", text=advised), answer).as_option()]
 
 
 def _display_deadline(answer: str) -> Text | datetime:
@@ -178,6 +199,7 @@ _VOTE_QUESTIONS = (
         widget=Widget.DATETIME,
         display=_display_deadline,
         resolve=_resolve_deadline,
+        buttons=_offer_earliest_deadline,
         default=USUAL,
         tell=Tell.ALWAYS,
     ),

@@ -51,7 +51,7 @@ absentee-deadline-usual = The usual period
 absentee-too-short = That is too soon. Voters get at least { $days ->
         [one] { $days } working day
        *[other] { $days } working days
-    } after the notice. Choose { $advised } or later.
+    } after the notice; weekends and public holidays do not count. Choose { $advised } or later.
 absentee-only-later = Voters were told that the deadline is { $at }. It can only move later. You can close the vote early once all have voted themselves.
 question-absentee_body = <b>Who votes?</b>
 

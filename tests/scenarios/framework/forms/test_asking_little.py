@@ -64,3 +64,15 @@ async def test_review_does_not_offer_to_send_a_ballot_that_is_too_short(at_revie
     await at_review.presses(ORGANISER, "Срок: исправить", "10 марта, 18:00")
 
     assert ru("absentee-start-motion") in at_review.labels(ORGANISER)
+
+
+async def test_the_advised_deadline_is_offered_for_one_that_is_too_soon(at_review: World):
+    await at_review.presses_keys(ORGANISER, "label-absentee_open_until")
+    review = await at_review.says(ORGANISER, "завтра 12:00")
+    await at_review.presses(ORGANISER, "Срок: исправить")
+    [advised] = [label for label in at_review.labels(ORGANISER) if label.startswith("4 марта")]
+    assert advised in review
+
+    await at_review.presses(ORGANISER, advised)
+
+    assert ru("absentee-start-motion") in at_review.labels(ORGANISER)
