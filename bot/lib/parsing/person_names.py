@@ -265,14 +265,15 @@ def contains_name(text: str, names: Iterable[str]) -> bool:
     """Return whether a text has any of these folded words, in any grammatical case or in Latin.
 
     «орлова» is in «спросить Орлову» and in "orlova@example.org", but not in «Орловский завод».
-    Initials do not count.
+    Nor is it in «Орлов», since no case takes a name's ending away. Initials do not count.
     """
-    stems = {_name_stem(name) for name in names if len(name) > 1}
-    return not stems.isdisjoint(map(_name_stem, fold_words(text)))
-
-
-def _name_stem(word: str) -> str:
-    return _CASE_ENDING.sub("", spell_roughly(word))
+    spellings = {spell_roughly(name) for name in names if len(name) > 1}
+    stems = {_CASE_ENDING.sub("", name) for name in spellings}
+    for word in map(spell_roughly, fold_words(text)):
+        stem = _CASE_ENDING.sub("", word)
+        if word in spellings or (stem != word and stem in stems):
+            return True
+    return False
 
 
 def matches_name(mention: str, full_name: str) -> bool:

@@ -11,10 +11,8 @@ from bot.lib.parsing.person_names import contains_name, list_surnames
 _EMAIL = re.compile(r"[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
 _NUMBER = re.compile(r"\d(?:[\s().\u2010-\u2015-]{0,3}\d){5,}")
 """Six or more digits, however they are grouped. A local number has no fewer."""
-_SIGNIFICANT_DIGITS = 9
-"""The end of a telephone that is the same after "+7", "8" or another country's "0"."""
 _LOCAL_DIGITS = 7
-_AREA_CODE_DIGITS = 3
+"""The end of a telephone. What stands before it may be a room, as in "room 312 200-11-22"."""
 
 
 @dataclass(frozen=True)
@@ -42,11 +40,6 @@ def _has_phone(line: str, phone: str) -> bool:
     without_extension = phone.partition(";")[0]
     for number in _NUMBER.findall(line):
         digits = re.sub(r"\D", "", number)
-        is_local_form = without_extension.endswith(digits)
-        if is_local_form or without_extension[-_SIGNIFICANT_DIGITS:] in digits:
-            return True
-        # A room or office hours may stand beside the local form, as in "200-11-22 (9-18)".
-        position = digits.find(without_extension[-_LOCAL_DIGITS:])
-        if 0 <= position < _AREA_CODE_DIGITS:
+        if without_extension.endswith(digits) or without_extension[-_LOCAL_DIGITS:] in digits:
             return True
     return False

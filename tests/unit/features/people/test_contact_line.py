@@ -24,6 +24,7 @@ PHONE = PersonalDetail("phone", "+73832001122;ext=5")
         (PHONE, "тел. 200-11-22, доб. 5"),
         (PHONE, "200-11-22 (9-18)"),
         (PHONE, "каб. 12 200-11-22"),
+        (PHONE, "каб. 312 200-11-22"),
         (PHONE, "+7 913 000-00-00, +7 383 200 11 22"),
     ],
 )
@@ -36,9 +37,10 @@ def test_line_names_the_person(detail: PersonalDetail, line: str) -> None:
     [
         (NAME, "Анна Ильинична Соколова"),
         (NAME, "Орловский филиал"),
+        (NAME, "Орлов Пётр, отдел продаж"),
         (PersonalDetail("name", "Анна Ли"), "горячая линия, Лидия"),
         (EMAIL, "joanna@lad.example"),
-        (PHONE, "+7 913 200-11-22"),
+        (PHONE, "+7 383 201-11-22"),
         (PHONE, "офис 122"),
     ],
 )
