@@ -162,4 +162,5 @@ listing-moved-body = If that is you, all is well. To go on getting emails and vo
 welcome-body-shared = This is a shared mailbox: meeting notices, ballots and announcements will come here, and you can reply to an invitation straight from the email. It cannot be used to sign in or vote. Representatives need personal invitations: ask the organisers for them.
 listing-name-required = Give a name.
 listing-address-of = The cluster knows this address under the name { $name }.
+listing-address-on-card = { $email } is already on a card of this organisation: { $name }. That person need not be added again. For somebody else, give their own address or skip it.
 merge-is-other-person = This email belongs to somebody else: { $name }. Correct the address on the card, or delete it.

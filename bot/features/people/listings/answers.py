@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.features.people.listings import forms, services
+from bot.features.people.listings.rules import is_same_name
 from bot.features.people.models import Listing, ListingDetails
 from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.request import Request
@@ -24,6 +25,20 @@ def read_details(request: Request, answers: Answers, old: Listing | None = None)
     if is_same_mailbox(details.email, request.app.sender_email):
         raise QuestionNeededError(Refusal("listing-address-is-bots"), {forms.EMAIL: None})
     return details
+
+
+def check_is_not_on_a_card(request: Request, organisation_id: int, details: ListingDetails) -> None:
+    """Ask staff for the address again if a card here has it, unconfirmed, under another name.
+
+    Such an address has no holder, so "Anna Orlova" would be listed again as "Orlova".
+    """
+    if not (request.actor.is_organiser and details.name and details.email):
+        return
+    for listing in request.store.listings.list_for(organisation_id):
+        has_address = is_same_mailbox(listing.unconfirmed_email, details.email)
+        if has_address and not is_same_name(listing.name, details.name):
+            reason = Refusal("listing-address-on-card", email=details.email, name=listing.name)
+            raise QuestionNeededError(reason, {forms.EMAIL: None})
 
 
 def is_shared_mailbox(request: Request, details: ListingDetails, answers: Answers) -> bool:

@@ -9,7 +9,11 @@ from difflib import SequenceMatcher
 from bot.features.people import callbacks
 from bot.features.people.callbacks import Place
 from bot.features.people.listings import forms, losses, other_copies, rules, services, views
-from bot.features.people.listings.answers import is_shared_mailbox, read_details
+from bot.features.people.listings.answers import (
+    check_is_not_on_a_card,
+    is_shared_mailbox,
+    read_details,
+)
 from bot.features.people.merge_choice import merge_choice_screen
 from bot.features.people.models import Listing, ListingRole, Organisation, Person
 from bot.features.people.organisations.directory import show_directory
@@ -280,6 +284,7 @@ def review_listing(request: Request, organisation: Organisation, answers: Answer
 )
 def submit_listing(request: Request, organisation: Organisation, answers: Answers) -> Screen:
     details = read_details(request, answers)
+    check_is_not_on_a_card(request, organisation.id, details)
     listing_id = services.list_person(
         request,
         organisation.id,

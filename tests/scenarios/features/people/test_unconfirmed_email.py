@@ -246,6 +246,16 @@ async def test_adding_her_again_with_the_address_on_her_card_makes_no_twin(world
     assert await world.rows("SELECT name, email FROM current_listings") == [(NAME, None)]
 
 
+async def test_adding_her_again_under_a_shorter_name_points_to_her_card(world: World) -> None:
+    await take_invitation(world)
+    await open_person(world, FIRM, ru("listing-add"))
+    await world.says(ORGANISER, f"Анна Орлова, {EMAIL}")
+    await world.presses_keys(ORGANISER, "listing-role-choice-representative", "form-send-listing")
+
+    assert has_text(world.screen(ORGANISER), "listing-address-on-card", email=EMAIL, name=NAME)
+    assert await world.rows("SELECT name FROM current_listings") == [(NAME,)]
+
+
 @pytest.mark.parametrize("line", ["+7 383 000-00-55", EMAIL])
 async def test_erasure_finds_what_she_applied_with_after_her_card_has_gone(
     world: World, line: str
