@@ -148,8 +148,6 @@ def _issued_screen(
         if is_edited:  # the reissue is the main action
             demoted = [replace(button, kind=ButtonKind.SECONDARY) for button in signing.buttons]
             signing = replace(signing, buttons=demoted)
-        prompt = by_channel(chat=views.sign_prompt(edition, content), elsewhere=signing.text)
-        signing = replace(signing, title=by_channel(elsewhere=signing.title), text=prompt)
         blocks.append(Closing(signing))
     blocks.append(Aside(Section(Text("minutes-files"), ShowMinutesFiles(meeting.id))))
     page = screen(*blocks)
@@ -238,11 +236,15 @@ def _signing_callout(
         return Callout("neutral", Text("minutes-you-may-sign"), text=hint, buttons=[sign])
 
     buttons = [sign.as_primary(), *dissent]
-    effect = Text("minutes-sign-effect")
+    effect = by_channel(
+        chat=views.sign_prompt(edition, content), elsewhere=Text("minutes-sign-effect")
+    )
     if edition.asked_id != request.actor.person_id:
-        return Callout("neutral", Text("minutes-you-may-sign"), text=effect, buttons=buttons)
+        title = by_channel(elsewhere=Text("minutes-you-may-sign"))
+        return Callout("neutral", title, text=effect, buttons=buttons)
     buttons += _add_scan_buttons(request, state, edition)
-    return Callout("warning", Text("minutes-you-are-asked"), text=effect, buttons=buttons)
+    title = by_channel(elsewhere=Text("minutes-you-are-asked"))
+    return Callout("warning", title, text=effect, buttons=buttons)
 
 
 def _dissent_buttons(request: Request, edition: Edition, content: Content) -> list[Button]:

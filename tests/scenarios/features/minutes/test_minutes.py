@@ -555,7 +555,9 @@ async def test_final_absentee_results_need_no_issue_but_may_be_signed(world: Wor
 
     assert texts(world, MEMBER, "Протокол") == []
     assert "протокол" not in await world.says(ORGANISER, "/desk")
-    assert ru("minutes-state-automatic") in await open_minutes(world, vote, MEMBER)
+    page = await open_minutes(world, vote, MEMBER)
+    assert ru("minutes-state-automatic") in page
+    assert ru("minutes-sign-is-optional") in page
     assert "✓ Лугов" in await sign_minutes(world, vote, MEMBER)
 
 
