@@ -316,7 +316,7 @@ class Timing(StrEnum):
     AS_TYPED = ""
     """Only when it was typed. The secretary may have been writing up something earlier."""
     AFTER_LEAVING = "after"
-    """The secretary has said that it was decided after people had left."""
+    """The secretary has said that it was decided after people had left or joined."""
     DRAFT = "draft"
     """It was typed before the meeting, and nothing shows yet when its item was taken up.
 
@@ -339,7 +339,7 @@ class Moment:
 
     @property
     def is_answered(self) -> bool:
-        """Whether the secretary has said that its leavers were really gone."""
+        """Whether the secretary has said that it was not decided earlier."""
         return self.timing is Timing.AFTER_LEAVING
 
     def encode(self) -> str:

@@ -9,7 +9,7 @@ from itertools import chain, repeat
 from typing import TypeVar
 from zlib import crc32
 
-from bot.features.assembly.models import AgendaItem, Moment, Timing
+from bot.features.assembly.models import AgendaItem, Meeting, Moment, Timing
 from bot.features.assembly.operations.roll import fix_moment, has_quorum_at, release_newcomers
 from bot.features.decisions.wording import capitalise, starts_with_verb
 from bot.framework.request import Context
@@ -207,28 +207,43 @@ def take_up_drafts(context: Context, item: AgendaItem) -> AgendaItem:
     return item
 
 
-def list_undone_by_leavers(context: Context, item: AgendaItem) -> dict[int, Moment]:
-    """Return {place: moment} of the resolutions that lack a quorum only because people had left."""
+def list_in_doubt(context: Context, item: AgendaItem) -> dict[int, Moment]:
+    """Return the resolutions that lack a quorum only because people had left or joined.
+
+    She may have been typing up something earlier, or moving it from another item.
+
+    Returns:
+        {place: the latest moment before it was typed at which it would have had a quorum}.
+    """
     found = {}
     for place, moment in enumerate(item.moments):
-        if not moment.left_ids:
-            continue
-        meeting = context.store.meetings.get(item.meeting_id)
-        had_quorum = has_quorum_at(context, meeting, Moment(moment.roll_version))
-        if had_quorum and not has_quorum_at(context, meeting, moment):
-            found[place] = moment
+        if moment.left_ids or moment.roll_version:
+            meeting = context.store.meetings.get(item.meeting_id)
+            if earlier := _find_earlier_quorum(context, meeting, moment):
+                found[place] = earlier
     return found
 
 
+def _find_earlier_quorum(context: Context, meeting: Meeting, moment: Moment) -> Moment | None:
+    if has_quorum_at(context, meeting, moment):
+        return None
+    for version in range(moment.roll_version, -1, -1):
+        for earlier in (Moment(version, moment.left_ids), Moment(version)):
+            if has_quorum_at(context, meeting, earlier):
+                return earlier
+    return None
+
+
 def save_timing(context: Context, item: AgendaItem, place: int, *, is_before: bool) -> AgendaItem:
-    """Save whether one of `list_undone_by_leavers` was decided before they left."""
+    """Save whether one of `list_in_doubt` was decided before they left or joined."""
     moments = item.moments
     if is_before:
-        moments[place] = Moment(moments[place].roll_version)
+        moments[place] = list_in_doubt(context, item)[place]
     else:
         moments[place] = replace(moments[place], timing=Timing.AFTER_LEAVING)
     item = _with_moments(item, moments)
     context.store.agenda.update(item)
+    release_newcomers(context, item.meeting_id)
     return item
 
 

@@ -9,7 +9,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.models import AgendaItem, Ballot, BallotBox, Dissent, Moment
 from bot.features.decisions.callbacks import WithdrawDissent
 from bot.features.decisions.typed import (
-    list_undone_by_leavers,
+    list_in_doubt,
     resolution_digest,
     split_resolutions,
 )
@@ -115,34 +115,45 @@ def typed_resolution_rows(items: Sequence[AgendaItem]) -> list[Row]:
     return rows
 
 
-def name_leavers(context: Context, item: AgendaItem, moment: Moment) -> Text:
-    """Say who had left when a resolution was typed, and that there is no quorum without them."""
-    seats = context.store.seats.list_for(item.meeting_id, moment.left_ids)
-    return Text.of("typed-leavers", names="; ".join(seat.name for seat in seats))
+def describe_doubt(
+    context: Context, item: AgendaItem, moment: Moment, earlier: Moment
+) -> tuple[Text, Text]:
+    """Return the question about one of `list_in_doubt`, and who left or joined since `earlier`."""
+    question = Text("typed-before-they-left")
+    changes = []
+    seats = context.store.seats.list_for(item.meeting_id)
+    if left_ids := moment.left_ids - earlier.left_ids:
+        names = [seat.name for seat in seats if seat.organisation_id in left_ids]
+        changes.append(Text.of("typed-leavers", names="; ".join(names)))
+    if versions := range(earlier.roll_version + 1, moment.roll_version + 1):
+        question = Text("typed-before-they-joined")
+        names = [seat.name for seat in seats if seat.roll_version in versions]
+        changes.append(Text.of("typed-newcomers", names="; ".join(names)))
+    return question, lines(*changes)
 
 
-def ask_about_leavers(context: Context, item: AgendaItem) -> Callout | None:
-    """Ask whether a resolution that lacks a quorum was decided before people left.
+def ask_when_decided(context: Context, item: AgendaItem) -> Callout | None:
+    """Ask whether a resolution that lacks a quorum was decided before people left or joined.
 
     It asks about one resolution at a time. Once all are answered, a "no" can still be corrected.
     """
-    moments = list_undone_by_leavers(context, item)
-    if not moments:
+    doubts = list_in_doubt(context, item)
+    if not doubts:
         return None
-    unanswered = [place for place in moments if not moments[place].is_answered]
-    place = min(unanswered or moments)
+    unanswered = [place for place in doubts if not item.moments[place].is_answered]
+    place = min(unanswered or doubts)
     *earlier, text = split_resolutions(item)[: place + 1]
-    leavers = name_leavers(context, item, moments[place])
+    question, changes = describe_doubt(context, item, item.moments[place], doubts[place])
     before = callbacks.SayWhenDecided(item.id, resolution_digest(text, earlier), 1)
     if not unanswered:
         correct = Button(Text("typed-was-before-after-all"), before).as_option()
-        return Callout("neutral", Text("typed-is-no-decision"), text, leavers, [correct])
+        return Callout("neutral", Text("typed-is-no-decision"), text, changes, [correct])
     answers = [
         Button(Text("typed-was-before"), before).as_option(),
         Button(Text("typed-was-after"), replace(before, is_before=0)).as_option(),
     ]
-    explanation = lines(leavers, Text("typed-awaits-answer"))
-    return Callout("warning", Text("typed-before-they-left"), text, explanation, answers)
+    explanation = lines(changes, Text("typed-awaits-answer"))
+    return Callout("warning", question, text, explanation, answers)
 
 
 def record_vote_button(context: Context, items: Sequence[AgendaItem]) -> Button | None:

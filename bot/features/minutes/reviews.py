@@ -12,7 +12,7 @@ from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.views import describe_unnamed
-from bot.features.decisions.typed import has_stray_resolution, list_undone_by_leavers
+from bot.features.decisions.typed import has_stray_resolution, list_in_doubt
 from bot.features.decisions.views import record_vote_button
 from bot.features.minutes import forms, messages, notices, officers, signers, signing, typos, views
 from bot.features.minutes.answers import collect_as_answered
@@ -109,6 +109,7 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
         facts.append(Text.of("minutes-secretary-is", name=secretary.name))
     ballots = request.store.ballots.list_for_meeting(minutes.id)
     warnings = _list_gaps(content) + _list_omissions(content, ballots)
+    warnings += _warn_of_later_powers(request, content)
     buttons = []
     for item in request.store.agenda.list_for(minutes.id):
         if doubts := _list_doubts(request, item):
@@ -154,10 +155,24 @@ def _list_doubts(request: Request, item: AgendaItem) -> list[Text]:
     doubts = []
     if has_stray_resolution(item):
         doubts.append(Text.of("minutes-stray-resolution", number=item.number))
-    moments = list_undone_by_leavers(request, item).values()
-    if not all(moment.is_answered for moment in moments):
+    if not all(item.moments[place].is_answered for place in list_in_doubt(request, item)):
         doubts.append(Text.of("minutes-ask-about-leavers", number=item.number))
     return doubts
+
+
+def _warn_of_later_powers(request: Request, content: Content) -> list[Text]:
+    """Name those whose power of attorney is left out, because it is dated after the meeting."""
+    without_power = {}
+    for each in content.attending:
+        if each.attendee and each.attendee.person_id and not each.attendee.power:
+            without_power[each.organisation_id] = each.attendee.person_id
+    roles = request.store.minutes.list_participants(set(without_power.values()))
+    warnings = []
+    for organisation_id, person_id in without_power.items():
+        listed = roles[person_id].get(organisation_id)
+        if listed and listed.power:
+            warnings.append(Text.of("minutes-power-is-later", name=listed.name))
+    return warnings
 
 
 def _describe_times(request: Request, content: Content) -> Text:

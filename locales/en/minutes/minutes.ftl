@@ -195,6 +195,7 @@ minutes-will-leave-seats = ⚠️ Clause { $clause }: { $count ->
        *[other] { $count } seats are
     } unfilled.
 minutes-unnamed = ⚠️ { $line }
+minutes-power-is-later = ⚠️ { $name }: the power of attorney on the card is dated after the meeting, so it is left out. To print an earlier one, put it on the card until the minutes are issued.
 minutes-no-chair = ⚠️ No chair is named: the minutes will leave a blank.
 minutes-skipped = ⚠️ { $count ->
         [1] Item { $numbers } will be minuted as not considered.
@@ -214,7 +215,7 @@ minutes-will-omit-motion = ⚠️ <b>{ $considered ->
     } were entered, so this will not be a decision:</b> { $question }
 minutes-open-item = Open item { $number }
 minutes-stray-resolution = ⚠️ The notes of item { $number } say that something was decided, but it will not be a decision. To make it one, open the item, press “Edit” and move those words to “Resolved”.
-minutes-ask-about-leavers = ⚠️ A resolution of item { $number } was typed after people had left and the quorum was gone. Was it decided before they left? Open the item to answer.
+minutes-ask-about-leavers = ⚠️ A resolution of item { $number } was typed when the quorum had gone. Was it decided earlier? Open the item to answer.
 minutes-will-not-resolve-some = ⚠️ Typed without a quorum, so it will not be a decision: “{ $words }”
 minutes-will-not-resolve = ⚠️ There is no quorum, so nothing typed under “Resolved” will be a decision. If more came, first press “Who has come?”.
 

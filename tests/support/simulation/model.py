@@ -1146,13 +1146,19 @@ class Model:
         return True
 
     def say_decided_before(self, user: int, meeting: Meeting, resolution: Resolution) -> bool:
-        """It can be said only of one that lacks a quorum because people had left."""
-        if not (resolution.left and self.runs(user, meeting)) or meeting.has_quorum(resolution):
+        """It can be said only of one that lacks a quorum because people had left or joined."""
+        if not (resolution.roll and self.runs(user, meeting)) or meeting.has_quorum(resolution):
             return False
-        if not meeting.has_quorum(replace(resolution, left=set())):
-            return False
-        resolution.left = set()
-        return True
+        for roll in reversed(meeting.earlier_rolls):
+            voters = set(self.list_voters(roll, ()))
+            if not voters <= set(self.list_voters(resolution.roll, ())):
+                continue
+            for left in (resolution.left, set()):
+                if meeting.has_quorum(replace(resolution, voters=voters, left=left)):
+                    resolution.roll, resolution.voters, resolution.left = roll, voters, left
+                    self._release_newcomers(meeting)
+                    return True
+        return False
 
     # Minutes
 

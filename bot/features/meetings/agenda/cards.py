@@ -26,7 +26,7 @@ from bot.features.ballots.verdict_and_bars import (
     verdict_callout,
     worded_result,
 )
-from bot.features.decisions.views import ask_about_leavers, record_vote_button
+from bot.features.decisions.views import ask_when_decided, record_vote_button
 from bot.features.meetings.agenda import item_buttons, rules, services
 from bot.features.meetings.agenda.callbacks import NewAgendaItem
 from bot.features.meetings.agenda.item_state import ItemState, is_on_web, load_item_state
@@ -290,7 +290,7 @@ def notes_blocks(request: Request, state: ItemState) -> list[Block]:
     edit = Button(Text("record-edit"), EditRecord.of(state.item))
     caption = Heading(Text("item-notes"), link=edit)
     record_vote = record_vote_button(request, [state.item])
-    if question := ask_about_leavers(request, state.item):
+    if question := ask_when_decided(request, state.item):
         if record_vote:
             question = replace(question, buttons=[*question.buttons, record_vote])
         return [caption, Facts(notes), question]

@@ -17,7 +17,7 @@ from bot.features.assembly.operations.times import record_business, record_finis
 from bot.features.assembly.policies import PART_POLICY, runs_meeting
 from bot.features.decisions.typed import (
     find_place,
-    list_undone_by_leavers,
+    list_in_doubt,
     save_item,
     save_timing,
     take_up_drafts,
@@ -287,7 +287,7 @@ def say_when_decided(
 ) -> Screen:
     services.check_is_changeable(request, agenda_item)
     place = find_place(agenda_item, digest)
-    if place not in list_undone_by_leavers(request, agenda_item):
+    if place not in list_in_doubt(request, agenda_item):
         raise Refusal("typed-has-changed")
     item = save_timing(request, agenda_item, place, is_before=bool(is_before))
     if item != agenda_item:

@@ -32,7 +32,7 @@ from bot.features.ballots.record import BALLOT
 from bot.features.ballots.review import review_for_item
 from bot.features.ballots.sending_to_phones import send_ballot
 from bot.features.decisions import typed
-from bot.features.decisions.views import name_leavers, typed_resolution_rows
+from bot.features.decisions.views import describe_doubt, typed_resolution_rows
 from bot.features.meetings.agenda import cards, services
 from bot.features.meetings.agenda.handlers import show_item, take_note
 from bot.features.meetings.agenda.item_state import is_on_web
@@ -193,8 +193,9 @@ def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Scr
     if ballot := _find_adopted_motion(request, agenda_item, place):
         return _drop_repeated_resolution(request, agenda_item, place, ballot)
     item = typed.take_up_drafts(request, agenda_item)
-    if doubtful := typed.list_undone_by_leavers(request, item).get(place):
-        blocks = (Heading(Text("typed-before-they-left")), name_leavers(request, item, doubtful))
+    if earlier := typed.list_in_doubt(request, item).get(place):
+        doubt, explanation = describe_doubt(request, item, item.moments[place], earlier)
+        blocks = (Heading(doubt), explanation)
         yes = Text("typed-was-before")
         require_agreement(request, Confirmation(blocks, yes, is_destructive=False))
         item = typed.save_timing(request, item, place, is_before=True)

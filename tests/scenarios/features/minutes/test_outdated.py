@@ -21,6 +21,7 @@ from tests.support.steps.minutes import (
     open_minutes,
     person_id,
     read_minutes,
+    review_minutes,
     sign_minutes,
 )
 from tests.support.steps.people import add_colleague, as_organiser
@@ -236,3 +237,32 @@ async def test_member_who_changes_her_position_is_warned_and_the_chair_sees_it(w
     await wait(world, minutes=1)
     assert has_text(world.screen(CHAIR), "minutes-are-outdated", topics=topics)
     assert ru("minutes-sign") not in world.labels(CHAIR)
+
+
+async def test_reissue_of_signed_minutes_keeps_the_positions_and_powers(world, meeting):
+    await world.execute("UPDATE listings SET position = 'Инженер', power_number = 'А-7'")
+    await issue_minutes(world, meeting)
+    await sign_minutes(world, meeting, CHAIR)
+    await world.execute("UPDATE listings SET position = 'Советник', power_number = 'Б-8'")
+    await edit(world, meeting, "label-meeting_place", "Большой зал")
+    await world.presses_keys(ORGANISER, "record-save")
+
+    await issue_minutes(world, meeting)
+
+    paper = "\n".join(await read_minutes(world, meeting)).lower()
+    assert all(words in paper for words in ("большой зал", "инженер", "а-7"))
+    assert not any(words in paper for words in ("советник", "б-8"))
+    await open_minutes(world, meeting, CHAIR)
+    assert ru("minutes-sign") in world.labels(CHAIR)
+
+
+async def test_review_says_that_a_renewed_power_of_attorney_is_left_out(world, meeting):
+    second = await hold_meeting(world)
+    await world.execute(
+        "UPDATE listings SET power_number = 'Б-8', power_date = '2026-03-03' "
+        "WHERE organisation_id = 2"
+    )
+
+    review = await review_minutes(world, second)
+
+    assert has_text(review, "minutes-power-is-later", name=...)

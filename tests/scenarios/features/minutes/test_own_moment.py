@@ -42,6 +42,7 @@ from tests.support.world import World
 
 OBSERVER = 9
 NEWCOMER = 10
+FIRST_ROLL = frozenset(range(1, 9))
 PLAN = "Утвердить план"
 
 
@@ -67,7 +68,7 @@ class Story:
     world: World
     meeting: Meeting
     came: set[int]
-    roll: set[int] = field(default_factory=lambda: set(range(1, 9)))
+    roll: set[int] = field(default_factory=lambda: set(FIRST_ROLL))
     left: set[int] = field(default_factory=set)
     former: set[int] = field(default_factory=set)
     decisions: list[Decision] = field(default_factory=list)
@@ -127,19 +128,24 @@ class Story:
 
     def _is_in_doubt(self, decision: Decision) -> bool:
         has_quorum = is_quorum(self.came - decision.left, decision.roll)
-        return is_quorum(self.came, decision.roll) and not has_quorum
+        return is_quorum(self.came, set(FIRST_ROLL)) and not has_quorum
+
+    async def _answer_before(self, decision: Decision) -> None:
+        await self.world.presses_keys(ORGANISER, "typed-was-before")
+        decision.left = set()
+        decision.roll = set(FIRST_ROLL)
 
     async def type(self) -> None:
         decision = self._next_decision()
         self.decisions.append(decision)
         await open_item(self.world, self.meeting)
         reply = await self.world.says(ORGANISER, f"Решили: {decision.words}")
-        assert has_text(reply, "typed-before-they-left") == self._is_in_doubt(decision)
+        question = "typed-before-they-left" if self.left else "typed-before-they-joined"
+        assert has_text(reply, question) == self._is_in_doubt(decision)
 
     async def say_before(self) -> None:
         if self._is_in_doubt(self.decisions[-1]):
-            await self.world.presses_keys(ORGANISER, "typed-was-before")
-            self.decisions[-1].left = set()
+            await self._answer_before(self.decisions[-1])
 
     async def say_after(self) -> None:
         if self._is_in_doubt(self.decisions[-1]):
@@ -161,8 +167,7 @@ class Story:
         digest = resolution_digest(decision.words)
         await press_forged(self.world, ORGANISER, callbacks.VoteOnTyped(1, digest))
         if self._is_in_doubt(decision):
-            await self.world.presses_keys(ORGANISER, "typed-was-before")
-            decision.left = set()
+            await self._answer_before(decision)
         await self._count(decision)
 
     async def _count(self, decision: Decision) -> None:
@@ -189,7 +194,7 @@ class Story:
         await sign_minutes(world, self.meeting, CHAIR)
         text = "\n".join(await read_minutes(world, self.meeting)).replace("\xa0", " ")
 
-        roll = set(range(1, 9)).union(self.came & self.roll, *(d.roll for d in self.decisions))
+        roll = set(FIRST_ROLL).union(self.came & self.roll, *(d.roll for d in self.decisions))
         present = self.came & roll
         assert f"представители {len(present)} из {len(roll)} " in text
         assert has_text(text, "minutes-doc-absent", names=join_names(roll - present))
@@ -291,6 +296,7 @@ async def tell(world: World, present: int, steps: str) -> Story:
         (5, "type three_leave enter_votes"),
         (5, "three_leave type enter_votes"),
         (4, "type accept_newcomer type undo"),
+        (4, "type undo accept_newcomer type say_before"),
         (4, "type check_in_newcomer enter_votes vote"),
         (4, "vote give_observer_the_vote vote"),
         (5, "vote strike_off_present strike_off_leaver"),
