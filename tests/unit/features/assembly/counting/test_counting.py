@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.features.assembly.counting.choices import check_choice, winning_options
-from bot.features.assembly.counting.majorities import quorum_needed, votes_needed
+from bot.features.assembly.counting.majorities import votes_needed
 from bot.features.assembly.counting.rules import count_box, count_choices
 from bot.features.assembly.models import (
     BallotKind,
@@ -76,14 +76,6 @@ def test_exactly_half_meets_only_the_at_least_half_quorum():
     assert motion_outcome((6, 4, 0)).verdict is Verdict.ADOPTED
     stricter = replace(DEFAULT_TERMS, quorum=QuorumRule.GT_HALF)
     assert motion_outcome((6, 4, 0), stricter).verdict is Verdict.NO_QUORUM
-
-
-@pytest.mark.parametrize(
-    ("roll", "at_least_half", "more_than_half"), [(1, 1, 1), (2, 1, 2), (7, 4, 4), (20, 10, 11)]
-)
-def test_half_of_an_odd_roll_is_rounded_up(roll: int, at_least_half: int, more_than_half: int):
-    assert quorum_needed(QuorumRule.GTE_HALF, roll) == at_least_half
-    assert quorum_needed(QuorumRule.GT_HALF, roll) == more_than_half
 
 
 def test_nothing_is_decided_without_a_quorum():

@@ -1,4 +1,4 @@
-"""The majority by which a ballot is counted, given what it asks for and what its body needs."""
+"""The quorum, and the majority of a ballot, given what it asks for and what its body needs."""
 
 from __future__ import annotations
 
@@ -6,10 +6,15 @@ from dataclasses import replace
 
 import pytest
 
-from bot.features.assembly.counting.majorities import apply_body_terms, is_forbidden_ranking
+from bot.features.assembly.counting.majorities import (
+    apply_body_terms,
+    is_forbidden_ranking,
+    quorum_needed,
+)
 from bot.features.assembly.models import (
     BallotKind,
     BallotSubjectKind,
+    QuorumRule,
     Threshold,
     ThresholdBase,
     VotingTerms,
@@ -22,6 +27,18 @@ TWO_THIRDS = VotingTerms(threshold=Threshold.TWO_THIRDS)
 OF_ALL = VotingTerms(base=ThresholdBase.ELIGIBLE)
 TWO_THIRDS_OF_ALL = replace(TWO_THIRDS, base=ThresholdBase.ELIGIBLE)
 BY_MOST_VOTES = make_choice("abc", terms=MOST_VOTES)
+
+
+@pytest.mark.parametrize(
+    ("roll", "at_least_half", "more_than_half"), [(1, 1, 1), (2, 1, 2), (7, 4, 4), (20, 10, 11)]
+)
+def test_half_of_an_odd_roll_is_rounded_up(roll: int, at_least_half: int, more_than_half: int):
+    assert quorum_needed(QuorumRule.GTE_HALF, roll) == at_least_half
+    assert quorum_needed(QuorumRule.GT_HALF, roll) == more_than_half
+
+
+def test_a_quorum_of_two_thirds_is_rounded_up():
+    assert [quorum_needed(QuorumRule.TWO_THIRDS, size) for size in (1, 3, 4, 20)] == [1, 2, 3, 14]
 
 
 @pytest.mark.parametrize(

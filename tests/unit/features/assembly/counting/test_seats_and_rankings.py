@@ -11,7 +11,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.features.assembly.counting.choices import check_choice, choice_from_keys, selected_keys
-from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.counting.rules import count_box, count_choices, next_round
 from bot.features.assembly.models import (
     Ballot,
@@ -72,10 +71,6 @@ def test_a_seat_can_require_a_majority():
 def test_nobody_is_seated_without_a_quorum():
     outcome = count_choices(ELECTION, {"AB": 4}, eligible=10, took_part=4)
     assert (outcome.verdict, outcome.winners) == (Verdict.NO_QUORUM, ())
-
-
-def test_a_quorum_of_two_thirds_is_rounded_up():
-    assert [quorum_needed(QuorumRule.TWO_THIRDS, size) for size in (1, 3, 4, 20)] == [1, 2, 3, 14]
 
 
 def test_a_cycle_for_first_place_is_broken_at_its_weakest_defeat():
