@@ -211,6 +211,7 @@ def recount(context: Context, ballot: Ballot) -> Ballot:
 
 def _save_count(context: Context, meeting: Meeting, ballot: Ballot) -> Ballot:
     box = context.store.votes.load_box(ballot)
+    earlier = context.store.ballots.find_summary(ballot.id)
     summary = summarise_count(ballot, box)
     context.store.ballots.save_summary(ballot.id, summary)
     outcome = summary.outcome
@@ -218,6 +219,8 @@ def _save_count(context: Context, meeting: Meeting, ballot: Ballot) -> Ballot:
     if outcome.is_withheld or ballot.kind is BallotKind.RANKING:
         tallies = {}
     has_changed = context.store.ballots.save_count(ballot.id, outcome.verdict, tallies)
+    if earlier and earlier.outcome.order != outcome.order:  # a ranking has no tallies to compare
+        has_changed = True
     if ballot.verdict and (has_changed or meeting.is_remote):
         _remark_on_result(context, ballot, Text("card-result-corrected"))
     ballot = replace(ballot, verdict=outcome.verdict)

@@ -23,6 +23,7 @@ from bot.features.assembly.models import (
 from bot.features.assembly.operations import ballots, integrity, meetings, votes
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
+from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 from tests.support import engines
 from tests.support.samples.minutes import assign
@@ -30,6 +31,7 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import add_voters
+from tests.support.steps.voting import open_remote_ballot
 from tests.support.world import World
 
 TOTALS = PaperCount(3, 0, {FOR: 3})
@@ -385,3 +387,104 @@ async def test_one_who_was_out_takes_part_again_by_pressing_a_vote(world: World)
     assert await world.rows(absent) == [(1,)]
     await steps.cast_vote(world, BALLOT, 501, FOR)
     assert await world.rows(absent) == []
+
+
+async def test_a_count_is_read_as_stored_and_counted_anew_only_if_none_is(world: World):
+    await prepare(world, "counted")
+    ballot = await steps.load_ballot(world, 1)
+    await as_organiser(world, lambda request: request.store.votes.delete(ballot.id, [1]))
+    assert (await as_organiser(world, lambda r: ballots.count(r, ballot))).voted == 2
+    await world.execute("UPDATE ballots SET summary = NULL")
+    assert (await as_organiser(world, lambda r: ballots.count(r, ballot))).voted == 1
+
+
+async def test_the_earlier_count_of_a_ranking_has_no_first_preferences(world: World):
+    await add_voters(world, 1, 2, 3)
+    meeting = await steps.add_meeting(world)
+    options = steps.options("Томск", "Омск")
+    ballot = await steps.add_ballot(
+        world, meeting, kind=BallotKind.RANKING, options=options, max_marks=2
+    )
+    await steps.enter_hands(world, ballot, {1: "AB"})
+    await steps.close_ballot(world, ballot)
+    await steps.enter_hands(world, ballot, {2: "AB"})
+    earlier = await world.app.database.read(lambda store: store.ballots.find_earlier_count(1))
+    assert earlier == (Verdict.NO_QUORUM, {})
+
+
+@pytest.fixture
+def remarks(monkeypatch: pytest.MonkeyPatch) -> list[str]:
+    """The keys of the remarks that are put above the sent messages about the minutes."""
+    keys = []
+
+    def note(_context: Context, subject: Subject, remark: Text) -> None:
+        if subject.type == "minutes":
+            keys.append(remark.key)
+
+    monkeypatch.setattr(Context, "remark_on_cards", note)
+    return keys
+
+
+async def test_a_halls_result_is_marked_as_corrected_only_if_its_figures_change(world, remarks):
+    await prepare(world, "open")
+    await steps.enter_hands(world, BALLOT, {1: FOR, 2: FOR})
+    await change(world, "close")
+    await as_organiser(world, lambda r: ballots.recount(r, r.store.ballots.get(1)))
+    assert remarks == []
+    await change(world, "hand")
+    assert remarks == ["card-result-corrected"]
+
+
+async def test_a_halls_ranking_is_marked_as_corrected_only_if_its_order_changes(world, remarks):
+    await add_voters(world, 1, 2, 3)
+    meeting = await steps.add_meeting(world)
+    options = steps.options("Томск", "Омск")
+    ballot = await steps.add_ballot(
+        world, meeting, kind=BallotKind.RANKING, options=options, max_marks=2
+    )
+    await steps.enter_hands(world, ballot, {1: "AB", 2: "AB", 3: "BA"})
+    await steps.close_ballot(world, ballot)
+    await edit(world, question="Где собраться?")
+    assert remarks == []
+    await steps.enter_hands(world, ballot, {2: "BA"})
+    assert remarks == ["card-result-corrected"]
+
+
+async def test_a_remote_result_is_marked_as_corrected_even_if_two_votes_swap(world, remarks):
+    await add_voters(world, 1, 2, 3)
+    ballot = await open_remote_ballot(world)
+    await steps.enter_hands(world, ballot, {1: FOR, 2: AGAINST})
+    await steps.close_ballot(world, ballot)
+    await steps.enter_hands(world, ballot, {1: AGAINST, 2: FOR})
+    assert remarks == ["card-result-corrected"]
+
+
+async def test_only_a_new_correction_after_the_count_is_remarked_on(world, remarks):
+    await prepare(world, "open")
+    await edit(world, correction="Утвердить план")
+    await change(world, "close")
+    await edit(world, is_procedural=True)
+    assert remarks == []
+    await edit(world, correction="Утвердить план на год")
+    assert remarks == ["card-wording-corrected"]
+
+
+async def test_a_hall_meeting_has_no_result_to_send_again(world: World):
+    meeting = await steps.add_meeting(world)
+    closed = replace(meeting, closed_at=meeting.ends_at)
+    await as_organiser(world, lambda request: ballots.schedule_result(request, closed))
+    assert await world.app.database.read(lambda s: s.jobs.list_waiting(ballots.RESULT_JOB)) == []
+
+
+async def test_a_remote_ballot_has_the_day_of_its_opening_until_it_closes(world: World):
+    await add_voters(world, 1, 2, 3)
+    ballot = await open_remote_ballot(world)
+    opened_on = await as_organiser(world, lambda request: request.today)
+    world.clock.tick(days=1)
+    assert await as_organiser(world, lambda r: ballots.decision_date(r, ballot)) == opened_on
+
+
+async def test_a_ballot_that_was_ever_pressed_is_relied_on_even_without_votes(world: World):
+    await prepare(world, "open")
+    pressed = replace(await steps.load_ballot(world, 1), is_pressed=True)
+    assert await as_organiser(world, lambda request: ballots.is_relied_on(request, pressed))
