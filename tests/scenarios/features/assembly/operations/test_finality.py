@@ -2,14 +2,25 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 import pytest
 
 from bot.features.assembly.counting.ballot_file import recount_ballot_file
-from bot.features.assembly.models import AGAINST, FOR, BallotKind, PaperCount, Procedure, Verdict
-from bot.features.assembly.operations import attendance, integrity, votes
+from bot.features.assembly.models import (
+    AGAINST,
+    FOR,
+    Ballot,
+    BallotKind,
+    BallotSubjectKind,
+    PaperCount,
+    Procedure,
+    Verdict,
+)
+from bot.features.assembly.operations import attendance, ballots, integrity, votes
 from bot.features.assembly.operations.roll import list_seats
+from bot.framework.request import Request
 from bot.lib.refusal import Refusal
 from tests.support.steps import assembly
 from tests.support.steps.people import as_organiser
@@ -136,3 +147,72 @@ async def test_a_decision_has_the_date_of_the_clusters_time_zone(cluster, is_rem
     await assembly.enter_hands(cluster, ballot, dict.fromkeys((1, 2, 3), FOR))
     await assembly.finalise(cluster, await assembly.close_ballot(cluster, ballot))
     assert await cluster.rows("SELECT decided_on FROM decisions") == [("2026-03-03",)]
+
+
+async def count_a_tie(world: World) -> Ballot:
+    """Return a choice in a hall whose count calls for another round."""
+    meeting = await assembly.add_meeting(world)
+    options = assembly.options("Томск", "Омск")
+    ballot = await assembly.add_ballot(world, meeting, kind=BallotKind.CHOICE, options=options)
+    await assembly.enter_hands(world, ballot, {1: "A", 2: "A", 3: "B", 4: "B"})
+    return await assembly.close_ballot(world, ballot)
+
+
+async def open_next_round(world: World, first: Ballot, meeting_id: int) -> Ballot:
+    def work(request: Request) -> Ballot:
+        [item] = request.store.agenda.list_for(meeting_id)
+        draft = ballots.prepare_next_round(request, first)
+        draft = replace(draft, meeting_id=meeting_id, agenda_item_id=item.id)
+        return ballots.open_ballot(request, request.store.ballots.add(draft))
+
+    return await as_organiser(world, work)
+
+
+async def list_waiting_meetings(world: World) -> list[str]:
+    """Return the ids of the meetings whose rounds are about to be made final."""
+    jobs = await world.app.database.read(lambda s: s.jobs.list_waiting(ballots.NEXT_ROUND_JOB))
+    return [job.key for job in jobs]
+
+
+async def test_a_remote_round_that_own_votes_decide_waits_for_the_earlier_one(cluster):
+    first = await count_a_tie(cluster)
+    vote = await assembly.add_meeting(cluster, is_remote=True)
+    second = await open_next_round(cluster, first, vote.id)
+    for account in (501, 502, 503, 504):
+        await assembly.cast_vote(cluster, second, account, "A")
+    assert (await assembly.close_ballot(cluster, second)).awaits_signature
+    await assembly.finalise(cluster, first)
+    assert await list_waiting_meetings(cluster) == [str(vote.id)]
+
+
+async def test_a_final_round_does_not_finalise_a_later_one_that_is_still_open(cluster):
+    first = await count_a_tie(cluster)
+    vote = await assembly.add_meeting(cluster, is_remote=True)
+    await open_next_round(cluster, first, vote.id)
+    await assembly.finalise(cluster, first)
+    assert await list_waiting_meetings(cluster) == []
+
+
+async def test_a_final_round_leaves_the_next_of_its_own_meeting_to_the_signature(cluster):
+    first = await count_a_tie(cluster)
+    await assembly.close_ballot(cluster, await open_next_round(cluster, first, first.meeting_id))
+    await assembly.finalise(cluster, first)
+    assert await list_waiting_meetings(cluster) == []
+
+
+@pytest.mark.parametrize(("is_procedural", "member_ids"), [(False, (2,)), (True, (1,))])
+async def test_a_point_of_procedure_elects_nobody(cluster, is_procedural, member_ids):
+    body_id = await assembly.add_body(cluster, "Совет", [1])
+    ballot = await assembly.add_ballot(
+        cluster,
+        await assembly.add_meeting(cluster),
+        kind=BallotKind.CHOICE,
+        options=assembly.options("Первая", "Вторая"),
+        subject_kind=BallotSubjectKind.BODY,
+        subject_id=body_id,
+        is_procedural=is_procedural,
+    )
+    await assembly.enter_hands(cluster, ballot, dict.fromkeys((1, 2, 3, 4), "B"))
+    await assembly.finalise(cluster, await assembly.close_ballot(cluster, ballot))
+    body = await cluster.app.database.read(lambda store: store.bodies.get(body_id))
+    assert body.member_ids == member_ids

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.features.assembly.callbacks import CastVote
 from bot.features.assembly.models import Member, Rsvp, Seat
-from bot.features.assembly.operations.roll import list_seats, to_seats
+from bot.features.assembly.operations.roll import has_fixed_roll, list_seats, to_seats
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.features.people.organisations.services import merge
 from bot.framework.request import Request
@@ -80,3 +80,11 @@ async def test_a_merge_does_not_give_a_vote_to_one_who_was_left_out(world: World
 
     left_out = await world.rows("SELECT organisation_id FROM ballot_rolls WHERE is_left_out = 1")
     assert left_out == [(3,)]
+
+
+async def test_without_any_business_the_roll_is_fixed_only_once_the_time_is_over(world: World):
+    meeting = await steps.add_meeting(world)
+    world.clock.current_time = meeting.ends_at
+    assert not await as_organiser(world, lambda request: has_fixed_roll(request, meeting))
+    world.clock.tick(minutes=1)
+    assert await as_organiser(world, lambda request: has_fixed_roll(request, meeting))

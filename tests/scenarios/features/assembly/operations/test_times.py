@@ -153,3 +153,16 @@ async def test_a_time_that_has_not_come_is_never_real(world: World):
 def test_a_beginning_can_be_corrected_while_the_end_is_unknown():
     issued = times.as_issued(HELD, at("18:00"), began_at=at("10:00"), ended_at=None)
     assert issued == replace(HELD, began_at=at("10:00"))
+
+
+async def test_an_edit_that_moves_no_time_keeps_the_corrected_end(world: World):
+    world.clock.current_time = at("18:00")
+    recorded = await steps.add_meeting(world, starts_at=at("10:00"), called_at=None)
+    old = replace(recorded, began_at=at("10:10"), ended_at=at("11:05"))
+
+    def rename(request: Request) -> Meeting:
+        request.store.meetings.save_real_times(old)
+        times.follow_edit(request, replace(old, title="Совет"), old, has_end=True)
+        return request.store.meetings.get(old.id)
+
+    assert (await as_organiser(world, rename)).ended_at == at("11:05")

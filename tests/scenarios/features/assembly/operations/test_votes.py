@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
 
 from bot.features.assembly.models import AGAINST, FOR, UNDISCLOSED, Ballot, Procedure, VoteSource
 from bot.features.assembly.operations import votes
-from bot.features.people.models import ListingRole, OrganisationStatus
+from bot.features.people.listings.services import add_listing
+from bot.features.people.models import ListingDetails, ListingRole, OrganisationStatus
+from bot.framework.request import Request
 from bot.lib.refusal import Refusal
 from tests.support import users
 from tests.support.samples.minutes import name_of
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
+from tests.support.steps.minutes import person_id
 from tests.support.steps.people import add_colleague, as_organiser, change_status, list_by_email
 from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.steps.voters import add_representative, add_voters
@@ -155,3 +159,59 @@ async def test_each_vote_rests_on_the_power_of_attorney_of_its_own_organisation(
     expired = await steps.as_person(cluster, 777, lambda r: votes.cast_vote(r, ballot, 3, FOR))
     assert valid.vote.is_own
     assert expired.vote.source is VoteSource.EXPIRED_POWER
+
+
+async def test_stepping_down_after_the_opening_frees_nobody_of_an_organisers_limits(cluster):
+    ballot = await open_remote_ballot(cluster)
+    await add_organiser(cluster, 502)
+    cluster.clock.tick(hours=1)
+    await remove_organiser(cluster, 502)
+    cluster.clock.tick(hours=1)
+    former_id = await person_id(cluster, 502)
+    assert await as_organiser(cluster, lambda r: votes.is_staff_in(r, ballot, former_id))
+
+    await steps.cast_vote(cluster, ballot, 502, FOR)
+    await steps.as_person(
+        cluster, 501, lambda r: add_listing(r, 1, former_id, None, ListingDetails())
+    )
+    second = await steps.as_person(cluster, 502, lambda r: votes.cast_vote(r, ballot, 1, FOR))
+    assert second.vote.source is VoteSource.ORGANISER
+
+
+async def test_a_ballot_that_has_not_opened_is_judged_as_if_it_opened_now(cluster: World):
+    await add_organiser(cluster, 501)
+    await remove_organiser(cluster, 501)  # at this very moment, so he still counts as staff
+    ballot = await open_remote_ballot(cluster)
+    prepared = replace(ballot, opened_at=None)
+
+    def check(request: Request) -> None:
+        box = request.store.votes.load_box(ballot)
+        assert votes.find_source(request, prepared, box, box.get_voter(1)) is VoteSource.OWN
+        assert votes.is_staff_in(request, prepared, request.actor.id)
+
+    await steps.as_person(cluster, 501, check)
+
+
+async def test_an_organiser_who_repeats_her_own_vote_keeps_its_tracking_code(cluster: World):
+    await add_organiser(cluster, 502)
+    ballot = await open_remote_ballot(cluster)
+    first = await steps.cast_vote(cluster, ballot, 502, FOR)
+    assert (await steps.cast_vote(cluster, ballot, 502, FOR)).vote == first.vote
+
+
+async def test_a_press_that_is_not_own_still_replaces_the_same_hand(cluster: World):
+    meeting = await steps.add_meeting(cluster, chair_id=await person_id(cluster, 502))
+    ballot = await steps.add_ballot(cluster, meeting)
+    await steps.as_person(cluster, 502, lambda r: votes.enter_hands(r, ballot, {1: FOR}))
+    await add_representative(cluster, 1, 777)
+    assert (await steps.cast_vote(cluster, ballot, 777, FOR)).vote.source is VoteSource.LISTED_LATE
+
+
+async def test_whoever_votes_first_becomes_the_attendee_where_none_was_named(cluster: World):
+    meeting = await steps.add_meeting(cluster)
+    await steps.check_in(cluster, meeting)
+    ballot = await steps.add_ballot(cluster, meeting)
+    await steps.cast_vote(cluster, ballot, 501, FOR)
+    await steps.cast_vote(cluster, ballot, COLLEAGUE, AGAINST)
+    attendees = await cluster.rows("SELECT attendee_id FROM seats WHERE organisation_id = 1")
+    assert attendees == [(await person_id(cluster, 501),)]
