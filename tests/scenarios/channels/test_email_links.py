@@ -4,20 +4,32 @@ from __future__ import annotations
 
 import asyncio
 import re
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Mapping
+from datetime import timedelta
 from pathlib import Path
+from unittest.mock import AsyncMock
 
 import httpx
 import pytest
 
+from bot.channels.web.cards import PageCard, load_card
 from bot.channels.web.email_links import MAX_OPEN_DOWNLOADS
-from bot.features.assembly.callbacks import CastVote
+from bot.channels.web.urls import to_path
+from bot.features.assembly.callbacks import CastVote, GetMinutesFile, ShowMeetings
 from bot.features.people.privacy.services import erase_person
-from bot.framework.callbacks import read_stamp
+from bot.framework.callbacks import Callback, read_stamp
+from bot.framework.i18n import Language
+from bot.framework.records.models import Subject
+from bot.framework.request import Request
+from bot.lib.address import email_address
+from bot.lib.refusal import Refusal
+from bot.runtime.inbound.dispatch import Dispatcher
+from bot.runtime.link_tokens import LINK_PATH
+from storage.store import Store
 from tests.support import users
 from tests.support.bot_process import wait_until
-from tests.support.labels import ru
-from tests.support.steps import absentee, meetings, polls
+from tests.support.labels import has_text, ru
+from tests.support.steps import absentee, assembly, meetings, polls
 from tests.support.steps.announcements import (
     compose_announcement,
     send_announcement,
@@ -31,8 +43,10 @@ from tests.support.steps.emails import (
     link_email,
     open_email_world,
 )
+from tests.support.steps.minutes import person_id
 from tests.support.steps.people import as_organiser, list_by_email
 from tests.support.steps.records import open_card
+from tests.support.steps.voting import open_remote_ballot
 from tests.support.users import ORGANISER
 from tests.support.web_client import PUBLIC_URL, WebClient, WebSite, telegram_user_browser
 
@@ -54,6 +68,21 @@ def browser(cluster: EmailWorld) -> WebClient:
 
 def links(world: EmailWorld) -> dict[str, str]:
     return email_links(world.mail.emails_to(ANNA_EMAIL)[-1])
+
+
+async def sign_link(world: EmailWorld, subject: Subject, email: str = ANNA_EMAIL) -> str:
+    """Return how the links of an email about this subject begin. A page's path follows it."""
+
+    def sign(store: Store) -> str:
+        person = store.people.find_by_address(email_address(email))
+        return world.app.link_tokens.create(store, store.emails.find_recipient(person.id), subject)
+
+    return LINK_PATH + await world.app.database.read(sign)
+
+
+def path_of(world: EmailWorld, callback: Callback) -> str:
+    codec = world.app.context.renderer.codec
+    return to_path(codec, codec.encode(callback))
 
 
 async def list_rsvps(world: EmailWorld) -> list[tuple[object, ...]]:
@@ -216,3 +245,91 @@ async def test_unread_downloads_of_one_person_hold_only_a_few_files(cluster: Ema
     assert len(held) == MAX_OPEN_DOWNLOADS
     is_reading.set()
     assert [response.content for response in await downloads] == [PDF] * 9
+
+
+async def test_forwarded_email_of_the_chair_does_not_download_the_unissued_minutes(
+    cluster: EmailWorld, browser: WebClient
+) -> None:
+    chair = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
+    await link_email(cluster, chair, "chair@example.org")
+    meeting = await assembly.add_meeting(cluster, chair_id=await person_id(cluster, chair))
+    link = await sign_link(cluster, Subject("minutes", meeting.id), "chair@example.org")
+    draft = link + path_of(cluster, GetMinutesFile(meeting.id, 0, Language.RU))
+
+    for path in (draft, f"{draft}?file=generated"):
+        assert "content-disposition" not in (await browser.client.get(path)).headers
+    chairs_browser = await telegram_user_browser(cluster, chair)
+    response = await chairs_browser.client.get(f"{draft}?file=generated")
+    assert ".docx" in response.headers["content-disposition"]
+    await chairs_browser.opens(f"{draft}?file=999", status=404)
+
+
+async def test_file_that_a_page_does_not_have_is_not_found(cluster, browser) -> None:
+    await assembly.add_meeting(cluster)
+    link = await sign_link(cluster, Subject("meeting", 1))
+    page = await browser.opens(f"{link}/meetings/1?file=generated", status=404)
+    assert has_text(page, "record-file-is-deleted")
+
+
+async def test_pages_of_the_subject_are_linked_and_ask_for_no_code(cluster, browser) -> None:
+    await meetings.call_meeting(cluster)
+    link = await sign_link(cluster, Subject("meeting", 1))
+    assert not has_text(await browser.opens(f"{link}/meetings/1/agenda"), "email-link-needs-code")
+    way_back = browser.button(meetings.TITLE)
+    assert (way_back.is_link, way_back.action) == (True, f"{link}/meetings/1")
+
+    await browser.submits(way_back)
+    assert not browser.button(ru("inbox-write")).is_link, "it stays, although it needs the code"
+    page = await browser.presses(ru("rsvp-coming"))
+    assert 'role="status"' in browser.html
+    assert "О создании кластера" in page
+    assert not has_text(page, "email-link-needs-code")
+    assert not has_text(page, "flood-warning")
+
+
+async def test_page_that_cannot_be_shown_is_not_offered_as_a_press(cluster, browser, monkeypatch):
+    await open_remote_ballot(cluster)
+    link = await sign_link(cluster, Subject("ballot", 1))
+
+    def refuse_details(request: Request, path: str, query: Mapping[str, str]) -> PageCard:
+        if path.endswith("/details"):
+            raise Refusal("button-expired")
+        return load_card(request, path, query)
+
+    monkeypatch.setattr("bot.channels.web.email_links.load_card", refuse_details)
+    page = await browser.opens(f"{link}/ballots/1/details")
+    assert "Утвердить план" in page
+    assert not has_text(page, "page-press-to-continue", label=...)
+
+
+async def test_link_whose_subject_is_gone_offers_the_code(cluster, browser) -> None:
+    link = await sign_link(cluster, Subject("meeting", 99))
+    assert has_text(await browser.opens(f"{link}/meetings/99"), "email-link-needs-code")
+
+
+async def test_page_that_needs_a_session_is_opened_after_the_code(cluster, browser) -> None:
+    await assembly.add_meeting(cluster)
+    await browser.opens(await sign_link(cluster, Subject("meeting", 1)) + "/participants")
+    await browser.presses(ru("email-link-send-code"))
+    await browser.enters_code(ANNA_EMAIL)
+    await browser.presses(ru("consent-agree"))
+    assert browser.url == "/participants"
+
+
+async def test_button_that_needs_a_session_leads_to_its_own_page(cluster, browser) -> None:
+    await assembly.add_meeting(cluster, starts_at=cluster.clock.now() + timedelta(days=7))
+    await browser.opens(await sign_link(cluster, Subject("meeting", 1)) + "/meetings/1")
+    data = cluster.app.context.renderer.codec.encode(ShowMeetings())
+    await browser.submits(browser.button(ru("rsvp-coming")), data=data)
+    await browser.enters_code(ANNA_EMAIL)
+    await browser.presses(ru("consent-agree"))
+    assert browser.url == "/meetings"
+
+
+async def test_press_that_was_dropped_as_a_flood_is_explained(cluster, browser, monkeypatch):
+    await meetings.call_meeting(cluster)
+    await browser.opens(links(cluster)[ru("rsvp-coming")])
+    monkeypatch.setattr(Dispatcher, "handle", AsyncMock(return_value=None))
+    page = await browser.presses(ru("rsvp-coming"))
+    assert has_text(page, "flood-warning")
+    assert meetings.TITLE in page

@@ -53,6 +53,12 @@ async def test_mistyped_address_gets_a_suggested_correction(site: WebSite) -> No
     assert len(emails["info@пример.рф"]) == 1
 
 
+async def test_refused_address_without_a_suggestion_stays_in_its_field(site: WebSite) -> None:
+    browser = site.new_client()
+    await browser.asks_for_code("orlova")
+    assert browser.forms[0].fields["email"] == "orlova"
+
+
 async def test_page_and_email_state_the_code_lifetime(site: WebSite) -> None:
     assert "действует 20 мин. Если" in await request_login_email(site.new_client(), VERA)
     assert "действует 20 мин." in site.mail.emails[VERA][0].text
