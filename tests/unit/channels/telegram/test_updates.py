@@ -19,7 +19,8 @@ from bot.channels.telegram.client import create_client
 from bot.channels.telegram.decode import decode_update, parse_update, reduce_update
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.webhook import SECRET_HEADER, webhook_route
-from bot.runtime.inbound.events import OtherContent
+from bot.runtime.inbound.events import IncomingUpdate, OtherContent
+from bot.runtime.inbound.quarantine import Quarantine
 from bot.runtime.inbound.throttling import BUCKET_CAPACITY, FLOOD_REJECTIONS
 from bot.runtime.workers.base import Worker
 from bot.sandbox.demo.cluster import start_and_consent
@@ -128,6 +129,30 @@ async def test_offset_follows_the_highest_update_id(world: World, server: StubHt
     )
 
 
+@pytest.mark.parametrize(
+    ("suspect", "order"), [("", [2, 1]), ("update-1", [1, 2])], ids=["ordinary", "suspect"]
+)
+async def test_only_an_update_that_has_crashed_before_holds_up_the_rest_of_its_batch(
+    world: World,
+    server: StubHttpServer,
+    monkeypatch: pytest.MonkeyPatch,
+    suspect: str,
+    order: list[int],
+) -> None:
+    finished = []
+
+    async def handle(incoming: IncomingUpdate) -> None:
+        if incoming.update_id == 1:
+            for _ in range(100):  # the other one overtakes it, unless that is held back
+                await asyncio.sleep(0)
+        finished.append(incoming.update_id)
+
+    monkeypatch.setattr(Quarantine, "is_suspect", lambda _self, input_id: input_id == suspect)
+    monkeypatch.setattr(world.app.update_receiver, "_handle_once", handle)
+    await poll_batch(world, server, start_update(1), start_update(2))
+    assert finished == order
+
+
 async def test_polling_conflict_backs_off_and_is_logged_once_a_minute(
     world: World,
     server: StubHttpServer,
@@ -157,8 +182,26 @@ async def test_polling_conflict_backs_off_and_is_logged_once_a_minute(
     assert logged.count("another program asks for them") == 3  # at 0, 93 and 153 seconds
 
 
-async def test_active_webhook_is_reported_by_the_readiness_check(
-    world: World, server: StubHttpServer, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize(
+    ("status", "description", "problem"),
+    [
+        (
+            409,
+            "Conflict: can't use getUpdates method while webhook is active",
+            "a webhook is set for this token",
+        ),
+        (401, "Unauthorized", "the token is refused"),
+    ],
+    ids=["webhook", "token"],
+)
+async def test_the_readiness_check_says_why_polling_fails(
+    world: World,
+    server: StubHttpServer,
+    monkeypatch: pytest.MonkeyPatch,
+    *,
+    status: int,
+    description: str,
+    problem: str,
 ) -> None:
     stop = asyncio.Event()
 
@@ -166,11 +209,11 @@ async def test_active_webhook_is_reported_by_the_readiness_check(
         stopping.set()
 
     monkeypatch.setattr("bot.channels.telegram.updates.wait_for_event", pause)
-    server.queue_error(409, "Conflict: can't use getUpdates method while webhook is active")
+    server.queue_error(status, description)
     sender = TelegramSender(create_client(TOKEN, api_url=server.url))
     await world.app.update_receiver.poll(sender, stop)
     await sender.close()
-    assert "a webhook is set for this token" in str(world.app.update_receiver.readiness_problems())
+    assert problem in str(world.app.update_receiver.readiness_problems())
 
 
 async def test_hanging_reply_is_cancelled_at_shutdown(

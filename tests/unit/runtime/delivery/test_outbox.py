@@ -263,3 +263,13 @@ async def test_worker_reports_a_database_error_and_recovers(
     stop.set()
     await running
     assert await outbox.states() == ["sent"]
+
+
+async def test_with_nothing_left_to_send_it_does_not_wait_for_the_rate_limit(
+    outbox: OutboxHarness, ann: int
+) -> None:
+    for text in ("Первое", "Второе", "Третье"):
+        await outbox.enqueue(ann, text)
+    await deliver_after(outbox, 1)
+    last_sent_at = outbox.telegram.accepted_messages[-1].time
+    assert outbox.clock.now() == last_sent_at

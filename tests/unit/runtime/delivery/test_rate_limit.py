@@ -149,3 +149,18 @@ async def test_each_message_of_an_album_counts(limiter: RateLimiter, clock: Manu
     assert limiter.chat_cooldowns()[-1] == pytest.approx(20)
     await clock.sleep(0.9)
     assert limiter.outbox_capacity() == 0
+
+
+def test_a_batch_that_just_fits_into_the_second_waits_only_for_the_pace(
+    limiter: RateLimiter, clock: ManualClock
+) -> None:
+    limiter.reserve(ANN, messages=8)
+    clock.time += 0.9
+    assert limiter.batch_delay() == 0
+
+
+def test_at_one_a_second_the_next_message_waits_for_a_whole_second(clock: ManualClock) -> None:
+    limiter = RateLimiter(1, clock=clock, sleep=clock.sleep)
+    clock.time += 5  # unused time, which the even pace alone would let the outbox make up for
+    limiter.reserve(ANN)
+    assert limiter.outbox_delay() == pytest.approx(1)
