@@ -239,7 +239,9 @@ async def test_member_who_changes_her_position_is_warned_and_the_chair_sees_it(w
     assert ru("minutes-sign") not in world.labels(CHAIR)
 
 
-async def test_reissue_of_signed_minutes_keeps_the_positions_and_powers(world, meeting):
+async def test_a_wrong_position_or_power_in_signed_minutes_is_corrected_by_a_reissue(
+    world, meeting
+):
     await world.execute("UPDATE listings SET position = 'Инженер', power_number = 'А-7'")
     await issue_minutes(world, meeting)
     await sign_minutes(world, meeting, CHAIR)
@@ -250,8 +252,8 @@ async def test_reissue_of_signed_minutes_keeps_the_positions_and_powers(world, m
     await issue_minutes(world, meeting)
 
     paper = "\n".join(await read_minutes(world, meeting)).lower()
-    assert all(words in paper for words in ("большой зал", "инженер", "а-7"))
-    assert not any(words in paper for words in ("советник", "б-8"))
+    assert all(words in paper for words in ("большой зал", "советник", "б-8"))
+    assert not any(words in paper for words in ("инженер", "а-7"))
     await open_minutes(world, meeting, CHAIR)
     assert ru("minutes-sign") in world.labels(CHAIR)
 
