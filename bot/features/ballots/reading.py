@@ -11,7 +11,7 @@ from bot.features.ballots import forms, legal_form
 from bot.framework.forms.engine import ParseContext
 from bot.framework.request import Request
 from bot.lib.parsing.choices import ChoiceKeys, read_choice
-from bot.lib.parsing.deadlines import ask_if_deadline_left, read_closing
+from bot.lib.parsing.deadlines import ask_if_deadline_left, names_span, read_closing
 from bot.lib.parsing.sentences import (
     CUT,
     CutText,
@@ -97,7 +97,7 @@ def _list_about_vote(sentences: Sequence[Sentence]) -> list[Sentence]:
         is_beside = any(
             says(words.ANSWERING, each) or f"{each}:" in sentence.rest for each in clauses
         )
-        if is_beside or (index > 0 and any(each.is_limit for each in sentence.dates)):
+        if is_beside or (index > 0 and (sentence.dates or names_span(sentence.text))):
             about_vote.append(sentence)
     return about_vote
 

@@ -6,11 +6,13 @@ import re
 from collections.abc import Sequence
 from datetime import datetime
 
+from bot.lib.parsing.date_tokens import any_of
 from bot.lib.parsing.sentences import (
     ENDING,
     DateWords,
     Reading,
     Sentence,
+    is_courtesy,
     is_filler,
     is_only_about_answers,
     is_only_about_end,
@@ -27,9 +29,13 @@ from bot.lib.parsing.spoken_dates import (
     resolve,
 )
 from bot.lib.vocabulary import reading as words
+from bot.lib.vocabulary.dates import DURATION_UNITS, PARTS_OF_DAY, WEEK, DurationUnit
 
 _MAX_WORDS_OF_DEADLINE = 3
-_ABOUT_DEADLINE = f"{words.ANSWERING}|{ENDING}|{words.DUE_LABEL}"
+_SHORT_UNIT = any_of(
+    word for word, (unit, _size) in DURATION_UNITS.items() if unit is not DurationUnit.MONTH
+)
+_SPAN = rf"\b(?:{_SHORT_UNIT}|{WEEK}|(?:{words.UNTIL}) (?:the )?(?:{any_of(PARTS_OF_DAY)}))\b"
 
 
 def read_closing(
@@ -83,26 +89,37 @@ def _is_likely_deadline(each: DateWords) -> bool:
     clause = f"{each.clause} {each.rest_of_clause}"
     if not each.has_day or says(rf"\b(?:{words.DECIDING})", clause):
         return False
-    if says(words.ANSWERING, clause):
-        return True
+    is_end = each.is_limit or says(f"{ENDING}|{words.DUE_LABEL}", clause)
     is_short = len(list_content_words(clause)) <= _MAX_WORDS_OF_DEADLINE
-    return is_short and (each.is_limit or says(_ABOUT_DEADLINE, clause))
+    return is_end and (is_short or says(words.ANSWERING, clause))
 
 
 def _may_state_deadline(sentence: Sentence, now: datetime) -> bool:
-    """Return True for a coming day that is left over, and for "two weeks to answer"."""
+    """Return True for any coming day or length of time that is left over: "you have a week"."""
     if is_quoted(sentence.text):
         return False
     # Such a date may have been taken with the question: "Who is going, please answer by Friday?"
-    limits = [
-        each for each in sentence.dates if each.is_limit and says(_ABOUT_DEADLINE, each.before)
-    ]
+    limits = [each for each in sentence.dates if each.is_limit and is_about_deadline(each.before)]
     left = [
         each
         for each in list_dates([sentence])
-        if not each.is_denied or says(_ABOUT_DEADLINE, sentence.rest)
+        if not each.is_denied or is_about_deadline(sentence.rest)
     ]
     if limits or list_days(left, now):
         return True
-    clauses = split_clauses(re.sub(r"\d", "", sentence.prose))
-    return any(names_time(each) and says(_ABOUT_DEADLINE, each) for each in clauses)
+    if any("week" in each.tokens or not each.has_day for each in left):  # "this week", "by noon"
+        return True
+    return any(map(names_span, split_clauses(sentence.prose)))
+
+
+def is_about_deadline(text: str) -> bool:
+    """Return whether a text has a word such as "answer", "vote", "close" or "deadline"."""
+    return says(f"{words.ANSWERING}|{ENDING}|{words.DUE_LABEL}", text)
+
+
+def names_span(clause: str) -> bool:
+    """Return True for "three days" and «до вечера», but not for "have a nice day"."""
+    if is_courtesy(clause):
+        return False
+    has_time_word = names_time(re.sub(r"\d", "", clause))
+    return says(_SPAN, clause) or (has_time_word and is_about_deadline(clause))

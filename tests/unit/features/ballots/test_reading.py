@@ -12,9 +12,10 @@ from tests.support.read_text import ASKED, READERS, outcome
 @pytest.mark.parametrize(
     ("line", "is_doubtful", "deadline"),
     [
-        ("Платить до 1 июля", False, None),
-        ("Pay by 1 July", False, None),
-        ("До 1 июля", True, ["01.07.2027"]),
+        ("Раз в полгода, до 1 июля", False, None),
+        ("Платить до 1 июля", True, ASKED),
+        ("Итоги в пятницу", True, ASKED),
+        ("До 1 июля", True, ASKED),
         ("Голосованием до 1 июля", True, ["01.07.2027"]),
         ("Голосуем две недели", True, ASKED),
         ("Закрыть до 1 июля", True, ASKED),
@@ -28,6 +29,12 @@ def test_a_line_that_may_be_an_option_stays_one(line: str, is_doubtful: bool, de
     assert (outcome(reading, OPTIONS), outcome(reading, DEADLINE)) == (expected, deadline)
 
 
+def test_a_dated_line_that_is_worded_like_the_others_is_only_an_option():
+    options = "Платить раз в год\nПлатить раз в квартал\nПлатить до 1 июля"
+    reading = READERS["choice_ballot"](f"Как платить взнос?\n{options}")
+    assert (outcome(reading, OPTIONS), outcome(reading, DEADLINE)) == (options, None)
+
+
 @pytest.mark.parametrize(
     ("words", "deadline"),
     [
@@ -37,6 +44,8 @@ def test_a_line_that_may_be_an_option_stays_one(line: str, is_doubtful: bool, de
         ("Closes 10 March", ["10.03.2027"]),
         ("Votes must reach me by 10 March", ["10.03.2027"]),
         ("Голосуем две недели", ASKED),
+        ("You have a fortnight", ASKED),
+        ("Voting opens on 10 March", ASKED),
         ("We meet the bank on 10 March", ASKED),
         ("Nominations closed on 25 January", None),
         ("Хорошей недели!", None),
@@ -53,6 +62,8 @@ def test_a_deadline_is_filled_in_only_if_voting_ends_then(words: str, deadline: 
     [
         ("Провести аудит до 25 марта", None, None),
         ("Продлить голосование до 25 марта", None, ASKED),
+        ("Утвердить смету. Итоги 20 февраля", None, ASKED),
+        ("Утвердить смету. У вас три дня", None, ASKED),
         ("Голосуем за то, чтобы продлить аренду до 1 июня", None, None),
         ("Взнос 10.000 руб. Голосуем до 10 февраля", "Взнос 10.000 руб.", "10.02.2027"),
         ("1. Смета 2. План, голосуем до пятницы", "1. Смета\n2. План", "05.02.2027"),
