@@ -62,8 +62,10 @@ _NAMED_TIME = (
     rf"\b(?!may\b)(?:{MONTH}|{any_of([*WEEKDAYS, *DAY_OFFSETS])}|{WEEK})\b"
     # A second shift, as in "a week later and an hour earlier"
     rf"|\b{_UNIT} (?:{LATER}|{EARLIER})\b|\b(?:{FOR_DURATION}) (?:\w+ )?{_UNIT}\b"
-    # "17:3", «25-е», «на 25»
-    rf"|\d:\d|\d-?(?:{words.DAY_ENDING})\b|\b(?:{words.TO_NEW_DATE}|{AT}) \d\d?\W*$"
+    # "17:3", «25-е»
+    rf"|\d:\d|\d-?(?:{words.DAY_ENDING})\b"
+    # «на 25», "around 11"
+    rf"|\b(?:{words.TO_NEW_DATE}|{AT}|{words.TOWARDS}) \d\d?\W*$"
 )
 
 
@@ -216,6 +218,7 @@ def _take_new(
         bases = [old.replace(hour=23, minute=59), old - timedelta(days=old.weekday() + 1)]
     from_old = [text for base in bases for text in take_moment(new, max(base, now))[0]]
     distinct = list(dict.fromkeys([*from_old, *readings]))
+    distinct = [text for text in distinct if text != f"{old:%d.%m.%Y}"] or distinct
     return distinct[:_MAX_OFFERS], is_sure and len(distinct) == 1
 
 

@@ -110,6 +110,10 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     lacking_keys = {MeetingFormat.HALL: {LINK}, MeetingFormat.ONLINE: {PLACE}}
     if reading.list_keys() & lacking_keys.get(MeetingFormat(context.answers[FORMAT]), set()):
         _offer_format(reading, sentences, reading.values)
+    elif context.answers[FORMAT] == MeetingFormat.HALL:
+        for sentence in sentences:  # "to Monday, by video" comes without a link
+            if says(words.JOIN, sentence.rest) and not is_quoted(sentence.text):
+                reading.doubts[FORMAT] = sentence.typed
     reading.unused = list_unused(sentences)
     if LINK in reading.list_keys():
         reading.unused = list(filterfalse(_only_says_online, reading.unused))

@@ -30,17 +30,18 @@ ROOM = rf"\b(?:{words.ROOM})\b"
 EVENT = rf"(?<![\w-])(?:{words.EVENT})(?![\w-])(?! (?=[a-z]){ROOM})"
 """Matches a kind of meeting, unless it only describes a room, as in "conference room"."""
 REQUEST = rf"(?<![\w-])(?:{words.REQUEST_WORDS})(?![\w-])"
+NAME = rf"(?-i:[«\"A-Z{CYRILLIC_UPPER}])"
+"""Matches the first character of a name."""
 
 _MAX_OFFERS = 2
 _MAX_DESCRIBING_WORDS = 3
 _MAX_STARTS = 5
 """How many beginnings of a place are tried between two values. It bounds the processor time."""
-_NAME = rf"(?-i:[«\"A-Z{CYRILLIC_UPPER}])"
 _PREPOSITION = re.compile(rf"(?i)\b(?:{words.AT_ADDRESS}|{words.AT_PLACE}):? (?:the |our )?")
 _CLAUSE_START = re.compile(r"(?i)(?:^|[,(—:]) ?(?:the )?")
 _PLACE_END = re.compile(
     rf"(?i){REQUEST}| (?:{words.OR}|{words.BECAUSE}|{words.INSTEAD_OF}|instead|to|for)\b"
-    r"| [—–|-] |[;!?]|(?<=\))|(?<=\d)\. (?=\w{5})"
+    r"| [—–|-] |[;!?]|(?<=\))|(?<=\d)\. (?=\w{5}|\d)"
 )
 _TO_ROOM = re.compile(r"(?i)\bto (?:the |our )?")
 _NUMBERED = re.compile(r"(?:[^\W\d]{4,} ){1,2}(?:№ ?)?\d+\.?(?=,|$)")
@@ -68,7 +69,7 @@ def read_place(
         text = Sentence(sentence.rest.partition(CUT)[0]).find_labelled(words.PLACE_LABEL)
         text = re.sub(rf"(?i)\W*\b(?:\w+ )?(?:{words.ONLINE}).*", "", text)
         # Words such as "unchanged" and "to follow" name no place.
-        if says(rf"{_NAME}|\d|{ROOM}", text) and not is_quoted(sentence.text):
+        if says(rf"{NAME}|\d|{ROOM}", text) and not is_quoted(sentence.text):
             labelled.append(text)
             sentence.take(text)
     if labelled:
@@ -107,7 +108,7 @@ def is_same_place(text: str) -> bool:
 def _is_named(text: str) -> bool:
     """Return True for "room 5", "in the small hall" and "Oak Room", but not for "hall taken"."""
     first, *others = text.split(",")
-    return " " in text and (bool(others) or says(rf"^{_NAME}|\d|»|{ROOM}", first.split()[-1]))
+    return " " in text and (bool(others) or says(rf"^{NAME}|\d|»|{ROOM}", first.split()[-1]))
 
 
 def _find_places(sentence: Sentence, is_likely: Callable[[Place], bool]) -> Iterator[Place]:
@@ -165,7 +166,7 @@ def _list_starts(part: str, *, is_dated: bool) -> Iterator[tuple[int, int]]:
     for preposition in _PREPOSITION.finditer(part):  # "in the small hall", "at 12 Mill Lane"
         rest = part[preposition.end() :]
         head = _find_room(rest)
-        if head or says(rf"^(?:\d+ )?{_NAME}", rest) or says(words.AT_ADDRESS, preposition[0]):
+        if head or says(rf"^(?:\d+ )?{NAME}", rest) or says(words.AT_ADDRESS, preposition[0]):
             yield preposition.start(), preposition.end() + len(head)
     for preposition in _TO_ROOM.finditer(part):  # "moved to room 5", but not "to the Board"
         if head := _find_room(part[preposition.end() :]):
@@ -179,7 +180,7 @@ def _list_starts(part: str, *, is_dated: bool) -> Iterator[tuple[int, int]]:
         elif is_dated and clause[0].startswith(",") and _NUMBERED.match(part, start):
             yield start, start
     if is_dated and says(
-        rf"^, {_NAME}[^\s,]*(?: (?:{_NAME}|\d|&)[^\s,]*)*(?: ?[,(]| ?$|(?<=\.) )", part
+        rf"^, {NAME}[^\s,]*(?: (?:{NAME}|\d|&)[^\s,]*)*(?: ?[,(]| ?$|(?<=\.) )", part
     ):  # "at 10, Riverside"
         yield len(", "), len(", ")
 
@@ -198,6 +199,6 @@ def _find_room(text: str) -> str:
 
 
 def _is_part_of_address(clause: str) -> bool:
-    is_short_name = says(rf"^ ?(?:\d|{_NAME})\S*(?: \S+){{0,2}}$|^ ?\w\. ", clause)
+    is_short_name = says(rf"^ ?(?:\d|{NAME})\S*(?: \S+){{0,2}}$|^ ?\w\. ", clause)
     is_other = says(f"{EVENT}(?! {ROOM})|{words.REPLY}|{words.ONLINE}|{words.NEGATION}", clause)
     return (is_short_name or says(ROOM, clause)) and not is_other

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
 
 from bot.features.meetings.keys import END, REPLY_BY, START
-from bot.features.meetings.reading.places import EVENT
+from bot.features.meetings.reading.places import EVENT, NAME, REQUEST
 from bot.lib.parsing import spoken_dates
 from bot.lib.parsing.date_tokens import any_of, tokenise
 from bot.lib.parsing.datetimes import parse_duration
@@ -46,7 +46,16 @@ _SHORT_UNIT = any_of(
 _SPELLED_NUMBER = any_of(NUMBER_WORDS.keys() - {"a", "an"})
 _LENGTH = rf"\b(?:(?:\d+|{any_of(NUMBER_WORDS)}) )?(?:{_SHORT_UNIT})\b"
 """Matches "half an hour", "45 minutes" and «два часа»."""
-_VAGUE_END = rf"{words.WHOLE_DAY}|\b(?:{words.UNTIL}) (?:the )?(?:{any_of(PARTS_OF_DAY)})\b"
+_DAY_UNIT = any_of(word for word, unit in DURATION_UNITS.items() if unit == (DurationUnit.DAY, 1))
+_LOOSE_LENGTH = rf"{words.LOOSE_LENGTH}|\b(?:\d|{_SPELLED_NUMBER})[ -](?:{_DAY_UNIT})\b"
+"""Matches "all morning", «часок» and "two days"."""
+_LOOSE_HOUR = (
+    rf"\b(?:{words.UNTIL}|{words.TOWARDS}) (?:the )?"
+    rf"(?:1?\d|{_SPELLED_NUMBER}|{any_of(PARTS_OF_DAY)}|{words.LOOSE_HOUR})\b"
+    rf"(?! (?:{words.COUNTED_THINGS}))"
+)
+"""Matches "by 11", "around one" and «к обеду», which the grammar of dates does not read."""
+_FIRST_MORNING_HOUR = 8
 _MIN_OFFERED_MINUTES = 30
 """A shorter time is more likely that of a speech or a break."""
 
@@ -209,22 +218,78 @@ def _is_changed_by_period(day: DateWords) -> bool:
 def _list_rivals(
     start: Sequence[DateWords], sentences: Sequence[Sentence], now: datetime
 ) -> list[DateWords]:
-    """Return the other days that are named with next to nothing said of them: "better the 19th"."""
+    """Return the other days and hours that she may mean in place of the start."""
     days = [each for each in start if each.has_hour and each.has_day]
     if len({each.sentence for each in days}) > 1 and len(list_days(days, now)) > 1:
         return days  # as in a copied chat, where a later line may overrule any of them
     rivals = []
     start_days = list_days(start, now)
-    for each in list_coming(sentences, now):
+    for each in list_coming(sentences, now) if start else ():
         is_explained = (
             each.is_limit or _ends_span(each) or says(f"{ENDING}|{words.REPLY}", each.clause)
         )
-        clause = f"{each.clause} {each.rest_of_clause}"
-        says_more = len(list_content_words(clause)) > 1 or says(EVENT, each.clause)
-        is_other_day = "date" in each.tokens and list_days([each], now) - start_days
-        if is_other_day and not (is_explained or says_more or _is_side_event(each)):
+        if each in start or is_explained or _is_side_event(each):
+            continue
+        if _is_other_day(each, start_days, now):
+            if not (_is_announced(start) and _is_in_remark(each, start)):
+                rivals.append(each)
+        elif _corrects_hour(each):
             rivals.append(each)
     return rivals
+
+
+def _is_other_day(each: DateWords, starts: Iterable[str], now: datetime) -> bool:
+    """Return whether it is not the start's day. "Friday" is the same as any Friday's date."""
+    days = list_days([each], now)
+    start_days = {start.split()[0] for start in starts}
+    if "date" in each.tokens:
+        return bool(days - start_days)
+    return bool(set(map(_to_weekday, days)) - set(map(_to_weekday, start_days)))
+
+
+def _to_weekday(day: str) -> int:
+    return datetime.strptime(day, "%d.%m.%Y").weekday()  # noqa: DTZ007 - only a day
+
+
+def _is_announced(start: Sequence[DateWords]) -> bool:
+    """Return whether the start's sentence plainly says that a meeting is then.
+
+    True for "The board meets on 2 May in room 5" and "Date: 2 May". False for "Forget 2 May",
+    "Board on 2 May?" and "Board on 2 May fell through".
+    """
+    sentence = start[0].sentence
+    following = start[-1].rest_of_clause
+    goes_on = says(rf"^(?:$|(?:{words.AT_PLACE}|{words.AT_ADDRESS})\b|{EVENT}|{NAME})", following)
+    if start[-1].after.startswith("?") or not (goes_on or is_filler(following)):
+        return False
+    is_labelled = bool(sentence.find_labelled(words.WHEN_LABEL))
+    return is_labelled or is_filler(start[0].before) or says(f"{EVENT}|{REQUEST}", sentence.text)
+
+
+def _is_in_remark(each: DateWords, start: Sequence[DateWords]) -> bool:
+    """Return whether a day is about something else, as in "The lease ends on 9 May".
+
+    In the start's own sentence, that is believed only of words like "as agreed on Friday, …".
+    """
+    clause = f"{each.clause} {each.rest_of_clause}"
+    dates = start[0].sentence.dates
+    if each in dates:
+        is_lead = dates.index(each) < dates.index(start[0]) and not is_filler(clause)
+        return is_lead and "day" in start[0].tokens and "day" not in each.tokens
+    return len(list_content_words(clause)) > 1 or says(EVENT, each.clause)
+
+
+def _corrects_hour(each: DateWords) -> bool:
+    """Return True for the second hour of "at 11, no, at 12"."""
+    is_second_hour = each.has_hour and each.previous is not None and each.previous.has_hour
+    says_nothing = is_filler(f"{each.clause} {each.rest_of_clause}")
+    return is_second_hour and says_nothing and not _repeats_start(each)
+
+
+def _repeats_start(hour: DateWords) -> bool:
+    """Return True for the second hour of "11:00 (15:00 in Omsk)" and "11:00 MSK / 8:00 UTC"."""
+    has_zone = "zone" in hour.tokens or spoken_dates.is_in_unknown_zone(hour)
+    return is_filler(hour.before) and (has_zone or hour.text.startswith("("))
 
 
 def _explain_start(
@@ -312,37 +377,62 @@ def _find_last_day(start: Sequence[DateWords]) -> str:
 def _find_unread_end(starts: Sequence[str], sentences: Sequence[Sentence]) -> str:
     """Return a sentence that may say when the meeting ends, and that has not been read.
 
-    That is a length, "we finish on Friday", or a line of a programme that begins with its hour.
+    If the start came with an end, only a line of a programme that goes beyond it counts.
     """
     has_end = any(says(r"-| for ", start) for start in starts)
+    last_hour = "".join(re.findall(r"\d\d:\d\d", "".join(starts[:1]))[-1:])
     for sentence in reversed(sentences):
-        dates = [each for each in list_dates([sentence]) if not each.is_denied]
-        hours = [each for each in dates if each.has_hour and not each.has_day]
-        is_programme = any(map(_opens_item, hours))
-        if starts and is_programme and _may_outlast(hours, starts):
-            return sentence.typed
-        is_aside = is_quoted(sentence.text) or says(rf"^\W*(?:{words.SIDE_EVENT})", sentence.rest)
-        has_length = says(_LENGTH, sentence.prose)
-        if not has_end and not is_aside and (has_length or _names_end(sentence)):
+        later_hours = _list_later_hours(sentence, last_hour) if starts else []
+        if has_end:
+            if any(map(_opens_item, later_hours)):
+                return sentence.typed
+        elif later_hours or _names_end(sentence):
             return sentence.typed
     return ""
 
 
+def _list_later_hours(sentence: Sentence, hour: str) -> list[DateWords]:
+    """Return the unread hours after `hour`, such as "10:00", whatever is said of them."""
+    later = []
+    for each in list_dates([sentence]):
+        if each.has_day or not each.has_hour or each.is_denied or _repeats_start(each):
+            continue
+        if _to_latest_hour(each) > hour and not says(words.REPLY, each.clause):
+            later.append(each)
+    return later
+
+
+def _to_latest_hour(each: DateWords) -> str:
+    """Return the hour, or the end of a range, as "14:30". No meeting ends at 2 in the night."""
+    tokens = each.tokens
+    digits = tokens.get("end", tokens.get("hour", ""))
+    minutes = tokens.get("end_minute" if "end" in tokens else "minute", "00")
+    if not digits.isdigit():  # "noon"
+        return "12:00"
+    hour = int(digits)
+    is_afternoon = hour < _FIRST_MORNING_HOUR or says(r"p\.?m", each.text)
+    return f"{hour % 12 + 12 if is_afternoon else hour:02}:{minutes}"
+
+
 def _opens_item(hour: DateWords) -> bool:
-    """Return True for "12:00–13:00 Lunch", but not for "9:30 coffee" or "(15:00 in Omsk)"."""
-    is_aside = hour.text.startswith("(") or (_is_side_event(hour) and "end" not in hour.tokens)
-    return not (hour.clause or is_aside)
+    """Return True for "12:00–13:00 Lunch", but not for "9:30 coffee"."""
+    return not (hour.clause or (_is_side_event(hour) and "end" not in hour.tokens))
 
 
 def _names_end(sentence: Sentence) -> bool:
-    """Return True for "we finish on Friday", "done by five" and "the hall is ours until 6"."""
+    """Return True for "out by five", "allow two hours", "all morning" and "we finish on Friday"."""
+    if is_quoted(sentence.text):
+        return False
     hours = [each for each in list_dates([sentence]) if not each.has_day]
     if any(each.is_limit and not says(words.REPLY, each.clause) for each in hours):
         return True
     for clause in split_clauses(sentence.rest):
         has_time = names_time(clause) or says(rf"\b(?:{_SPELLED_NUMBER}|{words.UNTIL})\b", clause)
-        is_end = (has_time and says(words.FINISHING, clause)) or says(_VAGUE_END, clause)
-        if is_end and not says(words.REPLY, clause):
+        if has_time and says(words.FINISHING, clause) and not says(words.REPLY, clause):
+            return True
+    for clause in split_clauses(sentence.prose):
+        is_other = says(rf"{words.REPLY}|^\W*(?:{words.SIDE_EVENT})", clause)
+        if says(f"{_LENGTH}|{_LOOSE_LENGTH}|{_LOOSE_HOUR}", clause) and not is_other:
             return True
     return False
 
@@ -358,14 +448,6 @@ def _offer_length(reading: Reading, text: str) -> None:
             tokens = tokenise(f"in {length[0]}")
             if parse_duration(tokens)[1] >= _MIN_OFFERED_MINUTES:
                 reading.add(END, [f"in {length[0]}"], is_sure=False)
-
-
-def _may_outlast(hours: Sequence[DateWords], starts: Sequence[str]) -> bool:
-    """Return whether a line of a programme goes beyond the end, if the start has one."""
-    end = starts[0].partition("-")[2]
-    last = hours[-1].tokens
-    last_hour = last.get("end", last.get("hour", ""))
-    return f"{last_hour:0>2}:{last.get('end_minute', last.get('minute', '00'))}" > end
 
 
 # The reply date
@@ -384,8 +466,9 @@ def _read_reply_date(
     for last in (replies or others)[-1:]:
         _add_reply_date(reading, last, now, is_sure=len(replies) == 1)
         return
+    earlier = [each.sentence for each in days if _may_be_reply_day(each, starts, now)]
     for sentence in sentences:
-        if _may_state_reply_date(sentence):
+        if sentence in earlier or _may_state_reply_date(sentence):
             reading.doubts[REPLY_BY] = sentence.typed
 
 
@@ -414,6 +497,16 @@ def _is_after(limit: DateWords, starts: Sequence[str], now: datetime) -> bool:
     """Return whether a deadline falls after the meeting, and so is for something else."""
     days = [text[:10].split(".")[::-1] for text in [*starts[:1], *resolve(limit.text, now)[0][:1]]]
     return days[0] < days[-1]
+
+
+def _may_be_reply_day(day: DateWords, starts: Sequence[str], now: datetime) -> bool:
+    """Return True for "I need names on 9 May", if that is before the meeting's day.
+
+    Words that lead up to another date, such as "as agreed on Friday", ask for no reply.
+    """
+    if not starts or day is not day.sentence.dates[-1] or _is_side_event(day):
+        return False
+    return _is_other_day(day, starts, now) and not _is_after(day, starts, now)
 
 
 def _add_reply_date(reading: Reading, limit: DateWords, now: datetime, *, is_sure: bool) -> None:

@@ -7,8 +7,8 @@ import re
 import pytest
 
 from bot.features.meetings.agenda_question import AGENDA
-from bot.features.meetings.keys import END, LINK, PLACE, REPLY_BY, START, TITLE
-from bot.lib.parsing.sentences import list_dates, to_sentences
+from bot.features.meetings.keys import END, FORMAT, LINK, PLACE, REPLY_BY, START, TITLE
+from bot.lib.parsing.sentences import list_dates, select_reason, to_sentences
 from bot.lib.parsing.spoken_dates import list_days
 from tests.support.read_text import ASKED, NOW, READERS, list_offered, outcome
 from tests.support.typed_texts import FIXTURES, load_cases
@@ -40,6 +40,16 @@ read_move = READERS["move"]
         ("Совет 17 февраля в 14:00 переносится, дату сообщу", ASKED),
         ("Совет 25 февраля в 14:00 по переносу производства", "25.02.2027 14:00"),
         ("Family day, room 5", None),
+        ("Совет был назначен на 2 марта в 10:00, но пройдёт 4 марта в малом зале", ASKED),
+        ("2 марта в 10:00 у директора суд, поэтому совет 4 марта", ASKED),
+        ("Совет 2 марта в 10:00 сорвался. Новая попытка 4 марта", ASKED),
+        ("Forget 2 March at 10am. Board meeting is on 4 March.", ASKED),
+        ("Board on 2 March at 10am is out of the question, let's do Thursday", ASKED),
+        ("2 марта в 10:00 нельзя, совет 4 марта", "04.03.2027"),
+        ("No meeting on 2 March at 10am. Next one 9 March", "09.03.2027"),
+        ("Собрание 3 марта в 11:00, нет, в 12:00", ASKED),
+        ("Board on 4 March, 10:00 MSK / 11:00 CET", "04.03.2027 10:00"),
+        ("As discussed on Friday, the board meets on 4 March at 10am", "04.03.2027 10:00"),
     ],
 )
 def test_the_start_of_an_invitation(text: str, start: object):
@@ -51,6 +61,13 @@ def test_the_start_of_an_invitation(text: str, start: object):
     [
         "Council on 16 March at 10:00. The hall is ours until 14:00.",
         "Council on 16 March at 10:00, it takes about ninety minutes",
+        "Council on 16 March at 10:00. Hard stop at 11:15.",
+        "Council on 16 March at 10:00. We'll be out by 11.",
+        "Council on 16 March at 10:00. Expect to leave around 1.",
+        "Council on 16 March at 10:00. It'll take the whole morning.",
+        "Совет 16 марта в 10:00. К обеду разойдёмся.",
+        "Совет 16 марта в 10:00, до шести",
+        "Стратсессия 16 марта в 10:00, два дня",
         "Конференция 16–17 марта, начало в 10:00",
         "Конференция с 16 по 17 марта в 10:00",
         "Конференция 16.03 - 17.03. Начало в 10:00",
@@ -69,7 +86,8 @@ def test_an_end_that_she_may_have_stated_is_asked(text: str):
     ("words", "start", "end"),
     [
         ("Закончим к 12", "10:00-12:00", None),
-        ("Парковка закрывается в 19:00", "10:00", None),
+        ("Парковка закрывается в 19:00", "10:00", ASKED),
+        ("Регистрация с 9:30. Вход до 20 человек. Хорошего дня!", "10:00", None),
         ("Управимся за час", "10:00", ["in час"]),
         ("Минут на 40", "10:00", ["in 40 Минут"]),
         ("Управимся за 20 минут", "10:00", ASKED),
@@ -91,7 +109,9 @@ def test_the_end_of_an_invitation(words: str, start: str, end: object):
         ("Ответьте до конца недели", ASKED),
         ("Регистрация с 1 по 10 марта", ASKED),
         ("Договор действует до 31 марта", None),
-        ("Nominations close on 10 March", None),
+        ("I need names on 10 March for the passes", ASKED),
+        ("Материалы разошлю 10 марта", None),
+        ("Nominations close on 31 March", None),
     ],
 )
 def test_the_reply_date(words: str, reply_by: object):
@@ -171,6 +191,9 @@ def test_a_sentence_that_fills_nothing_is_left_out_as_she_typed_it(words: str):
         ("на неделю, потому что 19 февраля у директора суд", ["25.02.2027 15:00"]),
         ("на пятницу", ["19.02.2027 15:00", "05.02.2027 15:00"]),
         ("на 25 февраля на час позже", "25.02.2027 16:00"),
+        ("на два часа позже", "18.02.2027 17:00"),
+        ("сдвигаем на 2 часа вперёд", "18.02.2027 17:00"),
+        ("на 25 февраля около 11", ASKED),
         ("на час раньше, в 14:00", "18.02.2027 14:00"),
         ("Работаем до 18:00", ["18.02.2027 15:00-18:00", "18.02.2027 18:00"]),
         ("на 25 февраля, до 18:00", ["25.02.2027 15:00-18:00", "25.02.2027 18:00"]),
@@ -233,6 +256,19 @@ def test_the_reason_for_a_move_is_left_whole_and_is_no_place(text: str, reason: 
 )
 def test_the_place_of_a_move(text: str, places: object):
     assert outcome(read_move(text), PLACE) == places
+
+
+@pytest.mark.parametrize(
+    ("words", "key"), [("до обеда", END), ("на часок", END), ("по видео", FORMAT)]
+)
+def test_a_move_asks_what_else_it_may_change(words: str, key: str):
+    reading = read_move(f"на 4 марта в 10, {words}")
+    assert (outcome(reading, START), outcome(reading, key)) == ("04.03.2027 10:00", ASKED)
+
+
+def test_what_is_left_of_a_denied_date_is_no_reason():
+    text = "Thursday is off, the chair is ill. We meet on 25 February"
+    assert select_reason(text, ["is off", "the chair is ill"]) == ["the chair is ill"]
 
 
 def test_a_reply_date_in_a_move_is_not_its_new_day():
