@@ -167,6 +167,16 @@ async def test_materials_are_linked(cluster: EmailWorld, browser: WebClient) -> 
     assert (await browser.client.get(browser.button("Устав.pdf").action)).content == PDF
 
 
+async def test_link_that_was_cut_short_shows_its_subject(
+    cluster: EmailWorld, browser: WebClient
+) -> None:
+    await meetings.call_meeting(cluster)
+    prefix = re.match(r"/e/[^/]+", links(cluster)[ru("rsvp-coming")])[0]
+    page = await browser.opens(prefix)
+    assert meetings.TITLE in page
+    assert not has_text(page, "button-expired")
+
+
 async def test_link_shows_no_other_subject(cluster: EmailWorld, browser: WebClient) -> None:
     await send_announcement(cluster, "Тайное слово")
     await meetings.call_meeting(cluster)
