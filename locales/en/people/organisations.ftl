@@ -171,7 +171,7 @@ status-notice = { $name } { $status ->
 status-notice-body = { $status ->
         [votes] It votes in the ballots that open from now on.
         [observes] It gets messages and attends meetings, but has no vote in new ballots.
-       *[former] The cluster’s messages will stop.
+       *[former] It will get no new invitations or announcements.
     } If this is a mistake, contact the organisers.
 merge-button = Merge records
 merge-title = Which record remains?
