@@ -76,9 +76,11 @@ def _read_motions(text: str, now: datetime) -> Reading:
     if cut.items:
         _read_list(reading, cut, before, after)
     elif closing or says(_LEAD, text) or any(CUT in each.rest for each in before):
+        left_out = list_unused(closing)
         for sentence in closing:
             sentence.take_all()
         _read_motions_in_line(reading, before)
+        reading.unused += left_out
     else:
         reading.add(forms.QUESTION, [text])
         reading.is_plain = len(lines) == 1

@@ -236,9 +236,8 @@ def _take_shift(
         lead = split_clauses(sentence.rest[: match.start()])[-1]
         is_in_date = any(match[0] in fold_case(each.text) for each in sentence.dates)
         # Without a direction, "for a week" is a shift only where nothing else is said to last.
-        is_length = (
-            is_in_date or " " not in match[0] or len(list_content_words(lead)) > _MIN_REMARK_WORDS
-        )
+        is_long = len(list_content_words(lead)) > _MIN_REMARK_WORDS
+        is_length = is_in_date or " " not in match[0] or (is_long and not says(words.PUT_OFF, lead))
         dated = " ".join(each.text for each in sentence.dates)
         says_more = is_beside_date and any(word not in dated for word in list_content_words(lead))
         if says(f"{words.NEGATION}|{words.FINISHING}", lead) or is_reason(lead) or says_more:

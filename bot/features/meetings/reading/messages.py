@@ -36,12 +36,14 @@ from bot.lib.parsing.sentences import (
     is_filler,
     is_quoted,
     keep_first_days,
+    list_content_words,
     list_dates,
     list_unused,
     number_lines,
     repeat_months,
     says,
     search,
+    split_clauses,
     split_lines,
     split_sentences,
     to_sentences,
@@ -111,14 +113,22 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     if reading.list_keys() & lacking_keys.get(MeetingFormat(context.answers[FORMAT]), set()):
         _offer_format(reading, sentences, reading.values)
     elif context.answers[FORMAT] == MeetingFormat.HALL:
-        for sentence in sentences:  # "to Monday, by video" comes without a link
-            if says(words.JOIN, sentence.rest) and not is_quoted(sentence.text):
-                reading.doubts[FORMAT] = sentence.typed
+        _ask_if_online(reading, sentences)
     reading.unused = list_unused(sentences)
     if LINK in reading.list_keys():
         reading.unused = list(filterfalse(_only_says_online, reading.unused))
     reading.is_plain = not (has_new_time and {*reading.list_keys(), *reading.doubts} - {START})
     return reading
+
+
+def _ask_if_online(reading: Reading, sentences: Sequence[Sentence]) -> None:
+    """Ask "hall or online" about "to Monday, by video", which comes without a link."""
+    for sentence in sentences:
+        if says(words.JOIN, sentence.rest) and not is_quoted(sentence.text):
+            reading.doubts[FORMAT] = sentence.typed
+            for clause in split_clauses(sentence.rest):
+                if says(words.JOIN, clause) and len(list_content_words(clause)) == 1:
+                    sentence.take(clause)
 
 
 def _read_new_place(reading: Reading, sentences: Sequence[Sentence], old_place: str) -> None:
@@ -201,7 +211,7 @@ def _cut_after_heading(lines: list[str], index: int) -> tuple[CutText, bool]:
     is_sure = len(items) > 1 or not says(f", |^(?:{words.WILL_DISCUSS}):", match[0])
     if not is_sure:
         items = split_list(sentence, conjunction=AND_PATTERN)
-    before = [*lines[:index], lines[index][: match.start()]]
+    before = [*lines[:index], lines[index][: match.start()].strip()]
     return CutText(before, items, [*others, *lines[index + 1 :]]), is_sure
 
 

@@ -77,6 +77,7 @@ def read_place(
         return
     found = [place for sentence in sentences for place in _find_places(sentence, is_likely)]
     found.sort(key=lambda place: (not says(ROOM, place.text), not place.sentence.dates))
+    found = [place for place in found if not is_quoted(place.sentence.text)] or found
     texts = [reword(place.text, words.PLACE_TO_NOMINATIVE) for place in found]
     reading.add(PLACE, texts[:_MAX_OFFERS], is_sure=False)
     for best in found[:1]:

@@ -349,7 +349,7 @@ def _add_end(starts: list[str], sentences: Sequence[Sentence], now: datetime) ->
             return periods
         match = search(rf"(?:{words.LASTING}) ({_LENGTH})\W*(?:$|,)", sentence.rest)
         if match and not ends and not says(words.SIDE_EVENT, sentence.rest):
-            sentence.take(match[0])
+            sentence.take(match[0].removeprefix(","))  # or the words before it would seem its lead
             return [f"{start} for {match[1]}" for start in starts]
     return starts
 
@@ -431,8 +431,9 @@ def _names_end(sentence: Sentence) -> bool:
         if has_time and says(words.FINISHING, clause) and not says(words.REPLY, clause):
             return True
     for clause in split_clauses(sentence.prose):
-        is_other = says(rf"{words.REPLY}|^\W*(?:{words.SIDE_EVENT})", clause)
-        if says(f"{_LENGTH}|{_LOOSE_LENGTH}|{_LOOSE_HOUR}", clause) and not is_other:
+        is_loose = says(f"{_LOOSE_LENGTH}|{_LOOSE_HOUR}", clause) and not says(words.REPLY, clause)
+        is_aside = says(rf"^\W*(?:{words.SIDE_EVENT})", clause)
+        if (is_loose or says(_LENGTH, clause)) and not is_aside:
             return True
     return False
 
@@ -477,7 +478,8 @@ def _may_state_reply_date(sentence: Sentence) -> bool:
     if is_quoted(sentence.text):
         return False
     has_week = any("week" in each.tokens for each in sentence.dates)
-    clauses = split_clauses(re.sub(r"\d", "", sentence.rest if has_week else sentence.prose))
+    text = sentence.rest if has_week else sentence.prose
+    clauses = split_clauses(re.sub(rf"(?i){_LENGTH}|\d", "", text))
     if any(says(words.REPLY, each) and names_time(each) for each in clauses):
         return True
     is_about_replies = says(f"{words.REPLY}|{words.NEGATION}", sentence.text)

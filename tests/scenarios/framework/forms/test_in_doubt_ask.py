@@ -13,7 +13,7 @@ from bot.framework.forms.services import load_route
 from bot.framework.request import Request
 from bot.lib.parsing.text import normalise_filled
 from tests.support import typed_texts
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.absentee import QUESTION, latest_vote, send_vote
 from tests.support.steps.meetings import call_meeting, open_meeting
@@ -141,6 +141,14 @@ async def test_a_move_can_keep_the_present_place(cluster: World, is_typed: bool)
         await cluster.presses(ORGANISER, ru("form-keep"))
     await save_move(cluster)
     assert await cluster.rows("SELECT place FROM meetings") == [(OLD_PLACE,)]
+
+
+async def test_a_move_to_a_video_call_without_a_link_asks_about_the_hall(cluster: World):
+    await call_meeting(cluster, title="Правление", place=OLD_PLACE, link="")
+    text = "на 23 марта, по видео"
+    question = await start(cluster, text, MOVE, "Правление")
+    assert has_text(question, "form-doubt-with-offer", words=text)
+    assert ru("meeting-mode-online") in cluster.labels(ORGANISER)
 
 
 async def test_an_extension_from_one_day_to_another_ends_on_that_day(cluster: World):

@@ -40,6 +40,7 @@ read_move = READERS["move"]
         ("Совет 17 февраля в 14:00 переносится, дату сообщу", ASKED),
         ("Совет 25 февраля в 14:00 по переносу производства", "25.02.2027 14:00"),
         ("Family day, room 5", None),
+        ("Совет на той неделе в среду в 10", ASKED),
         ("Совет был назначен на 2 марта в 10:00, но пройдёт 4 марта в малом зале", ASKED),
         ("2 марта в 10:00 у директора суд, поэтому совет 4 марта", ASKED),
         ("Совет 2 марта в 10:00 сорвался. Новая попытка 4 марта", ASKED),
@@ -67,6 +68,7 @@ def test_the_start_of_an_invitation(text: str, start: object):
         "Council on 16 March at 10:00. It'll take the whole morning.",
         "Совет 16 марта в 10:00. К обеду разойдёмся.",
         "Совет 16 марта в 10:00, до шести",
+        "16 марта в 10:00 короткий созвон минут на 40 по заявке на субсидию",
         "Стратсессия 16 марта в 10:00, два дня",
         "Конференция 16–17 марта, начало в 10:00",
         "Конференция с 16 по 17 марта в 10:00",
@@ -130,6 +132,8 @@ def test_the_reply_date(words: str, reply_by: object):
         ("Совет 19 марта в 11:00 в технопарке, конференц-зал", ["технопарк, конференц-зал"]),
         ("AGM on 21 April at 6pm in the conference room", ["conference room"]),
         ("Board on 21 April at 6pm, Riverside", ["Riverside"]),
+        ("Совет 19 марта в 11:00, ул. Мира, 12. Повестка: план; взносы", ["ул. Мира, 12"]),
+        ("> 18 марта в 12:00 в министерстве\nНет, 19 марта в 16:00, в технопарке", ["технопарк"]),
         ("Совет 19 марта в 11:00 не в технопарке, а в мэрии", ["мэрия"]),
         ("Совет 19 марта в 11:00, зал занят, поэтому онлайн", None),
         ("Совет 19 марта в 11:00, Захар скажет точнее", None),
@@ -156,6 +160,11 @@ def test_the_place_of_an_invitation(text: str, place: object):
 )
 def test_the_title(text: str, title: object):
     assert outcome(read_invitation(text), TITLE) == title
+
+
+def test_the_words_before_a_length_are_left_out_visibly():
+    reading = read_invitation("Call on 19 March at 10 about the grant application, half an hour")
+    assert reading.unused == ["about the grant application"]
 
 
 def test_a_link_with_a_label_of_its_own_is_not_for_joining():
@@ -194,6 +203,9 @@ def test_a_sentence_that_fills_nothing_is_left_out_as_she_typed_it(words: str):
         ("на два часа позже", "18.02.2027 17:00"),
         ("сдвигаем на 2 часа вперёд", "18.02.2027 17:00"),
         ("на 25 февраля около 11", ASKED),
+        ("Хотели перенести на 25 февраля, но там занято", ASKED),
+        ("на 25 февраля, но не в зале 3", "25.02.2027 15:00"),
+        ("The review is pushed back an hour, same room", "18.02.2027 16:00"),
         ("на час раньше, в 14:00", "18.02.2027 14:00"),
         ("Работаем до 18:00", ["18.02.2027 15:00-18:00", "18.02.2027 18:00"]),
         ("на 25 февраля, до 18:00", ["25.02.2027 15:00-18:00", "25.02.2027 18:00"]),
@@ -266,9 +278,17 @@ def test_a_move_asks_what_else_it_may_change(words: str, key: str):
     assert (outcome(reading, START), outcome(reading, key)) == ("04.03.2027 10:00", ASKED)
 
 
-def test_what_is_left_of_a_denied_date_is_no_reason():
-    text = "Thursday is off, the chair is ill. We meet on 25 February"
-    assert select_reason(text, ["is off", "the chair is ill"]) == ["the chair is ill"]
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        ("Thursday is off. We meet on 25 February", []),
+        ("> давайте на 24 февраля\nЛучше 25 февраля", []),
+        ("Anna is ill, so the yearly review moves from 18 Feb to 25 Feb", ["Anna is ill"]),
+        ("на 25 февраля, в зуме, т.к. в зале ремонт", ["т.к. в зале ремонт"]),
+    ],
+)
+def test_only_words_that_can_stand_alone_are_offered_as_a_reason(text: str, reason: list[str]):
+    assert select_reason(text, read_move(text).unused) == reason
 
 
 def test_a_reply_date_in_a_move_is_not_its_new_day():

@@ -165,6 +165,7 @@ def test_a_line_whose_dates_compete_gets_none(line: str):
         "Launch not before 1 June",
         "Сдать отчёт за март",
         "Запуск — после 1 марта",
+        "The draft was due 20 December, now Boris must send it by 12 February",
         "Регистрация через две недели после собрания",
         "Сайт — до 15 января — показать совету 10 марта",
         "Уточнить задачи и сроки",
