@@ -28,7 +28,10 @@ from bot.features.inbox.callbacks import FileItem, WriteToOrganisers
 from bot.features.meetings.attendance.callbacks import RecordGuestRsvp
 from bot.features.meetings.hall.callbacks import EnterHand, PutToVote, SendAnyway
 from bot.features.minutes.callbacks import FixMinutesTypo, SignMinutes
-from bot.features.polls.callbacks import AnswerPoll
+from bot.features.people.callbacks import ShowListing
+from bot.features.people.listings.services import list_person
+from bot.features.people.models import ListingDetails, ListingRole
+from bot.features.polls.callbacks import AnswerPoll, ClosePoll
 from bot.features.roadmap.callbacks import MarkReached, NewRoadmapItem
 from bot.framework.callbacks import Callback
 from bot.framework.forms import engine
@@ -41,6 +44,7 @@ from storage.store import Store
 from tests.support.plugins import collect
 from tests.support.records.clients import ChatClient
 from tests.support.steps.assembly import as_person
+from tests.support.steps.invitations import extract_invitation_code
 from tests.support.steps.minutes import issue_minutes
 from tests.support.world import World
 
@@ -264,8 +268,12 @@ class Activity:
         await chair.press(SignMinutes)
 
     async def _begin_meeting(self) -> None:
-        """Leave a meeting running, with an open ballot of each kind and a prepared one."""
+        """Leave a meeting running, with notes, an open ballot of each kind and prepared ones."""
         _meeting, (first_item, second_item) = await self._open_meeting("Идущее заседание")
+        await self.press(callbacks.ShowAgendaItem(first_item))
+        await self.world.says(SECRETARY, "Вопросов к докладу не было")
+        await self.world.says(SECRETARY, "Решили: поблагодарить докладчика")
+        await self.world.presses_keys(SECRETARY, "typed-record-vote")
         await self.press(callbacks.ShowAgendaItem(first_item))
         await self.world.says(SECRETARY, "Решили: принять доклад к сведению")
         for procedure in ("open", "secret"):
@@ -340,7 +348,10 @@ class Activity:
         await self._add_edited_poll()
         await self._file_inbox_item()
         await self._add_anonymous_poll()
+        await self._close_anonymous_poll()
         await self._add_milestones()
+        await self._postpone_milestone()
+        await self._take_invitation()
 
         await self.press(NewAnnouncement())
         await self.world.says(SECRETARY, "Программа форума во вложении.")
@@ -370,6 +381,32 @@ class Activity:
         await self.world.says(SECRETARY, "Осмотрены три площадки", "сегодня")
         await self.world.presses_keys(SECRETARY, "form-send-milestone_result")
 
+    async def _postpone_milestone(self) -> None:
+        """Postpone one that is in progress, so that it keeps the day when it began."""
+        today = self.world.clock.now().date()
+        due = today + timedelta(days=1)
+        answers = {"action_text": "Выбрать зал", "action_due": due.isoformat()}
+        answers |= {"action_for": "nobody", "action_phase": "1"}
+        await self.submit(NewRoadmapItem(), answers)
+        item_id = await self.find_latest_id("action_items")
+        later = today + timedelta(days=90)
+        await self.submit(EditRecord(item_id, "action_item"), {"action_due": later.isoformat()})
+
+    async def _take_invitation(self) -> None:
+        """Let somebody whom staff listed by email come in through Telegram."""
+        details = ListingDetails("Орлова Анна Ильинична", "anna@post.example")
+
+        def list_anna(request: Request) -> None:
+            list_person(request, self.member_ids[0], ListingRole.CONTACT, details)
+
+        await as_person(self.world, SECRETARY, list_anna)
+        await self.press(ShowListing(await self.find_latest_id("listings")))
+        await self.world.presses_keys(SECRETARY, "invitation-button")
+        code = extract_invitation_code(self.world.screen(SECRETARY))
+        anna = self.world.telegram.add_person("Анна", last_name="Орлова").id
+        await self.world.starts(anna, code)
+        await self.world.presses_keys(anna, "consent-agree", "invitation-take")
+
     async def _add_edited_poll(self) -> None:
         """Take away an option that was chosen, so that the poll keeps a dropped answer."""
         answers = {"poll_question": "Где обедать?", "poll_options": PLACES}
@@ -387,6 +424,16 @@ class Activity:
         answers |= {"poll_kind": "opinion", "poll_anonymity": "anonymous"}
         await self.submit(callbacks.NewPoll(), {**answers, "poll_body": str(self.body_id)})
         await self.press(AnswerPoll(await self.find_latest_id("polls"), 0, 1, 1), CHAIR)
+
+    async def _close_anonymous_poll(self) -> None:
+        answers = {"poll_question": "Где лучше кормят?", "poll_options": PLACES}
+        answers |= {"poll_kind": "opinion", "poll_anonymity": "anonymous"}
+        await self.submit(callbacks.NewPoll(), {**answers, "poll_body": str(self.body_id)})
+        poll_id = await self.find_latest_id("polls")
+        for account in VOTERS[:3]:
+            await self.press(AnswerPoll(poll_id, 0, 1, 1), account)
+        await self.press(ClosePoll(poll_id))
+        await self.world.presses_keys(SECRETARY, "poll-close")
 
     async def _file_inbox_item(self) -> None:
         await self.press(WriteToOrganisers(), VOTERS[2])
