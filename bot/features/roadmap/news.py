@@ -49,8 +49,13 @@ OTHER_CHANGES = "other items"
 REMIND_JOB = "remind of milestones"
 
 
-def _restate(request: Request, card: SentMessage) -> Screen:
-    """Return sent news in its own words, with what has changed since and the buttons that apply."""
+def _restate(request: Request, card: SentMessage) -> Screen | None:
+    """Return sent news in its own words, with what has changed since and the buttons that apply.
+
+    None leaves the message as it is.
+    """
+    if not sent_news.names_items(card):
+        return None
     items = sent_news.load_items(request, card)
     if not items:
         raise Refusal("card-unavailable")

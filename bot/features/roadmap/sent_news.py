@@ -50,6 +50,11 @@ def _name_in_key(item: ActionItem) -> str:
     return f"{item.id}:{fingerprint([item])[-4:]}"
 
 
+def names_items(card: SentMessage) -> bool:
+    """Return False for news that version 1.2 sent, whose key has no ids."""
+    return bool(_list_ids(card))
+
+
 def _list_ids(card: SentMessage) -> list[int]:
     _ref, _fingerprint, *names = card.key.split()
     return [int(name.partition(":")[0]) for name in names]
