@@ -11,4 +11,4 @@ if not (3, 11) <= sys.version_info[:2] <= (3, 14):
         'use one of those, or "uv run veche", which fetches one.'
     )
 
-VERSION = "1.4.0"
+VERSION = "1.5.0"
