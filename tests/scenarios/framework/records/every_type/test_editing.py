@@ -61,6 +61,8 @@ async def test_field_of_the_create_form_can_be_edited(
     dependent = {
         q.key for q in record_type.editing.form.questions if q.when(before) != q.when(after)
     }
+    if key == "meeting_start":  # a meeting's own reply date moves with it
+        dependent.add("meeting_reply_by")
     assert list_changed_keys(before, after) - dependent == {key}
     await author.send(record_type.show(record_id))
     shown = await author.press(ShowHistory)
