@@ -76,7 +76,9 @@ def _read_motions(text: str, now: datetime) -> Reading:
     if cut.items:
         _read_list(reading, cut, before, after)
     elif closing or says(_LEAD, text) or any(CUT in each.rest for each in before):
-        left_out = list_unused(closing)
+        # So is "Voting is secret" beside a deadline.
+        closing += [each for each in before[1:] if says(f"^(?:{words.ANSWERING})", each.rest)]
+        left_out = list(dict.fromkeys(list_unused(closing)))
         for sentence in closing:
             sentence.take_all()
         _read_motions_in_line(reading, before)
@@ -122,7 +124,7 @@ def _read_motions_in_line(reading: Reading, sentences: Sequence[Sentence]) -> No
     reading.unused = list_unused(to_sentences("".join(opening).splitlines()))
     pieces = [trim(piece) for piece in re.split(rf"{CUT}|\n", motion)]
     pieces = [capitalise(re.sub("^that ", "", piece)) for piece in pieces if not is_filler(piece)]
-    motions = ". ".join(pieces).split("; ")
+    motions = ". ".join(pieces).replace(".. ", ". ").split("; ")  # a piece may end in «руб.»
     if len(motions) > 1:
         motions = number_lines(motions)
     readings = ["\n".join(motions)]

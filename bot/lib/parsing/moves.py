@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from itertools import filterfalse
 
 from bot.lib.parsing.date_tokens import SHIFT, any_of
 from bot.lib.parsing.datetimes import (
@@ -23,6 +24,7 @@ from bot.lib.parsing.sentences import (
     join_day_spans,
     list_content_words,
     list_dates,
+    names_time,
     repeat_months,
     says,
     split_clauses,
@@ -144,12 +146,18 @@ def read_move(sentences: Sequence[Sentence], now: datetime, old: datetime) -> Mo
 
 
 def _take_unclear(sentences: Sequence[Sentence], new: Sequence[DateWords]) -> None:
-    """Keep the words about which she is asked from being offered as the reason."""
+    """Keep the words about which she is asked from being offered as the reason.
+
+    A clause that says more, such as "the speaker is in Leeds until the 20th", is still shown.
+    """
     for each in new:
         each.take()
     for sentence in sentences:
         for clause in split_clauses(sentence.prose):
-            if says(_NAMED_TIME, clause) and not is_reason(clause):
+            others = list(filterfalse(names_time, list_content_words(clause)))
+            is_shift = says(f"{words.PUT_OFF}|{words.BROUGHT_FORWARD}", clause)
+            is_remark = is_reason(clause) or (len(others) >= _MIN_REMARK_WORDS and not is_shift)
+            if says(_NAMED_TIME, clause) and not is_remark:
                 sentence.take(clause)
 
 
@@ -173,9 +181,11 @@ def _take_old(old: DateWords) -> None:
 def _is_in_remark(each: DateWords) -> bool:
     """Return whether a clause says something about a date, and not that it is the new one.
 
-    True for "on 19 May the chair is away" and "the chair is away until 19 May", but not for "to
-    19 May at the chair's request".
+    True for "on 19 May the chair is away", "the chair is away until 19 May" and "we wanted 19 May,
+    but the hall is booked". False for "to 19 May at the chair's request".
     """
+    if says(rf"^, (?:{words.BUT}) (?!(?:{words.INSTEAD_OF}) )", each.after):
+        return True
     is_move = says(words.PUT_OFF, each.clause)
     if not each.is_limit:
         is_move |= says(rf"\b(?:{words.REQUEST_WORDS})\b", each.clause)

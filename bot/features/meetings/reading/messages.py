@@ -112,7 +112,7 @@ def read_move(_request: Request, text: str, context: ParseContext) -> Reading:
     lacking_keys = {MeetingFormat.HALL: {LINK}, MeetingFormat.ONLINE: {PLACE}}
     if reading.list_keys() & lacking_keys.get(MeetingFormat(context.answers[FORMAT]), set()):
         _offer_format(reading, sentences, reading.values)
-    elif context.answers[FORMAT] == MeetingFormat.HALL:
+    elif context.answers[FORMAT] != MeetingFormat.ONLINE and LINK not in reading.list_keys():
         _ask_if_online(reading, sentences)
     reading.unused = list_unused(sentences)
     if LINK in reading.list_keys():

@@ -201,5 +201,6 @@ def _find_room(text: str) -> str:
 
 def _is_part_of_address(clause: str) -> bool:
     is_short_name = says(rf"^ ?(?:\d|{NAME})\S*(?: \S+){{0,2}}$|^ ?\w\. ", clause)
+    is_short_name |= says(rf"^ ?(?:{words.NUMBERED_THINGS})\.? \d", clause)
     is_other = says(f"{EVENT}(?! {ROOM})|{words.REPLY}|{words.ONLINE}|{words.NEGATION}", clause)
     return (is_short_name or says(ROOM, clause)) and not is_other

@@ -50,8 +50,8 @@ _DAY_UNIT = any_of(word for word, unit in DURATION_UNITS.items() if unit == (Dur
 _LOOSE_LENGTH = rf"{words.LOOSE_LENGTH}|\b(?:\d|{_SPELLED_NUMBER})[ -](?:{_DAY_UNIT})\b"
 """Matches "all morning", «часок» and "two days"."""
 _LOOSE_HOUR = (
-    rf"\b(?:{words.UNTIL}|{words.TOWARDS}) (?:the )?"
-    rf"(?:1?\d|{_SPELLED_NUMBER}|{any_of(PARTS_OF_DAY)}|{words.LOOSE_HOUR})\b"
+    rf"\b(?:{words.UNTIL}|{words.TOWARDS}) "
+    rf"(?:1?\d|{_SPELLED_NUMBER}|(?:\w+ )?(?:{any_of(PARTS_OF_DAY)}|{words.LOOSE_HOUR}))\b"
     rf"(?! (?:{words.COUNTED_THINGS}))"
 )
 """Matches "by 11", "around one" and «к обеду», which the grammar of dates does not read."""

@@ -144,9 +144,8 @@ async def test_a_move_can_keep_the_present_place(cluster: World, is_typed: bool)
 
 
 async def test_a_move_to_a_video_call_without_a_link_asks_about_the_hall(cluster: World):
-    await call_meeting(cluster, title="Правление", place=OLD_PLACE, link="")
     text = "на 23 марта, по видео"
-    question = await start(cluster, text, MOVE, "Правление")
+    question = await move(cluster, text)
     assert has_text(question, "form-doubt-with-offer", words=text)
     assert ru("meeting-mode-online") in cluster.labels(ORGANISER)
 

@@ -84,8 +84,11 @@ def test_a_motion_keeps_its_own_date(text: str, motion: object, deadline: object
     assert (outcome(reading, QUESTION), outcome(reading, DEADLINE)) == (motion or text, deadline)
 
 
-def test_what_she_says_of_the_vote_is_left_out_visibly():
-    reading = READERS["motions"]("Утвердить смету. Голосование тайное, до 22 февраля")
+@pytest.mark.parametrize(
+    "words", ["Голосование тайное, до 22 февраля", "Срок: 22 февраля\nГолосование тайное"]
+)
+def test_what_she_says_of_the_vote_is_left_out_visibly(words: str):
+    reading = READERS["motions"](f"Утвердить смету. {words}")
     assert reading.unused == ["Голосование тайное"]
 
 
