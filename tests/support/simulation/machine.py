@@ -112,6 +112,8 @@ class Simulation(RuleBasedStateMachine):
     would get as far as a signature.
     """
 
+    steps_per_run = STEPS_PER_RUN
+
     def __init__(self, counters: Counter[str], total_steps: int, *, follows_cards: bool) -> None:
         """`counters` gets the number of steps, of each action, and of what the runs reached."""
         super().__init__()
@@ -878,8 +880,8 @@ def simulate(
     counters: Counter[str] = Counter()
     while (remaining := steps - counters["steps"]) > 0:
         options = settings(
-            max_examples=remaining // STEPS_PER_RUN + 1,
-            stateful_step_count=STEPS_PER_RUN,
+            max_examples=remaining // machine.steps_per_run + 1,
+            stateful_step_count=machine.steps_per_run,
             phases=[Phase.generate, Phase.shrink] if shrinks else [Phase.generate],
             derandomize=False,
             database=None,
