@@ -8,11 +8,11 @@ from collections import ChainMap, defaultdict
 from collections.abc import MutableMapping
 from dataclasses import dataclass
 from html import unescape
-from html.parser import HTMLParser
 from typing import TYPE_CHECKING, Self
 from urllib.parse import urljoin
 
 import httpx
+from lxml import etree
 from starlette.applications import Starlette
 
 from bot.app.composition import build_web_routes
@@ -308,11 +308,11 @@ class HtmlForm:
         return not strictness.is_strict or all(fold.is_open for fold in self.folds)
 
 
-class _FormParser(HTMLParser):
-    """Collects forms, links, and buttons that refer to a form by its id."""
+class _FormParser:
+    """A target of lxml's parser. Collects forms, links, and buttons that refer to a form by id."""
 
     def __init__(self) -> None:
-        super().__init__()
+        self._text = ""
         self.forms: list[HtmlForm] = []
         self.by_id: dict[str, HtmlForm] = {}
         self.current_form: HtmlForm | None = None
@@ -321,8 +321,8 @@ class _FormParser(HTMLParser):
         self.folds: list[Fold] = []
         self.current_folds: tuple[Fold, ...] = ()
 
-    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        attributes = {name: value or "" for name, value in attrs}
+    def start(self, tag: str, attributes: dict[str, str]) -> None:
+        self._take_text()
         if tag == "form":
             self.current_form = HtmlForm(attributes.get("action", ""))
             self.by_id[attributes.get("id", "")] = self.current_form
@@ -368,13 +368,19 @@ class _FormParser(HTMLParser):
             form.fields[attributes["name"]] = attributes.get("value", "")
         return form
 
-    def handle_data(self, data: str) -> None:
-        if self.textarea_name and self.current_form:
-            self.current_form.fields[self.textarea_name] += data
-        elif self.label_target:
-            self.label_target.label += plain_spaces(data).strip()
+    def data(self, text: str) -> None:
+        """The text between two tags comes in pieces, which end at each entity."""
+        self._text += text
 
-    def handle_endtag(self, tag: str) -> None:
+    def _take_text(self) -> None:
+        text, self._text = self._text, ""
+        if self.textarea_name and self.current_form:
+            self.current_form.fields[self.textarea_name] += text
+        elif self.label_target:
+            self.label_target.label += plain_spaces(text).strip()
+
+    def end(self, tag: str) -> None:
+        self._take_text()
         self.textarea_name = ""
         if tag in {"a", "button", "summary"}:
             self.label_target = None
@@ -382,6 +388,9 @@ class _FormParser(HTMLParser):
             self.current_folds = self.current_folds[:-1]
         elif tag == "form":
             self.current_form = None
+
+    def close(self) -> None:
+        """The parser calls it at the end of the page."""
 
 
 def parse_forms(page: str) -> list[HtmlForm]:
@@ -393,9 +402,9 @@ def parse_links(page: str) -> list[HtmlForm]:
 
 
 def _parse_page(page: str) -> _FormParser:
-    parser = _FormParser()
-    parser.feed(page)
-    return parser
+    target = _FormParser()
+    etree.HTML(page, etree.HTMLParser(target=target))
+    return target
 
 
 async def find_saved_file(browser: WebClient, response: httpx.Response) -> str:
