@@ -250,6 +250,11 @@ def _checkpoint_passively(path: Path) -> None:
 async def open_database(path: Path) -> SqliteDatabase:
     """Create or migrate the database and open it. Raises the same errors as `migrate`."""
     await run_in_thread(migrate, path)
+    return await open_migrated(path)
+
+
+async def open_migrated(path: Path) -> SqliteDatabase:
+    """Open a file that `migrate` has brought up to date. Its schema is not checked again."""
     writer = await _connect(path, _PRAGMAS)
     try:
         reader = await _connect(path, _PRAGMAS + _READ_ONLY_PRAGMAS)

@@ -18,7 +18,7 @@ from unittest.mock import patch
 from storage.database import Database
 from storage.migrate import migrate
 from storage.sql import RawConnection
-from storage.sqlite import open_database
+from storage.sqlite import open_database, open_migrated
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 if TYPE_CHECKING:
@@ -38,9 +38,10 @@ class SqliteEngine:
 
     async def open(self, path: Path) -> Database:
         """Open a database, first creating an empty one if there is none."""
-        if not path.exists():
-            path.write_bytes(_empty_sqlite_file())
-        return await open_database(path)
+        if path.exists():
+            return await open_database(path)
+        path.write_bytes(_empty_sqlite_file())
+        return await open_migrated(path)
 
     @contextmanager
     def connect(self, path: Path) -> Iterator[RawConnection]:
