@@ -130,6 +130,8 @@ class Edition:
     """Those who could sign at the issue."""
     attendance: tuple[Collection[object], ...] = ()
     """Who had come and who had left, and `Meeting.attendees`, at the issue."""
+    roll: dict[int, bool] = field(default_factory=dict)
+    """The meeting's roll at the issue. Undoing a decision may release a newcomer afterwards."""
     has_other_credentials: bool = False
     """Whether a printed organisation or power of attorney has changed: read, not predicted."""
     place: str = ""
@@ -1189,6 +1191,7 @@ class Model:
                 edition.voted[ballot.id] = (ballot.words, ballot.list_named_votes())
         edition.signers = self._list_witnesses(edition) - {issuer}
         edition.attendance = (set(meeting.came), set(meeting.left), meeting.attendees)
+        edition.roll = dict(self.list_counted(meeting))
         edition.place = meeting.place
         edition.was_considered = meeting.was_considered
         edition.corrections = meeting.list_corrections()

@@ -42,12 +42,12 @@ class Rolls:
             yield f"expected {turnout!r} on {screen.html}"
 
     def _find_wrong_records(self, meeting: Meeting, roll: dict[int, bool]) -> Iterator[str]:
-        records = {
-            "seats": self._cluster.rows("SELECT * FROM seats WHERE meeting_id = ?", meeting.id)
-        }
+        seats = self._cluster.rows("SELECT * FROM seats WHERE meeting_id = ?", meeting.id)
+        records = [("seats", seats, roll)]
         for row in self._cluster.rows("SELECT * FROM minutes WHERE meeting_id = ?", meeting.id):
-            records[f"edition {row['edition']}"] = json.loads(row["content"])["attendance"]
-        for name, rows in records.items():
+            number, attendance = row["edition"], json.loads(row["content"])["attendance"]
+            records.append((f"edition {number}", attendance, meeting.editions[number - 1].roll))
+        for name, rows, expected in records:
             stored = {row["organisation_id"]: bool(row["votes"]) for row in rows}
-            if stored != roll:
-                yield f"meeting {meeting.id} has the roll {stored} in its {name}, not {roll}"
+            if stored != expected:
+                yield f"meeting {meeting.id} has the roll {stored} in its {name}, not {expected}"
