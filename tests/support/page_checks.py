@@ -1,4 +1,4 @@
-"""Checks the HTML of pages in a real browser: for sideways scrolling, and with axe."""
+"""Checks pages in a real browser: for sideways scrolling, for a split title, and with axe."""
 
 from __future__ import annotations
 
@@ -34,6 +34,13 @@ _FIND_PROBLEMS_JS = """async (rules) => {
     const elements = [...document.querySelectorAll("body *")];
     const widest = elements.findLast((each) => each.getBoundingClientRect().right > innerWidth);
     problems.push(`scrolls sideways: ${widest?.outerHTML.slice(0, 200)}`);
+  }
+  const title = document.querySelector(".heading h1")?.firstChild;
+  for (const word of title?.data?.matchAll(/(?<!\\S)\\p{L}{2,20}(?!\\p{L})/gu) ?? []) {
+    const range = new Range();
+    range.setStart(title, word.index);
+    range.setEnd(title, word.index + word[0].length);
+    if (range.getClientRects().length > 1) problems.push(`splits a word of the title: ${word}`);
   }
   const options = { resultTypes: ["violations"], preload: false };
   if (rules) options.runOnly = rules;

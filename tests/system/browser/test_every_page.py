@@ -1,4 +1,4 @@
-"""Every page fits a phone and a desktop without scrolling sideways, and passes axe."""
+"""Every page fits a phone and a desktop, keeps the words of its title whole, and passes axe."""
 
 from __future__ import annotations
 
@@ -70,3 +70,11 @@ async def test_the_check_finds_a_wide_page_and_a_nameless_button(browser: Browse
     assert "broken at 320 px: scrolls sideways" in problems
     assert "broken at 1280 px: scrolls sideways" not in problems
     assert "button-name" in problems
+
+
+async def test_many_long_buttons_leave_room_for_the_title(browser: Browser) -> None:
+    buttons = '<button class="button">Напомнить 11 неответившим</button>' * 4
+    page = f"""<html lang="ru"><title>Ballot</title><main><div class="heading"><div class="wrap">
+        <div class="titles"><div><h1>Создать специализированную организацию</h1></div></div>
+        <div class="actions">{buttons}</div></div></div></main>"""
+    assert await find_page_problems(browser, {"ballot": page}) == []
