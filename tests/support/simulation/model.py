@@ -366,8 +366,8 @@ class Model:
     meetings: list[Meeting] = field(default_factory=list)
     opened: list[Ballot] = field(default_factory=list)
     """In the order of opening."""
-    past_members: dict[datetime, dict[int, dict[int, bool]]] = field(default_factory=dict)
-    """What `list_members` gave for each body, at each moment that the clock has left."""
+    past_members: list[tuple[datetime, dict[int, dict[int, bool]]]] = field(default_factory=list)
+    """What `list_members` gave for each body after each change. One minute can have several."""
     late_elections: int = 0
     """How many became final after one that was voted later."""
 
@@ -536,22 +536,25 @@ class Model:
         return self.organisations[organisation].is_struck_off
 
     def move_clock(self, now: datetime) -> None:
-        self.past_members[self.now] = self._list_all_members()
+        self._record_members()
         self.now = now
 
-    def _list_all_members(self) -> dict[int, dict[int, bool]]:
-        return {body: self.list_members(body) for body in self.bodies}
+    def _record_members(self) -> None:
+        lists = {body: self.list_members(body) for body in self.bodies}
+        if not self.past_members or self.past_members[-1][1] != lists:
+            self.past_members.append((self.now, lists))
 
     def list_members_at(self, body: int, at: datetime) -> dict[int, bool]:
         """Before a body had any members, those of its first day count as its members."""
-        history = self.past_members | {self.now: self._list_all_members()}
-        filled_at = min((time for time in history if history[time].get(body)), default=None)
+        self._record_members()
+        history = [(time, lists) for time, lists in self.past_members if body in lists]
+        filled_at = next((time for time, lists in history if lists[body]), None)
         if filled_at is None:
             return {}
         if filled_at <= at:
-            return history[max(time for time in history if time <= at)][body]
+            return next(lists[body] for time, lists in reversed(history) if time <= at)
         first_list: dict[int, bool] = {}
-        for time, lists in history.items():
+        for time, lists in history:
             if filled_at <= time < filled_at + timedelta(days=1):
                 for merged in first_list.keys() - lists[ASSEMBLY].keys():
                     del first_list[merged]
@@ -743,6 +746,7 @@ class Model:
             is_all_final = meeting.list_ballots("final") and not meeting.list_ballots("counted")
             if is_all_final and not meeting.editions:
                 self._add_edition(meeting, issuer=None)
+        self._record_members()
 
     # What a count and a final result do outside their ballot
 
