@@ -151,3 +151,7 @@ def _audit(context: Context, action: str, meeting: Meeting, ids: Collection[int]
     organisations = " ".join(map(str, sorted(ids)))
     context.audit(action, meeting=meeting.id, organisations=organisations)
     redraw_attendance(context, meeting, ids)
+    # Attendance decides whether an item asks if its resolution came before people left or joined.
+    for item in context.store.agenda.list_for(meeting.id):
+        if item.roll_versions:
+            context.redraw_cards(item, only_pages=True)

@@ -330,6 +330,16 @@ async def test_secretary_is_asked_and_can_correct_her_answer(cluster: World, cha
     assert ru("typed-has-no-vote") in await secretary.press(callbacks.SayWhenDecided, is_before=1)
 
 
+async def test_question_leaves_her_chat_when_a_latecomer_makes_the_quorum(cluster: World):
+    story = await tell(cluster, 5, "three_leave type")
+    assert ru("typed-was-before") in cluster.labels(ORGANISER)
+
+    await check_in(cluster, story.meeting, [7, 8])
+    await cluster.settle()
+    assert ru("typed-before-they-left") not in cluster.screen(ORGANISER)
+    assert ru("typed-was-before") not in cluster.labels(ORGANISER)
+
+
 async def begin_with_draft(cluster: World, item_id: int) -> Meeting:
     """Five of the eight have come to a meeting, and this item's resolution was typed beforehand."""
     starts_at = cluster.clock.now() + timedelta(hours=2)
