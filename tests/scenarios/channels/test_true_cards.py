@@ -396,6 +396,21 @@ async def test_a_result_and_its_minutes_keep_every_remark(cluster):
         assert ru(key).removeprefix("⚠️ ") in str(cluster.messages(BEN))
 
 
+async def test_opened_minutes_lose_their_sign_button_when_the_meeting_is_cancelled(world):
+    await samples.add_members(world)
+    meeting = await samples.hold_meeting(world, "О смете")
+    await issue_minutes(world, meeting)
+    await open_minutes(world, meeting, samples.CHAIR + 1)
+    assert ru("minutes-sign") in world.labels(samples.CHAIR + 1)
+
+    def cancel(request):
+        meetings.cancel_meeting(request, request.store.meetings.get(meeting.id), "Ошибка")
+
+    await as_organiser(world, cancel)
+    await advance_time(world, seconds=5)
+    assert ru("minutes-sign") not in world.labels(samples.CHAIR + 1)
+
+
 async def test_replaced_minutes_have_one_remark_about_the_latest_edition(world):
     async def list_remarks():
         await advance_time(world, seconds=5)

@@ -112,6 +112,7 @@ def cancel_meeting(context: Context, meeting: MeetingT, reason: str) -> MeetingT
     for ballot in filter_standing(context.store.ballots.list_for_meeting(meeting.id)):
         ballots.cancel_ballot(context, ballot, reason)
     context.remark_on_cards(Subject("minutes", meeting.id), Text("card-minutes-void"))
+    redraw_business(context, meeting.id)
     meeting = replace(meeting, cancel_reason=reason)
     context.store.meetings.update(meeting)
     return meeting
