@@ -200,7 +200,6 @@ FAULTS = {
     count_newcomers_for_earlier_resolutions: Invariant.CLAUSES,
     redraw_nothing: Invariant.CARDS,
     copy_new_names_to_the_roll: Invariant.MINUTES,
-    let_staff_take_back_a_vote_that_is_not_own: Invariant.PRESSED_VOTES,
     let_an_organiser_vote_over_her_colleague: Invariant.PRESSED_VOTES,
     keep_a_demotion_quiet: Invariant.OPENNESS,
     forget_who_voted_in_secret: Invariant.ONE_VOTE,
@@ -244,6 +243,24 @@ def test_a_former_organiser_who_runs_her_vote_is_noticed(monkeypatch: pytest.Mon
     with pytest.raises(InvariantError) as failure:
         simulate(MAX_STEPS, shrinks=False, machine=SenderStepsDown)
     assert failure.value.invariant is Invariant.RIGHTS
+
+
+class AttacksHerOwnBallot(Simulation):
+    """Attacks the votes of a ballot as soon as it is sent, while most are still to be cast."""
+
+    def send_absentee_vote(self) -> None:
+        self.do(self.actions.send_absentee_vote, CHEAT, self.pick_body(), Proposal(), 1)
+        for _ in range(3 if self.actions.was_accepted else 0):
+            self.checker.check()
+            self.attack_vote(self.model.meetings[-1].ballots)
+
+
+def test_staff_who_take_back_a_vote_that_is_not_own_are_noticed(monkeypatch: pytest.MonkeyPatch):
+    simulate(STEPS_PER_RUN, shrinks=False, machine=AttacksHerOwnBallot)
+    let_staff_take_back_a_vote_that_is_not_own(monkeypatch)
+    with pytest.raises(InvariantError) as failure:
+        simulate(MAX_STEPS, shrinks=False, machine=AttacksHerOwnBallot)
+    assert failure.value.invariant is Invariant.PRESSED_VOTES
 
 
 def hold_every_message(monkeypatch: pytest.MonkeyPatch) -> None:
