@@ -20,11 +20,13 @@ MAY_SCROLL = {
     *("check-in", "check-in-marked", "hands-marking"),
     *("poll-review", "ballot-review", "meeting-review", "minutes-review"),
     *("tasks-organiser", "road-map", "not-answered", "reminded", "minutes-chair"),
+    *("milestone-pick", "ballot-card", "minutes-issued"),
 }
 """Meaning beats height (product rule 7), so nothing is cut to make these fit.
 
 By line: the words of a decision are never folded, the hall's list is one message, a review quotes
-the recipient's whole card, and a list has ten rows to a page.
+the recipient's whole card, and a list has ten rows to a page. The last line is for staff alone:
+every open milestone is listed, and their cards also say what was sent and what it binds.
 """
 MEASURE_JS = """(message) => ({
   excess: message.offsetHeight - document.querySelector("#scroll").clientHeight,
