@@ -249,6 +249,8 @@ class Cluster:
 
     def _leave_in_chat(self, user: int, reply: Reply) -> None:
         """Keep a person's last copy of each page. None is watched, as two hours later."""
+        if reply.refused and not reply.card:
+            return  # like a confirmation, it shows no record, and is checked when it is answered
         message_id = next(_update_ids)
         if reply.card:
             message_id = self._reply_ids.setdefault((user, reply.card.page), message_id)
