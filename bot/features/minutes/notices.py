@@ -144,7 +144,11 @@ def _prepare_notices(
                 paragraphs.append(Closing(entered[organisation_id]))
             if organisation_id in voter_ids and not listing.is_contact:
                 may_dissent = True
-        is_asked = person_id == edition.asked_id and not edition.is_signed
+        is_asked = (
+            person_id == edition.asked_id
+            and not edition.is_signed
+            and signers.may_sign(context, person_id, edition, content)
+        )
         if person_id in {edition.asked_id, edition.signed_by}:
             paragraphs += [fold_assignments(content), *describe_attendance(content)]
         elif edition.awaits_signature:

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 from bot.framework.callbacks import is_marked_permanent
 from bot.framework.email_links import find_subject_page
 from bot.framework.messages import MessageKind, load_sent
-from bot.framework.policies import decode_and_authorise
+from bot.framework.policies import authorise_callback, decode_and_authorise
 from bot.framework.records import access
 from bot.framework.records.corrections import describe_correction, redraw_correction
 from bot.framework.records.declaration import marker_of, type_of
@@ -163,19 +164,27 @@ def _show_page(request: Request, page: str) -> Screen:
 
 
 def _with_remark(request: Request, card: ChatCard) -> RenderedScreen:
-    """Return a message as it was sent. Under a remark, it loses the buttons that act."""
+    """Return a message as it was sent, under its remark, with the buttons that still serve."""
     sent = load_sent(card)
+    rows = [tuple(filter(partial(_keeps_button, request, card), row)) for row in sent.buttons]
+    sent = replace(sent, buttons=tuple(filter(None, rows)))
     if not card.remark:
         return sent
-
-    def only_shows(button: RenderedButton) -> bool:
-        callback = request.app.renderer.codec.find(button.data)
-        return callback is None or request.app.routes[type(callback)].is_read_only
-
-    rows = [tuple(filter(only_shows, row)) for row in sent.buttons]
     to_html = request.app.renderer.translator.to_html
     remark = "\n".join(to_html(Text(key), request.language) for key in card.remark.split())
     html = f"{remark}\n\n{sent.html}"
     if not _fits(card, html):
-        html = sent.html
-    return replace(sent, html=html, buttons=tuple(filter(None, rows)))
+        return sent
+    return replace(sent, html=html)
+
+
+def _keeps_button(request: Request, card: ChatCard, button: RenderedButton) -> bool:
+    """Drop a button that acts if the message has a remark, or its reader may not press it."""
+    callback = request.app.renderer.codec.find(button.data)
+    if callback is None or request.app.routes[type(callback)].is_read_only:
+        return True
+    try:
+        authorise_callback(request, callback)
+    except Refusal:
+        return False
+    return not card.remark

@@ -20,7 +20,7 @@ from bot.features.polls import services as polls
 from bot.features.polls.callbacks import ShowPollAnswers
 from bot.features.roadmap import lifecycle
 from bot.framework.records import access, copies, editing, responses
-from bot.framework.records.callbacks import RemindByHand
+from bot.framework.records.callbacks import RemindByHand, RemoveRecord
 from bot.framework.records.models import Subject
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from tests.support.labels import ru, ticked
@@ -29,14 +29,14 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.absentee import reach_deadline, send_vote
 from tests.support.steps.announcements import correct_announcement, send_announcement
-from tests.support.steps.callbacks import press
+from tests.support.steps.callbacks import press, press_forged
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.meetings import call_meeting, edit_meeting
 from tests.support.steps.minutes import issue_minutes, open_minutes, person_id, sign_minutes
 from tests.support.steps.people import as_organiser
 from tests.support.steps.polls import edit_poll, send_date_poll, send_poll
 from tests.support.steps.roadmap import HEAD, create_roadmap
-from tests.support.steps.voters import add_representative, add_voters
+from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.steps.voting import TRACKING_CODE
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -409,6 +409,26 @@ async def test_opened_minutes_lose_their_sign_button_when_the_meeting_is_cancell
     await as_organiser(world, cancel)
     await advance_time(world, seconds=5)
     assert ru("minutes-sign") not in world.labels(samples.CHAIR + 1)
+
+
+@pytest.mark.parametrize("stays_a_member", [False, True])
+async def test_request_to_sign_loses_its_button_when_the_signer_is_removed(world, stays_a_member):
+    await samples.add_members(world)
+    meeting = await samples.hold_meeting(world, "О смете", present=5, chair_id=None)
+    await issue_minutes(world, meeting)
+    [(number, listing_id)] = await world.rows(
+        "SELECT organisation_id, id FROM listings WHERE person_id = (SELECT asked_id FROM minutes)"
+    )
+    signer = VOTER_BASE + number
+    assert ru("minutes-sign") in world.labels(signer)
+
+    if stays_a_member:
+        await add_representative(world, 8, signer)
+    await press_forged(world, ORGANISER, RemoveRecord(listing_id, "listing"))
+    await world.presses(ORGANISER, "Удалить")
+    await advance_time(world, seconds=5)
+    [request] = [each for each in world.messages(signer) if "5 из 8" in each["text"]]
+    assert ru("minutes-sign") not in str(request)
 
 
 async def test_replaced_minutes_have_one_remark_about_the_latest_edition(world):
