@@ -308,6 +308,7 @@ def delete_comment(request: Request, comment: Comment) -> None:
     organisation_id = comment.organisation_id
     if organisation_id not in review.commenter_ids:
         request.store.responses.clear(Subject.of(review), [organisation_id])
+        request.redraw_answers(review, [organisation_id])
         if not review.is_open:
             responses.stop_asking(request, review)
     if not request.may_act_for(organisation_id):
