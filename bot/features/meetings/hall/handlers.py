@@ -170,7 +170,7 @@ def submit_motion(request: Request, agenda_item: AgendaItem, answers: Answers) -
 @routes.page(callbacks.ChooseTypedResolution)
 def choose_typed_resolution(request: Request, meeting: Meeting) -> Screen:
     rows = typed_resolution_rows(request.store.agenda.list_for(meeting.id))
-    if not rows or request.store.decisions.list_typed(meeting.id):
+    if not rows or meeting.cancel_reason or request.store.decisions.list_typed(meeting.id):
         return access.show_card(request, meeting)
     return screen(
         Heading(Text("typed-which-was-voted")),
