@@ -179,7 +179,11 @@ def _with_remark(request: Request, card: ChatCard) -> RenderedScreen:
 
 
 def _keeps_button(request: Request, card: ChatCard, button: RenderedButton) -> bool:
-    """Drop a button that acts if the message has a remark, or its reader may not press it."""
+    """Return whether a button stays under a message that keeps its words.
+
+    One that only shows something always stays. One that acts, such as "Sign", goes if the message
+    has a remark, or if its reader has lost the right to press it.
+    """
     callback = request.app.renderer.codec.find(button.data)
     if callback is None or request.app.routes[type(callback)].is_read_only:
         return True
