@@ -556,8 +556,9 @@ class Model:
         first_list: dict[int, bool] = {}
         for time, lists in history:
             if filled_at <= time < filled_at + timedelta(days=1):
-                for merged in first_list.keys() - lists[ASSEMBLY].keys():
-                    del first_list[merged]
+                for gone in first_list.keys() - lists[ASSEMBLY].keys():
+                    if self.organisations[gone].merged_into:  # one that was struck off stays
+                        del first_list[gone]
                 first_list |= lists[body]
         return first_list
 
