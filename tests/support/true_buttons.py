@@ -67,7 +67,10 @@ TICKS: dict[type[Callback], str] = {
 
 KNOWN_GAPS: dict[str, set[str]] = {
     # The refusal says what must be corrected first.
-    "EnterSelectedHands": {"hall-marks-are-used"},
+    "PutToVote": {"ballot-round-is-outdated"},
+    "EnterHand": {"ballot-round-is-outdated"},
+    "EnterOtherHands": {"ballot-round-is-outdated"},
+    "EnterSelectedHands": {"ballot-round-is-outdated", "hall-marks-are-used"},
     "SetPresence": {"attendance-has-vote", "attendance-is-final"},
     **collect_entries("crawl", "KNOWN_GAPS"),
 }
