@@ -20,6 +20,7 @@ from bot.features.assembly.models import (
     select_ids_by_rsvp,
 )
 from bot.features.assembly.operations import meetings
+from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.hall_numbers import fix_numbers
 from bot.features.assembly.operations.past_members import list_members_at
 from bot.features.assembly.operations.roll import fix_roll, list_invited_ids, list_seats
@@ -309,6 +310,8 @@ def _save(request: Request, meeting: Meeting, answers: Answers, *, old: Meeting 
     follow_edit(request, meeting, old, has_end=bool(answers[keys.END]))
     _save_agenda(request, meeting, answers[AGENDA])
     _save_guests(request, meeting, forms.read_guests(answers[forms.GUESTS]), old=old)
+    if old and old.officer_ids != meeting.officer_ids:
+        redraw_business(request, meeting.id)  # its buttons are for those who run it
     if meeting.called_at is None:
         meetings.close_meeting(request, meeting)
         if old and old.starts_at != meeting.starts_at:

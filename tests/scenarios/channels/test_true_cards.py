@@ -10,7 +10,7 @@ import pytest
 
 from bot.channels.telegram.sender import TelegramSender
 from bot.features.announcements.callbacks import ShowAnnouncement
-from bot.features.assembly.callbacks import ShowAgendaItem, ShowBallot
+from bot.features.assembly.callbacks import ShowAgendaItem, ShowBallot, ShowHands
 from bot.features.assembly.models import Threshold, VotingTerms
 from bot.features.assembly.operations import ballots, meetings
 from bot.features.bodies import services as bodies
@@ -409,6 +409,22 @@ async def test_opened_minutes_lose_their_sign_button_when_the_meeting_is_cancell
     await as_organiser(world, cancel)
     await advance_time(world, seconds=5)
     assert ru("minutes-sign") not in world.labels(samples.CHAIR + 1)
+
+
+async def test_replaced_chair_loses_the_buttons_that_run_a_ballot(world):
+    await samples.add_members(world)
+    chair = samples.CHAIR
+    meeting = await assembly.add_meeting(world, "О смете", chair_id=await person_id(world, chair))
+    await assembly.check_in(world, meeting)
+    ballot = await assembly.add_ballot(world, meeting, is_open=False)
+    await press(world, chair, ShowHands(ballot.id))
+    await advance_time(world, seconds=5)
+    assert ru("hall-vote") in list_all_labels(world, chair)
+
+    answers = {"meeting_chair": str(await person_id(world, chair + 1))}
+    await as_organiser(world, lambda request: editing.edit_record(request, meeting, answers))
+    await advance_time(world, seconds=5)
+    assert ru("hall-vote") not in list_all_labels(world, chair)
 
 
 @pytest.mark.parametrize("stays_a_member", [False, True])
