@@ -12,7 +12,7 @@ from bot.channels.telegram.sender import TelegramSender
 from bot.features.announcements.callbacks import ShowAnnouncement
 from bot.features.assembly.callbacks import ShowAgendaItem, ShowBallot, ShowHands
 from bot.features.assembly.models import Threshold, VotingTerms
-from bot.features.assembly.operations import ballots, meetings
+from bot.features.assembly.operations import ballots, meetings, votes
 from bot.features.bodies import services as bodies
 from bot.features.people.callbacks import ShowOrganisation
 from bot.features.people.listings.forms import PHONE
@@ -411,20 +411,41 @@ async def test_opened_minutes_lose_their_sign_button_when_the_meeting_is_cancell
     assert ru("minutes-sign") not in world.labels(samples.CHAIR + 1)
 
 
-async def test_replaced_chair_loses_the_buttons_that_run_a_ballot(world):
+@pytest.mark.parametrize("office", ["chair", "secretary"])
+async def test_replaced_officer_loses_the_buttons_that_run_a_ballot(world, office):
     await samples.add_members(world)
-    chair = samples.CHAIR
-    meeting = await assembly.add_meeting(world, "О смете", chair_id=await person_id(world, chair))
+    officer = samples.CHAIR
+    fields = {f"{office}_id": await person_id(world, officer)}
+    meeting = await assembly.add_meeting(world, "О смете", **fields)
     await assembly.check_in(world, meeting)
     ballot = await assembly.add_ballot(world, meeting, is_open=False)
-    await press(world, chair, ShowHands(ballot.id))
+    await press(world, officer, ShowHands(ballot.id))
     await advance_time(world, seconds=5)
-    assert ru("hall-vote") in list_all_labels(world, chair)
+    assert ru("hall-vote") in list_all_labels(world, officer)
 
-    answers = {"meeting_chair": str(await person_id(world, chair + 1))}
+    answers = {f"meeting_{office}": str(await person_id(world, officer + 1))}
     await as_organiser(world, lambda request: editing.edit_record(request, meeting, answers))
     await advance_time(world, seconds=5)
-    assert ru("hall-vote") not in list_all_labels(world, chair)
+    assert ru("hall-vote") not in list_all_labels(world, officer)
+
+
+async def test_earlier_list_of_hands_follows_who_is_out_of_the_hall(cluster):
+    meeting = await assembly.add_meeting(cluster, "О смете")
+    await assembly.check_in(cluster, meeting)
+    ballot = await assembly.add_ballot(cluster, meeting)
+    await assembly.enter_hands(cluster, ballot, {1: "against"})
+    await press(cluster, ORGANISER, ShowHands(ballot.id))
+    await press(cluster, ORGANISER, ShowHands(ballot.id))
+
+    async def count_messages_with(words: str) -> int:
+        await advance_time(cluster, seconds=5)
+        return sum(words in message["text"] for message in cluster.messages(ORGANISER))
+
+    assert await count_messages_with("Без отметки — 2") == 2
+    await as_organiser(cluster, lambda request: votes.mark_absent(request, ballot, 2))
+    assert await count_messages_with("Без отметки — 1") == 2
+    await as_organiser(cluster, lambda request: votes.mark_not_voting(request, ballot, [2]))
+    assert await count_messages_with("Без отметки — 2") == 2
 
 
 @pytest.mark.parametrize("stays_a_member", [False, True])

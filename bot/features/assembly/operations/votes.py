@@ -329,6 +329,7 @@ def mark_absent(request: Request, ballot: Ballot, organisation_id: int) -> Ballo
     request.store.votes.delete(ballot.id, [organisation_id])
     request.store.votes.set_presence(ballot.id, [organisation_id], is_present=False)
     integrity.commit_votes(request, ballot, (), [organisation_id])
+    request.redraw_answers(ballot, [organisation_id])
     return ballots.recount(request, ballot)
 
 
@@ -343,6 +344,7 @@ def mark_not_voting(request: Request, ballot: Ballot, voter_ids: Collection[int]
     _check_may_join(request, meeting, _load_box(request, ballot), voter_ids)
     ballots.check_is_intact(request, ballot)
     request.store.votes.set_presence(ballot.id, voter_ids, is_present=True)
+    request.redraw_answers(ballot, voter_ids)
     ballot = ballots.recount(request, ballot)
     _check_in_by_hands(request, meeting, voter_ids)
     return ballot
