@@ -43,7 +43,11 @@ _VOTE = "votes WHERE ballot_id = :ballot_id AND organisation_id IN acting AND ch
 TICKS: dict[type[Callback], str] = {
     CastVote: _VOTE,
     ReplaceVote: _VOTE,
-    Choose: "ballots WHERE id = :ballot_id AND closed_at IS NULL",  # its marks are stored nowhere
+    # Its marks are stored nowhere. After the close they are those of the vote, and a press on a
+    # ticked option gives that vote without one letter.
+    Choose: """ballots WHERE id = :ballot_id AND (closed_at IS NULL OR id IN (
+        SELECT ballot_id FROM votes WHERE organisation_id IN acting
+        AND length(choice) = length(replace(:choice, 'none', '')) + 1))""",
     SelectVoter: """drafts WHERE person_id = :reader AND form = 'hands' AND subject = :ballot_id
         AND instr(' ' || json_extract(answers, '$.selected') || ' ', ' ' || :voter || ' ')""",
     RecordRsvp: """seats
