@@ -65,6 +65,7 @@ WHERE subject_type = :subject_type AND subject_id = :subject_id AND has_marks = 
 
 -- name: mark_cards_stale_for_rights!
 -- Ask for the cards of a person and of an organisation's people to be redrawn, and those that list people, count it or file its messages.
+-- So are those that may offer to sign minutes, since minutes print people's positions and powers of attorney.
 UPDATE cards SET due_at = :now, version = version + 1
 WHERE has_marks = 0 AND (
     person_id = :person_id
@@ -74,6 +75,11 @@ WHERE has_marks = 0 AND (
     OR (subject_type = 'organisation' AND subject_id = :organisation_id)
     OR (subject_type = 'inbox_item' AND subject_id IN (
         SELECT i.id FROM listings l JOIN inbox_items i ON i.person_id = l.person_id WHERE l.organisation_id = :organisation_id
+    ))
+    OR (subject_type = 'minutes' AND EXISTS (
+        SELECT 1 FROM latest_minutes n
+        WHERE n.meeting_id = cards.subject_id AND n.signed_at IS NULL AND n.needs_signature = 1
+            AND (cards.page <> '' OR cards.person_id = n.asked_id)
     ))
 );
 

@@ -15,7 +15,9 @@ from bot.features.assembly.models import Threshold, VotingTerms
 from bot.features.assembly.operations import ballots, meetings, votes
 from bot.features.bodies import services as bodies
 from bot.features.people.callbacks import ShowOrganisation
+from bot.features.people.listings import services as listings
 from bot.features.people.listings.forms import PHONE
+from bot.features.people.models import PowerOfAttorney
 from bot.features.polls import services as polls
 from bot.features.polls.callbacks import ShowPollAnswers
 from bot.features.roadmap import lifecycle
@@ -466,6 +468,25 @@ async def test_request_to_sign_loses_its_button_when_the_signer_is_removed(world
     await advance_time(world, seconds=5)
     [request] = [each for each in world.messages(signer) if "5 из 8" in each["text"]]
     assert ru("minutes-sign") not in str(request)
+
+
+async def test_request_to_sign_follows_a_power_of_attorney_that_no_form_has_edited(world):
+    """A listing also gains one when its holder takes a second invitation."""
+    await samples.add_members(world)
+    meeting = await samples.hold_meeting(world, "О смете")
+    await issue_minutes(world, meeting)
+    await open_minutes(world, meeting, samples.CHAIR)
+    await advance_time(world, seconds=5)
+    assert ru("minutes-sign") in list_all_labels(world, samples.CHAIR)
+
+    def add_power(request):
+        [listing] = request.store.listings.list_for(3)
+        details = replace(listing.details, power=PowerOfAttorney(number="17"))
+        listings.add_listing(request, 3, listing.person_id, None, details)
+
+    await as_organiser(world, add_power)
+    await advance_time(world, seconds=5)
+    assert ru("minutes-sign") not in list_all_labels(world, samples.CHAIR)
 
 
 async def test_replaced_minutes_have_one_remark_about_the_latest_edition(world):
