@@ -161,6 +161,7 @@ def ask(
         context.store.outbox.expire_waiting(subject, REMINDER.name, context.now)
     context.store.responses.keep_only(subject, organisation_ids)
     context.store.responses.add_all(subject, organisation_ids, due_at)
+    context.redraw_answers(record, ())
     _schedule_next_reminder(context, subject, due_at)
 
 
@@ -172,6 +173,7 @@ def update_asked(
     has_reminders = bool(_missing(list_for(context, record)))
     context.store.responses.keep_only(subject, organisation_ids)
     context.store.responses.add_all(subject, organisation_ids, due_at)
+    context.redraw_answers(record, ())
     if not has_reminders:
         _schedule_next_reminder(context, subject, due_at)
 

@@ -10,8 +10,8 @@ import pytest
 
 from bot.channels.telegram.sender import TelegramSender
 from bot.features.announcements.callbacks import ShowAnnouncement
-from bot.features.assembly.callbacks import ShowAgendaItem, ShowBallot, ShowHands
-from bot.features.assembly.models import Threshold, VotingTerms
+from bot.features.assembly.callbacks import ShowAgendaItem, ShowAttendance, ShowBallot, ShowHands
+from bot.features.assembly.models import Body, Threshold, VotingTerms
 from bot.features.assembly.operations import ballots, meetings, votes
 from bot.features.bodies import services as bodies
 from bot.features.people.callbacks import ShowOrganisation
@@ -35,7 +35,7 @@ from tests.support.steps.callbacks import press, press_forged
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.meetings import call_meeting, edit_meeting
 from tests.support.steps.minutes import issue_minutes, open_minutes, person_id, sign_minutes
-from tests.support.steps.people import as_organiser
+from tests.support.steps.people import add_by_name, as_organiser
 from tests.support.steps.polls import edit_poll, send_date_poll, send_poll
 from tests.support.steps.roadmap import HEAD, create_roadmap
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
@@ -177,6 +177,26 @@ async def test_a_reminder_shrinks_the_notice_and_is_corrected_in_its_place(clust
 
     assert "222-Б" in cluster.screen(BEN)
     assert "111-А" not in str(cluster.messages(BEN))
+
+
+async def test_earlier_list_of_replies_loses_an_organisation_that_leaves_the_body(cluster):
+    """Nobody there has the notice, so no recall redraws the meeting's cards."""
+    await add_by_name(cluster, "ООО «Тихая»")
+    council = Body(name="Совет", member_ids=(1, 2, 3, 4))
+    body_id = await as_organiser(cluster, lambda request: bodies.add(request, council))
+    await call_meeting(cluster)
+    await cluster.execute(f"UPDATE meetings SET body_id = {body_id}")
+    for _ in range(2):
+        await press(cluster, ORGANISER, ShowAttendance(1))
+    assert str(cluster.messages(ORGANISER)).count("4 без ответа") == 2
+
+    def leave(request):
+        old = request.store.bodies.get(body_id)
+        bodies.save(request, old, replace(old, member_ids=(1, 2, 3)))
+
+    await as_organiser(cluster, leave)
+    await advance_time(cluster, seconds=5)
+    assert "4 без ответа" not in str(cluster.messages(ORGANISER))
 
 
 async def test_an_opened_card_shrinks_nothing_and_goes_with_its_record(cluster):
