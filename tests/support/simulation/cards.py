@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bot.features.meetings.attendance.callbacks import CheckIn
+from bot.features.meetings.callbacks import NoteMessage
 from tests.support.simulation.cluster import Cluster
 from tests.support.true_buttons import HeldButton, list_acting
 
@@ -33,12 +34,16 @@ def find_untrue_cards(cluster: Cluster) -> Iterator[str]:
 
 
 def _is_known_gap(cluster: Cluster, message_id: int, button: HeldButton) -> bool:
-    """Return whether it is a check-in on a menu that follows another meeting.
+    """Return whether it offers to note a typed text, or to check in on another meeting's menu.
+
+    The offer is a question about one message, and follows no record. It is checked when answered.
 
     An old menu follows only the meeting whose check-in it offered first. If two overlap, it can
     come to offer the second one's, and keep that after its end. The refusal then says so.
     """
     callback = cluster.codec.decode(button.data)
+    if isinstance(callback, NoteMessage):
+        return True
     if not isinstance(callback, CheckIn):
         return False
     return bool(cluster.value(_FOLLOWS_OTHER_MEETING, message_id, callback.meeting_id))
