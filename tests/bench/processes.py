@@ -39,8 +39,8 @@ async def run_bot(
     folder: Path, command: Sequence[str] = VECHE, api: StubApi | None = None, **settings: str
 ) -> AsyncIterator[RunningBot]:
     """Run a bot on the data in `folder` against a stub; yield once it polls for updates."""
-    port = free_port()
     async with serve_stub_api(api or StubApi()) as stub:
+        port = free_port()  # only now, or the stub could be given the same port
         environment = cluster_settings(stub) | {"HTTP_PORT": str(port)} | settings
         async with run_process(command, folder, environment) as process:
             await stub.wait_for_poll()
