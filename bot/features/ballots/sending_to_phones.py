@@ -11,6 +11,7 @@ from bot.features.assembly.operations.votes import is_taking_votes
 from bot.features.ballots import question_heading
 from bot.features.ballots.links import details_button
 from bot.features.ballots.options_panel import takes_one_press
+from bot.features.ballots.voters import list_own_voters
 from bot.features.people.listings.rules import filter_representatives
 from bot.framework.messages import MessageKind, Sound
 from bot.framework.records.models import Subject
@@ -43,9 +44,12 @@ def _current_notice(context: Context, _person_id: int, subject: Subject) -> bool
 
 
 def _redraw_notice(request: Request, ballot: Ballot) -> Screen | None:
-    """Return the notice while the reader has yet to vote. After that it is the ballot's card."""
+    """Return the notice while the reader can vote and has not. Otherwise it is the card."""
+    if not is_taking_votes(request, request.store.meetings.get(ballot.meeting_id), ballot):
+        return None
     box = request.store.votes.load_part(ballot.id, request.list_acting_ids(), request.actor.id)
-    if ballot.is_open and box.votes.keys().isdisjoint(request.list_acting_ids()):
+    voters = list_own_voters(request, ballot, box)
+    if voters and all(voter.may_vote and not voter.has_voted for voter in voters):
         return voting_notice(request, ballot)
     return None
 

@@ -20,7 +20,7 @@ from bot.features.assembly.models import (
     select_ids_by_rsvp,
 )
 from bot.features.assembly.operations import meetings
-from bot.features.assembly.operations.cards import redraw_business
+from bot.features.assembly.operations.cards import redraw_business, redraw_open_ballots
 from bot.features.assembly.operations.hall_numbers import fix_numbers
 from bot.features.assembly.operations.past_members import list_members_at
 from bot.features.assembly.operations.roll import fix_roll, list_invited_ids, list_seats
@@ -505,6 +505,7 @@ def update_invitations(job: JobContext) -> None:
     if meeting is None:
         return
     _ask_for_rsvps(job, meeting)
+    redraw_open_ballots(job, meeting)
     if job.now >= meeting.starts_at:  # its invitations take no more answers
         job.redraw_cards(meeting)
         has_drafts = any(item.decided for item in job.store.agenda.list_for(meeting.id))

@@ -13,7 +13,9 @@ from bot.features.announcements.callbacks import ShowAnnouncement
 from bot.features.assembly.callbacks import ShowAgendaItem, ShowAttendance, ShowBallot, ShowHands
 from bot.features.assembly.models import Body, Threshold, VotingTerms
 from bot.features.assembly.operations import ballots, meetings, votes
+from bot.features.ballots.sending_to_phones import send_ballot
 from bot.features.bodies import services as bodies
+from bot.features.meetings import keys
 from bot.features.people.callbacks import ShowOrganisation
 from bot.features.people.listings import services as listings
 from bot.features.people.listings.forms import PHONE
@@ -468,6 +470,26 @@ async def test_earlier_list_of_hands_follows_who_is_out_of_the_hall(cluster):
     assert await count_messages_with("Без отметки — 1") == 2
     await as_organiser(cluster, lambda request: votes.mark_not_voting(request, ballot, [2]))
     assert await count_messages_with("Без отметки — 2") == 2
+
+
+async def test_an_open_ballot_has_no_options_while_its_meeting_is_put_off(cluster):
+    meeting = await assembly.add_meeting(cluster, "О смете")
+    await assembly.check_in(cluster, meeting)
+    ballot = await assembly.add_ballot(cluster, meeting)
+    await as_organiser(cluster, lambda request: send_ballot(request, meeting, ballot))
+    await cluster.settle()
+    await cluster.presses(OTHER, FOR)
+    assert AGAINST in list_all_labels(cluster, BEN)
+
+    start = (meeting.starts_at + timedelta(hours=3)).astimezone(cluster.app.context.zone)
+    answers = {keys.START: start.isoformat(), keys.END: ""}
+    await as_organiser(cluster, lambda request: editing.edit_record(request, meeting, answers))
+    await advance_time(cluster, seconds=5)
+    assert AGAINST not in list_all_labels(cluster, BEN) + list_all_labels(cluster, OTHER)
+
+    await advance_time(cluster, hours=3)
+    assert AGAINST in list_all_labels(cluster, BEN)
+    assert AGAINST in list_all_labels(cluster, OTHER)
 
 
 @pytest.mark.parametrize("stays_a_member", [False, True])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from bot.features.assembly.models import Meeting
+from bot.features.assembly.models import Meeting, MeetingStage, filter_open
 from bot.framework.records.models import Record, Subject
 from bot.framework.request import Context
 
@@ -21,6 +21,13 @@ def redraw_business(context: Context, meeting_id: int) -> None:
     for record in records:
         context.redraw_cards(record, only_pages=True, keeps_marks=True)
     redraw_minutes(context, meeting_id)
+
+
+def redraw_open_ballots(context: Context, meeting: Meeting) -> None:
+    """Redraw their notices too: a move to a later hour stops the voting until the new start."""
+    is_running = meeting.stage(context.now) is MeetingStage.RUNNING
+    for ballot in filter_open(context.store.ballots.list_for_meeting(meeting.id)):
+        context.redraw_cards(ballot, keeps_marks=is_running)
 
 
 def redraw_minutes(context: Context, meeting_id: int) -> None:
