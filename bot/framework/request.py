@@ -291,6 +291,12 @@ class Context:
         """Queue a message for every organiser; see `notify`."""
         self.notify_all(self.store.organisers.list_all(), screen, kind=kind, key=key)
 
+    @contextmanager
+    def savepoint(self) -> Iterator[None]:
+        """Roll back the block's changes if it raises."""
+        with self.store.savepoint():
+            yield
+
 
 @dataclass(frozen=True)
 class JobContext(Context):

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 
-from bot.framework.request import Request
+from bot.framework.request import Context
 
 
 class _RollBackError(Exception):
@@ -17,8 +17,8 @@ class _RollBackError(Exception):
 
 
 @contextmanager
-def rolled_back(request: Request) -> Iterator[None]:
+def rolled_back(context: Context) -> Iterator[None]:
     """Undo all that the block writes, whether or not it raises."""
-    with suppress(_RollBackError), request.savepoint():
+    with suppress(_RollBackError), context.savepoint():
         yield
         raise _RollBackError

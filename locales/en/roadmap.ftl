@@ -133,6 +133,8 @@ action-done-review = Mark “{ $text }” as done?
 action-done-review-told = All participants will hear within ten minutes.
 roadmap-item-review = Add “{ $text }”?
 action-tell-of-move = <b>Who should hear of the new date?</b>
+action-tell-of-second-move = { action-tell-of-move }
+    The news of the last move is still waiting, so everybody will get this date. A reason goes only to those whom you choose now.
 action-tell-all = Move it and tell everybody
 action-tell-owner = Tell only its owner
 action-tell-nobody = Move it without announcing

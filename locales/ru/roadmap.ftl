@@ -134,6 +134,8 @@ action-done-review = Отметить выполнение пункта «{ $tex
 action-done-review-told = Все участники узнают в течение десяти минут.
 roadmap-item-review = Записать «{ $text }»?
 action-tell-of-move = <b>Кому сообщить о новом сроке?</b>
+action-tell-of-second-move = { action-tell-of-move }
+    Сообщение о прошлом переносе ещё не ушло, поэтому этот срок узнают все. Причину получат только те, кого вы выберете сейчас.
 action-tell-all = Перенести и сообщить всем
 action-tell-owner = Сообщить лишь ответственному
 action-tell-nobody = Перенести без общей рассылки

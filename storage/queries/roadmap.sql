@@ -9,7 +9,8 @@ UPDATE action_items SET text = :text, due = :due, result = :result, organisation
     is_for_everybody = :is_for_everybody, phase = :phase, state = :state, done_on = :done_on, decision_id = :decision_id,
     published_on = :published_on, is_assignee_notified = :is_assignee_notified, notified_stage = :notified_stage, notified_due = :notified_due,
     changed_by = :changed_by, has_owner_left_project = :has_owner_left_project, achieved_result = :achieved_result,
-    is_unassigned = :is_unassigned, is_move_public = :is_move_public, started_on = :started_on
+    is_unassigned = :is_unassigned, is_move_public = :is_move_public, started_on = :started_on,
+    private_reason_id = :private_reason_id, public_reason_id = :public_reason_id
 WHERE id = :id;
 
 -- name: delete_action_item!

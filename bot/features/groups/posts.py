@@ -37,9 +37,9 @@ from bot.features.roadmap.news import ROADMAP
 from bot.features.roadmap.notices import News
 from bot.features.roadmap.rules import Event
 from bot.framework.messages import MessageKind
-from bot.framework.records import responses
+from bot.framework.records import copies, responses
 from bot.framework.records.declaration import marker_of, type_of
-from bot.framework.records.history import describe_reason, list_last_move
+from bot.framework.records.history import describe_reason, list_last_moves
 from bot.framework.records.models import Record, Subject
 from bot.framework.request import Context
 from bot.framework.screen import (
@@ -173,8 +173,16 @@ def _meeting_card(context: Context, meeting: Meeting) -> Screen:
 
 
 def _new_date_post(context: Context, record: Record, news: Text, title: Value) -> Screen:
-    reason = describe_reason(list_last_move(context, record), _public)
-    return screen(news, Heading(title), reason, buttons=[_open_button(context, record)])
+    return screen(news, Heading(title), buttons=[_open_button(context, record)])
+
+
+def _explain_new_date(context: Context, record: Record, chat_id: int) -> Text | None:
+    """Return the reason that was given after a chat got the card, and before its new date."""
+    posts = [post for post in copies.list_posts(context, record) if post.person_id == chat_id]
+    posted_at = {post.kind: post.due_at for post in posts}
+    after = posted_at.get(CARD.name, context.now)
+    until = posted_at.get(NEW_DATE.name, context.now)
+    return describe_reason(list_last_moves(context, record, after=after, until=until), _public)
 
 
 def _new_meeting_date(context: Context, meeting: Meeting) -> Screen | None:
@@ -411,4 +419,6 @@ def build(context: Context, record: Record, chat_id: int, kind: str) -> Screen |
     post = builders[kind](context, record)
     if post is None:
         return None
+    if kind == NEW_DATE.name and (reason := _explain_new_date(context, record, chat_id)):
+        post = post.append(reason)
     return post.marked(marker_of(context, type_of(context, record)))

@@ -225,9 +225,10 @@ def post_new_date(context: Context, record: Record, changed_at: datetime) -> Non
         if copy.kind == posts.CARD.name and copy.may_have_arrived and copy.due_at < changed_at:
             outdated_chat_ids.add(copy.person_id)
     for chat in context.store.group_chats.list_connected():
-        post = posts.build(context, record, chat.id, posts.NEW_DATE.name)
-        if post and chat.id in outdated_chat_ids:
-            copies.recall_posts(context, record, chat.id, posts.NEW_DATE)
+        if chat.id not in outdated_chat_ids:
+            continue
+        copies.recall_posts(context, record, chat.id, posts.NEW_DATE)
+        if post := posts.build(context, record, chat.id, posts.NEW_DATE.name):
             recipient = Addressee(chat.id, context.app.default_language)
             key = context.app.new_ref()
             context.notify(recipient, post, kind=posts.NEW_DATE, key=key, about=record)

@@ -143,7 +143,7 @@ ACTION_ITEM = RecordType[ActionItem](
         amend_correction=_amend_correction,
         news_job=news.JOB,
         offer_to_tell_more=services.offer_to_tell_everybody,
-        tell_more=services.tell_everybody,
+        tell_more=services.keep_telling_choice,
     ),
     responding=Responding(
         answered_label="reports",

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 
@@ -86,6 +86,10 @@ class ActionItem:
     """The due date of which people last heard."""
     is_move_public: bool = False
     """Whether staff chose to tell everybody of a new date or a corrected result, not yet told."""
+    private_reason_id: int | None = None
+    """The entry of its history with an untold reason for a move, which only its owner is to get."""
+    public_reason_id: int | None = None
+    """The same for a reason that staff chose to tell everybody."""
     changed_by: int | None = None
     """Who made the last change, and so need not hear of it."""
 
@@ -143,6 +147,10 @@ class ActionItem:
         """
         is_past = self.published_on is not None and self.due < self.published_on
         return is_past and (self.is_milestone or not self.agenda_item_id)
+
+    def without_untold_move(self) -> ActionItem:
+        """Return it without what staff chose to say of a move, once that is told or undone."""
+        return replace(self, is_move_public=False, private_reason_id=None, public_reason_id=None)
 
     def stage(self, today: date) -> ActionItemStage:
         if not self.is_open:

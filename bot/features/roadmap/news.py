@@ -201,10 +201,15 @@ def _tell(
     for item in items:
         event = rules.find_public_event(item, _news_day(context, item))
         if event and event in events:
-            public_news.append((event, item))
+            public_news.append((event, _for_public(item)))
     _send(context, _collect_news(context, items, tuple(public_news), events, reminded_ids))
     if public_news:
         context.app.features.group_posts["action_item"].post_news(context, tuple(public_news))
+
+
+def _for_public(item: ActionItem) -> ActionItem:
+    """Return an item without the reason that was given for its owner alone."""
+    return replace(item, private_reason_id=None)
 
 
 def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
@@ -283,10 +288,19 @@ def _collect_news(
                 if event in events and not is_echo:
                     events_by_person[person_id] = event
         new_owner_ids = _list_assigned_today(context, item) if events_by_person else set()
+        versions = dict.fromkeys(_list_private_reader_ids(context, item), item)
+        public_version = _for_public(item)
         for person_id, event in events_by_person.items():
             if person_id not in new_owner_ids or event not in {Event.SOON, Event.REMINDER}:
-                news[person_id] += ((event, item),)
+                news[person_id] += ((event, versions.get(person_id, public_version)),)
     return news
+
+
+def _list_private_reader_ids(context: Context, item: ActionItem) -> Collection[int]:
+    """Return who is to get the reason for a move that was not told to everybody, if it has one."""
+    if item.private_reason_id is None:
+        return ()
+    return _for_owner_or_staff(context, item, Event.MOVED).keys()
 
 
 def _list_assigned_today(context: Context, item: ActionItem) -> set[int]:
@@ -374,11 +388,10 @@ def _build_message(context: Context, news: News, reader: Reader) -> Screen:
 
 def _mark_notified(context: Context, item: ActionItem, stage: ActionItemStage) -> None:
     notified = replace(
-        item,
+        item.without_untold_move(),
         is_assignee_notified=not item.is_backdated,
         notified_stage=stage,
         notified_due=item.due,
-        is_move_public=False,
     )
     if notified != item:
         context.store.action_items.update(notified)

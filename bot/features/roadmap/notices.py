@@ -21,7 +21,8 @@ from bot.features.roadmap.views import (
     report_excerpt,
 )
 from bot.framework.records.callbacks import EditRecord
-from bot.framework.records.history import describe_reason, list_last_move
+from bot.framework.records.history import describe_reason
+from bot.framework.records.models import Subject
 from bot.framework.request import Context
 from bot.framework.screen import (
     Block,
@@ -132,7 +133,7 @@ def caption(event: Event, items: Sequence[ActionItem]) -> Text:
 
 
 def _is_correction(event: Event, items: Sequence[ActionItem]) -> bool:
-    """Return whether people already know that these are reached; see `services.tell_everybody`."""
+    """Return whether people already know that these are reached; see `keep_telling_choice`."""
     return event is Event.DONE and all(
         item.is_move_public and item.notified_stage is ActionItemStage.REPORTED for item in items
     )
@@ -326,10 +327,13 @@ def _to_row(context: Context, event: Event, item: ActionItem) -> Row:
 def explain_move(
     context: Context, event: Event, item: ActionItem, clean: Callable[[str], str] = str
 ) -> Text | None:
-    """Return the reason for an item's new date, if that is the news and one was given."""
-    if event is not Event.MOVED:
+    """Return the untold reasons for an item's new date, oldest first, if that date is news."""
+    reason_ids = {item.private_reason_id, item.public_reason_id} - {None}
+    if not reason_ids or event not in {Event.MOVED, Event.ASSIGNED}:
         return None
-    return describe_reason(list_last_move(context, item), clean)
+    changes = reversed(context.store.changes.list_for(Subject.of(item)))
+    reasons = {change.new_value: change for change in changes if change.id in reason_ids}
+    return lines(*(describe_reason([change], clean) for change in reasons.values()))
 
 
 def describe_result(context: Context, item: ActionItem) -> Text | None:

@@ -11,7 +11,8 @@ from bot.features.roadmap.assignees import Assignees
 from bot.features.roadmap.models import ActionItem, ActionItemStage, Report, State
 from bot.features.roadmap.rows import Row, read_rows
 from bot.framework.acting import ActingFor
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.engine import SILENT_KEY, Answers, Draft
+from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.records import editing, responses
@@ -112,7 +113,9 @@ def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
     )
     if not has_same_owner or new.person_id != old.person_id:
         news.tell_withdrawn(request, old, is_deleted=False)
-        new = replace(new, is_assignee_notified=False)
+        # What was still to be told to the former owner is not for the new one.
+        request.store.changes.take_to_tell(Subject.of(old))
+        new = replace(new, is_assignee_notified=False, private_reason_id=None)
     if new.is_open and not has_same_owner:
         request.store.responses.delete_all(Subject.of(old))
         new = replace(new, is_reported=False, has_owner_left_project=False)
@@ -135,27 +138,44 @@ def offer_to_tell_everybody(
     """Ask whether all are to hear of a milestone's new date, or of its corrected result or day."""
     if _is_moved(context, item, changed):
         no_key = "action-tell-owner" if item.organisation_id else "action-tell-nobody"
-        return TellingChoice(Text("action-tell-of-move"), "action-tell-all", no_key)
+        question = Text("action-tell-of-move")
+        if item.is_move_public:
+            question = Text("action-tell-of-second-move")
+        return TellingChoice(question, "action-tell-all", no_key)
     if _corrects_news(item, changed):
         return TellingChoice(Text("action-tell-of-result"))
     return None
 
 
-def tell_everybody(request: Request, old: ActionItem, changed: Answers) -> None:
-    """Make the news of a saved edit go to everybody; see `offer_to_tell_everybody`."""
+def keep_telling_choice(request: Request, old: ActionItem, changed: Answers, draft: Draft) -> None:
+    """Note who is to hear of a saved edit and of its reason; see `offer_to_tell_everybody`.
+
+    A reason replaces only an earlier one for the same audience, so both may wait to be told.
+    """
     item = request.store.action_items.get(old.id)
-    if _is_moved(request, old, changed):
-        request.store.action_items.update(replace(item, is_move_public=True))
-    elif _corrects_news(old, changed):
-        to_tell_again = replace(item, notified_stage=ActionItemStage.REPORTED, is_move_public=True)
-        request.store.action_items.update(to_tell_again)
+    is_for_all = SILENT_KEY not in draft.answers
+    reason_id = None
+    if item.published_on and forms.DUE in changed and draft.answers.get(MOVE_REASON):
+        reason_id = request.store.changes.list_for(Subject.of(item))[0].id
+
+    if is_for_all and _is_moved(request, old, changed):
+        public_reason_id = reason_id or item.public_reason_id
+        item = replace(item, is_move_public=True, public_reason_id=public_reason_id)
+    elif is_for_all and _corrects_news(old, changed):
+        item = replace(item, notified_stage=ActionItemStage.REPORTED, is_move_public=True)
+    elif reason_id:
+        item = replace(item, private_reason_id=reason_id)
+    if item.is_open and item.is_assignee_notified and item.due == item.notified_due:
+        item = item.without_untold_move()
+    request.store.action_items.update(item)
 
 
 def _is_moved(context: Context, item: ActionItem, changed: Answers) -> bool:
     """Return whether a milestone gets a coming date, of which otherwise not all would hear."""
     is_coming = changed.get(forms.DUE, "") >= context.today.isoformat()
     is_planned = item.is_milestone and item.awaits_report and not item.is_backdated
-    return is_coming and is_planned and not item.is_for_everybody
+    is_given_to_all = changed.get(forms.ASSIGNEE) == forms.AssigneeKind.EVERYBODY
+    return is_coming and is_planned and not (item.is_for_everybody or is_given_to_all)
 
 
 def _corrects_news(item: ActionItem, changed: Answers) -> bool:

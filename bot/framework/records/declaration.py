@@ -9,7 +9,7 @@ from enum import StrEnum
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from bot.framework.callbacks import Callback, LongJob
-from bot.framework.forms.engine import Answers, Form
+from bot.framework.forms.engine import Answers, Draft, Form
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
 from bot.framework.records.filing import Filing
@@ -185,8 +185,11 @@ class Messages(Generic[R]):
     """The kind of job with which the feature itself tells of changes, so that reviews quote it."""
     offer_to_tell_more: Callable[[Context, R, Answers], TellingChoice | None] = lambda *_: None
     """Given the changed answers, returns a question to the editor if `tell_more` would act."""
-    tell_more: Callable[[Request, R, Answers], None] = lambda *_: None
-    """Tells people beyond its audience of the changed answers, if the editor chose to tell."""
+    tell_more: Callable[[Request, R, Answers, Draft], None] = lambda *_: None
+    """Arranges who else hears of the changed answers, once they are in the record's history.
+
+    The draft has `SILENT_KEY` unless the editor chose to tell people beyond the audience.
+    """
     cancellation_notice: Callable[[Context, R], Screen] | None = None
     """Builds the message that it was cancelled, in place of the general recall with the reason."""
     amend_recall: Callable[[Context, R, Screen], Screen] = lambda _context, _record, message: (

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from datetime import datetime
 from hashlib import sha256
@@ -39,6 +39,7 @@ from bot.framework.records.models import (
     Subject,
 )
 from bot.framework.request import Context, JobContext, Notification, Request
+from bot.framework.rollback import rolled_back
 from bot.framework.screen import Attachments, Button, Heading, Screen, Text, screen
 from bot.lib.parsing.text import reason_parser
 from bot.lib.refusal import Refusal
@@ -250,8 +251,6 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     keys_to_tell: set[str] = set()
     if was_read:
         keys_to_tell = _list_news_keys(request, draft, record, saved) & changed.keys()
-    if SILENT_KEY not in draft.answers:
-        record_type.messages.tell_more(request, record, changed)
     _add_to_history(request, subject, old=current, changed=changed, keys_to_tell=keys_to_tell)
     if reason := draft.answers.get(MOVE_REASON):
         request.store.changes.add(
@@ -263,6 +262,7 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
             new_value=reason,
             needs_notice=bool(keys_to_tell),
         )
+    record_type.messages.tell_more(request, record, changed, draft)
     _audit(request, subject, Action.EDITED, changed)
     if keys_to_tell:
         _schedule_correction(request, saved, old_times)
@@ -310,15 +310,26 @@ def _with_whom_to_call(request: Request, saved: Record, response: Screen) -> Scr
     return response
 
 
-def list_keys_to_tell(context: Context, record: Record, draft: Draft) -> set[str]:
+def list_keys_to_tell(request: Request, record: Record, draft: Draft) -> set[str]:
     """Return the keys of the questions whose change, in this edit, a correction would name."""
-    record_type = type_of(context, record)
-    is_requested = SILENT_KEY not in draft.answers
-    keys = set(record_type.editing.always_told(context, record))
+    record_type = type_of(request, record)
+    is_requested = SILENT_KEY not in draft.answers or _is_move_for_audience(request, record, draft)
+    keys = set(record_type.editing.always_told(request, record))
     for question in record_type.editing.form.questions:
         if question.tell is Tell.ALWAYS or (question.tell is Tell.ON_REQUEST and is_requested):
             keys.add(question.key)
     return keys - list_file_keys(record_type)
+
+
+def _is_move_for_audience(request: Request, record: Record, draft: Draft) -> bool:
+    """Return whether the editor is asked only who else hears of a move, as in "Tell its owner".
+
+    The audience then gets all that the review shows, whichever she answers.
+    """
+    record_type = type_of(request, record)
+    changed = find_changes(request, record, draft)
+    choice = record_type.messages.offer_to_tell_more(request, record, changed)
+    return choice is not None and record_type.editing.move_key in changed
 
 
 def list_file_keys(record_type: RecordType[Any]) -> set[str]:
@@ -426,9 +437,9 @@ def _send_correction(job: JobContext, record: Record, changes: Sequence[Change])
         earlier_ids = copies.send_notice_to_newcomers(job, record)
         skipped_ids |= addressees.keys() - earlier_ids
 
-    lines = history.describe_net_changes(job, record, changes)
-    message = build_correction(job, record, changes, lines=lines)
-    message_for = copies.fit_to_readers(job, record, message)
+    unseen = _list_unseen_changes(job, subject, changes, notices)
+    messages = _build_corrections(job, record, changes, parts=set(unseen.values()))
+    skipped_ids |= {person_id for person_id, part in unseen.items() if part not in messages}
     answers = ReadersAnswers(job, record)
     told_ids = addressees.keys() - skipped_ids
     their_notices = [copy for copy in notices if copy.person_id in told_ids]
@@ -438,10 +449,11 @@ def _send_correction(job: JobContext, record: Record, changes: Sequence[Change])
         copies.update_copies(as_editor, record)
 
     files = Attachments(" ".join(record_type.files(record)))
-    key = correction_key(changes)
     notifications = []
     for person_id in sorted(told_ids):
-        correction = answers.show(person_id, message_for(person_id))
+        their_changes = unseen.get(person_id, tuple(changes))
+        correction = answers.show(person_id, messages[their_changes](person_id))
+        key = correction_key(their_changes)
         kind = copies.CHANGED
         if person_id in replaced_ids:
             correction = correction.append(files)
@@ -450,6 +462,43 @@ def _send_correction(job: JobContext, record: Record, changes: Sequence[Change])
             Notification(addressees[person_id], correction, kind, key, about=record)
         )
     as_editor.notify_each(notifications)
+
+
+def _list_unseen_changes(
+    context: Context, subject: Subject, changes: Sequence[Change], notices: Sequence[Copy]
+) -> dict[int, tuple[Change, ...]]:
+    """Return {person id: the later changes} for whoever joined the audience amid these changes.
+
+    The earlier ones, with their old values and their reason, were not sent to that person.
+    """
+    created_at = context.store.changes.list_for(subject)[-1].at
+    earlier_holder_ids = context.store.copies.list_replaced_ids(subject, since=changes[0].at)
+    unseen = {}
+    for copy in notices:
+        has_joined = created_at < copy.due_at and changes[0].at <= copy.due_at
+        if has_joined and copy.person_id not in earlier_holder_ids:
+            unseen[copy.person_id] = tuple(each for each in changes if each.at > copy.due_at)
+    return unseen
+
+
+def _build_corrections(
+    context: Context,
+    record: Record,
+    changes: Sequence[Change],
+    *,
+    parts: Collection[tuple[Change, ...]],
+) -> dict[tuple[Change, ...], Callable[[int], Screen]]:
+    """Return the message about all the changes, and about each part of them that has any news.
+
+    Only the first may do what it announces, such as dropping the answers to an old date.
+    """
+    lines = history.describe_net_changes(context, record, changes)
+    messages = {tuple(changes): build_correction(context, record, changes, lines=lines)}
+    for part in parts:
+        if lines := history.describe_net_changes(context, record, part):
+            with rolled_back(context):
+                messages[part] = build_correction(context, record, part, lines=lines)
+    return {part: copies.fit_to_readers(context, record, each) for part, each in messages.items()}
 
 
 def _tell_of_undoing(context: Context, record: Record, changes: Sequence[Change]) -> None:

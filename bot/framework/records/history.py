@@ -177,12 +177,24 @@ def select_edits(changes: Sequence[Change], question: Question) -> list[Change]:
     return [change for change in changes if change.field == question.key]
 
 
-def list_last_move(context: Context, record: Record) -> list[Change]:
-    """Return the changes that were made together with a record's latest new date, oldest first."""
+def list_last_moves(
+    context: Context, record: Record, *, after: datetime, until: datetime
+) -> list[Change]:
+    """Return the changes of the last moves in a period that make one message, oldest first.
+
+    An edit that moved nothing is left out, together with any reason that was given for it.
+    """
     changes = context.store.changes.list_for(Subject.of(record))[::-1]
     move_key = type_of(context, record).editing.move_key
-    moved_at = max((each.at for each in changes if each.field == move_key), default=context.now)
-    return [change for change in changes if abs(change.at - moved_at) < CORRECTION_WINDOW]
+    times = {each.at for each in changes if each.field == move_key and after < each.at <= until}
+    gathered: list[Change] = []
+    for change in changes:
+        if change.at not in times:
+            continue
+        if gathered and change.at - gathered[-1].at >= CORRECTION_WINDOW:
+            gathered = []
+        gathered.append(change)
+    return gathered
 
 
 def describe_reason(changes: Sequence[Change], clean: Callable[[str], str] = str) -> Text | None:
