@@ -67,8 +67,10 @@ class InboxRepository(Repository):
         params = {"item_id": item_id, "author_id": author_id, "html": html, "files": files}
         return int(self._sql.value("insert_inbox_answer", **params, sent_at=at))
 
-    def update_answer(self, answer_id: int, html: str, files: str) -> None:
-        self._sql.change("update_inbox_answer", id=answer_id, html=html, files=files)
+    def update_answer(self, answer_id: int, author_id: int, html: str, files: str) -> None:
+        self._sql.change(
+            "update_inbox_answer", id=answer_id, author_id=author_id, html=html, files=files
+        )
 
     def delete_answer(self, answer_id: int) -> None:
         self._sql.change("delete_inbox_answer", id=answer_id)

@@ -81,7 +81,8 @@ class ActionItemRepository(Repository):
         return int(self._sql.value("insert_report", **columns))
 
     def update_report(self, report: Report) -> None:
-        self._sql.change("update_report", **asdict(report))
+        columns = asdict(report) | {"is_entered": int(report.is_entered)}
+        self._sql.change("update_report", **columns)
 
     def delete_report(self, report_id: int) -> None:
         self._sql.change("delete_report", id=report_id)

@@ -120,4 +120,5 @@ dissent-withdraw-nth = { $count ->
         [1] Withdraw the dissent
        *[other] Withdraw dissent { $number } of { $count }
     }
+dissent-withdrawn-by-colleague = A colleague has withdrawn the dissent that you wrote.
 dissent-withdrawn = The dissent is withdrawn.

@@ -77,6 +77,7 @@ inbox-subject = { $kind } “{ $title }”
 inbox-subject-application = Application to join
 inbox-about = <i>{ $title }</i>
 inbox-email-subject = Email “{ $text }”
+inbox-files-not-theirs = You can take files out of somebody else’s message, but not add any. Send yours with an answer.
 inbox-forwarded = Forwarded from { $author }:
 # These stand above what can be read of a message that is neither a text nor a file.
 content-contact = Contact:

@@ -120,4 +120,5 @@ dissent-withdraw-nth = { $count ->
         [1] Отозвать особое мнение
        *[other] Отозвать { $number }-е особое мнение
     }
+dissent-withdrawn-by-colleague = Ваш коллега отозвал особое мнение, которое вы заявили.
 dissent-withdrawn = Особое мнение отозвано.

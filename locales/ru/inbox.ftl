@@ -78,6 +78,7 @@ inbox-subject = { $kind } «{ $title }»
 inbox-subject-application = Заявка на вступление
 inbox-about = <i>{ $title }</i>
 inbox-email-subject = Письмо «{ $text }»
+inbox-files-not-theirs = Из чужого сообщения файлы можно убрать, но добавить нельзя. Свой файл приложите к ответу.
 inbox-forwarded = Переслано, автор — { $author }:
 # These stand above what can be read of a message that is neither a text nor a file.
 content-contact = Контакт:

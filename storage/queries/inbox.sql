@@ -66,8 +66,8 @@ INSERT INTO inbox_answers (item_id, author_id, html, files, sent_at)
 VALUES (:item_id, :author_id, :html, :files, :sent_at) RETURNING id;
 
 -- name: update_inbox_answer!
--- Correct an answer's text and files.
-UPDATE inbox_answers SET html = :html, files = :files WHERE id = :id;
+-- Correct an answer's text and files, and name the editor as its author.
+UPDATE inbox_answers SET author_id = :author_id, html = :html, files = :files WHERE id = :id;
 
 -- name: delete_inbox_answer!
 -- Delete an answer to an inbox item.

@@ -19,6 +19,11 @@ WHERE c.subject_type = :type AND c.subject_id = :id ORDER BY c.id DESC;
 SELECT c.*, p.name AS author_name FROM changes c LEFT JOIN people p ON p.id = c.author_id
 WHERE c.subject_type = :type AND c.subject_id = :id AND c.action = :action ORDER BY c.id LIMIT 1;
 
+-- name: find_last_author$
+-- Find the present record of the person who made the newest entry of a record's history.
+SELECT COALESCE(p.merged_into_id, p.id) FROM changes c JOIN people p ON p.id = c.author_id
+WHERE c.subject_type = :type AND c.subject_id = :id ORDER BY c.id DESC LIMIT 1;
+
 -- name: list_changes_to_tell
 -- List the edits of a record that its recipients have yet to hear of, oldest first.
 SELECT c.*, p.name AS author_name FROM changes c LEFT JOIN people p ON p.id = c.author_id

@@ -68,8 +68,8 @@ INSERT INTO reports (action_item_id, organisation_id, html, files, is_entered, a
 VALUES (:action_item_id, :organisation_id, :html, :files, :is_entered, :at, :done_on) RETURNING id;
 
 -- name: update_report!
--- Overwrite a report's text, files and day.
-UPDATE reports SET html = :html, files = :files, done_on = :done_on WHERE id = :id;
+-- Overwrite a report's text, files and day, and whether staff entered them.
+UPDATE reports SET html = :html, files = :files, done_on = :done_on, is_entered = :is_entered WHERE id = :id;
 
 -- name: delete_report!
 -- Delete a report.

@@ -52,6 +52,11 @@ class ChangeRepository(Repository):
         """Return the entry of a record's creation, cancellation or deletion."""
         return self._sql.find("find_change", Change, **subject._asdict(), action=action)
 
+    def find_last_author_id(self, subject: Subject) -> int | None:
+        """Return who wrote or last edited a record, by the id that the person has now."""
+        author_id: int | None = self._sql.value("find_last_author", **subject._asdict())
+        return author_id
+
     def list_to_tell(self, subject: Subject) -> list[Change]:
         """Return the edits that recipients have yet to hear of, oldest first."""
         return self._sql.list_of("list_changes_to_tell", Change, **subject._asdict())

@@ -48,8 +48,8 @@ from bot.features.roadmap.rules import Event
 from bot.framework.acting import ActingFor
 from bot.framework.i18n import Language
 from bot.framework.messages import ERROR_NOTICE, MessageKind
-from bot.framework.records import access, copies, editing, files, newcomers, responses
-from bot.framework.records.models import Action, Record, Subject
+from bot.framework.records import access, authorship, copies, editing, files, newcomers, responses
+from bot.framework.records.models import Action, Audience, Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import JobContext, Request
 from bot.framework.screen import Attachments, Heading, Screen, Text, screen
@@ -354,6 +354,12 @@ def _delete_action_item(request: Request) -> None:
     editing.delete_record(request, load_latest(request, "action_item"))
 
 
+def _tell_author(request: Request) -> None:
+    author = Audience(person_ids=[READER_ID])
+    item = load_latest(request, "action_item")
+    authorship.tell_author(request, author, Text("report-was-deleted"), item)
+
+
 def _tell(request: Request, *events: tuple[Event, ActionItem]) -> None:
     news._send(_job(request), {READER_ID: events})
 
@@ -462,6 +468,7 @@ STEPS: tuple[Callable[[Request], None], ...] = (
     _list_open_items,
     _change_listing,
     _delete_action_item,
+    _tell_author,
     _announce_milestone,
     _reach_milestone,
     _miss_milestone,

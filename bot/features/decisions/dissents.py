@@ -23,7 +23,7 @@ from bot.framework.forms.reviews import Review
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.policies import object_ids
-from bot.framework.records import access
+from bot.framework.records import access, authorship
 from bot.framework.records.models import Audience, Subject
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
@@ -244,6 +244,9 @@ def _withdraw(request: Request, subject: Ballot | AgendaItem, organisation_id: i
         redraw_business(request, subject.meeting_id)
         about = {Subject.of(subject).type: subject.id}
         request.audit("dissent withdrawn", **about, organisation=organisation_id)
+        if dissent.is_written_by_another(request.actor.id):
+            author = Audience(person_ids=[dissent.author_id])
+            authorship.tell_author(request, author, Text("dissent-withdrawn-by-colleague"), subject)
 
 
 # To a ballot

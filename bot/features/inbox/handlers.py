@@ -56,6 +56,15 @@ from bot.lib.refusal import Refusal
 _ANYBODY = Permission.USE_OWN_DATA
 
 
+def _list_editable(request: Request, item: InboxItem) -> list[str]:
+    """Leave a message's words to its sender. Other organisers can only take files out of it."""
+    if item.person_id == request.actor.id:
+        return [forms.TEXT, forms.FILES]
+    if item.files:
+        return [forms.FILES]
+    return []
+
+
 def _save_item(request: Request, item: InboxItem, answers: Answers) -> None:
     services.save_edit(request, item, forms.message(answers))
 
@@ -88,6 +97,7 @@ ITEM = RecordType[InboxItem](
         permission=Permission.MANAGE,
         form=forms.ITEM_FORM,
         to_answers=lambda item: {forms.TEXT: item.html, forms.FILES: item.files},
+        editable=_list_editable,
         save=_save_item,
     ),
     removal=Removal(delete=services.delete),

@@ -72,7 +72,7 @@ class InboxAnswer:
     item_id: int
     recipient_id: int
     author_name: str | None
-    """The name of the organiser who wrote it, which only staff see."""
+    """The name of the organiser who wrote or last edited it, which only staff see."""
     html: str
     files: str
     sent_at: datetime

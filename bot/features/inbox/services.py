@@ -405,7 +405,14 @@ def set_state(request: Request, item: InboxItem, state: ItemState) -> None:
 
 
 def save_edit(request: Request, item: InboxItem, content: RichText) -> None:
-    """Save an edited item. The notices that staff have stay, unless they carry a removed file."""
+    """Save an edited item. The notices that staff have stay, unless they carry a removed file.
+
+    Raises:
+        Refusal: If the user has added a file to somebody else's message.
+    """
+    has_new_files = not set(content.files) <= set(item.files.split())
+    if has_new_files and item.person_id != request.actor.id:
+        raise Refusal("inbox-files-not-theirs")
     set_state(request, replace(item, html=content.html, files=content.file), item.state)
 
 
@@ -427,6 +434,7 @@ def answer_notice(context: Context, inbox_answer: InboxAnswer) -> Screen:
 
 
 def save_answer(request: Request, inbox_answer: InboxAnswer, content: RichText) -> None:
+    """Save an edited answer, which staff see under its editor's name from then on."""
     item = access.load(request, Subject("inbox_item", inbox_answer.item_id))
     _check_invitation(request, item, content)
-    request.store.inbox.update_answer(inbox_answer.id, content.html, content.file)
+    request.store.inbox.update_answer(inbox_answer.id, request.actor.id, content.html, content.file)

@@ -174,6 +174,7 @@ REPORT = RecordType[Report](
         permission=Permission.REPRESENT,
         form=forms.REPORT_FORM,
         to_answers=forms.report_to_answers,
+        editable=services.list_editable_in_report,
         save=services.save_report,
     ),
     removal=Removal(delete=services.delete_report),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.features.roadmap.models import ActionItem, Report
 from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
+from bot.framework.records import authorship
 from bot.framework.request import Request
 
 
@@ -51,7 +52,8 @@ def _may_open_report(request: Request, report: Report) -> bool:
 
 
 def _may_edit_report(request: Request, report: Report) -> bool:
-    return request.actor.is_organiser or request.may_act_for(report.organisation_id)
+    """Let its author change a report. Staff may delete any, but reword only what they entered."""
+    return request.actor.is_organiser or authorship.is_own(request, report)
 
 
 ITEM_POLICY = Policy(
@@ -67,6 +69,6 @@ REPORT_POLICY = Policy(
     any_object={Permission.MANAGE},
     only_if={
         Permission.READ: Condition(_may_open_report),
-        Permission.REPRESENT: Condition(_may_edit_report),
+        Permission.REPRESENT: Condition(_may_edit_report, "report-not-yours"),
     },
 )

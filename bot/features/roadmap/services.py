@@ -15,10 +15,10 @@ from bot.framework.forms.engine import SILENT_KEY, Answers, Draft
 from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
-from bot.framework.records import editing, responses
+from bot.framework.records import authorship, editing, responses
 from bot.framework.records.declaration import TellingChoice, type_of
 from bot.framework.records.filing import Reply
-from bot.framework.records.models import Action, Subject
+from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Screen, Text, Value, joined, lines
 from bot.lib.refusal import Refusal
@@ -314,14 +314,29 @@ def file_reply(
     return Subject.of(report)
 
 
+def list_editable_in_report(request: Request, report: Report) -> list[str]:
+    if authorship.may_rewrite(request, report):
+        return list(forms.report_to_answers(report))
+    return []
+
+
+def _tell_of_report(request: Request, report: Report, news_text: Text) -> None:
+    item = request.store.action_items.get(report.action_item_id)
+    authorship.tell_author(request, Audience([report.organisation_id]), news_text, item)
+
+
 def save_report(request: Request, report: Report, answers: Answers) -> None:
+    """Save an edited report. The organisation is told if staff have changed their entry."""
     edited = replace(
         report,
         html=answers[forms.REPORT_TEXT],
         files=answers[forms.REPORT_FILES],
         done_on=forms.read_done_on(answers),
+        is_entered=not request.may_act_for(report.organisation_id),
     )
     request.store.action_items.update_report(edited)
+    if edited.is_entered:
+        _tell_of_report(request, report, Text("report-entry-changed"))
     request.redraw_cards(Subject("action_item", report.action_item_id))  # its news quotes it
     request.redraw_cards(news.ROADMAP)
 
@@ -334,6 +349,8 @@ def delete_report(request: Request, report: Report) -> None:
     repository = request.store.action_items
     organisation_id = report.organisation_id
     repository.delete_report(report.id)
+    if not authorship.may_rewrite(request, report):
+        _tell_of_report(request, report, Text("report-was-deleted"))
     item = repository.get(report.action_item_id)
     request.redraw_cards(item)  # its news quotes the report
     request.redraw_cards(news.ROADMAP)

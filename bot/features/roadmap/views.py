@@ -225,9 +225,12 @@ def report_excerpt(report: Report) -> str:
 
 def report_table(context: Context, reports: Sequence[Report]) -> Table[Report]:
     def to_row(report: Report) -> Row:
+        details: list[Value] = [report_excerpt(report)]
+        if report.is_entered:
+            details.append(Text("report-is-entered"))
         return Row(
             report_title(report),
-            [report_excerpt(report)],
+            details,
             callbacks.ShowReport(report.id),
             lead=Avatar(report.organisation, is_organisation=True),
             status=short_day(context, local_day(context, report.at)),

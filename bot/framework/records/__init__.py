@@ -39,6 +39,7 @@ The modules:
 * `declaration`, `filing`: `RecordType` and its parts.
 * `models`: what is stored about any record.
 * `access`: applies a type's policy to the shared buttons.
+* `authorship`: who may change a comment or a report, and telling its author.
 * `cards`: builds a record's card.
 * `editing`, `history`, `copies`, `responses`: the behaviour described above.
 * `reviews`: the last screen of an edit and of a cancellation.

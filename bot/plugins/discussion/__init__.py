@@ -1,4 +1,4 @@
-"""The discussion under a remote ballot: comments, which send no messages and are not votes.
+"""The discussion under a remote ballot: comments, which are not votes and are sent to nobody.
 
 Every ballot has its own discussion, so each question of an absentee vote has one, and a next round
 starts a new one. While the ballot takes votes, staff and those who act for an organisation on its

@@ -6,8 +6,10 @@ from hashlib import sha256
 
 from bot.features.assembly.models import Ballot
 from bot.features.assembly.operations import votes
-from bot.framework.records.models import Action, Subject
+from bot.framework.records import authorship
+from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Request
+from bot.framework.screen import Text
 from bot.plugins.discussion import access
 from bot.plugins.discussion.models import BallotComment
 from bot.plugins.discussion.repository import BallotCommentRepository
@@ -67,12 +69,18 @@ def delete(request: Request, comment: BallotComment) -> None:
 
 
 def remove(request: Request, comment: BallotComment) -> None:
-    """Erase a comment's words and earlier versions for staff. A mark stays in the thread."""
+    """Erase a comment's words and earlier versions for staff, and tell its author.
+
+    A mark stays in the thread.
+    """
     subject = Subject.of(comment)
     request.store.use(BallotCommentRepository).erase_text(comment.id)
     request.store.changes.erase_values(subject)
     request.store.changes.add(subject, Action.DELETED, request.actor.id, request.now)
     request.audit("ballot comment removed", ballot_comment=comment.id)
+    ballot = request.store.ballots.get(comment.ballot_id)
+    author = Audience(person_ids=[comment.author_id])
+    authorship.tell_author(request, author, Text("discussion-was-removed"), ballot)
     _redraw(request, comment)
 
 

@@ -7,8 +7,10 @@ from __future__ import annotations
 
 from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
+from bot.framework.records import authorship
 from bot.framework.request import Request
 from bot.lib.refusal import require_target
+from bot.plugins.documents import forms
 from bot.plugins.documents.models import Comment, Document, DocumentVersion
 from bot.plugins.documents.repository import DocumentRepository, ReviewRepository
 
@@ -50,13 +52,22 @@ def _may_read_comment(request: Request, comment: Comment) -> bool:
 
 
 def _may_edit_comment(request: Request, comment: Comment) -> bool:
-    """Let an organisation change its comment until that is answered or the review is closed."""
+    """Let its author change a comment until that is answered or the review is closed.
+
+    Staff may delete any comment, but reword only those that `list_editable_in_comment` allows.
+    """
     if request.actor.is_organiser:
         return True
     review = require_target(request.store.use(ReviewRepository).find(comment.review_id))
     if not review.is_open or comment.conclusion:
         return False
-    return request.may_act_for(comment.organisation_id)
+    return authorship.is_own(request, comment)
+
+
+def list_editable_in_comment(request: Request, comment: Comment) -> list[str]:
+    if authorship.may_rewrite(request, comment):
+        return [forms.TEXT, forms.FILES]
+    return []
 
 
 DOCUMENT_POLICY = Policy(

@@ -108,7 +108,9 @@ VALUES (:review_id, :organisation_id, :html, :files, CAST(:is_entered AS INTEGER
 
 -- name: update_comment!
 -- Overwrite what can change in a comment.
-UPDATE review_comments SET html = :html, files = :files, conclusion = :conclusion, explanation = :explanation, revision = :revision
+UPDATE review_comments
+SET html = :html, files = :files, is_entered = CAST(:is_entered AS INTEGER),
+    conclusion = :conclusion, explanation = :explanation, revision = :revision
 WHERE id = :id;
 
 -- name: delete_comment!

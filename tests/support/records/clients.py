@@ -110,7 +110,22 @@ class Client(ABC):
         self, record_type: RecordType, *, is_full: bool = False, given: Samples | None = None
     ) -> int:
         """Create a record and return its id. For the arguments, see `samples.plan_answers`."""
-        await self.send(await self._build_opener(record_type))
+        opener = await self.build_opener(record_type)
+        await self.submit_new(record_type, opener, is_full=is_full, given=given)
+        found = self.find(EditRecord, record_type=record_type.name)
+        assert found, f"Creating a {record_type.name} led to no card with Edit: {self.text!r}"
+        return found[0].record_id
+
+    async def submit_new(
+        self,
+        record_type: RecordType,
+        opener: Callback,
+        *,
+        is_full: bool = False,
+        given: Samples | None = None,
+    ) -> None:
+        """Fill in and submit the form that a button from `build_opener` opens."""
+        await self.send(opener)
         plan = await self.read(
             lambda r: samples.plan_answers(
                 r, record_type.editing.form, is_full=is_full, given=given or {}
@@ -128,11 +143,8 @@ class Client(ABC):
             hidden = {*draft.answers.get(HIDDEN_KEY, "").split(), *only_edited}
         await self.fill({key: sample for key, sample in plan.items() if key not in hidden})
         await self.submit()
-        found = self.find(EditRecord, record_type=record_type.name)
-        assert found, f"Creating a {record_type.name} led to no card with Edit: {self.text!r}"
-        return found[0].record_id
 
-    async def _build_opener(self, record_type: RecordType) -> Callback:
+    async def build_opener(self, record_type: RecordType) -> Callback:
         """Act for the first organisation, and create any record to which the new one belongs."""
         button_type = (await self.read(lambda r: samples.find_opener(r, record_type))).trigger
         record_types, values = self.world.app.context.features.record_types, {}

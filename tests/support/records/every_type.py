@@ -64,6 +64,12 @@ every_type = pytest.mark.parametrize(
 )
 
 
+def has_members_words(record_type: RecordType) -> bool:
+    """Return whether such a record is a text under the name of a person or an organisation."""
+    fields = record_type.model.__annotations__.keys()
+    return "html" in fields and not fields.isdisjoint({"organisation_id", "person_id"})
+
+
 def _parametrise_by_field() -> pytest.MarkDecorator:
     params = []
     seen_kinds = set()

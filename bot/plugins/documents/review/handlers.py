@@ -122,6 +122,7 @@ COMMENT = RecordType[Comment](
         permission=Permission.REPRESENT,
         form=forms.COMMENT_FORM,
         to_answers=lambda comment: {forms.TEXT: comment.html, forms.FILES: comment.files},
+        editable=policies.list_editable_in_comment,
         save=services.save_comment,
     ),
     removal=Removal(delete=services.delete_comment),

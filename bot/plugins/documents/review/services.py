@@ -12,7 +12,7 @@ from bot.framework.acting import ActingFor
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import list_participants
 from bot.framework.messages import MessageKind
-from bot.framework.records import access, copies, editing, responses
+from bot.framework.records import access, authorship, copies, editing, responses
 from bot.framework.records.filing import Filing, Reply
 from bot.framework.records.models import CORRECTION_WINDOW, Audience, Subject
 from bot.framework.request import Context, Request
@@ -289,12 +289,18 @@ def add_comment(
 
 
 def save_comment(request: Request, old: Comment, answers: Answers) -> None:
-    new = replace(old, html=answers[forms.TEXT], files=answers[forms.FILES])
+    """Save an edited comment. The organisation is told if staff have changed their entry."""
+    is_entered = not request.may_act_for(old.organisation_id)
+    new = replace(old, html=answers[forms.TEXT], files=answers[forms.FILES], is_entered=is_entered)
     if not (new.html or new.files):
         raise Refusal("comment-is-empty")
     if new.files != old.files:
         count_upload(request)
     request.store.use(ReviewRepository).update_comment(new)
+    if is_entered:
+        review = get(request, old.review_id)
+        organisation = Audience([old.organisation_id])
+        authorship.tell_author(request, organisation, Text("comment-entry-changed"), review)
 
 
 def delete_comment(request: Request, comment: Comment) -> None:
@@ -311,7 +317,7 @@ def delete_comment(request: Request, comment: Comment) -> None:
         request.redraw_answers(review, [organisation_id])
         if not review.is_open:
             responses.stop_asking(request, review)
-    if not request.may_act_for(organisation_id):
+    if not authorship.is_own(request, comment):
         text = Text.of("comment-was-deleted", title=version_title(review))
         notify_organisation(request, review, organisation_id, text, key=f"deleted:{comment.id}")
 

@@ -158,6 +158,13 @@ def excerpt(comment: Comment) -> Text:
     return _describe(comment, shorten(html_to_text_with_urls(comment.html), EXCERPT_CHARS))
 
 
+def author_text(name: str, *, is_entered: bool) -> Text:
+    """Name the organisation of a comment or an answer, and say if staff entered that for it."""
+    if is_entered:
+        return Text.of("comment-entered-for", name=name)
+    return Text.of("as-is", text=name)
+
+
 def conclusion_label(conclusion: Conclusion | None) -> Text:
     return _CONCLUSION_LABELS[conclusion]
 
@@ -199,7 +206,7 @@ def comments_table(comments: Sequence[Comment]) -> Table[Comment]:
         )
         return Row(
             excerpt(comment),
-            [comment.organisation],
+            [author_text(comment.organisation, is_entered=comment.is_entered)],
             callbacks.ShowComment(comment.id),
             lead=Avatar(comment.organisation, is_organisation=True),
             status=status,
@@ -236,7 +243,8 @@ def table_file(
             name = file_names.get(reference, "")
             lines.append(to_plain_text(Text.of("review-table-attached", name=name)))
         answer = to_plain_text(answer_text(comment))
-        return str(number), comment.organisation, "\n".join(lines), answer
+        author = to_plain_text(author_text(comment.organisation, is_entered=comment.is_entered))
+        return str(number), author, "\n".join(lines), answer
 
     def render() -> bytes:
         rows = [to_cells(number, comment) for number, comment in enumerate(comments, 1)]

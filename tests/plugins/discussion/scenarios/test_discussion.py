@@ -297,3 +297,13 @@ async def test_a_removed_comment_does_not_keep_the_plugin_on(cluster: World):
     await press(cluster, ORGANISER, ShowBallotComment(1))
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     assert can_switch_off(cluster, "discussion")
+
+
+async def test_the_author_alone_is_told_that_staff_removed_a_comment(cluster: World):
+    await write(cluster, FIRST)
+
+    await press(cluster, ORGANISER, ShowBallotComment(1))
+    await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
+
+    assert ru("discussion-was-removed") in cluster.screen(FIRST)
+    assert not cluster.find_messages(SECOND, "discussion-was-removed")

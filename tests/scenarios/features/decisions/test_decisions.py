@@ -157,6 +157,17 @@ async def test_a_dissent_is_changed_and_withdrawn_by_its_organisation(cluster):
     assert "Смета" not in await open_details(cluster, 503, ballot)
 
 
+async def test_the_author_is_told_when_a_colleague_withdraws_a_dissent(cluster):
+    await add_representative(cluster, 3, 603)
+    ballot = await open_remote_ballot(cluster)
+    await dissent(cluster, 503, ballot)
+
+    await open_details(cluster, 603, ballot)
+    await cluster.presses(603, ru("dissent-withdraw-nth", count=1))
+
+    assert ru("dissent-withdrawn-by-colleague") in cluster.screen(503)
+
+
 async def test_neither_staff_nor_somebody_whom_they_list_can_remove_an_own_dissent(cluster):
     ballot = await open_remote_ballot(cluster)
     await dissent(cluster, 503, ballot)

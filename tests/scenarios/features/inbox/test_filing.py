@@ -4,8 +4,14 @@ from __future__ import annotations
 
 import pytest
 
+from bot.features.inbox.forms import FILES
+from bot.features.inbox.handlers import ITEM
+from bot.framework.confirmation import Confirm
+from bot.framework.forms.callbacks import EditAnswer, KeepAnswer, PickOption, RestartForm
 from tests.support.labels import ru
 from tests.support.presses import press_label
+from tests.support.records.clients import ChatClient
+from tests.support.records.samples import Sample
 from tests.support.steps import absentee
 from tests.support.steps.announcements import ANNA, ORGANISER, set_up_audience
 from tests.support.steps.inbox import SEND, let_staff_hear, open_inbox, reply_to_newest
@@ -187,9 +193,22 @@ async def test_undoing_leaves_a_later_answer_of_their_own(cluster: World) -> Non
     assert await cluster.rows(RESPONSES) == [("meeting", 0)]
 
 
-async def test_an_item_is_edited_without_opening_more(cluster: World) -> None:
-    await call_meeting(cluster)
-    await reply_to_newest(cluster, ANNA, "Буду")
-    await open_inbox(cluster)
-    await cluster.presses(ORGANISER, "Буду")
+async def test_staff_take_a_file_out_of_a_message_but_add_none(cluster: World) -> None:
+    await cluster.sends_file(ANNA, "Паспорт.pdf", b"%PDF-1.7 a", mime="application/pdf")
+    await cluster.presses(ANNA, ru("inbox-send"))
+    staff = await ChatClient.connect(cluster, ORGANISER)
+    await staff.send(ITEM.show(1))
     assert any(ru("record-edit") in row for row in cluster.keyboard(ORGANISER))
+
+    refused = await staff.edit(ITEM, 1, {FILES: Sample("Смета.pdf", "Смета.pdf")})
+    assert ru("inbox-files-not-theirs") in refused
+    assert (await staff.read_answers(ITEM, 1))[FILES] == "Паспорт.pdf"
+
+    await staff.start_editing(ITEM, 1)
+    await staff.press(RestartForm)
+    await staff.press(Confirm)
+    await staff.press(EditAnswer, question_key=FILES)
+    await staff.press(PickOption)
+    await staff.press(KeepAnswer)
+    await staff.submit()
+    assert (await staff.read_answers(ITEM, 1))[FILES] == ""

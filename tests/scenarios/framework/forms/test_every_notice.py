@@ -63,6 +63,7 @@ _REASONS = {
     ),
     "A deadline or a button sends it, with no newly typed words.": (
         "absentee result",
+        "author told",
         "chat connected",
         "entry undone",
         "minutes signed",

@@ -49,7 +49,8 @@ discussion-not-published = Your comment was not published. { $reason } Here is y
 discussion-edited = Your comment is saved.
 
 discussion-delete-sure = Delete this comment?
-discussion-remove-effect = Its words will be erased for good. In its place, everybody will see that the organisers removed it.
+discussion-remove-effect = Its words will be erased for good, and its author will be told. In its place, everybody will see that the organisers removed it.
+discussion-was-removed = The organisers have removed your comment under a ballot.
 discussion-deleted = The comment is deleted.
 
 data-table-ballot_comments = Comments under ballots

@@ -50,7 +50,8 @@ discussion-not-published = Комментарий не опубликован. {
 discussion-edited = Комментарий сохранён.
 
 discussion-delete-sure = Удалить этот комментарий?
-discussion-remove-effect = Текст сотрётся навсегда. На его месте все увидят, что комментарий удалили организаторы.
+discussion-remove-effect = Текст сотрётся навсегда, автор получит сообщение. На месте комментария все увидят, что его удалили организаторы.
+discussion-was-removed = Организаторы удалили ваш комментарий к голосованию.
 discussion-deleted = Комментарий удалён.
 
 data-table-ballot_comments = Комментарии к голосованиям

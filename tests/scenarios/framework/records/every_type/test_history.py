@@ -33,6 +33,8 @@ async def test_history_is_only_for_staff_and_an_author_who_may_still_edit(
     await add_organiser(world, MEMBER)
     author, editor = await connect(MEMBER), await connect(SECOND_ORGANISER)
     record_id = await author.create(record_type)
+    if record_type.name == "inbox_item":  # only its sender rewords a message
+        editor = author
     old_text = await correct_text(editor, record_type, record_id)
     card, show_history = record_type.show(record_id), ShowHistory(record_id, record_type.name)
     assert old_text in await editor.press(ShowHistory)

@@ -22,6 +22,12 @@ GOVERNING_FIELDS = REPLACING_FIELDS | {"ballot_kind"}
 """Changing one of these ends other fields: a choice that becomes a motion has no options."""
 
 
+@pytest.fixture(autouse=True)
+def _skip_words_of_one_person(record_type: RecordType) -> None:
+    if record_type.name == "inbox_item":
+        pytest.skip("Only its sender edits a message: see test_authorship.py.")
+
+
 @every_kind_of_field
 async def test_edits_of_different_fields_both_survive(
     create: Create, connect: Connect, record_type: RecordType, question: Question
