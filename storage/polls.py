@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import Any
 
 from bot.features.people.organisations.rules import name_sort_key
-from bot.features.polls.models import DroppedAnswer, Poll, PollAnswer, PollOption
+from bot.features.polls.models import DroppedAnswer, LaterMeeting, Poll, PollAnswer, PollOption
 from bot.framework.records.models import SearchEntry, Void
 from storage.sql import Repository, from_micros, from_row
 
@@ -24,6 +24,14 @@ class PollRepository(Repository):
     def settle_totals(self, poll_id: int, *, has_totals: bool) -> None:
         """Set `Poll.has_totals`, if the poll is anonymous and it has not been set before."""
         self._sql.change("settle_poll_totals", id=poll_id, has_totals=has_totals)
+
+    def save_meeting(self, poll_id: int, meeting_id: int) -> None:
+        """Note that this meeting was called from the poll."""
+        self._sql.change("save_poll_meeting", id=poll_id, meeting_id=meeting_id)
+
+    def list_later_meetings(self, poll_id: int) -> list[LaterMeeting]:
+        """Return the meeting that was called from it first, and none that is cancelled."""
+        return self._sql.list_of("list_meetings_after_poll", LaterMeeting, id=poll_id)
 
     def count_respondents(self, poll: Poll) -> int:
         """Count the people who gave its answers and were not organisers while it was open."""

@@ -5,7 +5,7 @@ VALUES (:body_id, :question, CAST(:is_on_dates AS INTEGER), CAST(:is_anonymous A
     CAST(:allows_several AS INTEGER), :closes_at) RETURNING id;
 
 -- name: update_poll!
--- Overwrite every column of a poll but its kind and has_totals.
+-- Overwrite every column of a poll but its kind, has_totals and called_meeting.
 UPDATE polls SET body_id = :body_id, question = :question, options = :options, last_key = :last_key,
     is_anonymous = CAST(:is_anonymous AS INTEGER), allows_several = CAST(:allows_several AS INTEGER),
     closes_at = :closes_at, cancel_reason = :cancel_reason
@@ -14,6 +14,19 @@ WHERE id = :id;
 -- name: settle_poll_totals!
 -- Record whether an anonymous poll shows its totals. No row is affected if that is settled already.
 UPDATE polls SET has_totals = CAST(:has_totals AS INTEGER) WHERE id = :id AND is_anonymous = 1 AND has_totals IS NULL;
+
+-- name: save_poll_meeting!
+-- Record the meeting that was called from a poll.
+UPDATE polls SET called_meeting = :meeting_id WHERE id = :id;
+
+-- name: list_meetings_after_poll
+-- List the meeting that was called from a poll, and then the others of its body that were called since its close.
+-- Cancelled ones are left out.
+SELECT m.id, m.starts_at, CASE WHEN m.id = p.called_meeting THEN 1 ELSE 0 END AS is_from_poll
+FROM polls p CROSS JOIN meetings m
+WHERE p.id = :id AND m.is_remote = 0 AND m.cancel_reason IS NULL
+    AND (m.id = p.called_meeting OR (m.body_id = p.body_id AND m.called_at >= p.closes_at))
+ORDER BY is_from_poll DESC, m.id;
 
 -- name: count_poll_respondents$
 -- Count the different people who gave a poll's answers, without those who were organisers at any moment from its

@@ -29,6 +29,7 @@ from bot.features.meetings.hall import paper_count, tasks
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.features.polls import services as polls
 from bot.features.polls.models import Poll
+from bot.features.polls.tally import find_meeting_id
 from bot.framework.dates import local_day, short_day
 from bot.framework.feature import CommandPlace, Feature, MenuSection, Task, merge_features
 from bot.framework.forms.engine import PRESET_KEY, Answers, ParseContext, merge
@@ -214,14 +215,14 @@ _EDITS = (
 )
 
 
-def _find_poll_to_end(request: Request, answers: Answers) -> Poll | None:
-    """Return the open poll from which the form was started, if it still invites that body."""
+def _find_source_poll(request: Request, answers: Answers) -> Poll | None:
+    """Return the poll from which the form was started, if it still invites that body."""
     if PRESET_KEY not in answers:
         return None
     poll = request.store.polls.find(int(answers[PRESET_KEY]))
     meeting = forms.from_answers(answers)
     is_called = meeting.ends_at > request.now
-    if is_called and poll and poll.is_open(request.now) and poll.body_id == meeting.body_id:
+    if is_called and poll and poll.body_id == meeting.body_id:
         return poll
     return None
 
@@ -241,7 +242,10 @@ def describe_calling(request: Request, answers: Answers) -> Review:
     voter_count = len(request.store.bodies.list_voter_ids(body.id))
     quorum = quorum_needed(body.terms.quorum, voter_count)
     warnings = _warn_of_short_notice(request, meeting) + warn_of_unreached(request, member_ids)
-    if poll := _find_poll_to_end(request, answers):
+    poll = _find_source_poll(request, answers)
+    if poll and find_meeting_id(request, poll):
+        warnings.append(Text.of("poll-has-meeting", question=poll.question))
+    elif poll and poll.is_open(request.now):
         warnings.append(Text.of("meeting-ends-poll", question=poll.question))
     quoted_keys = answers.keys() - {forms.FILES, forms.GUESTS}
     if len(answers[AGENDA]) > views.MAX_NOTICE_AGENDA_CHARS:
@@ -276,9 +280,10 @@ def _submit_label(request: Request, answers: Answers) -> Text:
     submit_label=_submit_label,
 )
 def submit_meeting(request: Request, answers: Answers) -> Screen:
-    if poll := _find_poll_to_end(request, answers):
-        polls.end(request, poll)  # the invitation stands in for the notice of its result
-    return created(request, MEETING, services.add(request, answers))
+    meeting_id = services.add(request, answers)
+    if poll := _find_source_poll(request, answers):
+        polls.note_meeting(request, poll, meeting_id)
+    return created(request, MEETING, meeting_id)
 
 
 @routes.button(
@@ -305,6 +310,9 @@ def start_for_body(request: Request, body: Body) -> Screen:
     refresh=show_meetings,
 )
 def start_from_poll(request: Request, poll: Poll, start: Annotated[str, 32]) -> Screen:
+    if meeting_id := find_meeting_id(request, poll):
+        news = Text.of("poll-has-meeting", question=poll.question)
+        return show_meeting(request, MEETING.get(request, meeting_id)).prepend(news)
     services.check_may_meet(request, poll.body_id)
     answers = {forms.BODY: str(poll.body_id), PRESET_KEY: str(poll.id)}
     answers = merge(answers, forms.apply_start(start, ParseContext({}, request.local_now)))

@@ -1,8 +1,9 @@
 """Polls: informal questions to a body, which decide nothing.
 
 The author chooses the kind. A *poll on dates* stores its dates as titles in a fixed format, takes
-several answers, offers "None suits", and lets staff call a meeting on the best date. An *opinion
-poll* takes its options as typed, and is with names or anonymous (product rule 5).
+several answers, offers "None suits", and lets staff call a meeting on the best date. Once
+that is called, the poll leads to it. An *opinion poll* takes its options as typed, and is with
+names or anonymous (product rule 5).
 
 The marks in an anonymous poll are stored with their organisations, but reach a screen in only two
 ways: as totals, if `tally.has_totals`, and through `rules.as_shown_to`, for the person who gave

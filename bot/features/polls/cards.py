@@ -58,9 +58,7 @@ def poll_card(request: Request, poll: Poll) -> Screen:
     if not may_see_turnout(request, poll):
         return card(request, poll, *blocks, heading=heading, has_progress=False)
 
-    buttons = [views.answers_button(poll)]
-    if request.actor.is_organiser:
-        buttons += _list_meeting_buttons(request, poll, answers)
+    buttons = [views.answers_button(poll), *_list_meeting_buttons(request, poll, answers)]
 
     if is_open and request.actor.is_organiser:  # the card's progress has the turnout
         close = Button(Text("poll-close"), ClosePoll(poll.id), row=3)
@@ -87,13 +85,14 @@ def poll_card(request: Request, poll: Poll) -> Screen:
 def _list_meeting_buttons(
     request: Request, poll: Poll, answers: Sequence[PollAnswer]
 ) -> list[Button]:
-    """Return the chat's buttons that call a meeting on the best dates.
+    """Return the chat's buttons that open the meeting, or call it on the best dates.
 
     An organiser who answers the poll herself finds them under "More" until it closes. Otherwise
     each of her marks could add a row, and so move the dates while she ticks them.
     """
     best_keys = list_best_dates(request, poll, answers)
-    calls = [call.chat_only() for call in meeting_buttons(request, poll, best_keys)]
+    calls = meeting_buttons(request, poll, best_keys, is_for_staff=request.actor.is_organiser)
+    calls = [call.chat_only() for call in calls]
     if not poll.is_open(request.now):
         return calls
     if list_own_answers(request, poll, answers):

@@ -50,6 +50,15 @@ class Poll:
 
 
 @dataclass(frozen=True)
+class LaterMeeting:
+    """A meeting that was called from a poll, or for the poll's body after its close."""
+
+    id: int
+    starts_at: datetime
+    is_from_poll: bool
+
+
+@dataclass(frozen=True)
 class DroppedAnswer:
     """An answer as it was before an edit of the options took marks from it."""
 

@@ -85,9 +85,10 @@ def date_bars(poll: Poll, answers: Sequence[PollAnswer], best_keys: Sequence[int
 def best_date_callout(
     request: Request, poll: Poll, answers: Sequence[PollAnswer], best_keys: Sequence[int]
 ) -> Callout:
-    """Name the date that suits most. Staff can call the meeting."""
+    """Name the date that suits most. Staff can call the meeting, and then anybody open it."""
+    buttons = meeting_buttons(request, poll, best_keys, is_for_staff=request.actor.is_organiser)
     if not best_keys:
-        return Callout("neutral", Text("poll-no-best-date"))
+        return Callout("neutral", Text("poll-no-best-date"), buttons=buttons)
     key = best_keys[0]
     day = rules.option_dates(poll)[key]
     when = Text.of("poll-on-weekday", weekday=day.isoweekday())
@@ -101,10 +102,7 @@ def best_date_callout(
     title = Text.of("poll-best-date", day=day_of(day))
     if poll.is_open(request.now):
         title = Text.of("poll-best-date-so-far", day=day_of(day))
-    callout = Callout("good", title, text=lines(*sentences))
-    if request.actor.is_organiser:
-        callout = replace(callout, buttons=meeting_buttons(request, poll, best_keys))
-    return callout
+    return Callout("good", title, text=lines(*sentences), buttons=buttons)
 
 
 def answer_blocks(

@@ -342,6 +342,17 @@ def end(context: Context, poll: Poll) -> Poll:
     return poll
 
 
+def note_meeting(context: Context, poll: Poll, meeting_id: int) -> None:
+    """Let a poll lead to the meeting that was called from it, and end it if it is open.
+
+    The invitation stands in for the notice of its result.
+    """
+    context.store.polls.save_meeting(poll.id, meeting_id)
+    context.redraw_cards(poll)
+    if poll.is_open(context.now):
+        end(context, poll)
+
+
 def _await_next_date(context: Context, poll: Poll) -> None:
     marks = rules.count_marks(context.store.polls.list_answers(poll.id))
     if starts := rules.future_starts(poll, marks, context.local_now):

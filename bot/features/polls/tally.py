@@ -12,6 +12,7 @@ from bot.features.polls.wording import (
     answer_labels,
     short_labels,
 )
+from bot.framework.dates import local_day
 from bot.framework.request import Context
 from bot.framework.screen import Block, Button, Figure, Figures, ShortDate, Text, by_channel
 
@@ -35,10 +36,25 @@ def has_totals(context: Context, poll: Poll) -> bool:
 
 
 def list_best_dates(context: Context, poll: Poll, answers: Sequence[PollAnswer]) -> list[int]:
-    """Return the keys of the dates that suit most, in the poll's order; [] until one is marked."""
+    """Return the keys of the dates that suit most, in the poll's order; [] until one is marked.
+
+    Those of a closed poll are the dates that did at its close.
+    """
     voter_counts = rules.count_marks([answer for answer in answers if answer.has_vote])
     counts = rules.count_marks(answers)
-    return rules.best_date_keys(poll, counts, voter_counts, local_now=context.local_now)
+    as_of = min(context.now, poll.closes_at).astimezone(context.app.zone)
+    return rules.best_date_keys(poll, counts, voter_counts, local_now=as_of)
+
+
+def find_meeting_id(context: Context, poll: Poll) -> int | None:
+    """Return the meeting that was called from a poll or, after its close, for one of its days."""
+    days = {day.toordinal() for day in rules.option_dates(poll).values()}
+    if not days:
+        return None
+    for meeting in context.store.polls.list_later_meetings(poll.id):
+        if meeting.is_from_poll or local_day(context, meeting.starts_at).toordinal() in days:
+            return meeting.id
+    return None
 
 
 def chat_bars(context: Context, poll: Poll, answers: Sequence[PollAnswer]) -> Block:
@@ -63,13 +79,18 @@ def chat_bars(context: Context, poll: Poll, answers: Sequence[PollAnswer]) -> Bl
     return Figures(bars, as_bars=True)
 
 
-def meeting_buttons(context: Context, poll: Poll, best_keys: Sequence[int]) -> list[Button]:
-    """Return buttons that call a meeting on the best dates. The first is primary.
+def meeting_buttons(
+    context: Context, poll: Poll, best_keys: Sequence[int], *, is_for_staff: bool
+) -> list[Button]:
+    """Return the button that opens the poll's meeting or, for staff, those that call it.
 
-    An option with an end gives the meeting that end.
+    These are for the best dates, and the first is primary. An option with an end gives the meeting
+    that end.
     """
+    if meeting_id := find_meeting_id(context, poll):
+        return [Button(Text("poll-open-meeting"), callbacks.ShowMeeting(meeting_id), row=1)]
     starts = rules.future_starts(poll, best_keys, context.local_now)
-    if not starts or context.store.bodies.get(poll.body_id).cancel_reason:
+    if not (starts and is_for_staff) or context.store.bodies.get(poll.body_id).cancel_reason:
         return []
     labels = answer_labels(poll)
     chat_key = "poll-call-meeting-at" if rules.repeats_a_day(poll) else "poll-call-meeting-on"

@@ -255,12 +255,11 @@ def closing_notice(context: Context, poll: Poll, *, is_for_staff: bool) -> Scree
         bars,
         buttons=[_public_answers_button(poll), _open_button(poll)],
     ).marked(Marker.POLL)
+    buttons = meeting_buttons(context, poll, best_keys, is_for_staff=is_for_staff)
+    message = message.prepend_buttons(*map(Button.chat_only, buttons))
     if not best_keys:
         message = message.append(Closing(outcome))
-    elif is_for_staff:
-        calls = meeting_buttons(context, poll, best_keys)
-        message = message.prepend_buttons(*map(Button.chat_only, calls))
-    else:
+    elif not (is_for_staff or buttons):
         message = message.append(Closing(Text("poll-staff-set-date")))
     email_heading = Heading(poll.question, eyebrow=Text("poll-state-closed"))
     return message.reworded_for_email(email_heading, Text("email-poll-closed"), outcome)
