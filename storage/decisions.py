@@ -42,9 +42,15 @@ class DecisionRepository(Repository):
         )
         return int(decision_id)
 
-    def save_citation(self, decision_id: int, minutes_day: date, clause: str) -> None:
+    def save_citation(
+        self, decision_id: int, minutes_day: date, clause: str, body: str | None
+    ) -> None:
         self._sql.change(
-            "update_decision_citation", id=decision_id, minutes_day=minutes_day, clause=clause
+            "update_decision_citation",
+            id=decision_id,
+            minutes_day=minutes_day,
+            clause=clause,
+            body=body,
         )
 
     def save_correction(self, decision_id: int, correction: str | None) -> None:

@@ -46,8 +46,8 @@ FROM body_members m JOIN organisations o ON o.id = m.organisation_id WHERE o.sta
 
 -- Decisions with what a citation needs: the body, the meeting and the number of its minutes.
 CREATE VIEW cited_decisions AS
-SELECT d.id, d.year, d.number, d.ballot_id, i.id AS agenda_item_id, i.meeting_id, m.body_id, y.name AS body, d.decided_on,
-    d.winners, d.text, d.correction, d.repealed_by_id, d.clause, d.minutes_day,
+SELECT d.id, d.year, d.number, d.ballot_id, i.id AS agenda_item_id, i.meeting_id, m.body_id, COALESCE(d.minutes_body, y.name) AS body,
+    d.decided_on, d.winners, d.text, d.correction, d.repealed_by_id, d.clause, d.minutes_day,
     (SELECT n.number FROM minutes n WHERE n.meeting_id = m.id AND n.edition = 1) AS minutes_number
 FROM decisions d
 LEFT JOIN ballots b ON b.id = d.ballot_id
@@ -116,7 +116,12 @@ WHERE v.cancel_reason IS NULL;
 
 -- Without the text. See DocumentVersion for the flags.
 CREATE VIEW titled_document_versions AS
-SELECT v.id, v.document_id, d.title, d.drafter_id, o.short_name AS drafter, v.edition, v.file, v.note, v.uploaded_at,
+SELECT v.id, v.document_id, d.drafter_id, o.short_name AS drafter, v.edition, v.file, v.note, v.uploaded_at,
+    -- A version that is adopted, or may yet be by a ballot that has opened, keeps the title that the voters saw.
+    COALESCE(CASE WHEN EXISTS (
+        SELECT 1 FROM ballots b WHERE b.subject_kind = 'document' AND b.subject_id = v.id AND b.opened_at IS NOT NULL
+            AND b.cancel_reason IS NULL AND COALESCE(b.verdict, 'adopted') = 'adopted'
+    ) THEN v.voted_title END, d.title) AS title,
     v.is_sent, v.cancel_reason, r.id AS review_id,
     CASE WHEN r.is_closed = 0 THEN 1 ELSE 0 END AS is_in_review,
     CASE WHEN v.cancel_reason IS NULL AND (v.is_sent = 1 OR r.id IS NOT NULL OR EXISTS (

@@ -14,8 +14,8 @@ VALUES (
 RETURNING id;
 
 -- name: update_decision_citation!
--- Record where the latest edition of the minutes has a decision.
-UPDATE decisions SET minutes_day = :minutes_day, clause = :clause WHERE id = :id;
+-- Record where the latest edition of the minutes has a decision, and what it calls the body.
+UPDATE decisions SET minutes_day = :minutes_day, clause = :clause, minutes_body = :body WHERE id = :id;
 
 -- name: update_decision_correction!
 -- Set the editorial correction that stands beside a decision's words.

@@ -941,7 +941,7 @@ class Decision:
     agenda_item_id: int
     body_id: int
     body: str | None
-    """The name of the body; None for the general assembly."""
+    """The name of the body, as its minutes have it; None for the general assembly."""
     decided_on: date
     ballot: Ballot | None
     """The ballot that adopted it, which has its words; None if it was typed."""

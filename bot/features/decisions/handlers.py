@@ -7,7 +7,6 @@ from functools import partial
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import ASSEMBLY_ID, Body, Decision
 from bot.features.assembly.policies import DECISION_POLICY
-from bot.features.assembly.views import body_name
 from bot.features.decisions import dissents, page, register
 from bot.features.decisions.callbacks import RepealDecision, UndoRepeal
 from bot.features.decisions.wording import (
@@ -151,10 +150,9 @@ def _save_repeal(request: Request, decision: Decision, repealed_by_id: int | Non
 def export_decisions(context: Context, language: Language) -> spreadsheet_writer.Table:
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
     decisions = {decision.id: decision for decision in context.store.decisions.list_all()}
-    bodies = context.store.bodies.load_by_id()
     rows = []
     for decision in decisions.values():
-        body = translate(Text.of("as-is", text=body_name(bodies[decision.body_id])))
+        body = decision.body or translate(Text("body-assembly"))
         text = translate(decision_text(decision))
         repealed_by = ""
         if decision.repealed_by_id is not None:

@@ -39,13 +39,13 @@ def register_corrections(context: Context, content: Content) -> None:
 
 
 def cite_decisions(context: Context, meeting_id: int, content: Content) -> None:
-    """Let a meeting's decisions be cited by the date and the clauses of this edition."""
+    """Let a meeting's decisions be cited by the date, clauses and body's name of this edition."""
     repository = context.store.decisions
     for decision in repository.list_typed(meeting_id):
-        repository.save_citation(decision.id, content.day, str(decision.clause))
+        repository.save_citation(decision.id, content.day, str(decision.clause), content.body)
     for _section, resolution in list_resolutions(content):
         if resolution.ballot_id is None:
             continue
         voted = repository.find_for_ballot(resolution.ballot_id)
         if voted:
-            repository.save_citation(voted.id, content.day, resolution.clause)
+            repository.save_citation(voted.id, content.day, resolution.clause, content.body)

@@ -43,6 +43,7 @@ class DocumentVersion:
     id: int
     document_id: int
     title: str
+    """The document's title or, once it is on a ballot or adopted, the one that was voted on."""
     drafter_id: int | None
     drafter: str | None
     edition: int
@@ -118,6 +119,7 @@ class Review:
     version_id: int
     document_id: int
     title: str
+    """The version's title. A review that has ended keeps it, and `drafter`, as they were then."""
     edition: int
     drafter_id: int | None
     drafter: str | None
@@ -127,7 +129,7 @@ class Review:
     due: date
     """The last local day for comments."""
     asked_ids: tuple[int, ...]
-    """The organisations that were asked for comments."""
+    """The organisations that were asked for comments, without those that left before the close."""
     commenter_ids: tuple[int, ...]
     """The organisations that have comments."""
     is_closed: bool

@@ -40,6 +40,11 @@ SET text = CASE WHEN file = :file THEN text ELSE '' END, is_read = CASE WHEN fil
     file = :file, note = :note, is_sent = CAST(:is_sent AS INTEGER), cancel_reason = :cancel_reason
 WHERE id = :id;
 
+-- name: save_voted_title!
+-- Give a version its document's present title as the one that is voted on.
+UPDATE document_versions SET voted_title = (SELECT d.title FROM documents d WHERE d.id = document_versions.document_id)
+WHERE id = :id;
+
 -- name: delete_document_version!
 -- Delete a version. Its reviews must be deleted first.
 DELETE FROM document_versions WHERE id = :id;
@@ -71,8 +76,10 @@ UPDATE document_versions SET text = :text, is_read = 1 WHERE id = :id AND file =
 INSERT INTO document_reviews (version_id, note, due) VALUES (:version_id, :note, :due) RETURNING id;
 
 -- name: update_review!
--- Overwrite what can change in a review.
-UPDATE document_reviews SET note = :note, due = :due, asked_ids = :asked_ids, is_closed = CAST(:is_closed AS INTEGER), cancel_reason = :cancel_reason
+-- Overwrite what can change in a review. One that is not open keeps the title and the drafter's name that it has.
+UPDATE document_reviews
+SET note = :note, due = :due, asked_ids = :asked_ids, is_closed = CAST(:is_closed AS INTEGER), cancel_reason = :cancel_reason,
+    closed_title = CASE WHEN CAST(:is_open AS INTEGER) = 0 THEN CAST(:title AS TEXT) END, closed_drafter = :drafter
 WHERE id = :id;
 
 -- name: delete_review!
@@ -80,13 +87,19 @@ WHERE id = :id;
 DELETE FROM document_reviews WHERE id = :id;
 
 -- name: find_review^
--- Find a review, with its version's title, drafter and file.
-SELECT r.*, v.document_id, v.title, v.edition, v.drafter_id, v.drafter, v.file
+-- Find a review, with its version's title, drafter and file. One that has ended has the names of that moment.
+SELECT r.*, v.document_id, COALESCE(r.closed_title, v.title) AS title, v.edition, v.drafter_id, v.file,
+    CASE WHEN r.closed_title IS NULL THEN v.drafter ELSE r.closed_drafter END AS drafter
 FROM document_reviews r JOIN titled_document_versions v ON v.id = r.version_id WHERE r.id = :id;
 
 -- name: list_review_commenters
 -- List the organisations that have commented in a review.
 SELECT DISTINCT organisation_id FROM review_comments WHERE review_id = :id ORDER BY organisation_id;
+
+-- name: list_review_respondents
+-- List the organisations that have responded to a review, including those that have left since.
+SELECT organisation_id FROM responses WHERE subject_type = 'review' AND subject_id = :id AND answered_at IS NOT NULL
+ORDER BY organisation_id;
 
 -- name: list_cancelled_reviews
 -- List the ids of a version's cancelled reviews.

@@ -52,6 +52,10 @@ class DocumentRepository(Repository):
     def update_version(self, version: DocumentVersion) -> None:
         self._sql.change("update_document_version", **asdict(version))
 
+    def save_voted_title(self, version_id: int) -> None:
+        """Let a version keep its document's present title while it is or may be adopted."""
+        self._sql.change("save_voted_title", id=version_id)
+
     def delete_version(self, version_id: int) -> None:
         self._sql.change("delete_document_version", id=version_id)
 
@@ -99,7 +103,7 @@ class ReviewRepository(Repository):
 
     def update(self, review: Review) -> None:
         params = asdict(review) | {"asked_ids": json.dumps(review.asked_ids)}
-        self._sql.change("update_review", **params)
+        self._sql.change("update_review", **params, is_open=review.is_open)
 
     def delete(self, review_id: int) -> None:
         self._sql.change("delete_review", id=review_id)
@@ -115,6 +119,10 @@ class ReviewRepository(Repository):
             asked_ids=tuple(json.loads(row["asked_ids"])),
             commenter_ids=tuple(commenter["organisation_id"] for commenter in commenters),
         )
+
+    def list_respondent_ids(self, review_id: int) -> list[int]:
+        """Return who has commented or has no comments, whether or not it still takes part."""
+        return [row[0] for row in self._sql.all("list_review_respondents", id=review_id)]
 
     def list_cancelled_ids(self, version_id: int) -> list[int]:
         return [row[0] for row in self._sql.all("list_cancelled_reviews", version_id=version_id)]

@@ -185,8 +185,9 @@ def list_ballot_notes(request: Request, ballot: Ballot) -> list[Text]:
 
 
 def on_ballot_opened(context: Context, ballot: Ballot) -> None:
-    """Close the document's review."""
+    """Fix the title that is voted on, and close the document's review."""
     version = get_version(context, ballot.subject_id)
+    context.store.use(DocumentRepository).save_voted_title(version.id)
     reviews.close_all(context, version.document_id)
 
 

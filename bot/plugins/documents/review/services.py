@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import date, datetime, time
 from typing import TypeVar
 
+from bot.features.people.organisations.rules import name_sort_key
 from bot.features.people.reachability import list_contact_only_ids
 from bot.framework.acting import ActingFor
 from bot.framework.forms.engine import Answers
@@ -179,7 +180,9 @@ def _open(context: Context, review: Review) -> None:
 
 def close(context: Context, review: Review) -> None:
     """Stop asking, and take the buttons off the notices."""
-    context.store.use(ReviewRepository).update(replace(review, is_closed=True))
+    participants = list_participants(context)
+    asked_ids = tuple(each for each in review.asked_ids if each in participants)
+    context.store.use(ReviewRepository).update(replace(review, asked_ids=asked_ids, is_closed=True))
     responses.stop_asking(context, review)
     context.audit("review closed", review=review.id)
     copies.update_copies(context, review)
@@ -209,18 +212,23 @@ def remove(request: Request, review: Review, reason: str | None = None) -> None:
 
 
 def split_responses(context: Context, review: Review) -> tuple[list[str], list[str]]:
-    """Return the names of the participants that have no comments, and of the silent ones."""
-    answered_ids = responses.load_answered(context, review).keys()
+    """Return the names of the organisations that have no comments, and of the silent ones.
+
+    An open review no longer awaits one that has left. A closed one counts all whom it awaited then.
+    """
+    answered_ids = set(context.store.use(ReviewRepository).list_respondent_ids(review.id))
+    awaited_ids = set(review.asked_ids) - answered_ids
+    if review.is_open:
+        awaited_ids.intersection_update(list_participants(context))
+    ids = (answered_ids | awaited_ids).difference(review.commenter_ids)
     agreeing = []
     silent = []
-    for organisation_id, name in list_participants(context).items():
-        if organisation_id in review.commenter_ids:
-            continue
-        if organisation_id in answered_ids:
-            agreeing.append(name)
-        elif organisation_id in review.asked_ids:
-            silent.append(name)
-    return agreeing, silent
+    for organisation in context.store.organisations.get_many(ids).values():
+        if organisation.id in answered_ids:
+            agreeing.append(organisation.name)
+        else:
+            silent.append(organisation.name)
+    return sorted(agreeing, key=name_sort_key), sorted(silent, key=name_sort_key)
 
 
 def _mark_answered(request: Request, review: Review, acting_for: ActingFor, answer: Text) -> bool:

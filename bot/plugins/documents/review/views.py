@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 
 from bot.framework.callbacks import Callback
@@ -98,11 +99,11 @@ def progress(answered_count: int, silent_count: int) -> Figures:
 
 def notice(_context: Context, review: Review) -> Screen:
     deadline = Meta(Icon.CLOCK, Text.of("review-due", due=review.due))
-    meta = [deadline, *sender_meta(review)]
-    heading = Heading(title(review), summary=review.note, meta=meta)
-    blocks: list[Block] = [heading]
+    head = Heading(title(review), summary=review.note, meta=sender_meta(review))
+    blocks: list[Block] = [replace(head, status=Status(Text("review-status-closed")))]
     if review.is_open:
-        blocks.append(question([write_button(review), no_comments_button(review)]))
+        options = question([write_button(review), no_comments_button(review)])
+        blocks = [replace(head, meta=[deadline, *head.meta]), options]
 
     link = Button(Text("record-open"), callbacks.ShowReview(review.id)).not_in_chat()
     message = screen(*blocks, buttons=[all_comments_button(review), link]).marked(Marker.DOCUMENT)
