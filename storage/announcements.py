@@ -10,7 +10,7 @@ from bot.features.announcements.models import Announcement, Headline
 from bot.features.announcements.rules import find_subject
 from bot.framework.records.models import SearchEntry, Void
 from bot.lib.parsing.rich_text import strip_html
-from storage.sql import Repository, from_micros, from_row
+from storage.sql import Repository, from_micros, from_optional_micros, from_row
 
 
 class AnnouncementRepository(Repository):
@@ -55,6 +55,7 @@ class AnnouncementRepository(Repository):
             Announcement,
             row,
             ticked_ids=ticked_ids,
+            acknowledge_by=from_optional_micros(row["due_at"]),
             group_ids=tuple(group["group_chat_id"] for group in groups),
         )
 

@@ -110,7 +110,8 @@ class AppContext:
 
     @property
     def zone(self) -> ZoneInfo:
-        return ZoneInfo(self.cluster.get().time_zone)
+        """The time zone. It reads a past moment in the zone that the cluster had then."""
+        return self.cluster.get_zone()
 
     @property
     def calendar(self) -> WorkCalendar:

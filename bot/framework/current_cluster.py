@@ -11,6 +11,9 @@ from collections.abc import Callable, Collection, Sequence
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.lib.zone_history import build_zone
 
 if TYPE_CHECKING:
     from bot.features.home.models import ClusterSettings
@@ -30,9 +33,10 @@ class _Publication:
 
     cluster: CurrentCluster
     settings: ClusterSettings
+    zone: ZoneInfo
 
     def __call__(self) -> None:
-        self.cluster.committed = self.settings
+        self.cluster.committed = self
 
 
 class CurrentCluster:
@@ -42,12 +46,19 @@ class CurrentCluster:
         """`given_settings` are the names of those `Settings` that the operator has set."""
         self.given_settings = given_settings
         self._initial = initial
-        self.committed = initial
+        self.committed = _Publication(self, initial, ZoneInfo(initial.time_zone))
 
     def get(self) -> ClusterSettings:
+        return self._get_publication().settings
+
+    def get_zone(self) -> ZoneInfo:
+        """Return the time zone. It reads a past moment in the zone that the cluster had then."""
+        return self._get_publication().zone
+
+    def _get_publication(self) -> _Publication:
         for callback in reversed(_commit_callbacks.get(())):
             if isinstance(callback, _Publication):
-                return callback.settings
+                return callback
         return self.committed
 
     def load(self, store: Store) -> None:
@@ -56,14 +67,19 @@ class CurrentCluster:
         stored = store.cluster_settings.get()
         if not stored.has_had_organiser:
             stored = initial
-        self.committed = replace(
+        settings = replace(
             stored,
             operator_name=stored.operator_name or initial.operator_name,
             operator_address=stored.operator_address or initial.operator_address,
         )
+        self.committed = self._build_publication(store, settings)
 
     def save(self, store: Store, settings: ClusterSettings) -> None:
         """Store a description. This transaction reads it at once, and others after the commit."""
         store.cluster_settings.save(settings)
-        store.on_commit(_Publication(self, settings))
+        store.on_commit(self._build_publication(store, settings))
         _commit_callbacks.set(store.sql.commit_callbacks)
+
+    def _build_publication(self, store: Store, settings: ClusterSettings) -> _Publication:
+        zone = build_zone(settings.time_zone, store.cluster_settings.list_earlier_zones())
+        return _Publication(self, settings, zone)

@@ -38,6 +38,7 @@ from bot.lib.parsing.text_folding import fold_case
 from bot.lib.plugins import PLUGINS_DIR
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.dates import LONG_DATE_PATTERNS, TABLE_DATE_PATTERNS
+from bot.lib.zone_history import zone_at
 
 _MAX_INLINE_VALUE_CHARS = 1000
 """The longest value that is passed to Fluent, which rejects those over 2500 characters.
@@ -228,7 +229,7 @@ class Translator:
                 instant = time.at if isinstance(time, ShortTime) else time
                 text = self._format_value(value.words or time, language)
                 if value.words and self.has_full_dates:
-                    text = f"{text} ({self._zone_label(instant.astimezone(self._zone), language)})"
+                    text = f"{text} ({self._zone_label(instant, language)})"
                 return f'<tg-time unix="{int(instant.timestamp())}">{text}</tg-time>'
             case LocalTime() if self.has_full_dates:
                 zone = self._zone_label(value.starts_at.replace(tzinfo=self._zone), language)
@@ -284,16 +285,18 @@ class Translator:
         start = starts_at.astimezone(self._zone)
         times = f"{start:%H:%M}"
         if ends_at is not None:
-            end = ends_at.astimezone(self._zone)
+            end = ends_at.astimezone(zone_at(self._zone, start))
             if start < end and start.date() == end.date():
                 times += f"–{end:%H:%M}"
         if self.is_for_chat:
             return times
         return f"{times} ({self._zone_label(start, language)})"
 
-    def _zone_label(self, local: datetime, language: Language) -> str:
+    def _zone_label(self, instant: datetime, language: Language) -> str:
         """Return the zone's abbreviation or, if it has none in letters, its offset from UTC."""
-        key = zone_text_key(self._zone.key)
+        zone = zone_at(self._zone, instant)
+        local = instant.astimezone(zone)
+        key = zone_text_key(zone.key)
         if self._bundles[language].has_message(key):
             abbreviation = self._format(Text(key), language)
         else:

@@ -16,8 +16,12 @@ WHERE id = :id;
 DELETE FROM announcements WHERE id = :id;
 
 -- name: find_announcement^
--- Find one announcement, without its audience.
-SELECT * FROM announcements WHERE id = :id;
+-- Find one announcement, without its audience. due_at is the deadline of its responses, which follows the time zone.
+SELECT a.*, COALESCE((
+    SELECT max(s.due_at) FROM responses s
+    WHERE s.subject_type = 'announcement' AND s.subject_id = a.id AND a.acknowledge_by IS NOT NULL
+), a.acknowledge_by) AS due_at
+FROM announcements a WHERE a.id = :id;
 
 -- name: list_announcements
 -- List all announcements, the latest time first, so that the scheduled ones lead.

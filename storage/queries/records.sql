@@ -227,6 +227,16 @@ INSERT INTO responses (subject_type, subject_id, organisation_id, due_at)
 SELECT :type, :id, CAST(value AS BIGINT), :due_at FROM json_each(:ids) WHERE true
 ON CONFLICT (subject_type, subject_id, organisation_id) DO UPDATE SET due_at = excluded.due_at;
 
+-- name: list_request_deadlines
+-- List the requests that are due after a moment.
+-- Full scan: only when the time zone is changed.
+SELECT subject_type, subject_id, max(due_at) AS due_at FROM responses WHERE due_at > :after
+GROUP BY subject_type, subject_id ORDER BY subject_type, subject_id;
+
+-- name: update_request_deadline!
+-- Set the deadline of all responses to a record.
+UPDATE responses SET due_at = :due_at WHERE subject_type = :type AND subject_id = :id;
+
 -- name: delete_other_missing_responses!
 -- Stop awaiting the responses of the organisations that are not in the JSON array :ids.
 DELETE FROM responses

@@ -8,7 +8,7 @@ from datetime import datetime
 
 from bot.features.people.organisations.rules import name_sort_key
 from bot.framework.records.models import Contact, Response, Subject, Turnout
-from storage.sql import EPOCH, Repository
+from storage.sql import EPOCH, Repository, from_micros
 
 
 class ResponseRepository(Repository):
@@ -23,6 +23,16 @@ class ResponseRepository(Repository):
         """Await these organisations' responses; those already awaited get the new deadline."""
         ids = json.dumps([*organisation_ids])
         self._sql.change("upsert_responses", **subject._asdict(), ids=ids, due_at=due_at)
+
+    def list_deadlines(self, *, after: datetime) -> dict[Subject, datetime]:
+        """Return the deadline of each request that is due later, whether or not it is answered."""
+        deadlines = {}
+        for row in self._sql.all("list_request_deadlines", after=after):
+            deadlines[Subject(row["subject_type"], row["subject_id"])] = from_micros(row["due_at"])
+        return deadlines
+
+    def move_deadline(self, subject: Subject, due_at: datetime) -> None:
+        self._sql.change("update_request_deadline", **subject._asdict(), due_at=due_at)
 
     def keep_only(self, subject: Subject, organisation_ids: Collection[int]) -> None:
         """Stop awaiting all other organisations. Responses that were given stay."""

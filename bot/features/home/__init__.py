@@ -27,5 +27,6 @@ and never keep them. Console commands get it from `load_app_context`.
 
 When the time zone changes, future times keep their time on the clock: a meeting at 11:00 stays at
 11:00. `time_zone` achieves that by editing each record that `Rescheduling.list_scheduled_ids`
-returns. Issued minutes store their own zone, and do not change.
+returns, and by moving the deadlines of all other requests. A past moment is read in the zone that
+was in force then, which `request.app.zone` does by itself. Issued minutes store their own zone.
 """

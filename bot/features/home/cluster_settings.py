@@ -233,6 +233,8 @@ def _save(request: Request, old: ClusterSettings, changed: Answers) -> None:
     )
     request.app.cluster.save(request.store, new)
     request.audit("settings changed", fields=" ".join(changed))
+    if LANGUAGE in changed:
+        request.store.cluster_settings.spread_language()
     if LOGO in changed:
         request.store.files.mark_shared(new.logo)
         request.store.files.delete_unused(old.logo.split())

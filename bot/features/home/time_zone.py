@@ -1,12 +1,14 @@
 """What a new time zone does to scheduled times: they keep their time on the clock.
 
 Whoever changes the zone has usually typed local times under a wrong one. Each record is moved by an
-ordinary edit, which reschedules its jobs, and its recipients are told.
+ordinary edit, which reschedules its jobs, and its recipients are told. Deadlines and reminders
+whose hour the bot chose, such as the end of a review's last day, move whatever their record is.
+Past moments stay in the zone of their time: see `bot.lib.zone_history`.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
@@ -89,8 +91,16 @@ def change(request: Request, zone: ZoneInfo) -> None:
     moves = _list_moves(request, zone)
     old_zone = request.app.zone
     settings = replace(request.store.cluster_settings.get(), time_zone=zone.key)
-    request.app.cluster.save(request.store, settings)
-    request.audit("time zone changed", old=old_zone.key, new=zone.key)
+    first_meeting_at = request.store.cluster_settings.find_first_meeting_time() or request.now
+    request.audit(
+        "time zone changed",
+        old=old_zone.key,
+        new=zone.key,
+        first_meeting_at=first_meeting_at.isoformat(),
+    )
+    request.app.cluster.save(request.store, settings)  # reads the earlier zones from the journal
+    _move_automatic_jobs(request, old_zone)
+    _move_other_deadlines(request, old_zone, {Subject.of(move.record) for move in moves})
     weekly_note.ensure_scheduled(request)
     for move in moves:
         if not _try_to_move(request, move):
@@ -101,6 +111,28 @@ def change(request: Request, zone: ZoneInfo) -> None:
             request.store.jobs.cancel(editing.TELL_CHANGES_JOB, key, request.now)
             copies.update_copies(request, move.record)  # added files were waiting for that job
             _notify_recipients(request, move, move.new_times, old_zone, changes)
+
+
+def _move_automatic_jobs(request: Request, old_zone: ZoneInfo) -> None:
+    """Keep the hour of what the bot starts by itself. A job that closes follows its own record."""
+    jobs = request.store.jobs
+    for kind, job_type in request.app.features.jobs.items():
+        for job in jobs.list_waiting(kind):
+            due_at = _keep_clock_time(job.due_at, old_zone, request.app.zone)
+            is_ahead = min(job.due_at, due_at) > request.now
+            if is_ahead and job.is_automatic and not job_type.is_closing:
+                jobs.schedule(kind, job.key, due_at, is_automatic=True)
+
+
+def _move_other_deadlines(
+    request: Request, old_zone: ZoneInfo, edited: Collection[Subject]
+) -> None:
+    """Keep the hour of every request's deadline, except those that an edit moves."""
+    for subject, old in request.store.responses.list_deadlines(after=request.now).items():
+        new = _keep_clock_time(old, old_zone, request.app.zone)
+        if subject not in edited and new > request.now:
+            request.store.responses.move_deadline(subject, new)
+            request.redraw_cards(subject)
 
 
 def _list_moves(request: Request, zone: ZoneInfo) -> list[_Move]:
@@ -140,7 +172,7 @@ def _shift_times(
 
 def _keep_clock_time(at: datetime, old_zone: ZoneInfo, new_zone: ZoneInfo) -> datetime:
     """Return the moment at which the clocks of the new zone show what those of the old one did."""
-    return at.astimezone(old_zone).replace(tzinfo=new_zone).astimezone(UTC)
+    return at.astimezone(old_zone).replace(tzinfo=ZoneInfo(new_zone.key)).astimezone(UTC)
 
 
 def _read_future_times(

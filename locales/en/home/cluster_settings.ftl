@@ -44,7 +44,7 @@ cluster-front = The page for visitors
 cluster-front-open = View the page
 
 cluster-zone-sure = Change the time zone to “{ $zone }”?
-cluster-zone-effect = Upcoming meetings and deadlines keep their time on the clock: 10:00 stays 10:00, in the new zone. Whoever has a notice gets a correction.
+cluster-zone-effect = Upcoming meetings and deadlines keep their time on the clock: 10:00 stays 10:00, in the new zone. The recipients of a time that you chose get a correction. Past meetings and votes read as before.
 cluster-zone-unmoved = An open vote is not shortened, and nothing moves into the past: such a moment stays the same and only reads differently.
 cluster-zone-was-now = Was: { $old }
     Will be: { $new }
