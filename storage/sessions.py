@@ -16,6 +16,11 @@ class SessionRepository(Repository):
         """Start a session: without an address if its owner has not consented yet."""
         self._insert(session, address or Address("", ""), expires_at, is_link=False)
 
+    def add_before_consent(self, session: str, address: Address, expires_at: datetime) -> None:
+        """Start a session without rights, which ends if the proved address leaves its owner."""
+        self.add(session, None, expires_at)
+        self._sql.change("tie_session_to_listed_address", token=session, **address._asdict())
+
     def add_link(self, link: str, address: Address, expires_at: datetime) -> None:
         self._insert(link, address, expires_at, is_link=True)
 

@@ -36,6 +36,7 @@ from storage.people.organisations import OrganisationRepository
 from storage.people.people import PersonRepository
 from storage.people.privacy import PrivacyRepository
 from storage.people.staff import OrganiserRepository
+from storage.people.successions import SuccessionRepository
 from storage.polls import PollRepository
 from storage.rate_limits import RateLimitRepository
 from storage.records.changes import ChangeRepository
@@ -88,6 +89,7 @@ class Store:
     ids = _repository(IdRepository)
     inbox = _repository(InboxRepository)
     invitations = _repository(InvitationRepository)
+    successions = _repository(SuccessionRepository)
     jobs = _repository(JobRepository)
     journal = _repository(JournalRepository)
     listings = _repository(ListingRepository)

@@ -9,6 +9,7 @@ from datetime import datetime
 
 from bot.features.people.accounts.rules import RemovedAddress, SignInCode
 from bot.lib.address import EMAIL, TELEGRAM, Address
+from bot.lib.mailboxes import is_same_mailbox
 from storage.sql import Repository
 
 ADDRESS_REMOVED = "address removed"
@@ -20,9 +21,11 @@ class AccountRepository(Repository):
         """Record that a person proved an address, which is theirs already or nobody's.
 
         They have joined, so invitations that were made for their listings end. An email address
-        takes the place of any that their listings have as plain text.
+        takes the place of any that their listings have as plain text, and of one that they have
+        asked staff for.
         """
         if address.channel == EMAIL:
+            self._sql.change("clear_proofs_of_person", person_id=person_id)
             self._sql.change("clear_unconfirmed_emails_of_person", person_id=person_id)
         self._sql.change("delete_invitations_of_person", person_id=person_id)
         params = {"person_id": person_id, "now": now, **address._asdict()}
@@ -102,6 +105,13 @@ class AccountRepository(Repository):
 
     def delete_codes_sent_to(self, email: str) -> None:
         self._sql.change("delete_sign_in_codes_sent_to", email=email)
+
+    def end_codes_and_notices(self, address: Address) -> None:
+        """Delete the codes for any spelling of a mailbox, and its queued account messages."""
+        for row in self._sql.all("list_sign_in_code_emails"):
+            if is_same_mailbox(row["email"], address.value):
+                self.delete_codes_sent_to(row["email"])
+        self._sql.change("delete_account_messages_to", **address._asdict())
 
     def find_email_of_code(self, code_hash: str) -> str | None:
         email: str | None = self._sql.value("find_sign_in_code_email", code_hash=code_hash)

@@ -104,6 +104,10 @@ class ListingRepository(Repository):
         """Return how many listings, terms as an organiser and places as a guest a person has."""
         return int(self._sql.value("count_places_of_person", id=person_id))
 
+    def has_anything_personal(self, person_id: int) -> bool:
+        """Return whether a record has a sign-in, messages or rights that nobody may inherit."""
+        return bool(self._sql.value("has_anything_personal", id=person_id))
+
     def has_been_listed(self, person_id: int) -> bool:
         return bool(self._sql.value("has_been_listed", id=person_id))
 

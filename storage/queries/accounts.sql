@@ -47,6 +47,11 @@ DELETE FROM sign_in_codes WHERE requester = :requester;
 -- Full scan: the table holds only recent codes.
 DELETE FROM sign_in_codes WHERE email = :email;
 
+-- name: list_sign_in_code_emails
+-- List the addresses to which codes were sent, as they were typed.
+-- Full scan: the table holds only recent codes.
+SELECT DISTINCT email FROM sign_in_codes ORDER BY email;
+
 -- name: find_sign_in_code_email$
 -- Return the address that a code proves; no row if there is no such code.
 SELECT email FROM sign_in_codes WHERE code_hash = :code_hash;
@@ -81,6 +86,10 @@ UPDATE account_messages SET not_before = :until WHERE id = :id;
 -- name: delete_account_message!
 -- Delete an account message that was sent or given up.
 DELETE FROM account_messages WHERE id = :id;
+
+-- name: delete_account_messages_to!
+-- Delete the account messages that are queued for one address.
+DELETE FROM account_messages WHERE channel = :channel AND address = :value;
 
 -- name: delete_all_account_messages!
 -- Delete all queued account messages, after a restore.

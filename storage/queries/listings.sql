@@ -70,6 +70,14 @@ SELECT (SELECT COUNT(*) FROM listings WHERE person_id = :id AND ended_at IS NULL
     + (SELECT COUNT(*) FROM organisers WHERE person_id = :id AND ended_at IS NULL)
     + (SELECT COUNT(*) FROM meeting_guests WHERE person_id = :id);
 
+-- name: has_anything_personal$
+-- Return whether a person has signed in, has written to the organisers, or is one of them.
+SELECT EXISTS (
+    SELECT 1 FROM people WHERE id = :id AND signed_in_at IS NOT NULL
+    UNION ALL SELECT 1 FROM inbox_items WHERE person_id = :id
+    UNION ALL SELECT 1 FROM organisers WHERE person_id = :id AND ended_at IS NULL
+);
+
 -- name: has_been_listed$
 -- Return whether a person has ever been listed or been an organiser.
 SELECT EXISTS (SELECT 1 FROM listings WHERE person_id = :id UNION ALL SELECT 1 FROM organisers WHERE person_id = :id);

@@ -3,6 +3,11 @@
 INSERT INTO sessions (token_sha256, identity_id, is_link, expires_at)
 VALUES (:token, (SELECT id FROM identities WHERE channel = :channel AND address = :value), :is_link, :expires_at);
 
+-- name: tie_session_to_listed_address!
+-- Let a session from before consent end when a listed address leaves its owner.
+UPDATE sessions SET listed_identity_id = (SELECT id FROM identities WHERE channel = :channel AND address = :value)
+WHERE token_sha256 = :token;
+
 -- name: find_session^
 -- Find an unexpired session or link, with its address if it has one.
 SELECT i.channel, i.address FROM sessions s LEFT JOIN identities i ON i.id = s.identity_id
@@ -11,7 +16,8 @@ WHERE s.token_sha256 = :token AND s.is_link = :is_link AND s.expires_at > :now;
 -- name: attach_session!
 -- Let a session act under an address: after consent, or when the address that it was opened with is replaced.
 UPDATE sessions
-SET identity_id = (SELECT id FROM identities WHERE channel = :channel AND address = :value), expires_at = :expires_at
+SET identity_id = (SELECT id FROM identities WHERE channel = :channel AND address = :value), listed_identity_id = NULL,
+    expires_at = :expires_at
 WHERE token_sha256 = :token;
 
 -- name: detach_session!

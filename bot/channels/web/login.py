@@ -294,12 +294,14 @@ class EmailLogin:
 
     async def _check_code(self, request: Request, code_request: CodeRequest) -> Response:
         text = (await read_form_field(request, "code"))[:_MAX_ENTERED_CHARS]
+        current = await self.actions.sessions.find_visitor(request)
+        sign_in = partial(self._sign_in, code_request, text, current)
         try:
-            result = await _transact(self.actions, partial(self._sign_in, code_request, text))
+            result = await _transact(self.actions, sign_in)
         except DatabaseUnavailableError:
             return self._code_page(request, code_request, error=Text("page-busy"))
         if isinstance(result, Refusal):
-            if result.key == "account-shared-mailbox":  # no other code would help
+            if result.key.startswith("account-"):  # no other code would help
                 return self._email_page(request, "", code_request.next_path, refusal_text(result))
             return self._code_page(request, code_request, error=refusal_text(result))
         self.limits.refund(result.address.value, _subscriber_network(request))
@@ -307,16 +309,22 @@ class EmailLogin:
         self.actions.sessions.auth.clear_code_request(response)
         return response
 
-    def _sign_in(self, code_request: CodeRequest, text: str, context: Context) -> Visitor | Refusal:
+    def _sign_in(
+        self, code_request: CodeRequest, text: str, current: Visitor | None, context: Context
+    ) -> Visitor | Refusal:
         """Open a session if the text has the code.
 
         A refusal is returned, so that the attempt is committed: a wrong code counts, and a right
-        one resumes the mail even of a shared mailbox, which gets no session.
+        one resumes the mail even of a shared mailbox, which gets no session. Nor does somebody
+        who is signed in as `current`, and proves the address of their predecessor.
         """
         email = codes.redeem_code(context, code_request.requester, text)
         if isinstance(email, Refusal):
             return email
         address = context.store.people.as_stored(email_address(email))
+        user = current and context.store.people.find_by_address(current.address)
+        if user and (claim_refusal := services.claim_if_of_another(context, user.id, email)):
+            return claim_refusal
         try:
             services.check_not_shared(context, address)
         except Refusal as refusal:

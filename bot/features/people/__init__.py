@@ -22,7 +22,8 @@ Three decisions may surprise:
 * An address that somebody has listed gets messages from the start, although its owner has never
   signed in. It becomes verified only when they enter an emailed code.
 * Nobody changes another person's address. A new address on a card ends that listing and opens
-  another one, so staff cannot take over an account by editing it.
+  another one, so staff cannot take over an account by editing it. They can pass an address to a
+  successor, but she gets a record of her own, and the old one keeps its messages and rights.
 * Changes take effect at once, without a second approval. Instead, services call `activity.record`,
   which journals the act and shows it to all members.
 """

@@ -196,6 +196,24 @@ class EditOwnName(Callback, tag="ownname"):
     pass
 
 
+class PassAddress(Callback, tag="passaddr"):
+    """Give a person the address of somebody else, which they have proved."""
+
+    person_id: int
+
+
+class LeaveAddress(Callback, tag="leaveaddr"):
+    """Leave that address with its owner."""
+
+    person_id: int
+
+
+class AllowJoining(Callback, tag="sameaddr"):
+    """Say that the person is its owner after all."""
+
+    person_id: int
+
+
 class RemoveAddress(Callback, tag="rmaddr"):
     channel: Channel
 

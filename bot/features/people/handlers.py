@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.features.people import activity, exports
+from bot.features.people.accounts import claims
 from bot.features.people.accounts import handlers as accounts
 from bot.features.people.applications import handlers as applications
 from bot.features.people.listings import closed_addresses, invitations, welcome
@@ -18,6 +19,7 @@ FEATURE = merge_features(
     (
         Feature(policies=POLICIES),
         accounts.FEATURE,
+        claims.FEATURE,
         directory.FEATURE,
         adding.FEATURE,
         organisations.FEATURE,

@@ -239,6 +239,19 @@ class Invitation:
 
 
 @dataclass(frozen=True)
+class AddressClaim:
+    """A person's proof of the email address of their predecessor or successor."""
+
+    person_id: int
+    name: str | None
+    email: str
+    owner_name: str | None
+    """The name of whoever has the address."""
+    is_successor: bool
+    """Whether the person came after its owner. Otherwise the address has passed from them."""
+
+
+@dataclass(frozen=True)
 class KnownPerson:
     """Anybody whose data is stored, with enough to tell them from a namesake."""
 

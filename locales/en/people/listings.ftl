@@ -21,12 +21,12 @@ listing-is-over = This person is no longer listed for the organisation.
 listing-not-yours = Only the organisation’s main representative or an organiser can change its people.
 listing-needs-name = Give a name or an email.
 listing-address-is-bots = The bot itself writes from this address. Give the person’s email.
-listing-same-address = The person whom you are replacing has this address, and would keep their access. Give the new person’s own email, or leave it empty and pass on an invitation.
+listing-same-address = The person whom you are replacing has this address, and would keep their access. Give the new person’s own email, or leave it empty and pass on an invitation. An organiser can pass the address to a successor.
 listing-address-known = The address { $email } is already listed under another name: { $name }.
 listing-mailbox-of-organiser = An organiser signs in with this address: { $name }. Give another email, or leave it empty and pass on an invitation.
 listing-mailbox-has-no-name = This is a shared mailbox and has no name. To name a person, add them to the organisation separately.
 listing-mailbox-notice = The address { $email } is now marked as a shared mailbox
-listing-mailbox-notice-body = It gets the cluster’s messages but cannot vote. { $name } is still listed, and needs Telegram or a personal email to sign in: ask the organisers for an invitation.
+listing-mailbox-notice-body = It gets the cluster’s messages but cannot vote. { $name } needs Telegram or a personal email to sign in: ask the organisers for an invitation.
 listing-power-ends-early = A power of attorney cannot end before it was issued. Check the dates.
 question-listing_name = <b>What is the person’s full name?</b>
 
@@ -36,12 +36,30 @@ label-listing_name = Name
 question-listing_email = <b>Email</b>
 label-listing_email = Email
 listing-email-unconfirmed = { $email } (not confirmed)
-question-listing_holder = <b>The same person, or a shared mailbox?</b>
+question-listing_holder = <b>The same person, a shared mailbox, or has the address passed to a successor?</b>
 
     A shared mailbox gets messages but does not vote; the people behind it join by invitation.
 label-listing_holder = Whose address
 listing-holder-same_person = The same person
 listing-holder-shared_mailbox = A shared mailbox
+listing-holder-passed = Passed to a successor
+listing-was-named = This card belongs to { $name }.
+question-listing_renamed = <b>The same person, or a successor?</b>
+
+    A successor gets a new card, without the messages, rights or votes of the person before.
+label-listing_renamed = Whose name
+listing-renamed-same_person = The same person
+listing-renamed-successor = A successor
+listing-same-email = The same address
+listing-old-address-is = The old address is { $email }.
+question-listing_old_address = <b>What becomes of the old address?</b>
+
+    If the successor will read this mailbox, pass it on: whoever reads it can sign in as its holder.
+label-listing_old_address = Old address
+listing-old-address-passed = Passes to the successor
+listing-old-address-kept = Stays with its holder
+listing-old-address-shared_mailbox = Becomes a shared mailbox
+listing-successor-gets-new-card = The successor gets a new card. The old telephone and power of attorney are not copied to it.
 question-listing_role = <b>Will this person vote for the organisation?</b>
     
     The main representative votes, and also adds and removes colleagues.
@@ -154,7 +172,7 @@ invitation-is-yours = This is your invitation, and you have already joined.
 invitation-is-over = This invitation has been used or is no longer valid. Ask whoever sent it for a new one.
 listing-keeps-own-address = The shared mailbox { $email } cannot go on the card of somebody who has joined: they would lose their access. The email is unchanged. To send messages there too, add it to the organisation as a contact without a name.
 listing-same-mailbox = { $email } and { $listed } are the same mailbox, so the address stays as it is. Save again to keep your other changes.
-record-replaced-listing = Saved. Only the new address works now.
+record-replaced-listing = Saved as a new card. The old one no longer gives access.
 listing-moved = { $name } now acts for { $organisation }
 listing-moved-body = If that is you, all is well. To go on getting emails and voting with this address, add it in the new account’s settings.
     

@@ -38,8 +38,8 @@ FIXED_FIELDS = {
     **collect_entries("samples", "FIXED_FIELDS"),
 }
 """Question key -> the product's rule by which no state of the record lets it be edited."""
-REPLACING_FIELDS = {"listing_email", "listing_holder"}
-"""Another address ends a listing and opens a new one: see people/test_listings.py."""
+REPLACING_FIELDS = {"listing_email", "listing_holder", "listing_renamed", "listing_old_address"}
+"""Another address or a successor opens a new listing: see people/test_listings.py."""
 ELECTION_FIELDS = {
     "ballot_new_body",
     "ballot_election_effect",

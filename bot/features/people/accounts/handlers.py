@@ -242,6 +242,8 @@ def _enter_code(request: Request, text: str) -> Screen:
 
 
 def _sign_in(request: Request, email: str) -> Screen:
+    if refusal := services.claim_if_of_another(request, request.actor.id, email):
+        return screen(refusal_text(refusal), buttons=[menu_button()])
     start_code = start.pop_postponed_link(request)  # first, as the user's record may be merged away
     return _confirmed_screen(services.add_proven_email(request, email), email, start_code)
 

@@ -51,10 +51,31 @@ def as_current_actor(request: Request, address: Address | None = None) -> Reques
 
 
 def check_not_shared(context: Context, address: Address) -> None:
-    """Raise Refusal for a shared mailbox: each of its readers could act as the person."""
+    """Raise Refusal for a mailbox that others read: each of them could act as the person.
+
+    That is a shared mailbox, and one that its owner's successor has proved, until staff decide.
+    """
     owner = context.store.people.find_by_address(address)
     if owner and owner.is_shared_mailbox:
         raise Refusal("account-shared-mailbox", email=address.value)
+    for claim in context.store.successions.list_claims():
+        if claim.is_successor and claim.email == address.value:
+            raise Refusal("account-address-of-another", email=address.value)
+
+
+def claim_if_of_another(context: Context, person_id: int, email: str) -> Refusal | None:
+    """Give staff a task if a person has proved the address of their predecessor or successor.
+
+    The refusal is returned, because raising it would roll the task back.
+    """
+    successions = context.store.successions
+    stored = context.store.people.as_stored(email_address(email)).value
+    listing_id = successions.find_listing_id(person_id, stored)
+    if listing_id is None:
+        return None
+    successions.drop_claim(person_id)
+    successions.add_claim(listing_id, stored, context.now)
+    return Refusal("account-address-of-another", email=stored)
 
 
 def open_session(context: Context, session: str, address: Address) -> bool:
@@ -65,7 +86,9 @@ def open_session(context: Context, session: str, address: Address) -> bool:
     sessions = context.store.sessions
     facts = context.store.people.find_role_facts(address)
     if facts is None:
-        sessions.add(session, None, context.now + rules.SESSION_TTL_BEFORE_CONSENT)
+        sessions.add_before_consent(
+            session, address, context.now + rules.SESSION_TTL_BEFORE_CONSENT
+        )
         return False
     sessions.add(session, address, context.now + rules.SESSION_TTL)
     _tell_other_address(context, facts.person, address, views.new_session_notice(address))
@@ -142,9 +165,11 @@ def add_proven_email(request: Request, email: str) -> Request:
     one. Returns the request as the resulting person.
 
     Raises:
-        Refusal: If it is a shared mailbox.
+        Refusal: If it is a shared mailbox, or the address of the user's predecessor or successor.
     """
     store = request.store
+    if refusal := claim_if_of_another(request, request.actor.id, email):
+        raise refusal
     address = store.people.as_stored(email_address(email))
     check_not_shared(request, address)
     person = store.people.get(request.actor.id)
@@ -247,18 +272,23 @@ def find_unconfirmed_email(context: Context, person_id: int) -> str | None:
     return None
 
 
+def delete_address(context: Context, person: Person, channel: str) -> None:
+    """Delete a person's address with its sessions, so that a restore does not bring it back."""
+    if removed := context.store.accounts.remove_address(person.id, channel):
+        context.audit(
+            ADDRESS_REMOVED,
+            person=person.ref,
+            identity=removed.identity_id,
+            verified_at=removed.verified_at.isoformat(),
+        )
+
+
 def remove_address(request: Request, person: Person, channel: str) -> None:
     """Delete the person's address on a channel, if any, with its sessions, and tell it so."""
     address = list_addresses(request, person.id).get(channel)
-    removed = request.store.accounts.remove_address(person.id, channel)
-    if not (address and removed):
+    delete_address(request, person, channel)
+    if address is None:
         return
-    request.audit(
-        ADDRESS_REMOVED,
-        person=person.ref,
-        identity=removed.identity_id,
-        verified_at=removed.verified_at.isoformat(),
-    )
     gets_the_reply = address == request.actor.address and not request.sender.session
     if not gets_the_reply:
         notice = views.address_removed_notice(address)

@@ -9,6 +9,7 @@ A main representative can list any email address, and must not learn from it whe
 knows that address or whose it is. So a listing can hold a name of its own, the one that the member
 typed, and shows it in place of the person's (see `services.has_typed_name`).
 
-When staff enter a second name for a known address, they are asked whether it is the same person or
-a shared mailbox. A shared mailbox becomes a contact without a name, with which nobody can sign in.
+When staff enter a second name for a known address, they are asked whether it is the same person, a
+shared mailbox or a successor. A shared mailbox becomes a contact without a name, with which nobody
+can sign in. `passing` moves an address to a successor, and `replacing` puts her in a listed place.
 """

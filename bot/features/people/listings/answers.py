@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.features.people.listings import forms, services
+from bot.features.people.listings import forms, passing, services
 from bot.features.people.listings.rules import is_same_name
-from bot.features.people.models import Listing, ListingDetails
+from bot.features.people.models import Listing, ListingDetails, ListingRole
 from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.request import Request
 from bot.lib.mailboxes import is_same_mailbox
@@ -41,12 +41,30 @@ def check_is_not_on_a_card(request: Request, organisation_id: int, details: List
             raise QuestionNeededError(reason, {forms.EMAIL: None})
 
 
-def is_shared_mailbox(request: Request, details: ListingDetails, answers: Answers) -> bool:
-    """Ask staff if the address is known under another name. A member is never asked."""
+def ask_about_holder(request: Request, details: ListingDetails, answers: Answers) -> str | None:
+    """Return whose the address is, if it is known under another name. A member is never asked."""
     holder = services.find_other_holder(request, details.name, details.email)
     if holder is None or not request.actor.is_organiser:
-        return False
+        return None
+    reason: Refusal | None = None
     if not answers.get(forms.HOLDER):
         reason = Refusal("listing-address-known", email=details.email, name=holder.name)
+    elif answers[forms.HOLDER] == forms.PASSED:
+        reason = passing.find_refusal(request, details.email)
+    if reason:
         raise QuestionNeededError(reason, {forms.KNOWN_EMAIL: details.email, forms.HOLDER: None})
-    return answers[forms.HOLDER] == forms.SHARED_MAILBOX
+    return answers[forms.HOLDER]
+
+
+def list_from_answers(
+    request: Request, organisation_id: int, role: ListingRole, answers: Answers
+) -> int:
+    """List a form's person, and return the listing's id."""
+    details = read_details(request, answers)
+    holder_answer = ask_about_holder(request, details, answers)
+    passed_email = details.email if holder_answer == forms.PASSED else None
+    is_shared = holder_answer == forms.SHARED_MAILBOX
+    with passing.passing_address(request, passed_email):
+        return services.list_person(
+            request, organisation_id, role, details, is_shared_mailbox=is_shared
+        )

@@ -8,10 +8,20 @@ from difflib import SequenceMatcher
 
 from bot.features.people import callbacks
 from bot.features.people.callbacks import Place
-from bot.features.people.listings import forms, losses, other_copies, rules, services, views
+from bot.features.people.listings import (
+    forms,
+    losses,
+    other_copies,
+    passing,
+    replacing,
+    rules,
+    services,
+    views,
+)
 from bot.features.people.listings.answers import (
+    ask_about_holder,
     check_is_not_on_a_card,
-    is_shared_mailbox,
+    list_from_answers,
     read_details,
 )
 from bot.features.people.merge_choice import merge_choice_screen
@@ -79,25 +89,15 @@ def _is_known_mailbox(request: Request, email: str | None) -> bool:
     return request.actor.is_organiser and holder is not None and holder.is_shared_mailbox
 
 
-def _replace(request: Request, listing: Listing, answers: Answers) -> int:
-    details = read_details(request, answers)
-    if is_same_mailbox(details.email, listing.email):  # an office address stays with the office
-        raise QuestionNeededError(Refusal("listing-same-address"), {forms.EMAIL: None})
-    return services.replace_person(
-        request,
-        listing,
-        ListingRole(answers[forms.ROLE]),
-        details,
-        is_shared_mailbox=is_shared_mailbox(request, details, answers),
-    )
-
-
 def _save(request: Request, listing: Listing, answers: Answers) -> int | None:
-    """Save an edited card. Another address opens another listing, whose id is then returned.
+    """Save an edited card. A successor or another address opens another listing: return its id.
 
     An unconfirmed address gives no access, so it is edited like the telephone.
     """
     details = read_details(request, answers, listing)
+    if replacing.ask_if_successor(request, listing, answers):
+        successor = replacing.without_inherited(listing, answers)
+        return replacing.replace_by_successor(request, listing, successor)
     if listing.unconfirmed_email:
         request.store.listings.set_unconfirmed_email(listing.id, details.email)
     elif details.email != listing.email:
@@ -106,13 +106,13 @@ def _save(request: Request, listing: Listing, answers: Answers) -> int | None:
             raise QuestionNeededError(reason, {forms.EMAIL: listing.email})
         is_known_mailbox = _is_known_mailbox(request, details.email)
         if listing.has_signed_in and (
-            is_known_mailbox or is_shared_mailbox(request, details, answers)
+            is_known_mailbox or ask_about_holder(request, details, answers) == forms.SHARED_MAILBOX
         ):
             reason = Refusal("listing-keeps-own-address", email=details.email)
             raise QuestionNeededError(
                 reason, {forms.EMAIL: listing.email or "", forms.HOLDER: None}
             )
-        return _replace(request, listing, answers)
+        return replacing.replace_listing(request, listing, answers)
     if details.name != listing.name:
         services.rename(request, listing, details.name)
     services.save_details(request, listing.id, details)
@@ -147,6 +147,9 @@ def _warn_of_other_copies(request: Request, listing: Listing, answers: Answers) 
 
 def _warn_of_edit(request: Request, listing: Listing, answers: Answers) -> list[Text]:
     """Say what another role or another address will do, and what keeps the old details."""
+    if replacing.is_for_successor(request, listing, answers):
+        new_card = Text("listing-successor-gets-new-card")
+        return [*_warn_of_replacement(request, listing, answers), new_card]
     warnings = _warn_of_other_copies(request, listing, answers)
     if answers[forms.ROLE] != listing.role:
         warnings += _warn_of_new_main(request, listing.organisation_id, answers)
@@ -157,7 +160,15 @@ def _warn_of_edit(request: Request, listing: Listing, answers: Answers) -> list[
         warnings.append(Text.of("listing-new-email-ends-access", name=name))
     elif listing.email:
         warnings.append(Text.of("listing-new-email-ends-mail", name=name, email=listing.email))
-    return warnings
+    return warnings + passing.list_warnings(request, forms.find_passed_email(answers))
+
+
+def _warn_of_replacement(request: Request, listing: Listing, answers: Answers) -> list[Text]:
+    warnings = [Text.of("listing-loses-access", name=views.title(listing))]
+    warnings += replacing.warn_of_addresses(request, listing, answers)
+    if not listing.is_main:
+        warnings += _warn_of_new_main(request, listing.organisation_id, answers)
+    return warnings + other_copies.quote_contact_line(request, listing)
 
 
 def _describe_loss(context: Context, listing: Listing) -> Text | None:
@@ -271,6 +282,7 @@ def _review(question: Text, warnings: Sequence[Text]) -> Review:
 
 def review_listing(request: Request, organisation: Organisation, answers: Answers) -> Review:
     warnings = _warn_of_new_main(request, organisation.id, answers)
+    warnings += passing.list_warnings(request, forms.find_passed_email(answers))
     return _review(Text.of("listing-review", organisation=organisation.name), warnings)
 
 
@@ -283,41 +295,30 @@ def review_listing(request: Request, organisation: Organisation, answers: Answer
     is_reviewed_on_page=False,
 )
 def submit_listing(request: Request, organisation: Organisation, answers: Answers) -> Screen:
-    details = read_details(request, answers)
-    check_is_not_on_a_card(request, organisation.id, details)
-    listing_id = services.list_person(
-        request,
-        organisation.id,
-        ListingRole(answers[forms.ROLE]),
-        details,
-        is_shared_mailbox=is_shared_mailbox(request, details, answers),
-    )
-    return _show_listed(request, listing_id)
+    check_is_not_on_a_card(request, organisation.id, read_details(request, answers))
+    role = ListingRole(answers[forms.ROLE])
+    return _show_listed(request, list_from_answers(request, organisation.id, role, answers))
 
 
-def keep_role(_request: Request, listing: Listing) -> Answers:
-    return {forms.ROLE: listing.role}
+def begin_replacement(request: Request, listing: Listing) -> Answers:
+    return {forms.ROLE: listing.role, forms.OLD_EMAIL: replacing.find_old_email(request, listing)}
 
 
 def review_replacement(request: Request, listing: Listing, answers: Answers) -> Review:
     organisation = request.store.organisations.get(listing.organisation_id)
-    warnings = [Text.of("listing-loses-access", name=views.title(listing))]
-    if not listing.is_main:
-        warnings += _warn_of_new_main(request, organisation.id, answers)
-    warnings += other_copies.quote_contact_line(request, listing)
     question = Text.of("listing-replace-review", organisation=organisation.name)
-    return _review(question, warnings)
+    return _review(question, _warn_of_replacement(request, listing, answers))
 
 
 @routes.form(
     callbacks.ReplaceListing,
     forms.REPLACEMENT_FORM,
     refresh=show_listing,
-    initial=keep_role,
+    initial=begin_replacement,
     preview=review_replacement,
 )
 def submit_replacement(request: Request, listing: Listing, answers: Answers) -> Screen:
-    return _show_listed(request, _replace(request, listing, answers))
+    return _show_listed(request, replacing.replace_by_successor(request, listing, answers))
 
 
 def _show_listed(request: Request, listing_id: int) -> Screen:

@@ -6,8 +6,10 @@ of staff is told even if they never have, because they could have signed in and 
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import timedelta
 
+from bot.features.home.views import person_name
 from bot.features.people import callbacks
 from bot.features.people.models import Listing, Person
 from bot.features.people.organisations.views import people_buttons
@@ -19,8 +21,8 @@ from bot.framework.screen import Block, Button, Heading, Marker, Screen, Text, s
 from bot.lib.address import EMAIL, Address
 
 LISTING_ENDED = MessageKind("listing ended", permission=Permission.PUBLIC)
-ERASURE_NOTICE_TTL = timedelta(days=2)
-"""For how long the address of an erased person is kept while their last message cannot be sent."""
+LAST_NOTICE_TTL = timedelta(days=2)
+"""For how long the last message to an erased or passed address is kept if it cannot be sent."""
 
 
 def is_to_be_told(context: Context, listing: Listing, *, by_id: int | None = None) -> bool:
@@ -110,6 +112,30 @@ def tell_of_shared_mailbox(
     )
 
 
+def tell_of_passed_address(
+    context: Context,
+    holder: Person,
+    address: Address,
+    details: Sequence[Text],
+    *,
+    can_be_emailed: bool,
+) -> None:
+    """Tell a person that their email address is now somebody else's: in Telegram, or else at it.
+
+    Their successor may read that email, so it links to nothing of theirs.
+    """
+    heading = Heading(
+        Text.of("address-passed", email=address.value),
+        summary=Text.of("address-passed-body", name=person_name(holder.name)),
+    )
+    blocks = [heading, *details, _changed_by(context)]
+    if context.store.people.is_reachable(holder.id, context.app.channels):
+        successor = context.store.people.find_by_address(address) or holder
+        tell(context, holder, *blocks, mentions_id=successor.id)
+    elif can_be_emailed:
+        _send_to_address(context, address, screen(*blocks), holder.language)
+
+
 def tell_of_erasure(context: Context, listing: Listing) -> None:
     """Tell a person that staff are erasing them. Call it while they still have their address.
 
@@ -121,17 +147,39 @@ def tell_of_erasure(context: Context, listing: Listing) -> None:
     notice = screen(
         _end_heading(context, listing), Text("listing-ended-erased"), _changed_by(context)
     ).introduced_for_email(kind=Text.of("email-kind", type="person"))
+    for identity in context.store.people.list_identities(listing.person_id):
+        if identity.channel == listing.channel:
+            address = Address(identity.channel, identity.address)
+            _send_to_address(context, address, notice, listing.language)
+
+
+def _send_to_address(context: Context, address: Address, notice: Screen, language: str) -> None:
+    if address.channel not in context.app.channels:
+        return
     rendered = context.app.renderer.render_message(
-        notice.marked(Marker.ORGANISATION), Language(listing.language)
+        notice.marked(Marker.ORGANISATION), Language(language)
     )
     body = rendered.as_permanent().to_json()
-    expires_at = context.now + ERASURE_NOTICE_TTL
-    for identity in context.store.people.list_identities(listing.person_id):
-        if identity.channel == listing.channel and identity.channel in context.app.channels:
-            address = Address(identity.channel, identity.address)
-            context.store.account_messages.add(
-                address, body, now=context.now, expires_at=expires_at
-            )
+    expires_at = context.now + LAST_NOTICE_TTL
+    context.store.account_messages.add(address, body, now=context.now, expires_at=expires_at)
+
+
+def tell(
+    context: Context,
+    person: Person,
+    *blocks: Block | None,
+    buttons: Sequence[Button] = (),
+    mentions_id: int | None = None,
+) -> None:
+    """Send a person news of their own address, even if they are no longer listed."""
+    context.notify(
+        person,
+        screen(*blocks, buttons=buttons).marked(Marker.ORGANISATION),
+        kind=LISTING_ENDED,
+        key=context.app.new_ref(),
+        about=person,
+        mentions_id=mentions_id,
+    )
 
 
 def _organisation_name(context: Context, listing: Listing) -> str:

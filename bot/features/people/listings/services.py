@@ -1,6 +1,6 @@
 """Listing people for organisations. Nothing here changes the address of an existing person.
 
-The one exception is a shared mailbox, which was never that person's own.
+The one exception is a shared mailbox, which was never that person's own. See also `passing`.
 """
 
 from __future__ import annotations
@@ -113,7 +113,7 @@ def list_person(
             # The mailbox is listed as a contact, and the named person without an address.
             mailbox = holder
             if not holder.is_shared_mailbox:
-                mailbox = _share_mailbox(request, holder, details, is_imported=is_imported)
+                mailbox = share_mailbox(request, holder, details.email, is_imported=is_imported)
             add_listing(request, organisation_id, mailbox.id, ListingRole.CONTACT, ListingDetails())
             holder = None
             details = replace(details, email=None)
@@ -135,8 +135,8 @@ def _find_same_card(
     return None
 
 
-def _share_mailbox(
-    request: Request, holder: Person, details: ListingDetails, *, is_imported: bool
+def share_mailbox(
+    request: Request, holder: Person, email: str | None, *, is_imported: bool = False
 ) -> Person:
     """Give the address to a nameless contact of the holder's organisations, and return it."""
     store = request.store
@@ -148,11 +148,11 @@ def _share_mailbox(
     if is_imported and holder.id not in store.listings.list_contacted_ids(organisation_ids):
         loses_vote = False
 
-    mailbox = _add_person(request, None, details.email, is_shared_mailbox=True)
+    mailbox = _add_person(request, None, email, is_shared_mailbox=True)
     for organisation_id in organisation_ids:
         add_listing(request, organisation_id, mailbox.id, ListingRole.CONTACT, ListingDetails())
     if holder.has_signed_in or loses_vote:
-        losses.tell_of_shared_mailbox(request, holder, mailbox, details.email)
+        losses.tell_of_shared_mailbox(request, holder, mailbox, email)
     return mailbox
 
 
@@ -346,24 +346,38 @@ def replace_person(
     details: ListingDetails,
     *,
     is_shared_mailbox: bool = False,
+    is_successor: bool = False,
+    is_told: bool = True,
 ) -> int:
     """End a listing and open one for another address or person; return the new one's id.
 
-    The old holder is told only if they have signed in, since the address may have been mistyped.
-    If that only mends the address of somebody who never signed in, their tasks follow.
+    An address may have been mistyped, so whoever never signed in is told only if somebody else
+    takes their place. If this only mends their address, their tasks follow.
+
+    Args:
+        is_successor: Whether the user has said that this is another person. A proof of the old
+            address then cannot join the two.
+        is_told: False if the old holder hears of it from `passing.passing_address`.
     """
+    repository = request.store.listings
+    is_same_name = rules.is_same_name(listing.name, details.name)
+    was_contacted = listing.person_id in repository.list_contacted_ids([listing.organisation_id])
+    is_replaced = is_successor or (was_contacted and not is_same_name)
     end_silently(request, listing)
-    if listing.has_signed_in:
+    if is_told and (listing.has_signed_in or is_replaced):
         losses.tell_of_end(request, listing)
     listing_id = list_person(
         request, listing.organisation_id, role, details, is_shared_mailbox=is_shared_mailbox
     )
     request.store.files.delete_unused(listing.scans)
-    repository = request.store.listings
-    is_same_name = rules.is_same_name(listing.name, details.name)
+    request.store.successions.copy(listing.id, listing_id)
+    if is_successor and listing.shown_email:
+        old_address = request.store.people.as_stored(email_address(listing.shown_email))
+        request.store.successions.add_successor(listing_id, old_address.value)
     is_mended = is_same_name and not (listing.has_signed_in or has_typed_name(request, listing))
     if (
         is_mended
+        and not is_successor
         and request.actor.is_organiser
         and not repository.list_for_person(listing.person_id)
     ):
@@ -388,6 +402,7 @@ def move_listing(context: Context, listing: Listing, organisation_id: int, perso
         shown_name=shown_name,
     )
     context.store.listings.keep_unconfirmed_email(new_id, listing.shown_email)
+    context.store.successions.copy(listing.id, new_id)
     # Cards in chats follow it. Otherwise they would be redrawn as those of a deleted record.
     page = context.app.renderer.codec.encode(callbacks.ShowListing(new_id))
     context.store.cards.move_pages(Subject.of(listing), new_id, page, context.now)

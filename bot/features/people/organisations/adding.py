@@ -14,10 +14,10 @@ from bot.features.inbox.models import InboxItem, ItemState
 from bot.features.people import callbacks
 from bot.features.people.labels import STATUS_LABELS
 from bot.features.people.listings import forms as person
-from bot.features.people.listings.answers import is_shared_mailbox, read_details
+from bot.features.people.listings import passing
+from bot.features.people.listings.answers import list_from_answers
 from bot.features.people.listings.handlers import find_welcome_button
 from bot.features.people.listings.invitations import invite
-from bot.features.people.listings.services import list_person
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.features.people.organisations import forms, rules, services, views
 from bot.features.people.organisations.directory import show_directory
@@ -35,7 +35,7 @@ from bot.lib.refusal import Refusal
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
 
 
-def review_addition(_request: Request, answers: Answers) -> Review:
+def review_addition(request: Request, answers: Answers) -> Review:
     effect = None
     if answers.get(forms.SAME, forms.ANOTHER) != forms.ANOTHER:
         effect = Text("organisation-new-completes")
@@ -43,7 +43,8 @@ def review_addition(_request: Request, answers: Answers) -> Review:
         forms.SHORT_NAME: Text("label-organisation_short_name"),
         person.NAME: Text("organisation-person"),
     }
-    return Review(Text("organisation-new-review"), effect, edits=[edits])
+    warnings = passing.list_warnings(request, person.find_passed_email(answers))
+    return Review(Text("organisation-new-review"), effect, edits=[edits], warnings=warnings)
 
 
 def _import(request: Request, content: RichText) -> Screen | None:
@@ -103,11 +104,9 @@ def _list_and_invite(request: Request, organisation_id: int, answers: Answers) -
     """
     if not any(map(answers.get, (person.NAME, person.POSITION, person.EMAIL, person.PHONE))):
         return show_by_id(request, organisation_id)
-    details = read_details(request, answers)
     has_people = request.store.listings.list_for(organisation_id)
     role = ListingRole.CONTACT if has_people else ListingRole.MAIN
-    is_shared = is_shared_mailbox(request, details, answers)
-    listing_id = list_person(request, organisation_id, role, details, is_shared_mailbox=is_shared)
+    listing_id = list_from_answers(request, organisation_id, role, answers)
     listing = request.store.listings.get(listing_id)
     if listing.has_signed_in:
         return show_by_id(request, organisation_id)

@@ -264,7 +264,9 @@ ORGANISATION_FORM = Form(
             when=lambda answers: answers.get(MATCH) == answers.get(SHORT_NAME, ""),
         ),
     ),
-    is_reviewed_if=lambda _request, draft: bool(_note_unused(draft.answers)),
+    is_reviewed_if=lambda _request, draft: bool(
+        _note_unused(draft.answers) or person.find_passed_email(draft.answers)
+    ),
     echo=lambda _request, draft: draft.answers.get(SHORT_NAME),
     read=lambda _request, text, _context: Reading({SHORT_NAME: text}, is_plain=True),
 )

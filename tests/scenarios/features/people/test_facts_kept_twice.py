@@ -91,7 +91,8 @@ async def test_one_name_of_an_organisation_is_quoted_when_the_other_changes(clus
 async def test_an_edit_that_leaves_nothing_behind_is_saved_at_once(cluster: World) -> None:
     world = cluster
     await set_line(world, OTHER_LINE)
-    saved = await edit(world, await load_director(world), listing_forms.NAME, "Соколова Анна")
+    await edit(world, await load_director(world), listing_forms.NAME, "Соколова Анна")
+    saved = await world.presses(ORGANISER, ru("listing-renamed-same_person"))
     assert has_text(saved, "record-saved")
 
     await add_by_name(world, "Ромашка")

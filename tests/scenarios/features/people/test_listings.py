@@ -201,6 +201,7 @@ async def test_a_replacement_cannot_inherit_the_address_and_with_it_the_account(
     await link_email(cluster, COLLEAGUE, "director@example.org", is_only_channel=False)
     await open_person(cluster, IMPLANT.short_name, "Напарник", ru("listing-replace"))
     await cluster.says(ORGANISER, "Ким Олег, director@example.org")
+    await cluster.presses(ORGANISER, ru("listing-old-address-kept"))
     assert "остался бы доступ" in await cluster.presses(ORGANISER, ru("form-send-replacement"))
 
 
