@@ -101,6 +101,13 @@ class MinutesRepository(Repository):
                 return edition
         return None
 
+    def find_last_settled(self, meeting_id: int) -> Edition | None:
+        """Return the last edition that was signed or needed no signature."""
+        for edition in self.list_editions(meeting_id):
+            if not edition.awaits_signature:
+                return edition
+        return None
+
     def list_editions(self, meeting_id: int) -> list[Edition]:
         """Return the editions of a meeting's minutes, the latest first."""
         return self._sql.list_of("list_minutes_editions", _edition_from_row, meeting_id=meeting_id)

@@ -11,6 +11,7 @@ a charter nothing is final at once, so staff always issue its minutes.
 
 * `models`: an edition and its content.
 * `content`: collects the content from the records as they stand.
+* `printed`: what a new edition keeps of a signed one. `choices`: offers to take the present state.
 * `differences`: what outdates an edition. `watching` tells whoever is about to, on every route.
 * `state`: compares the latest edition with the records, and finds what prevents an issue.
 * `signers`: who may issue, who may sign, and whom to propose as the signer.

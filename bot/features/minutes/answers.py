@@ -7,7 +7,7 @@ from dataclasses import replace
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import times
 from bot.features.assembly.operations.meetings import check_may_be_dated
-from bot.features.minutes import chairs, forms, officers, services, signers, typos
+from bot.features.minutes import chairs, choices, forms, officers, services, signers, typos
 from bot.features.minutes.content import collect, name_person
 from bot.features.minutes.models import Content
 from bot.features.minutes.state import MinutesState, load_state
@@ -33,7 +33,8 @@ def apply_to_meeting(request: Request, meeting: Meeting, answers: Answers) -> Me
 
 def collect_as_answered(request: Request, state: MinutesState, answers: Answers) -> Content:
     """Return what the minutes would say with these answers, apart from names that were typed."""
-    content = collect(request, apply_to_meeting(request, state.meeting, answers), state.content)
+    meeting = apply_to_meeting(request, state.meeting, answers)
+    content = collect(request, meeting, state.content, choices.read_corrections(answers))
     return replace(
         content,
         secretary=content.secretary or name_person(request, request.actor.id),
@@ -65,6 +66,9 @@ def open_issue(request: Request, minutes: Meeting) -> Answers:
         answers[forms.BEGAN] = ""
     if was_answered or content.ended_at:
         answers[forms.ENDED] = ""
+
+    for key, differences in choices.list_differences(request, minutes, state.content).items():
+        answers[forms.differences_key(key)] = "\n".join(differences)
 
     hidden = []
     if not request.actor.is_organiser:

@@ -14,7 +14,6 @@ from bot.features.minutes import wording
 from bot.features.minutes.models import Attendance, Content, MinutedItem, NamedVote, Result
 from bot.features.minutes.phrases import Phrases, upper_first
 from bot.features.minutes.voting_part import BUILT_IN_CHOICE_TEXT_KEYS
-from bot.features.people.models import PowerOfAttorney
 from bot.framework.screen import TableDate
 from bot.lib.reports.docx_model import Block, Column, Paragraph, Strong, Style, Table, paragraph
 
@@ -111,19 +110,8 @@ class Appendices:
         if attendee.position:
             lines.append(upper_first(attendee.position))
         if attendee.power:
-            lines.append(self._describe_power(attendee.power))
+            lines.append(self.phrases.describe_power(attendee.power))
         return "\n".join(lines)
-
-    def _describe_power(self, power: PowerOfAttorney) -> str:
-        translate = self.phrases.translate
-        words = [translate("minutes-doc-power")]
-        if power.number:
-            words.append(translate("minutes-doc-power-number", number=power.number))
-        if power.issued:
-            words.append(translate("minutes-doc-power-date", day=TableDate(power.issued)))
-        if power.is_expired(self.content.day):
-            words.append(translate("minutes-doc-power-expired"))
-        return " ".join(words)
 
     def _describe_presence(self, attendance: Attendance) -> str:
         notes = []

@@ -39,6 +39,7 @@ from bot.features.minutes.models import (
     Participant,
     Result,
 )
+from bot.features.minutes.printed import NO_CORRECTIONS, Corrections, find_basis, keep_printed
 from bot.features.people.listings.rules import filter_representatives
 from bot.features.people.models import PowerOfAttorney
 from bot.features.roadmap.models import ActionItem
@@ -51,8 +52,21 @@ _LONG_TEXT_CHARS = 200
 """A text above this length adds to the `fingerprint`."""
 
 
-def collect(context: Context, meeting: Meeting, previous: Content | None = None) -> Content:
-    """Return the content as the records stand. It writes nothing.
+def collect(
+    context: Context,
+    meeting: Meeting,
+    previous: Content | None = None,
+    corrections: Corrections = NO_CORRECTIONS,
+) -> Content:
+    """Return what the edition after `previous` would say. It writes nothing."""
+    present = collect_present(context, meeting, previous)
+    if basis := find_basis(context, meeting.id, previous):
+        return keep_printed(context, meeting.id, present, basis, corrections)
+    return present
+
+
+def collect_present(context: Context, meeting: Meeting, previous: Content | None) -> Content:
+    """Return the content as the records and people's cards stand.
 
     Args:
         previous: The last edition. It supplies who counted and who signs, a secretary whom the

@@ -27,6 +27,8 @@ _TOPIC_TEXTS = {
     Topic.AGENDA: Text("minutes-topic-agenda"),
     Topic.RESOLUTIONS: Text("minutes-topic-resolutions"),
     Topic.RESULTS: Text("minutes-topic-results"),
+    Topic.WORDING: Text("minutes-topic-wording"),
+    Topic.COUNTERS: Text("minutes-topic-counters"),
     Topic.ACTION_ITEMS: Text("minutes-topic-action-items"),
     Topic.NAMES: Text("minutes-topic-names"),
     Topic.DISSENTS: Text("minutes-topic-dissents"),
@@ -42,10 +44,9 @@ def list_differences(context: Context, issued: Content, current: Content) -> tup
     """Return the topics on which the two state different facts."""
     if issued.format < FORMAT:  # it states no hours
         current = replace(current, began_at=None, ended_at=None)
-    assignments = [each for section in issued.sections for each in section.assignments]
     identities = _Identities(
         joined_ids=context.store.minutes.list_joined_ids(),
-        has_assignee_ids=all(each.action_item_id for each in assignments),
+        has_assignee_ids=all(each.action_item_id for each in issued.assignments),
     )
     issued_facts = _list_facts(issued, identities)
     current_facts = _list_facts(current, identities)
@@ -93,39 +94,44 @@ def _describe_power(person: Participant, day: date) -> object:
     return power.number, power.issued, power.is_expired(day)
 
 
-def without_credentials(content: Content) -> Content:
-    """Return the content with nothing beside people's names.
-
-    Minutes that await no signature are compared so: people change posts and renew their powers of
-    attorney for years afterwards, and that says nothing about the meeting.
-    """
-
-    def only_name(person: Participant) -> Participant:
-        if person.person_id is None:  # it was typed for this meeting, and is not in the register
-            return person
-        return Participant(person.person_id, person.name)
-
-    attendance = [
-        replace(each, attendee=each.attendee and only_name(each.attendee))
-        for each in content.attendance
-    ]
-    return replace(
-        content,
-        chair=content.chair and only_name(content.chair),
-        secretary=content.secretary and only_name(content.secretary),
-        attendance=tuple(attendance),
-        guests=tuple(map(only_name, content.guests)),
-    )
-
-
 def list_changes(context: Context, earlier: Content, later: Content) -> tuple[Topic, ...]:
-    """Return what a new edition says has changed: the differences, new names and new dissents."""
+    """Return what a new edition says has changed: the differences, and what outdates nothing."""
     topics = list_differences(context, earlier, later)
+    if _describe_voting(earlier) == _describe_voting(later):
+        topics = tuple(Topic.WORDING if topic is Topic.RESULTS else topic for topic in topics)
+    if earlier.counters != later.counters:
+        topics += (Topic.COUNTERS,)
     if _has_new_names(earlier, later):
         topics += (Topic.NAMES,)
     if earlier.dissents != later.dissents:
         topics += (Topic.DISSENTS,)
     return topics
+
+
+def describe_changes(content: Content) -> Text | None:
+    """Return the line under an edition's title that says what has changed in it."""
+    if not content.changes:
+        return None
+    topics = name_topics(content.changes)
+    if content.compared_edition:
+        return Text.of("minutes-changes-since", edition=content.compared_edition, topics=topics)
+    return Text.of("minutes-edition-changes", topics=topics)
+
+
+def _describe_voting(content: Content) -> dict[int, object]:
+    """Return what is printed of each ballot apart from its words, by ballot id."""
+    return {
+        result.ballot.id: (
+            result.outcome,
+            result.votes,
+            result.left_out,
+            result.present_ids,
+            result.ballot.paper_count,
+            result.ballot.cancel_reason,
+            result.ballot.is_procedural,
+        )
+        for result in content.results
+    }
 
 
 def _has_new_names(earlier: Content, later: Content) -> bool:
@@ -135,8 +141,10 @@ def _has_new_names(earlier: Content, later: Content) -> bool:
     return any(earlier_names[key] != later_names[key] for key in in_both)
 
 
-def _list_names(content: Content) -> dict[tuple[str, int], str | None]:
-    names: dict[tuple[str, int], str | None] = {}
+def _list_names(content: Content) -> dict[object, str | None]:
+    names: dict[object, str | None] = {"cluster": content.cluster, "body": content.body}
+    for assignment in content.assignments:
+        names[assignment.action_item_id, assignment.assignee_ids] = assignment.assignee
     for attendance in content.attendance:
         names["organisation", attendance.organisation_id] = attendance.name
     for person_id, person in content.people.items():

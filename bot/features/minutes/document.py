@@ -24,9 +24,8 @@ from bot.features.assembly.models import (
 from bot.features.minutes import wording
 from bot.features.minutes.appendices import Appendices
 from bot.features.minutes.clauses import get_inquorate_notes
-from bot.features.minutes.differences import name_topics
+from bot.features.minutes.differences import describe_changes
 from bot.features.minutes.models import (
-    Assignment,
     Content,
     Edition,
     MinutedItem,
@@ -39,7 +38,6 @@ from bot.features.minutes.phrases import (
     Phrases,
     lower_first,
     one_line,
-    upper_first,
 )
 from bot.features.minutes.voting_part import VotingPart
 from bot.framework.i18n import Language
@@ -164,9 +162,8 @@ class MinutesDocument:
             subtitles.append(
                 self._translate("minutes-doc-edition", edition=edition.edition, day=day)
             )
-        if content.changes:
-            topics = name_topics(content.changes)
-            subtitles.append(self._translate("minutes-edition-changes", topics=topics))
+        if changes := describe_changes(content):
+            subtitles.append(self.phrases.plain(changes))
         day_text = self._translate("as-is", text=content.day)
         number = self._translate("minutes-doc-number", number=self._number())
 
@@ -375,7 +372,7 @@ class MinutesDocument:
             blocks += self._dissents_to(result.ballot, dissents)
         blocks += self._typed_resolutions(section)
         blocks += item_dissents
-        assignments = [self._assignment(assignment) for assignment in section.assignments]
+        assignments = map(self.phrases.describe_assignment, section.assignments)
         blocks += self._labelled("minutes-doc-assigned", "\n".join(assignments))
         # Notes of the discussion may tell of a decision themselves, and are not contradicted.
         is_decided = section.results or section.resolutions or item.decided or section.assignments
@@ -447,14 +444,6 @@ class MinutesDocument:
             text = text.removesuffix(".")  # the full stop follows the closing quotation mark
         quote = self._translate("minutes-doc-dissent-text", name=dissent.organisation, text=text)
         return paragraph(Strong(self._translate("minutes-doc-dissent")), f" {quote}")
-
-    def _assignment(self, assignment: Assignment) -> str:
-        return self._translate(
-            "minutes-doc-assignment",
-            text=upper_first(assignment.text),
-            assignee=assignment.assignee or self._translate("minutes-doc-everybody"),
-            due=assignment.due,
-        )
 
     # The closing part
 

@@ -26,7 +26,7 @@ from bot.framework.forms.engine import (
     list_hidden_keys,
 )
 from bot.framework.request import Context, Request
-from bot.framework.screen import Button, Text
+from bot.framework.screen import Button, Text, lines
 from bot.lib.parsing.datetimes import parse_period
 from bot.lib.parsing.person_names import is_full_name
 from bot.lib.parsing.text import line_parser, name_parser
@@ -48,6 +48,13 @@ IS_NEWS = "minutes_is_news"
 """Not a question: whether the edition must go to everybody; "" while that is not known."""
 TELL = "minutes_tell"
 """Whether to send a new edition to everybody, although its results and attendance are the same."""
+
+CARDS = "minutes_cards"
+ACTION_ITEMS = "minutes_action_items"
+"""Whether to KEEP what settled minutes print, or TAKE the present state. See `choices`."""
+CHOICE_KEYS = (CARDS, ACTION_ITEMS)
+KEEP = "keep"
+TAKE = "take"
 
 BEGAN = "minutes_began"
 ENDED = "minutes_ended"
@@ -158,6 +165,22 @@ def _name_question(key: str, *, optional: bool) -> Question:
     )
 
 
+def differences_key(question_key: str) -> str:
+    """Return the entry of the answers with the lines that one of CHOICE_KEYS is asked about."""
+    return f"{question_key}_differences"
+
+
+def _choice_question(key: str) -> Question:
+    def quote_differences(answers: Answers) -> Suggestions:
+        differences = answers.get(differences_key(key), "").splitlines()
+        return Suggestions(hint=lines(*differences))
+
+    question = questions.choice_question(
+        key, (KEEP, TAKE), when=lambda answers: bool(answers.get(differences_key(key)))
+    )
+    return replace(question, suggest=quote_differences)
+
+
 def _pick_person(key: str, options: Callable[[Context, int], dict[int, str]]) -> Question:
     """Build a picker whose answer the review shows with the full name that has just been typed."""
 
@@ -259,6 +282,7 @@ ISSUE_FORM = Form(
         _name_question(CHAIR_NAME, optional=True),
         _name_question(SIGNER_NAME, optional=True),
         _name_question(SECRETARY_NAME, optional=False),
+        *map(_choice_question, CHOICE_KEYS),
         _TELL_QUESTION,
         _BEGAN_QUESTION,
         _ENDED_QUESTION,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from enum import Enum, auto
+from functools import partial
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
@@ -15,6 +16,7 @@ from bot.features.inbox.handlers import check_own_message
 from bot.features.inbox.models import InboxItem
 from bot.features.minutes import (
     chairs,
+    choices,
     coming,
     files,
     forms,
@@ -50,6 +52,7 @@ from bot.features.minutes.callbacks import (
 )
 from bot.features.minutes.content import collect, minutes_date, name_person
 from bot.features.minutes.models import Content, Edition
+from bot.features.minutes.printed import Corrections
 from bot.features.minutes.state import MinutesState, load_state
 from bot.features.minutes.watching import watch_minutes
 from bot.framework.callbacks import Callback
@@ -177,7 +180,13 @@ def get_scan(request: Request, minutes: Meeting, number: int) -> Screen:
 
 
 def _issue(
-    request: Request, meeting: Meeting, answers: Answers, *, counters: str | None, typo: str | None
+    request: Request,
+    meeting: Meeting,
+    answers: Answers,
+    corrections: Corrections,
+    *,
+    counters: str | None,
+    typo: str | None,
 ) -> Screen:
     edition = services.issue(
         request,
@@ -186,6 +195,7 @@ def _issue(
         counters=counters,
         tells_everybody=answers.get(forms.TELL) == YES,
         typo=typo,
+        corrections=corrections,
     )
     closed_meeting = request.store.meetings.get(meeting.id)
     receipt = [Text("minutes-issued")]
@@ -211,11 +221,12 @@ def _issue(
 )
 def submit_issue(request: Request, minutes: Meeting, answers: Answers) -> Screen:
     content = collect_as_answered(request, load_state(request, minutes), answers)
-    officers.save_names(request, content, answers)
+    full_names = officers.save_names(request, content, answers)
+    corrections = replace(choices.read_corrections(answers), full_names=full_names)
     meeting = apply_to_meeting(request, minutes, answers)
     chairs.save_officers(request, minutes, meeting)
     request.store.meetings.save_real_times(meeting)
-    return _issue(request, meeting, answers, counters=content.counters, typo=None)
+    return _issue(request, meeting, answers, corrections, counters=content.counters, typo=None)
 
 
 @routes.page(CorrectMinutes, permission=Permission.RUN_MEETING)
@@ -241,7 +252,10 @@ def submit_typo(request: Request, minutes: Meeting, answers: Answers) -> Screen:
     right = answers[forms.RIGHT]
     counters = request.store.minutes.load_content(_get_edition(request, minutes.id)).counters
     meeting = typos.mend(request, minutes, wrong, right)
-    return _issue(request, meeting, answers, counters=counters, typo=f"{wrong} → {right}")
+    corrections = Corrections(mend=partial(typos.replace_words, wrong, right))
+    counters = counters and corrections.mend(counters)
+    typo = f"{wrong} → {right}"
+    return _issue(request, meeting, answers, corrections, counters=counters, typo=typo)
 
 
 def warn_of_closing(request: Request, minutes: Meeting) -> Confirmation:

@@ -48,6 +48,9 @@ class Topic(StrEnum):
     AGENDA = "agenda"
     RESOLUTIONS = "resolutions"
     RESULTS = "results"
+    WORDING = "wording"
+    """The words of a ballot whose votes and result are the same."""
+    COUNTERS = "counters"
     ACTION_ITEMS = "action_items"
     NAMES = "names"
     DISSENTS = "dissents"
@@ -153,6 +156,11 @@ class Assignment:
     organisation_id: int | None = field(default=None, compare=False)
     person_id: int | None = field(default=None, compare=False)
 
+    @property
+    def assignee_ids(self) -> tuple[bool, int | None, int | None]:
+        """Whether it is for everybody, and else its organisation and person."""
+        return self.assignee is None, self.organisation_id, self.person_id
+
 
 @dataclass(frozen=True)
 class Resolution:
@@ -257,7 +265,11 @@ class Content:
     sections: tuple[MinutedItem, ...] = ()
     dissents: tuple[Dissent, ...] = ()
     changes: tuple[Topic, ...] = field(default=(), compare=False)
-    """What has changed since the edition before it."""
+    """What has changed since the edition before it, or since `compared_edition`."""
+    compared_edition: int | None = field(default=None, compare=False)
+    """The number of the last settled edition, if unsigned ones stand between that and this."""
+    is_based_on_settled: bool = field(default=False, compare=False)
+    """Whether it differs from a settled edition only by corrections; see `printed`."""
 
     @property
     def people(self) -> dict[int, Participant]:
@@ -269,6 +281,10 @@ class Content:
     @property
     def results(self) -> list[Result]:
         return [result for section in self.sections for result in section.results]
+
+    @property
+    def assignments(self) -> list[Assignment]:
+        return [assignment for section in self.sections for assignment in section.assignments]
 
     @property
     def resolutions(self) -> list[Resolution]:

@@ -63,9 +63,12 @@ def with_typed_name(officer: Participant | None, answers: Answers) -> Participan
     return replace(officer, name=typed_name or officer.name)
 
 
-def save_names(request: Request, content: Content, answers: Answers) -> None:
-    """Remember the full names that the issuer has typed."""
+def save_names(request: Request, content: Content, answers: Answers) -> dict[int, str]:
+    """Remember the full names that the issuer has typed, and return them by person id."""
+    names = {}
     for key, officer in _list_unnamed(request, content, answers).items():
         if officer.person_id and answers.get(key):
             request.store.people.set_full_name(officer.person_id, answers[key])
             request.audit("full name saved", person=request.store.people.get(officer.person_id).ref)
+            names[officer.person_id] = answers[key]
+    return names

@@ -19,7 +19,6 @@ from bot.features.decisions.views import item_dissent_buttons, withdraw_label
 from bot.features.minutes import signers, views
 from bot.features.minutes.callbacks import AddMinutesScan, CorrectMinutes, ShowMinutesFiles
 from bot.features.minutes.content import collect, list_dissents
-from bot.features.minutes.differences import without_credentials
 from bot.features.minutes.models import FORMAT, Content, Edition
 from bot.features.minutes.state import MinutesState, load_state
 from bot.features.minutes.summary import (
@@ -122,7 +121,7 @@ def _issued_screen(
     is_edited = (
         views.may_issue_now(request, state)
         and state.is_current
-        and _is_edited(request, meeting, edition, content)
+        and _is_edited(request, meeting, content)
     )
     signing = _signing_callout(request, state, edition, content, dissents)
 
@@ -297,12 +296,9 @@ def _withdraw_buttons(request: Request, meeting_id: int, content: Content) -> li
     return buttons
 
 
-def _is_edited(request: Request, meeting: Meeting, edition: Edition, content: Content) -> bool:
+def _is_edited(request: Request, meeting: Meeting, content: Content) -> bool:
     """Return whether a new edition would read differently, apart from later dissents."""
     current = collect(request, meeting, content)
-    if not edition.awaits_signature:
-        current = without_credentials(current)
-        content = without_credentials(content)
     if content.format < FORMAT:  # it lacks fields that a new edition has, whatever was edited
         return current.plain_text != content.plain_text or current.attendance != content.attendance
     return replace(current, cluster=content.cluster, dissents=content.dissents) != content

@@ -11,7 +11,8 @@ from zoneinfo import ZoneInfo
 from bot.features.assembly.ballot_words import translate_ballot
 from bot.features.assembly.views import body_as_object
 from bot.features.minutes import wording
-from bot.features.minutes.models import Content, Participant, Result
+from bot.features.minutes.models import Assignment, Content, Participant, Result
+from bot.features.people.models import PowerOfAttorney
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import TableDate, Text
 from bot.lib.parsing.person_names import is_full_name
@@ -108,6 +109,24 @@ class Phrases:
             parts = [name, self.translate("minutes-doc-post", position=position, name=organisation)]
             return ", ".join(parts)
         return join_filled(", ", (name, position, organisation))
+
+    def describe_power(self, power: PowerOfAttorney) -> str:
+        words = [self.translate("minutes-doc-power")]
+        if power.number:
+            words.append(self.translate("minutes-doc-power-number", number=power.number))
+        if power.issued:
+            words.append(self.translate("minutes-doc-power-date", day=TableDate(power.issued)))
+        if power.is_expired(self.content.day):
+            words.append(self.translate("minutes-doc-power-expired"))
+        return " ".join(words)
+
+    def describe_assignment(self, assignment: Assignment) -> str:
+        return self.translate(
+            "minutes-doc-assignment",
+            text=upper_first(assignment.text),
+            assignee=assignment.assignee or self.translate("minutes-doc-everybody"),
+            due=assignment.due,
+        )
 
 
 def one_line(text: str) -> str:

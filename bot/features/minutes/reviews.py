@@ -14,7 +14,17 @@ from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.views import describe_unnamed
 from bot.features.decisions.typed import has_stray_resolution, list_in_doubt
 from bot.features.decisions.views import record_vote_button
-from bot.features.minutes import forms, messages, notices, officers, signers, signing, typos, views
+from bot.features.minutes import (
+    choices,
+    forms,
+    messages,
+    notices,
+    officers,
+    signers,
+    signing,
+    typos,
+    views,
+)
 from bot.features.minutes.answers import collect_as_answered
 from bot.features.minutes.clauses import get_inquorate_notes
 from bot.features.minutes.content import name_person
@@ -104,7 +114,7 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
     content = collect_as_answered(request, state, answers)
 
     secretary = officers.with_typed_name(content.secretary, answers)
-    facts = []
+    facts = choices.describe_taken(request, minutes, state.content, answers)
     if secretary and secretary.name:
         facts.append(Text.of("minutes-secretary-is", name=secretary.name))
     ballots = request.store.ballots.list_for_meeting(minutes.id)
@@ -170,7 +180,7 @@ def _warn_of_later_powers(request: Request, content: Content) -> list[Text]:
     warnings = []
     for organisation_id, person_id in without_power.items():
         listed = roles[person_id].get(organisation_id)
-        if listed and listed.power:
+        if listed and listed.power and (listed.power.issued or content.day) > content.day:
             warnings.append(Text.of("minutes-power-is-later", name=listed.name))
     return warnings
 

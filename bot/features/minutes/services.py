@@ -15,6 +15,7 @@ from bot.features.minutes import messages, notices, register, signers
 from bot.features.minutes.content import collect, name_person, with_current_dissents
 from bot.features.minutes.differences import list_changes
 from bot.features.minutes.models import Content, Edition
+from bot.features.minutes.printed import NO_CORRECTIONS, Corrections
 from bot.features.minutes.state import MinutesState, load_state, needs_signature
 from bot.features.minutes.summary import describe_attendance, fold_assignments
 from bot.features.roadmap import lifecycle as action_items
@@ -28,6 +29,7 @@ from bot.framework.records.models import Audience, Subject
 from bot.framework.records.responses import find_next_reminder_time
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.screen import Screen
+from bot.lib.parsing.person_names import is_full_name
 from bot.lib.refusal import Refusal
 
 
@@ -82,6 +84,7 @@ def issue(
     counters: str | None,
     tells_everybody: bool = False,
     typo: str | None = None,
+    corrections: Corrections = NO_CORRECTIONS,
 ) -> Edition:
     """Close the meeting, freeze a new edition of its minutes and send it.
 
@@ -101,12 +104,12 @@ def issue(
     for ballot in ballots.list_counted(state.ballots):
         ballots.check_is_intact(request, ballot)
     meeting = close_meeting(request, meeting)
-    content = replace(collect(request, meeting, state.content), counters=counters)
+    content = replace(collect(request, meeting, state.content, corrections), counters=counters)
     if not content.secretary:
         content = replace(content, secretary=name_person(request, request.actor.id))
     content = replace(content, signer_name=_name_other_signer(request, content, asked_id))
-    if state.content:
-        content = replace(content, changes=list_changes(request, state.content, content))
+    if state.edition:
+        content = _with_changes(request, state.edition, content)
     edition = _add_edition(request, state, content, asked_id=asked_id, typo=typo)
 
     is_for_everybody = state.is_news(content) or tells_everybody
@@ -118,10 +121,23 @@ def issue(
     return edition
 
 
+def _with_changes(context: Context, previous: Edition, content: Content) -> Content:
+    """Note how the content differs from the edition in force or, if none is, from the last one."""
+    repository = context.store.minutes
+    compared = repository.find_last_settled(previous.meeting_id) or previous
+    changes = list_changes(context, repository.load_content(compared), content)
+    if compared.edition == previous.edition:
+        return replace(content, changes=changes)
+    return replace(content, changes=changes, compared_edition=compared.edition)
+
+
 def _name_other_signer(context: Context, content: Content, asked_id: int | None) -> str | None:
     """Return the name of the person asked to sign, unless they are the chair or the secretary."""
     if not asked_id or asked_id in content.officer_ids:
         return None
+    attendee = content.people.get(asked_id)
+    if attendee and is_full_name(attendee.name):
+        return attendee.name
     return name_person(context, asked_id).name
 
 

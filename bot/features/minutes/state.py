@@ -10,6 +10,7 @@ from bot.features.assembly.operations.roll import list_roll
 from bot.features.minutes.content import compose, list_results
 from bot.features.minutes.differences import list_differences
 from bot.features.minutes.models import AwaitedScan, Content, Edition, Result, Topic
+from bot.features.minutes.printed import find_basis, keep_printed
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal, require_target
 
@@ -137,16 +138,9 @@ def load_state(context: Context, meeting: Meeting) -> MinutesState:
 
 
 def find_differences(context: Context, meeting: Meeting) -> tuple[Topic, ...]:
-    """Return the topics on which the records differ from the latest edition, signed or not.
-
-    Positions and powers of attorney count only while it awaits its signature.
-    """
-    edition = context.store.minutes.get_latest(meeting.id)
-    content = context.store.minutes.load_content(edition)
-    topics = _compare(context, meeting, content, list_results(context, meeting))
-    if edition.awaits_signature:
-        return topics
-    return tuple(topic for topic in topics if topic is not Topic.CREDENTIALS)
+    """Return the topics on which the records differ from the latest edition, signed or not."""
+    content = context.store.minutes.load_content(context.store.minutes.get_latest(meeting.id))
+    return _compare(context, meeting, content, list_results(context, meeting))
 
 
 def _compare(
@@ -156,6 +150,8 @@ def _compare(
     if meeting.is_remote:  # the results cover who voted, so only their credentials are read anew
         seats = _list_issued_seats(issued)
     current = compose(context, meeting, issued, results=results, seats=seats)
+    if find_basis(context, meeting.id, issued):
+        current = keep_printed(context, meeting.id, current, issued)
     topics = list_differences(context, issued, current)
     ballots = context.store.ballots.list_for_meeting(meeting.id)
     if filter_open(ballots) and Topic.RESULTS not in topics:

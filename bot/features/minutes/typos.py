@@ -14,7 +14,10 @@ from bot.features.assembly.operations import absentee, ballots
 from bot.features.ballots.resolutions import is_same_title
 from bot.features.decisions.typed import save_item
 from bot.features.minutes.content import list_minuted_ballots
+from bot.features.minutes.printed import find_basis
+from bot.features.roadmap import lifecycle as action_items
 from bot.framework.request import Context
+from bot.lib.parsing.text import join_filled
 
 T = TypeVar("T", Meeting, AgendaItem, Seat)
 
@@ -28,7 +31,7 @@ def _pattern(wrong: str) -> re.Pattern[str]:
     return re.compile(rf"(?<!\w){words}(?!\w)")
 
 
-def _replace_words(wrong: str, right: str, text: str) -> str:
+def replace_words(wrong: str, right: str, text: str) -> str:
     return _pattern(wrong).sub(lambda _match: right, text)
 
 
@@ -48,7 +51,7 @@ def _list_fields(record: Meeting | AgendaItem | Seat) -> dict[str, str]:
 def _mend_record(record: T, wrong: str, right: str) -> T:
     changes: dict[str, Any] = {}
     for name, text in _list_fields(record).items():
-        changes[name] = _replace_words(wrong, right, text)
+        changes[name] = replace_words(wrong, right, text)
     return replace(record, **changes)
 
 
@@ -78,12 +81,34 @@ def list_matches(context: Context, meeting: Meeting, wrong: str, right: str = ""
         texts.append(ballot.words_to_reuse)
         texts += ballot.option_titles
         texts += _list_resolutions(ballot, _list_winners(context, ballot))
+    texts += _list_other_texts(context, meeting)
 
     places = []
     for text in texts:
         for match in _pattern(wrong).finditer(text):
             places.append(_quote(text[: match.start()], right, text[match.end() :]))
     return places
+
+
+def _list_other_texts(context: Context, meeting: Meeting) -> list[str]:
+    """Return the action items, who counted, and the names and positions in settled minutes.
+
+    Until minutes are settled they follow people's cards, so a name is mended there.
+    """
+    repository = context.store.minutes
+    texts: list[str | None] = [
+        item.text for item in context.store.action_items.list_for_meeting(meeting.id)
+    ]
+    edition = repository.find_latest(meeting.id)
+    previous = repository.load_content(edition) if edition else None
+    if basis := find_basis(context, meeting.id, previous):
+        for assignment in basis.assignments:
+            texts += [assignment.text, assignment.assignee]
+        for person in basis.people.values():
+            texts.append(join_filled(", ", (person.name, person.position)))
+    if previous:
+        texts.append(previous.counters)
+    return list(dict.fromkeys(filter(None, texts)))
 
 
 def _quote(before: str, words: str, after: str) -> str:
@@ -97,7 +122,7 @@ def _quote(before: str, words: str, after: str) -> str:
 
 def list_mended_ballots(context: Context, meeting: Meeting, wrong: str, right: str) -> list[Ballot]:
     """Return the counted ballots that have `wrong`, as `mend` would save them."""
-    fix = partial(_replace_words, wrong, right)
+    fix = partial(replace_words, wrong, right)
     mended = []
     for ballot in list_minuted_ballots(context, meeting):
         wording = ballot.words_to_reuse
@@ -142,8 +167,9 @@ def _mend_option(option: Option, fix: Callable[[str], str], *, is_printed: bool)
 
 
 def mend(context: Context, meeting: Meeting, wrong: str, right: str) -> Meeting:
-    """Replace `wrong` wherever `list_matches` finds it, and return the meeting as saved.
+    """Replace `wrong` in the meeting's records, and return the meeting as saved.
 
+    What only the minutes hold is left to `Corrections.mend`.
     A ballot whose words can no longer change gets an editorial correction instead.
     """
     store = context.store
@@ -156,6 +182,10 @@ def mend(context: Context, meeting: Meeting, wrong: str, right: str) -> Meeting:
     store.seats.save(meeting.id, seats)
     for ballot in list_mended_ballots(context, meeting, wrong, right):
         ballots.save_wording(context, ballot)
+    for action_item in store.action_items.list_for_meeting(meeting.id):
+        text = replace_words(wrong, right, action_item.text)
+        if text != action_item.text:
+            action_items.save(context, replace(action_item, text=text))
     if meeting.is_remote:  # its title and agenda repeat the words that were voted on
         absentee.sync_with_ballots(context, meeting)
     context.audit("minutes typo corrected", meeting=meeting.id)

@@ -24,7 +24,7 @@ from bot.features.minutes.callbacks import (
     SignMinutes,
 )
 from bot.features.minutes.content import fingerprint, minutes_date, name_person
-from bot.features.minutes.differences import name_topics
+from bot.features.minutes.differences import describe_changes, name_topics
 from bot.features.minutes.models import Content, Edition
 from bot.features.minutes.state import MinutesState, load_state
 from bot.features.minutes.summary import MAX_REFERENCE_CHARS, excerpt
@@ -115,9 +115,7 @@ def explain_outdated(state: MinutesState) -> Text:
 
 def changes_line(edition: Edition, content: Content) -> Text | None:
     """Say how an edition differs from the one before it."""
-    if edition.typo or not content.changes:
-        return typo_line(edition)
-    return Text.of("minutes-edition-changes", topics=name_topics(content.changes))
+    return lines(typo_line(edition), describe_changes(content))
 
 
 def typo_line(edition: Edition) -> Text | None:

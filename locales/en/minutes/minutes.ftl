@@ -77,7 +77,7 @@ minutes-issue = Issue the minutes
 minutes-correct = Correct the minutes
 minutes-reissue = Include changed records
 minutes-fix-typo = Replace words
-minutes-reissue-hint = Correct attendance, notes or names in the meeting first, then include the changes here.
+minutes-reissue-hint = Correct attendance or notes in the meeting first, then include the changes here.
 minutes-change-records = Attendance, items, actions
 minutes-sign = Sign
 minutes-add-scan = Upload the signed scan
@@ -103,6 +103,7 @@ minutes-edition-stored = Original file of edition { $edition } ({ $language ->
 minutes-edition-scan = Scan of edition { $edition }
 minutes-edition-typo = Words replaced: { $typo }
 minutes-edition-changes = Changed in this edition: { $topics }
+minutes-changes-since = Changed since edition { $edition }: { $topics }
 minutes-will-be-outdated = ⚠️ <b>{ $minutes }</b> will have to be corrected and signed again, because this changes { $topics }.
 minutes-will-keep = ⚠️ <b>{ $minutes }</b> will go on stating { $topics } as before, until you correct them.
 minutes-will-be-void = ⚠️ <b>{ $minutes }</b> will no longer be in force.
@@ -115,8 +116,10 @@ minutes-topic-attendance = the attendance
 minutes-topic-agenda = the agenda or notes
 minutes-topic-resolutions = the resolutions
 minutes-topic-results = the voting
+minutes-topic-wording = the wording of what was voted on
+minutes-topic-counters = who counted the votes
 minutes-topic-action-items = the action items
-minutes-topic-names = the spelling of names
+minutes-topic-names = names
 minutes-topic-credentials = positions or powers of attorney
 minutes-topic-dissents = the dissents
 minutes-file-name = Minutes No. { $number } of { $day }{ $edition ->
@@ -173,6 +176,21 @@ question-minutes_counters = <b>Who counted the votes, if not the secretary?</b>
 
     For example: A. Orlova, D. Kim
 label-minutes_counters = Counted by
+question-minutes_cards = <b>Which positions and powers of attorney should the new edition print?</b>
+
+    These people’s cards now differ from the minutes. Take them only if the minutes were wrong.
+label-minutes_cards = Positions and powers of attorney
+minutes-cards-keep = Keep them as they were
+minutes-cards-take = Take them from the cards
+minutes-card-differs = • { $name }: { $old } → { $new }
+question-minutes_action_items = <b>How should the new edition print the action items?</b>
+
+    They have changed since the issue. Take the changes only if the minutes were wrong.
+label-minutes_action_items = Action items
+minutes-action-items-keep = Keep them as they were
+minutes-action-items-take = Print them as they are now
+minutes-action-item-was = • In the minutes: { $text }
+minutes-action-item-is = • Now: { $text }
 question-minutes_tell = <b>Tell the members of the new edition?</b>
     
     The resolutions and the organisations present are the same.
@@ -227,7 +245,7 @@ question-minutes_wrong = <b>Which words should be replaced?</b>
 label-minutes_wrong = It says
 question-minutes_right = <b>What should it say?</b>
 label-minutes_right = It should say
-minutes-typo-not-found = “{ $text }” is not in the title, venue, agenda, notes or decisions. Check the spelling, and use whole words. Correct a person’s or an organisation’s name, or a vote, on its own card, and then open the minutes and press “Correct the minutes” and “Include changed records”.
+minutes-typo-not-found = “{ $text }” is not in the title, venue, agenda, notes, decisions or action items. Check the spelling, and use whole words. Correct a vote, or a name in minutes that were never signed, on its own card, and then open the minutes and press “Correct the minutes” and “Include changed records”.
 minutes-will-read = { $count ->
         [one] One place will be corrected.
        *[other] { $count } places will be corrected.

@@ -85,7 +85,7 @@ minutes-issue = Оформить протокол
 minutes-correct = Исправить протокол
 minutes-reissue = Учесть изменения в записях
 minutes-fix-typo = Заменить слова
-minutes-reissue-hint = Явку, записи и имена сначала исправьте в собрании, затем учтите изменения здесь.
+minutes-reissue-hint = Явку и записи сначала исправьте в собрании, затем учтите изменения здесь.
 minutes-change-records = Явка, решения, поручения
 minutes-sign = Подписать
 minutes-add-scan = Загрузить скан с подписью
@@ -111,6 +111,7 @@ minutes-edition-stored = Исходный файл редакции { $edition }
 minutes-edition-scan = Скан редакции { $edition }
 minutes-edition-typo = Заменены слова: { $typo }
 minutes-edition-changes = Что изменилось в этой редакции: { $topics }
+minutes-changes-since = Что изменилось по сравнению с редакцией { $edition }: { $topics }
 minutes-will-be-outdated = ⚠️ <b>{ $minutes }</b> придётся исправить и подписать заново. Что изменится: { $topics }.
 minutes-will-keep = ⚠️ <b>{ $minutes }</b> останется прежним, пока вы его не исправите. В чём он разойдётся с записями: { $topics }.
 minutes-will-be-void = ⚠️ <b>{ $minutes }</b> перестанет действовать.
@@ -123,8 +124,10 @@ minutes-topic-attendance = состав присутствующих
 minutes-topic-agenda = повестка или ход обсуждения
 minutes-topic-resolutions = решения
 minutes-topic-results = голосования
+minutes-topic-wording = формулировки, вынесенные на голосование
+minutes-topic-counters = кто считал голоса
 minutes-topic-action-items = поручения
-minutes-topic-names = написание имён и названий
+minutes-topic-names = имена или названия
 minutes-topic-credentials = должности или доверенности
 minutes-topic-dissents = особые мнения
 minutes-file-name = Протокол № { $number } от { $day }{ $edition ->
@@ -187,6 +190,21 @@ question-minutes_counters = <b>Кто считал голоса, если не �
 
     Например: Орлова А. В., Ким Д. С.
 label-minutes_counters = Кто считал голоса
+question-minutes_cards = <b>Какие должности и доверенности указать в новой редакции?</b>
+
+    Карточки этих людей теперь расходятся с протоколом. Берите данные из них, только если в протоколе ошибка.
+label-minutes_cards = Должности и доверенности
+minutes-cards-keep = Оставить прежние
+minutes-cards-take = Взять из карточек
+minutes-card-differs = • { $name }: { $old } → { $new }
+question-minutes_action_items = <b>Как записать поручения в новой редакции?</b>
+
+    После оформления протокола они изменились. Учитывайте это, только если в протоколе ошибка.
+label-minutes_action_items = Поручения
+minutes-action-items-keep = Оставить прежними
+minutes-action-items-take = Записать, как сейчас
+minutes-action-item-was = • В протоколе: { $text }
+minutes-action-item-is = • Сейчас: { $text }
 question-minutes_tell = <b>Сообщить участникам о новой редакции?</b>
     
     Решения и состав присутствовавших не изменились.
@@ -242,7 +260,7 @@ question-minutes_wrong = <b>Какие слова заменить?</b>
 label-minutes_wrong = Написано
 question-minutes_right = <b>Как должно быть?</b>
 label-minutes_right = Должно быть
-minutes-typo-not-found = Не нашлось «{ $text }» в названии, месте, повестке, записях и решениях. Проверьте написание: нужны целые слова. Имя, название организации или голос исправьте в их карточке, а затем откройте протокол и нажмите «Исправить протокол» и «Учесть изменения в записях».
+minutes-typo-not-found = Не нашлось «{ $text }» в названии, месте, повестке, записях, решениях и поручениях. Проверьте написание: нужны целые слова. Голос, а до первой подписи и имя исправьте в их карточке, а затем откройте протокол и нажмите «Исправить протокол» и «Учесть изменения в записях».
 minutes-will-read = { $count ->
         [one] Исправим { $count } место.
         [few] Исправим { $count } места.

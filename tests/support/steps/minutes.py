@@ -48,6 +48,7 @@ async def answer_questions(world: World, account: int = ORGANISER) -> str:
 
     The chair is the one whom the meeting names, or a blank. If the chair cannot sign, the first
     who can is asked. An unknown end stays unknown, and members are told only what they must be.
+    What signed minutes print is kept.
     """
     issuer_id = await person_id(world, account)
     read = world.app.database.read
@@ -66,6 +67,8 @@ async def answer_questions(world: World, account: int = ORGANISER) -> str:
             await world.all_trigger({account: SkipQuestion(draft.version)})
         elif draft.step == forms.TELL:
             await world.all_trigger({account: ChooseAnswer(draft.version, NO)})
+        elif draft.step in forms.CHOICE_KEYS:
+            await world.all_trigger({account: ChooseAnswer(draft.version, forms.KEEP)})
         else:
             await world.says(account, FULL_NAMES[draft.step])
     return world.screen(account)

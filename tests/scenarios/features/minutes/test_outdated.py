@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.assembly.callbacks import AddDissent
+from bot.features.assembly.callbacks import AddDissent, IssueMinutes
 from bot.features.assembly.models import Meeting
 from bot.features.people.models import ListingRole
 from bot.features.people.privacy.services import erase_person
@@ -17,6 +17,7 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
 from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import (
+    answer_questions,
     issue_minutes,
     open_minutes,
     person_id,
@@ -249,7 +250,10 @@ async def test_a_wrong_position_or_power_in_signed_minutes_is_corrected_by_a_rei
     await edit(world, meeting, "label-meeting_place", "Большой зал")
     await world.presses_keys(ORGANISER, "record-save")
 
-    await issue_minutes(world, meeting)
+    await press(world, ORGANISER, IssueMinutes(meeting.id))
+    await world.presses_keys(ORGANISER, "minutes-cards-take")
+    await answer_questions(world)
+    await world.presses_keys(ORGANISER, "form-send-minutes_issue")
 
     paper = "\n".join(await read_minutes(world, meeting)).lower()
     assert all(words in paper for words in ("большой зал", "советник", "б-8"))
