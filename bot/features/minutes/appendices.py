@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from functools import cached_property
 
 from bot.features.assembly.ballot_words import (
     translate_ballot,
@@ -14,11 +15,17 @@ from bot.features.minutes import wording
 from bot.features.minutes.models import Attendance, Content, MinutedItem, NamedVote, Result
 from bot.features.minutes.phrases import Phrases, upper_first
 from bot.features.minutes.voting_part import BUILT_IN_CHOICE_TEXT_KEYS
-from bot.framework.screen import TableDate
+from bot.framework.screen import TableDate, Text
 from bot.lib.reports.docx_model import Block, Column, Paragraph, Strong, Style, Table, paragraph
 
-_UNMARKED_SOURCES = {None, VoteSource.OWN, VoteSource.HAND}
-"""The votes that the record of names prints without an asterisk."""
+_SOURCE_NOTES = {
+    VoteSource.ENTERED: Text("minutes-doc-source-entered"),
+    VoteSource.HAND: Text("minutes-doc-source-hand"),
+    VoteSource.LISTED_LATE: Text("minutes-doc-source-listed_late"),
+    VoteSource.EXPIRED_POWER: Text("minutes-doc-source-expired_power"),
+    VoteSource.ORGANISER: Text("minutes-doc-source-organiser"),
+}
+"""The footnote to each kind of vote that is not the organisation's own."""
 
 
 @dataclass(frozen=True)
@@ -41,7 +48,11 @@ class Appendices:
         else:
             if has_list:
                 key = "minutes-doc-list-remote" if content.is_remote else "minutes-doc-list"
-                appendices[translate(key)] = [self._attendance_table(), *self._absent()]
+                appendices[translate(key)] = [
+                    self._attendance_table(),
+                    *self._absent(),
+                    *self._entered_attendance(),
+                ]
             if named_votes := self._named_votes():
                 appendices[translate("minutes-doc-named-votes")] = named_votes
 
@@ -90,7 +101,7 @@ class Appendices:
             day = ""
             if vote.at:
                 day = self.phrases.translate("as-is", text=TableDate(self.phrases.day(vote.at)))
-            rows.append((str(number), _marked_name(vote), person or "—", marks, day))
+            rows.append((str(number), self._marked_name(vote), person or "—", marks, day))
         choice_width = 36
         if result.ballot.max_marks > 1 or result.ballot.is_election:
             choice_width = 50
@@ -133,6 +144,19 @@ class Appendices:
         key = "minutes-doc-absent-remote" if content.is_remote else "minutes-doc-absent"
         return [paragraph(self.phrases.translate(key, names="; ".join(names)))]
 
+    def _entered_attendance(self) -> list[Paragraph]:
+        """Say which organisations did not check in themselves."""
+        came = self.content.attending
+        names = [each.name for each in came if each.is_entered]
+        if not names:
+            return []
+        text = self.phrases.translate(
+            "minutes-doc-attendance-entered",
+            names="; ".join(names),
+            all=int(len(names) == len(came)),
+        )
+        return [paragraph(text, style=Style.NOTE)]
+
     # Votes by name
 
     def _named_votes(self) -> list[Block]:
@@ -173,7 +197,7 @@ class Appendices:
         rows = []
         for label, votes in votes_by_label.items():
             if votes:
-                names = "; ".join(_marked_name(vote) for vote in votes)
+                names = "; ".join(self._marked_name(vote) for vote in votes)
                 rows.append((label, str(len(votes)), names))
         choice_width = 26
         if ballot.kind is BallotKind.RANKING:
@@ -201,28 +225,47 @@ class Appendices:
             return self.phrases.translate(BUILT_IN_CHOICE_TEXT_KEYS[key])
         return wording.list_titles(translate_ballot(ballot, self.phrases.language), [key])
 
+    @cached_property
+    def _asterisks(self) -> dict[VoteSource | None, str]:
+        """The mark of each source that has a footnote in these minutes: "*", "**" and so on.
+
+        If all votes were hands, the line on their sources says so, and none is marked.
+        """
+        sources = {vote.source for result in self.content.results for vote in result.votes}
+        if sources <= {VoteSource.HAND, None}:
+            return {}
+        noted = [source for source in _SOURCE_NOTES if source in sources]
+        return {source: "*" * count for count, source in enumerate(noted, 1)}
+
+    def _marked_name(self, vote: NamedVote) -> str:
+        return vote.name + self._asterisks.get(vote.source, "")
+
     def _footnotes(self) -> list[Paragraph]:
-        """Explain the asterisk if there is one, and say where the votes came from."""
+        """Explain the asterisks, and say where the votes came from."""
         notes = []
-        for result in self.content.results:
-            if any(vote.source not in _UNMARKED_SOURCES for vote in result.votes):
-                notes = [self.phrases.translate("minutes-doc-entered-mark")]
+        for source, note in _SOURCE_NOTES.items():
+            if source in self._asterisks:
+                notes.append(f"{self._asterisks[source]} {self.phrases.plain(note)}")
         notes.append(f"{self._describe_sources()} {self._list_check_codes()}")
         return [paragraph(note, style=Style.NOTE) for note in notes]
 
     def _describe_sources(self) -> str:
-        results = self.content.results
-        published = [result for result in results if not result.outcome.is_withheld]
-        own_count = sum(result.own_count for result in results)
-        entered_count = sum(result.outcome.voted for result in published) - own_count
+        """Count the pressed and the entered votes. One that is not own may still be pressed."""
+        published = [result for result in self.content.results if not result.outcome.is_withheld]
+        entered_count = sum(result.entered_count for result in published)
+        pressed_count = sum(result.outcome.voted for result in published) - entered_count
         if not entered_count:
             source = "own"
-        elif own_count:
+        elif pressed_count:
             source = "mixed"
         else:
             source = "entered"
         return self.phrases.translate(
-            "minutes-doc-provenance", source=source, own=own_count, entered=entered_count
+            "minutes-doc-provenance",
+            source=source,
+            remote=int(self.content.is_remote),
+            own=pressed_count,
+            entered=entered_count,
         )
 
     def _list_check_codes(self) -> str:
@@ -237,9 +280,3 @@ class Appendices:
                 number = section.item.number
                 parts.append(translate("minutes-doc-code", number=number, code=", ".join(codes)))
         return translate("minutes-doc-codes", codes="; ".join(parts))
-
-
-def _marked_name(vote: NamedVote) -> str:
-    if vote.source in _UNMARKED_SOURCES:
-        return vote.name
-    return f"{vote.name}*"

@@ -142,6 +142,13 @@ class Result:
     elected_body: str | None = field(default=None, compare=False)
     """The name of the body that it fills or adds to; None unless it is an election."""
 
+    @property
+    def entered_count(self) -> int:
+        """How many of the votes were entered for others, one by one or as totals."""
+        if self.ballot.paper_count:
+            return self.outcome.voted
+        return sum(vote.is_entered for vote in self.votes)
+
 
 @dataclass(frozen=True)
 class Assignment:

@@ -19,6 +19,7 @@ from bot.features.assembly.models import (
     FOR,
     Ballot,
     BallotKind,
+    Dissent,
     Threshold,
     ThresholdBase,
     Verdict,
@@ -264,6 +265,13 @@ def is_majority_in_doubt(result: Result) -> bool:
     has_most_votes = outcome.leader_votes == max(outcome.tallies.values())
     has_leader_failed = has_most_votes and outcome.verdict is Verdict.NOT_ADOPTED
     return not is_ordinary or has_leader_failed or count_empty_seats(result) > 0
+
+
+def dissenter_name(dissent: Dissent) -> Text:
+    """Return whose dissent it is, and that staff entered it if they did."""
+    if dissent.is_entered:
+        return Text.of("minutes-dissent-entered", name=dissent.organisation)
+    return Text.of("as-is", text=dissent.organisation)
 
 
 def hours_text(content: Content, translator: Translator, language: Language) -> Text | None:

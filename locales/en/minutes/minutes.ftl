@@ -45,6 +45,7 @@ minutes-dissents = { $count ->
        *[other] Dissents
     }
 minutes-dissent-by = { $name }, on “{ $question }”
+minutes-dissent-entered = { $name }, entered by an organiser
 minutes-dissent-caption = <b>Dissent of { $name }</b> ({ $subject })
 minutes-on-clause = on { $clause }
 minutes-on-question = on “{ $question }”

@@ -227,6 +227,10 @@ minutes-doc-note-online = online
 minutes-doc-note-left = left early
 minutes-doc-note-away = not present for every vote
 minutes-doc-absent = Absent: { $names }.
+minutes-doc-attendance-entered = { $all ->
+        [1] The attendance was entered by those who ran the meeting.
+       *[0] Marked as present by those who ran the meeting: { $names }.
+    }
 minutes-doc-absent-remote = Did not vote: { $names }.
 minutes-doc-named-votes = Record of votes by name
 minutes-doc-vote = { $subject }:
@@ -237,14 +241,24 @@ minutes-doc-column-count = Total
 minutes-doc-column-organisations = Organisations
 minutes-doc-vote-abstain = Abstained
 minutes-doc-not-voting = Did not vote
-minutes-doc-entered-mark = * Entered by an organiser, or treated as such (for example, cast under an expired power of attorney).
+minutes-doc-source-entered = Entered by an organiser on the organisation’s behalf.
+minutes-doc-source-hand = Entered at the count, from the show of hands.
+minutes-doc-source-listed_late = Cast by a representative who was listed after voting began.
+minutes-doc-source-expired_power = Cast by a representative whose power of attorney had expired.
+minutes-doc-source-organiser = Cast by an organiser who represents this organisation and had already voted for another.
 minutes-doc-code = item { $number }, { $code }
 minutes-doc-codes = Check codes: { $codes }.
 minutes-doc-only-code = Check code: { $code }.
 minutes-doc-provenance = { $source ->
-        [own] The members cast their own votes in Veche.
-        [entered] The votes were entered in Veche at the count.
-       *[mixed] Votes cast by members in Veche: { $own }; entered at the count: { $entered }.
+        [own] The members cast the votes themselves in Veche.
+        [entered] The votes were entered in Veche { $remote ->
+            [1] by an organiser
+           *[0] at the count
+        }.
+       *[mixed] Votes cast by members in Veche: { $own }; entered { $remote ->
+            [1] by an organiser
+           *[0] at the count
+        }: { $entered }.
     }
 
 # A ballot's decision and its line of numbers, on paper and on the screen.

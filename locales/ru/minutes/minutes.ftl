@@ -53,6 +53,7 @@ minutes-dissents = { $count ->
        *[other] Особые мнения
     }
 minutes-dissent-by = { $name } — к вопросу «{ $question }»
+minutes-dissent-entered = { $name }, записано организатором
 minutes-dissent-caption = <b>Особое мнение, { $name }</b> ({ $subject })
 minutes-on-clause = п. { $clause }
 minutes-on-question = к вопросу «{ $question }»

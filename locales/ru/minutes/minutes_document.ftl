@@ -227,6 +227,10 @@ minutes-doc-note-online = дистанционно
 minutes-doc-note-left = не до конца заседания
 minutes-doc-note-away = не на всех голосованиях
 minutes-doc-absent = Отсутствовали: { $names }.
+minutes-doc-attendance-entered = { $all ->
+        [1] Присутствие отмечено ведущими собрание.
+       *[0] Присутствие отмечено ведущими собрание: { $names }.
+    }
 minutes-doc-absent-remote = Не голосовали: { $names }.
 minutes-doc-named-votes = Результаты поимённого голосования
 minutes-doc-vote = { $subject }:
@@ -237,14 +241,24 @@ minutes-doc-column-count = Всего
 minutes-doc-column-organisations = Организации
 minutes-doc-vote-abstain = Воздержался
 minutes-doc-not-voting = Не голосовали
-minutes-doc-entered-mark = * Голос внесён организатором или приравнен к внесённому (например, подан по истёкшей доверенности).
+minutes-doc-source-entered = Голос за организацию внёс организатор.
+minutes-doc-source-hand = Голос внесён при подсчёте по поднятой руке.
+minutes-doc-source-listed_late = Голос подан представителем, которого добавили после начала голосования.
+minutes-doc-source-expired_power = Голос подан представителем по истёкшей доверенности.
+minutes-doc-source-organiser = Голос подан организатором, который представляет эту организацию и уже голосовал за другую.
 minutes-doc-code = вопрос { $number } — { $code }
 minutes-doc-codes = Контрольные коды голосований: { $codes }.
 minutes-doc-only-code = Контрольный код голосования: { $code }.
 minutes-doc-provenance = { $source ->
         [own] Голоса поданы самими участниками в системе Veche.
-        [entered] Голоса внесены в систему Veche при подсчёте.
-       *[mixed] Голосов, поданных участниками в системе Veche, — { $own }, внесённых при подсчёте — { $entered }.
+        [entered] Голоса внесены в систему Veche { $remote ->
+            [1] организатором
+           *[0] при подсчёте
+        }.
+       *[mixed] Голосов, поданных участниками в системе Veche, — { $own }, внесённых { $remote ->
+            [1] организатором
+           *[0] при подсчёте
+        } — { $entered }.
     }
 
 # A ballot's decision and its line of numbers, on paper and on the screen.
