@@ -81,7 +81,7 @@ def _describe_people(phrases: Phrases, content: Content) -> list[tuple[str | Non
 
 
 def _describe(phrases: Phrases, person: Participant) -> tuple[str | None, str]:
-    power = person.power and phrases.describe_power(person.power)
+    power = phrases.describe_power(person.power) if person.power else None
     return person.name, join_filled(", ", (person.position, person.organisation, power)) or "—"
 
 

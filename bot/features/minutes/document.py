@@ -442,7 +442,9 @@ class MinutesDocument:
         text = self.phrases.inside_quotes(one_line(dissent.text))
         if not text.endswith(".."):
             text = text.removesuffix(".")  # the full stop follows the closing quotation mark
-        quote = self._translate("minutes-doc-dissent-text", name=wording.dissenter_name(dissent), text=text)
+        quote = self._translate(
+            "minutes-doc-dissent-text", name=wording.dissenter_name(dissent), text=text
+        )
         return paragraph(Strong(self._translate("minutes-doc-dissent")), f" {quote}")
 
     # The closing part

@@ -241,7 +241,7 @@ def _build_current_notice(context: Context, edition: Edition, person_id: int) ->
     if not edition.is_signed and (state := load_state(context, meeting)).is_outdated:
         return messages.outdated_request(state, edition, content)
     roll_people = _list_roll_people(context, content)
-    assigned = describe_for_minutes(context, edition.meeting_id)
+    assigned = describe_for_minutes(context, edition.meeting_id, is_reissue=edition.edition > 1)
     build_notice = _prepare_notices(context, edition, content, roll_people, assigned)
     return build_notice(person_id, context.store.people.get(person_id).language)
 

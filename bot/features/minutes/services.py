@@ -115,7 +115,7 @@ def issue(
     is_for_everybody = state.is_news(content) or tells_everybody
     follow_held_meeting(request, meeting)
     action_items.publish(request, meeting.id)
-    assigned = take_for_minutes(request, meeting.id)
+    assigned = take_for_minutes(request, meeting.id, is_reissue=edition.edition > 1)
     notices.send_issue(request, edition, content, assigned, is_for_everybody=is_for_everybody)
     _schedule_reminder(request, edition)
     return edition

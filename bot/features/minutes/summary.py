@@ -124,7 +124,9 @@ def _chat_dissent(content: Content, dissent: Dissent) -> Text:
     for resolution in content.resolutions:
         if dissent.ballot_id and resolution.ballot_id == dissent.ballot_id:
             subject = Text.of("minutes-on-clause", clause=resolution.clause)
-    caption = Text.of("minutes-dissent-caption", name=wording.dissenter_name(dissent), subject=subject)
+    caption = Text.of(
+        "minutes-dissent-caption", name=wording.dissenter_name(dissent), subject=subject
+    )
     return lines(caption, dissent.text)
 
 
@@ -208,6 +210,8 @@ def _show_subject(content: Content, dissent: Dissent) -> Text:
 
 def _dissent_row(content: Content, dissent: Dissent) -> Row:
     author = Text.of(
-        "minutes-dissent-by", name=wording.dissenter_name(dissent), question=_show_subject(content, dissent)
+        "minutes-dissent-by",
+        name=wording.dissenter_name(dissent),
+        question=_show_subject(content, dissent),
     )
     return Row(dissent.text, [author])

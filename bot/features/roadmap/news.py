@@ -397,7 +397,9 @@ def _mark_notified(context: Context, item: ActionItem, stage: ActionItemStage) -
         context.store.action_items.update(notified)
 
 
-def take_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
+def take_for_minutes(
+    context: Context, meeting_id: int, *, is_reissue: bool = False
+) -> dict[int, Text]:
     """Return {person id: the paragraph with their open items}, for the message with the minutes.
 
     The caller must send it: the items count as told.
@@ -405,7 +407,7 @@ def take_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
     for item in _list_open_of_meeting(context, meeting_id):
         if item.notified_stage is None:
             _mark_notified(context, item, item.stage(context.today))
-    return describe_for_minutes(context, meeting_id)
+    return describe_for_minutes(context, meeting_id, is_reissue=is_reissue)
 
 
 def _list_open_of_meeting(context: Context, meeting_id: int) -> list[ActionItem]:
@@ -413,15 +415,20 @@ def _list_open_of_meeting(context: Context, meeting_id: int) -> list[ActionItem]
     return [item for item in of_meeting if item.is_open and not item.is_milestone]
 
 
-def describe_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
-    """Return the paragraphs of `take_for_minutes` as they are now, and mark nothing as told."""
+def describe_for_minutes(context: Context, meeting_id: int, *, is_reissue: bool) -> dict[int, Text]:
+    """Return the paragraphs of `take_for_minutes` as they are now, and mark nothing as told.
+
+    Args:
+        is_reissue: Whether they go with a later edition, when the items are no longer new.
+    """
+    heading = Text("minutes-your-action-items") if is_reissue else None
     listings = context.store.listings.list_of_participants()
     by_person = defaultdict(list)
     for item in _list_open_of_meeting(context, meeting_id):
         for person_id in _select_assignee_ids(context, item, listings):
             by_person[person_id].append(item)
     return {
-        person_id: notices.paragraph(Event.ASSIGNED, assigned_items)
+        person_id: notices.paragraph(Event.ASSIGNED, assigned_items, heading)
         for person_id, assigned_items in by_person.items()
     }
 

@@ -114,12 +114,14 @@ _ACTION_SENTENCE_KEYS = {
 }
 
 
-def paragraph(event: Event, items: Sequence[ActionItem]) -> Text:
+def paragraph(event: Event, items: Sequence[ActionItem], heading: Text | None = None) -> Text:
     """Return a heading for the event and a line for each item, of which there is at least one."""
     item_lines = []
     for item in items:
         item_lines.append(Text.of("news-line", text=item.text, details=_details(event, item)))
-    return Text.of("news-paragraph", heading=caption(event, items), lines=lines(*item_lines))
+    return Text.of(
+        "news-paragraph", heading=heading or caption(event, items), lines=lines(*item_lines)
+    )
 
 
 def caption(event: Event, items: Sequence[ActionItem]) -> Text:

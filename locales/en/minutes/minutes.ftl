@@ -39,6 +39,7 @@ minutes-elected = { $count } of { $of } elected, { $unfilled ->
 minutes-without-quorum = Noted, but not a decision: there was no quorum
 minutes-assignments = Assigned
 minutes-assignment = { $assignee }, by { $due }
+minutes-your-action-items = Your open action items from these minutes
 minutes-other-results = Ballots without a resolution
 minutes-dissents = { $count ->
         [1] Dissent

@@ -47,6 +47,7 @@ minutes-elected = { $count ->
 minutes-without-quorum = Записано, но решением не стало: кворума не было
 minutes-assignments = Поручили
 minutes-assignment = { $assignee }, до { $due }
+minutes-your-action-items = Ваши поручения по этому протоколу
 minutes-other-results = Голосования без решения
 minutes-dissents = { $count ->
         [1] Особое мнение

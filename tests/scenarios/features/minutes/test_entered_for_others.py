@@ -48,7 +48,11 @@ async def test_each_vote_that_is_not_own_has_the_footnote_of_its_reason(world, l
 
     paper = "\n".join(lines)
     assert f"{name_of(1)}*" not in paper
-    for id_, mark, source in ((4, "*", "entered"), (3, "**", "listed_late"), (2, "***", "expired_power")):
+    for id_, mark, source in (
+        (4, "*", "entered"),
+        (3, "**", "listed_late"),
+        (2, "***", "expired_power"),
+    ):
         assert f"{name_of(id_)}{mark}" in paper
         assert f"{name_of(id_)}{mark}*" not in paper
         assert f"{mark} {text(f'minutes-doc-source-{source}')}" in lines

@@ -189,6 +189,8 @@ async def test_replacing_words_mends_the_action_item_and_names_what_changed(worl
     assert await world.rows("SELECT text FROM action_items") == [("Разослать план",)]
     [notice] = texts(world, MEMBER)[told_count:]
     assert "Разослать план" in notice
+    assert ru("minutes-your-action-items") in notice
+    assert ru("news-action-assigned", count=1) not in notice
 
 
 async def test_a_misspelt_name_in_signed_minutes_is_mended_by_replacing_words(world, meeting):
