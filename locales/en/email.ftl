@@ -107,6 +107,7 @@ email-signed-by =
 ## Subjects and titles that only an email has
 
 email-subject-vote = Please vote by { $day }: { $questions }
+email-subject-vote-is-cast = Your organisation has voted: { $questions }
 email-subject-vote-is-over = Voting has closed: { $questions }
 email-subject-results = Ballot results: { $questions }
 email-subject-poll = Please answer our poll by { $day }: { $question }

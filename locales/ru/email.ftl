@@ -108,6 +108,7 @@ email-signed-by =
 ## Subjects and titles that only an email has
 
 email-subject-vote = Просим проголосовать до { $day }: { $questions }
+email-subject-vote-is-cast = Ваша организация проголосовала: { $questions }
 email-subject-vote-is-over = Голосование завершено: { $questions }
 email-subject-results = Итоги голосования: { $questions }
 email-subject-poll = Просим ответить на опрос до { $day }: { $question }

@@ -70,13 +70,16 @@ def audience(context: Context, vote: AbsenteeVote) -> Audience:
     """Return who gets the notice: the people of the organisations on the roll.
 
     Contacts, and the people of an organisation that is left out of every question, are only
-    informed.
+    informed. So is a successor who cannot change her predecessor's vote, and her notice says why.
     """
     has_vote_by_id = context.store.absentee_votes.list_roll(vote.id)
     if not has_vote_by_id:
         return Audience()
     informed_ids = context.store.absentee_votes.list_informed_ids(vote.id)
-    return Audience(list(has_vote_by_id), informed_ids=informed_ids)
+    late_ids = context.store.absentee_votes.list_late_ids(vote.id)
+    return Audience(
+        list(has_vote_by_id), informed_ids=informed_ids | late_ids, invited_ids=late_ids
+    )
 
 
 def has_outcome_for_reader(request: Request, vote: AbsenteeVote) -> bool:

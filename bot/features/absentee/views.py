@@ -46,6 +46,7 @@ from bot.framework.screen import (
     Block,
     Button,
     ChatOnly,
+    Closing,
     Facts,
     Folded,
     Group,
@@ -240,6 +241,20 @@ def notice(context: Context, vote: AbsenteeVote) -> Screen:
     email_heading = replace(email_heading, text=email_title)
     questions = [Heading(Text("email-questions")), *part.blocks]
     return message.reworded_for_email(email_heading, opening, *questions, subject=subject)
+
+
+def for_late_representative(vote: AbsenteeVote, message: Screen) -> Screen:
+    """Reword a notice or a correction for somebody who can neither cast nor change the vote."""
+    if vote.closed_at:
+        return message
+    explanation = Text("absentee-voted-before-you")
+    heading = message.email.heading or Heading(show_question(vote.title))
+    heading = replace(heading, meta=[replace(meta, note=None) for meta in heading.meta])
+    questions = [_numbered_question(*numbered) for numbered in enumerate(vote.ballots, 1)]
+    subject = Text.of("email-subject-vote-is-cast", questions=_name_questions(vote))
+    return message.append(Closing(explanation)).reworded_for_email(
+        heading, explanation, covering_text(vote), *questions, subject=subject
+    )
 
 
 def has_receipt_on_notice(vote: AbsenteeVote) -> bool:

@@ -63,7 +63,7 @@ class Audience:
     informed_ids: Collection[int] = ()
     """Those of its people who cannot answer, and so get no buttons that act for an organisation."""
     invited_ids: Collection[int] = ()
-    """Those of `person_ids` who answer for themselves, unless they can for an organisation."""
+    """Those who get `Messages.for_invited` unless they can answer for an organisation: a guest."""
 
 
 @dataclass(frozen=True)

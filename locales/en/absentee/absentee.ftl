@@ -74,6 +74,7 @@ label-absentee_covering_text = Covering text
 question-absentee_covering_text = <b>Covering text</b>
 
     The notice opens with it. It is not voted on, and stays out of the minutes. Without one it says “Your organisation is invited to vote”.
+absentee-voted-before-you = Your organisation has already voted. You were listed after voting began, so you cannot change that vote. You will get the result.
 absentee-covering-text = Your organisation is invited to vote.
 absentee-review = Start { $count ->
         [1] the ballot
