@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.features.people.models import Organiser
+from bot.features.people.models import ComingMeeting, Organiser
 from storage.sql import Repository
 
 
@@ -32,6 +32,13 @@ class OrganiserRepository(Repository):
     def list_all(self) -> list[Organiser]:
         """Return the current organisers, longest-serving first."""
         return self._sql.list_of("list_organisers", Organiser)
+
+    def list_coming_meetings(self, secretary_id: int, now: datetime) -> list[ComingMeeting]:
+        params = {"person_id": secretary_id, "now": now}
+        return self._sql.list_of("list_coming_meetings_of_secretary", ComingMeeting, **params)
+
+    def clear_secretary(self, meeting_id: int) -> None:
+        self._sql.change("clear_meeting_secretary", id=meeting_id)
 
     def list_ids(self) -> list[int]:
         """Return the person ids of `list_all`."""

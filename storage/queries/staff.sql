@@ -64,3 +64,14 @@ ON CONFLICT DO NOTHING;
 -- name: end_organiser!
 -- End a person's term as an organiser. No row is affected if they are not one.
 UPDATE organisers SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;
+
+-- name: list_coming_meetings_of_secretary
+-- List the meetings that have not begun and of which a person is the secretary, the earliest first.
+SELECT id, title, starts_at FROM meetings
+WHERE secretary_id = :person_id AND is_remote = 0 AND starts_at > :now AND began_at IS NULL AND closed_at IS NULL
+    AND cancel_reason IS NULL
+ORDER BY starts_at, id;
+
+-- name: clear_meeting_secretary!
+-- Leave a meeting without a secretary.
+UPDATE meetings SET secretary_id = NULL WHERE id = :id;

@@ -395,7 +395,8 @@ def _find_or_add_guest(request: Request, line: GuestLine, guests: Sequence[Guest
         namesake_id = store.meetings.find_guest_without_address(line.name)
         return namesake_id or find_or_add_person(request, line.name, None).id
     person = find_or_add_person(request, line.name, line.email)
-    is_only_here = store.listings.count_places(person.id) == 1 and not person.has_signed_in
+    is_personal = store.listings.has_anything_personal(person.id)
+    is_only_here = store.listings.count_places(person.id) == 1 and not is_personal
     if is_only_here and any(guest.person_id == person.id for guest in guests):
         store.people.rename(person.id, line.name)
     elif person.is_shared_mailbox or find_other_holder(request, line.name, line.email):

@@ -44,6 +44,15 @@ class Organiser:
     has_signed_in: bool
 
 
+@dataclass(frozen=True)
+class ComingMeeting:
+    """A meeting of which an organiser is to be the secretary."""
+
+    id: int
+    title: str
+    starts_at: datetime
+
+
 class OrganisationStatus(StrEnum):
     """How an organisation takes part in the cluster."""
 

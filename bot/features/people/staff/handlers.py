@@ -8,9 +8,11 @@ from dataclasses import replace
 from bot.features.home.views import menu_button, person_name
 from bot.features.people import callbacks
 from bot.features.people.listings import forms as listing_forms
-from bot.features.people.listings.services import find_or_add_person, find_other_holder
+from bot.features.people.listings import passing
+from bot.features.people.listings.answers import ask_about_holder
+from bot.features.people.listings.services import find_or_add_person
 from bot.features.people.listings.views import email_beside_title, title
-from bot.features.people.models import Organiser, Person
+from bot.features.people.models import ListingDetails, Organiser, Person
 from bot.features.people.staff import links, services
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace, Feature
@@ -66,10 +68,27 @@ def _parse_name_and_email(text: str, context: ParseContext) -> str:
     return f"{found[listing_forms.NAME]}, {found[listing_forms.EMAIL]}"
 
 
+def _read_newcomer(answers: Answers) -> tuple[str, str]:
+    """Return the name and the email."""
+    name, _, email = answers.get(NEWCOMER, "").rpartition(", ")
+    return name, email
+
+
 NEWCOMER = "staff_newcomer"
 KNOWN = "staff_known"
 NEWCOMER_FORM = Form(
-    "new_organiser", (Question(NEWCOMER, _parse_name_and_email),), is_irreversible=True
+    "new_organiser",
+    (
+        Question(NEWCOMER, _parse_name_and_email),
+        questions.choice_question(
+            listing_forms.HOLDER,
+            (listing_forms.SAME_PERSON, listing_forms.SHARED_MAILBOX, listing_forms.PASSED),
+            when=lambda answers: (
+                answers.get(listing_forms.KNOWN_EMAIL) == _read_newcomer(answers)[1]
+            ),
+        ),
+    ),
+    is_irreversible=True,
 )
 KNOWN_FORM = Form(
     "known_organiser", (questions.pick(KNOWN, options=_list_candidates),), is_irreversible=True
@@ -152,8 +171,11 @@ def _review(name: str | None) -> Review:
     return Review(Text.of("staff-review", name=name), Text("staff-rights"), cards=commonest_notice)
 
 
-def review_newcomer(_request: Request, answers: Answers) -> Review:
-    return _review(answers[NEWCOMER])
+def review_newcomer(request: Request, answers: Answers) -> Review:
+    _name, email = _read_newcomer(answers)
+    passed_email = listing_forms.find_passed_email({**answers, listing_forms.EMAIL: email})
+    warnings = passing.list_warnings(request, passed_email)
+    return replace(_review(answers[NEWCOMER]), warnings=warnings, quoted_keys=[NEWCOMER])
 
 
 @routes.form(
@@ -164,25 +186,20 @@ def review_newcomer(_request: Request, answers: Answers) -> Review:
     preview=review_newcomer,
 )
 def add_by_email(request: Request, answers: Answers) -> Screen:
-    name, _, email = answers[NEWCOMER].rpartition(", ")
-    if reason := _find_address_refusal(request, name, email):
-        raise QuestionNeededError(reason, {NEWCOMER: None})
-    person = find_or_add_person(request, name, email)
+    name, email = _read_newcomer(answers)
+    if is_same_mailbox(email, request.app.sender_email):
+        raise QuestionNeededError(Refusal("listing-address-is-bots"), {NEWCOMER: None})
+    holder = request.store.people.find_by_address(email_address(email))
+    holder_answer = ask_about_holder(request, ListingDetails(name, email), answers)
+    if holder_answer == listing_forms.SHARED_MAILBOX or (holder and holder.is_shared_mailbox):
+        reason = Refusal("staff-shared-mailbox", email=email)
+        raise QuestionNeededError(reason, {NEWCOMER: None, listing_forms.HOLDER: None})
+    passed_email = email if holder_answer == listing_forms.PASSED else None
+    with passing.passing_address(request, passed_email):
+        person = find_or_add_person(request, name, email)
     if person.name is None:
         request.store.people.rename(person.id, name)
     return _add(request, request.store.people.get(person.id))
-
-
-def _find_address_refusal(request: Request, name: str, email: str) -> Refusal | None:
-    """Return why an address cannot be this person's way to sign in, if it cannot."""
-    if is_same_mailbox(email, request.app.sender_email):
-        return Refusal("listing-address-is-bots")
-    holder = request.store.people.find_by_address(email_address(email))
-    if holder and holder.is_shared_mailbox:
-        return Refusal("staff-shared-mailbox", email=email)
-    if other := find_other_holder(request, name, email):
-        return Refusal("staff-address-known", email=email, name=other.name)
-    return None
 
 
 def review_known(request: Request, answers: Answers) -> Review:
@@ -264,12 +281,18 @@ def warn_of_removal(request: Request, person: Person) -> Confirmation:
         raise Refusal("staff-removed-before")
     if not others:
         raise Refusal("staff-last")
+    offices = [
+        Text.of(
+            "staff-leaves-secretary", name=title(leaving), title=meeting.title, at=meeting.starts_at
+        )
+        for meeting in request.store.organisers.list_coming_meetings(person.id, request.now)
+    ]
     if person.id != request.actor.id:
         question = Text.of("staff-remove-sure", name=title(leaving))
-        return Confirmation([Heading(question)], Text("staff-remove-yes"))
+        return Confirmation([Heading(question), *offices], Text("staff-remove-yes"))
     remaining = Text.of("staff-remaining", names=Text.of("lines", lines=tuple(others)))
     return Confirmation(
-        [Heading(Text("staff-step-down-sure")), remaining], Text("staff-step-down-yes")
+        [Heading(Text("staff-step-down-sure")), remaining, *offices], Text("staff-step-down-yes")
     )
 
 

@@ -9,12 +9,15 @@ from bot.features.people import activity
 from bot.features.people.models import Act, Person
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
+from bot.framework.records.callbacks import EditRecord
+from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Button, Heading, Text, screen
+from bot.framework.screen import Button, Heading, Marker, Text, screen
 from bot.lib.address import Address
 
 APPOINTED = MessageKind("organiser added", permission=Permission.MANAGE)
 REMOVED = MessageKind("organiser removed", permission=Permission.PUBLIC)
+NO_SECRETARY = MessageKind("secretary left", permission=Permission.MANAGE)
 
 
 def appoint(context: Context, person: Person, *, code: str | None = None) -> None:
@@ -45,12 +48,38 @@ def dismiss(context: Context, person: Person) -> None:
     if not context.store.organisers.remove(person.id, context.now):
         return
     activity.record(context, Act.ORGANISER_REMOVED, person_id=person.id)
+    _vacate_secretarys_places(context, person)
     if isinstance(context, Request) and person.id != context.actor_id and person.has_signed_in:
         notice = screen(
             Heading(Text("staff-you-are-not")),
             Text.of("staff-removed-by", name=person_name(context.actor.name)),
         ).introduced_for_email(Text("email-dismissed"), kind=Text("email-kind-staff"))
         context.notify(person, notice, kind=REMOVED, key=context.app.new_ref(), about=person)
+
+
+def _vacate_secretarys_places(context: Context, person: Person) -> None:
+    """Take a former organiser off the meetings that she was to minute, and tell the other staff.
+
+    A secretary can run her meeting, so she would otherwise keep some of an organiser's rights.
+    """
+    organisers = context.store.organisers
+    for meeting in organisers.list_coming_meetings(person.id, context.now):
+        subject = Subject("meeting", meeting.id)
+        organisers.clear_secretary(meeting.id)
+        context.audit("secretary left", meeting=meeting.id, person=person.ref)
+        context.redraw_cards(subject)
+        choose = Button(Text("staff-choose-secretary"), EditRecord.at(subject, "meeting_secretary"))
+        heading = Heading(
+            Text("staff-no-secretary"),
+            summary=Text.of("staff-no-secretary-body", title=meeting.title, at=meeting.starts_at),
+        )
+        context.notify_all(
+            organisers.list_all(),
+            screen(heading, buttons=[choose.as_primary()]).marked(Marker.MEETING),
+            kind=NO_SECRETARY,
+            key=context.app.new_ref(),
+            about=subject,
+        )
 
 
 def apply_setting(context: Context, addresses: Sequence[Address]) -> None:

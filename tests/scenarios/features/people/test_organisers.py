@@ -201,7 +201,7 @@ async def test_members_see_only_the_names(lone: World) -> None:
     [
         ("Вера Полевая", "Нужны и имя, и почта"),
         (VERA, "Нужны и имя, и почта"),
-        ("Вера Полевая, lad@lad.example", "уже записана за другим именем"),
+        ("Вера Полевая, lad@lad.example", "общий ящик"),
     ],
 )
 async def test_an_unusable_entry_is_asked_again(lone: World, typed: str, advice: str) -> None:
@@ -209,8 +209,9 @@ async def test_an_unusable_entry_is_asked_again(lone: World, typed: str, advice:
     await lone.says(OLGA, "/organisers")
     await lone.presses(OLGA, ru("staff-add-by-email"))
     await lone.says(OLGA, typed)
-    if "другим именем" in advice:
-        await lone.presses(OLGA, ru("form-send-new_organiser"))
+    if advice == "общий ящик":
+        send = "form-send-new_organiser"
+        await lone.presses_keys(OLGA, send, "listing-holder-shared_mailbox", send)
     assert advice in lone.screen(OLGA)
     assert await list_organisers(lone) == {OLGA}
     await lone.says(OLGA, f"Вера Полевая, {VERA}")

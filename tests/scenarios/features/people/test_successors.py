@@ -18,6 +18,7 @@ from bot.lib.address import email_address, telegram_address
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.imap_server import ImapInbox
 from tests.support.labels import has_text, ru
+from tests.support.steps.absentee import send_vote
 from tests.support.steps.callbacks import press
 from tests.support.steps.emails import (
     EmailWorld,
@@ -43,7 +44,14 @@ from tests.support.steps.people import (
     register_organisers,
 )
 from tests.support.steps.records import announce
-from tests.support.users import APPLICANT, COLLEAGUE, ORGANISER, STRANGER, participant
+from tests.support.users import (
+    APPLICANT,
+    COLLEAGUE,
+    ORGANISER,
+    SECOND_ORGANISER,
+    STRANGER,
+    participant,
+)
 from tests.support.web_client import WebClient, WebSite, telegram_user_browser
 from tests.support.world import World
 
@@ -465,3 +473,62 @@ async def test_a_replaced_director_who_never_signed_in_is_told(world: EmailWorld
     await world.presses_keys(ORGANISER, "listing-old-address-kept", "form-send-replacement")
     last = world.mail.emails_to("vera@lad.example")[-1]
     assert has_text(last["Subject"], "listing-ended", name=OTHER_FIRM)
+
+
+# A ballot that is open
+
+
+@pytest.mark.parametrize(
+    ("replaced_by", "has_voted", "may_vote"),
+    [(ORGANISER, True, False), (ORGANISER, False, True), (APPLICANT, True, True)],
+)
+async def test_her_ballot_email_promises_what_her_page_allows(
+    world: EmailWorld, replaced_by: int, *, has_voted: bool, may_vote: bool
+) -> None:
+    email = "hanna@firm.example"
+    vote = await send_vote(world)
+    if has_voted:
+        await world.presses(IGOR, ru("ballot-choice-for"))
+    await open_person(world, FIRM, IGORS_NAME, ru("listing-replace"), person=replaced_by)
+    await world.says(replaced_by, f"{HANNAS_NAME}, {email}")
+    if replaced_by == ORGANISER:
+        await world.presses(ORGANISER, ru("listing-old-address-kept"))
+    await world.presses(replaced_by, ru("form-send-replacement"))
+    await open_person(world, FIRM, HANNAS_NAME, ru("welcome-send"))
+
+    notice = world.mail.emails_to(email)[-1]
+    assert has_text(notice["Subject"], "email-subject-vote", day=..., questions=...) == may_vote
+    assert has_text(email_text(notice), "email-vote-can-change") == may_vote
+    assert has_text(" ".join(email_text(notice).split()), "absentee-voted-before-you") != may_vote
+
+    browser = await WebSite(world).new_client().logs_in(email)
+    await browser.presses(ru("consent-agree"))
+    await browser.opens(f"/ballots/{vote.ballots[0].id}")
+    assert (ru("ballot-choice-against") in [form.label for form in browser.forms]) == may_vote
+
+
+# Organisers and guests
+
+
+async def test_a_new_organiser_gets_the_address_of_a_former_one(world: EmailWorld) -> None:
+    await world.says(ORGANISER, "/organisers")
+    await world.presses(ORGANISER, ru("staff-add-by-email"))
+    await world.says(ORGANISER, f"{HANNAS_NAME}, {OFFICE}")
+    review = await world.presses_keys(ORGANISER, "form-send-new_organiser", "listing-holder-passed")
+    assert has_text(review, "address-leaves", name=IGORS_NAME, email=OFFICE)
+    await world.presses(ORGANISER, ru("form-send-new_organiser"))
+    assert await find_owner(world) == HANNAS_NAME
+    await world.says(IGOR, "/organisers")
+    assert ru("staff-add-by-link") not in world.labels(IGOR)
+
+
+async def test_an_organiser_who_steps_down_leaves_her_coming_meeting(world: EmailWorld) -> None:
+    await call_meeting(world)
+    await world.says(ORGANISER, "/organisers")
+    warning = await world.presses(ORGANISER, ru("staff-step-down"))
+    assert has_text(warning, "staff-leaves-secretary", name=..., title=..., at=...)
+    await world.presses(ORGANISER, ru("staff-step-down-yes"))
+    assert await world.rows("SELECT secretary_id FROM meetings") == [(None,)]
+
+    question = await world.presses(SECOND_ORGANISER, ru("staff-choose-secretary"))
+    assert has_text(question, "question-meeting_secretary")
