@@ -30,6 +30,7 @@ _MERGE_QUERIES = (
     "move_open_review_comments",
     "delete_responses_answered_by_duplicate",
     "move_responses",
+    "fill_upcoming_rsvps",
     "move_upcoming_rsvps",
     "copy_body_memberships",
     "delete_merged_body_memberships",
@@ -75,6 +76,13 @@ class OrganisationRepository(Repository):
         """Move bodies, links, projects and open tasks. The duplicate stays in closed records."""
         for query in _MERGE_QUERIES:
             self._sql.change(query, duplicate_id=duplicate_id, survivor_id=survivor_id, now=now)
+
+    def list_answered_by_both(
+        self, duplicate_id: int, survivor_id: int, now: datetime
+    ) -> list[str]:
+        """Return the titles of the polls and meetings in which a merge would drop an answer."""
+        ids = {"duplicate_id": duplicate_id, "survivor_id": survivor_id}
+        return [row[0] for row in self._sql.all("list_answered_by_both", **ids, now=now)]
 
     def is_relied_on(self, organisation_id: int) -> bool:
         """Return whether it has been on a roll, has answered anything, or is in charge of work."""

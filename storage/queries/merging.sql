@@ -171,6 +171,29 @@ UPDATE responses SET organisation_id = :survivor_id WHERE organisation_id = :dup
         AND s.organisation_id = :survivor_id
 );
 
+-- name: list_answered_by_both
+-- List the open polls that both organisations have answered, and the coming meetings to which their RSVPs differ.
+-- The answers to a poll are not compared, since it may be anonymous.
+-- Full scan: once for a merge.
+SELECT p.question AS title FROM polls p
+JOIN poll_answers d ON d.poll_id = p.id AND d.organisation_id = :duplicate_id
+JOIN poll_answers s ON s.poll_id = p.id AND s.organisation_id = :survivor_id
+WHERE p.closes_at > :now AND p.cancel_reason IS NULL AND d.marks <> '' AND s.marks <> ''
+UNION ALL
+SELECT m.title FROM meetings m
+JOIN seats d ON d.meeting_id = m.id AND d.organisation_id = :duplicate_id
+JOIN seats s ON s.meeting_id = m.id AND s.organisation_id = :survivor_id
+WHERE m.closed_at IS NULL AND m.cancel_reason IS NULL AND d.rsvp <> s.rsvp
+ORDER BY 1;
+
+-- name: fill_upcoming_rsvps!
+-- Give the duplicate's RSVPs to the survivor's seats that have none, at meetings that are not closed.
+-- Full scan: once for a merge.
+UPDATE seats SET (rsvp, rsvp_by) = (
+    SELECT d.rsvp, d.rsvp_by FROM seats d WHERE d.meeting_id = seats.meeting_id AND d.organisation_id = :duplicate_id
+)
+WHERE organisation_id = :survivor_id AND rsvp IS NULL AND meeting_id IN (SELECT id FROM meetings WHERE closed_at IS NULL);
+
 -- name: move_upcoming_rsvps!
 -- Give the duplicate's seats at meetings that are not closed to the survivor, unless the survivor has its own.
 -- Full scan: once for a merge.

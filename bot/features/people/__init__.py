@@ -5,6 +5,7 @@ A row of `listings` ties them to an organisation as its main representative, a r
 contact. A row of `organisers` gives them the only staff role.
 
 * `organisations`: the register, and each organisation's card, status and merging.
+* `merge_choice`, `merge_review`: choosing the record that remains, and what a merge drops.
 * `register_columns`: how a plug-in adds columns to the register.
 * `listings`: who is listed for an organisation, their welcome email and their invitations.
 * `accounts`: consent, emailed codes, sessions, and a person's own name and addresses.

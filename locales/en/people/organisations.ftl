@@ -181,9 +181,20 @@ merge-sure = Merge the records?
 merge-body = <b>Goes:</b> { $duplicate }
     <b>Remains:</b> { $survivor }. Status: { $status }
 
-    People and open tasks move to the record that remains. Past ballots and minutes keep both names. A merge cannot be undone.
+    People, places in bodies and open tasks move to the record that remains. Past ballots and minutes keep both names. A merge cannot be undone.
 merge-yes = Yes, merge
 merge-takes-full-name = ⚠️ { $name } will get the full name of the record that goes: { $full_name }.
+merge-adds = <b>The record that remains gets:</b>
+    { $lines }
+merge-drops = ⚠️ <b>This does not move:</b>
+    { $lines }
+merge-line = • { $line }
+merge-role = • Role in { $name }: { $role }
+merge-conflict = • { $label }: { $dropped }. <i>What stays:</i> { $kept }
+merge-detail-of = { $label } ({ $name })
+merge-drops-vote = • The vote of { $name }: the record that remains has none
+merge-drops-main = • The role of main representative ({ $name }). <i>Who stays the main one:</i> { $main }
+merge-drops-answer = • The answer to “{ $title }”. <i>What stays:</i> the answer of { $name }
 merge-done = The records are merged.
 merge-not-now = They cannot be merged now: “{ $title }” is under way and involves this organisation. Try again when it is over.
 status-is-in-hall = { $name } is attending “{ $title }”. To make it a former member, first finish the meeting, or mark it as having left early.

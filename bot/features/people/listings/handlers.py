@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from datetime import datetime, time
 from difflib import SequenceMatcher
 
-from bot.features.people import callbacks
+from bot.features.people import callbacks, merge_review
 from bot.features.people.callbacks import Place
 from bot.features.people.listings import (
     forms,
@@ -408,6 +408,7 @@ def warn_of_merge(request: Request, listing: Listing, person: Person) -> Confirm
     warnings = []
     for each in store.listings.list_for_person(listing.person_id):
         warnings += other_copies.quote_contact_line_if_named(request, each)
+    warnings += merge_review.review_people(request, listing.person_id, person.id)
     return Confirmation([Heading(Text("merge-sure")), body, *warnings], Text("merge-yes"))
 
 

@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.features.people import callbacks
+from bot.features.people import callbacks, merge_review
 from bot.features.people.labels import LEGAL_FORM_LABELS, STATUS_LABELS
 from bot.features.people.listings import views as listing_views
 from bot.features.people.listings.forms import PHONE
@@ -347,6 +347,7 @@ def warn_of_merge(
     full_name = rules.fill_missing(survivor.details, organisation.details).full_name
     if full_name != survivor.details.full_name:
         blocks.append(Text.of("merge-takes-full-name", name=survivor.name, full_name=full_name))
+    blocks += merge_review.review_organisations(request, organisation, survivor)
     return Confirmation(blocks, Text("merge-yes"))
 
 

@@ -22,8 +22,6 @@ from bot.plugins.figures.columns.callbacks import ShowValueHistory
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.requests.repository import FigureRequestRepository
 
-_MAX_NAMED_CONFLICTS = 3
-
 routes = Routes(Permission.MANAGE)
 
 
@@ -91,7 +89,7 @@ def _describe_conflicts(
     repository = context.store.use(RegisterColumnRepository)
     columns = {column.id: column for column in repository.list_all()}
     lines = []
-    for kept, dropped in conflicts[:_MAX_NAMED_CONFLICTS]:
+    for kept, dropped in conflicts:
         line = Text.of(
             "column-merge-conflict",
             column=labels.column_label(columns[kept.key.column_id], kept.key.year),
@@ -99,8 +97,6 @@ def _describe_conflicts(
             dropped=labels.value_text(dropped.value),
         )
         lines.append(line)
-    if len(conflicts) > len(lines):
-        lines.append(Text.of("pending-more", count=len(conflicts) - len(lines)))
     return Text.of("column-merge-conflicts", lines=tuple(lines))
 
 
