@@ -58,7 +58,11 @@ def _check_may_read_comments(request: Request, review: Review) -> None:
 def _table_file(request: Request, review: Review) -> LazyFile:
     _check_may_read_comments(request, review)
     agreeing, silent = services.split_responses(request, review)
-    names_by_label = {"review-table-no-comments": agreeing, "review-table-silent": silent}
+    names_by_label = {
+        "review-table-no-comments": agreeing,
+        "review-table-entered": services.list_entered_agreeing(request, review),
+        "review-table-silent": silent,
+    }
     comments = request.store.use(ReviewRepository).list_comments(review.id)
     return views.table_file(request, review, comments, names_by_label)
 

@@ -231,6 +231,14 @@ def split_responses(context: Context, review: Review) -> tuple[list[str], list[s
     return sorted(agreeing, key=name_sort_key), sorted(silent, key=name_sort_key)
 
 
+def list_entered_agreeing(context: Context, review: Review) -> list[str]:
+    """Return the names of the organisations for which staff entered "no comments"."""
+    answered = responses.load_answered(context, review)
+    ids = {id_ for id_, response in answered.items() if response.is_entered}
+    organisations = context.store.organisations.get_many(ids.difference(review.commenter_ids))
+    return sorted((each.name for each in organisations.values()), key=name_sort_key)
+
+
 def _mark_answered(request: Request, review: Review, acting_for: ActingFor, answer: Text) -> bool:
     """Record an organisation's response, and return False if it was on record already.
 

@@ -34,7 +34,7 @@ from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import delayed_delivery, texts, wait
 from tests.support.steps.voters import add_voters
-from tests.support.users import ORGANISER, SECOND_ORGANISER
+from tests.support.users import ORGANISER, SECOND_ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
@@ -405,3 +405,17 @@ async def test_late_notice_does_not_offer_no_comments_after_a_comment(world: Wor
         await wait(world, seconds=10)
     assert ru("review-no-comments") in str(world.messages(SECOND))
     assert ru("review-no-comments") not in str(world.messages(FIRST))
+
+
+async def test_the_table_says_what_staff_entered(cluster: World) -> None:
+    def enter(request: Request) -> None:
+        review = services.get(request, 1)
+        services.add_comment(request, review, ActingFor(1, "", is_entered=True), "Против", "")
+        services.confirm_no_comments(request, review, ActingFor(2, "", is_entered=True))
+
+    await cluster.presses(THIRD, ru("review-no-comments"))
+    await as_organiser(cluster, enter)
+
+    table = await read_table(cluster)
+    assert ru("comment-entered-for", name=participant(1).short_name) in table
+    assert f"{ru('review-table-entered', count=1)} {participant(2).short_name}" in table

@@ -183,6 +183,7 @@ review-table-dates = Last day for comments: { $due }. Compiled on { $today }.
 review-table-empty = No comments were received.
 review-table-attached = File: { $name }
 review-table-no-comments = No comments ({ $count }):
+review-table-entered = Of these, entered by the organisers ({ $count }):
 review-table-silent = Did not answer ({ $count }):
 
 record-name-comment = Comment

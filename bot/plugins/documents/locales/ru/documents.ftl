@@ -187,6 +187,7 @@ review-table-dates = Срок представления замечаний: { $
 review-table-empty = Замечаний не поступило.
 review-table-attached = Файл: { $name }
 review-table-no-comments = Замечаний не имеют ({ $count }):
+review-table-entered = Из них ответ внесён организаторами ({ $count }):
 review-table-silent = Не ответили ({ $count }):
 
 record-name-comment = Замечание
