@@ -138,8 +138,14 @@ def _job(request: Request, key: object = "") -> JobContext:
 
 
 def _list_sent_records(request: Request) -> Iterator[Record]:
-    """Yield the newest record of each type that has an audience and is not over."""
+    """Yield the newest record of each type that has an audience and is not over.
+
+    A type whose notice also tells its outcome needs a step for each outcome, in its plug-in.
+    """
+    with_own_steps = collect_items("emails", "TYPES_WITH_OWN_STEPS")
     for name, record_type in request.app.features.record_types.items():
+        if name in with_own_steps:
+            continue
         query = "SELECT DISTINCT subject_id FROM changes WHERE subject_type = ? ORDER BY 1 DESC"
         for (record_id,) in _execute(request, query, name):
             record = None

@@ -1,8 +1,9 @@
 """How the participants work together: links, connectedness, needs and joint projects.
 
 A link says that one participant supplies something to another. One side states it and the other
-confirms it; a link that staff state counts at once, and either side can dispute it. Only confirmed
-links are shown to other members and counted. A joint project has a lead, which edits it. Needs are
+confirms it; a link that staff state counts at once, and either side can dispute it. Only these
+links are shown to other members and counted, and those of staff are marked. An edit takes the
+confirmation away and asks for it again. A joint project has a lead, which edits it. Needs are
 not records: they are the lines of the "needs" field of organisations and projects.
 
 It adds the tab "Cooperation", a section of each organisation's card, the export of links, and the

@@ -54,7 +54,7 @@ _LINK_COLUMNS = (
 
 
 def matrix_table(context: Context, language: Language) -> Table:
-    """Return the number of confirmed links by supplier (row) and customer (column).
+    """Return the number of links that count, by supplier (row) and customer (column).
 
     Beyond MAX_GRID_SIZE participants, return a row per linked pair instead.
     A cell reads "2 (1)": active links, and planned ones in brackets.
@@ -66,6 +66,9 @@ def matrix_table(context: Context, language: Language) -> Table:
         "paper-annex-subtitle", cluster=context.app.cluster_name, day=context.today
     )
     figures = connectedness.load(context)
+    if not all(link.is_agreed for link in figures.links):
+        basis = views.count_by_basis(figures.links)
+        subtitle = translate("connectedness-matrix-subtitle", subtitle=subtitle, basis=basis)
     cells = _matrix_cells(figures)
     names = {participant.id: participant.name for participant in figures.participants}
 
@@ -142,7 +145,7 @@ def passport_files(
     today = context.today
     member_ids = []
     for project in projects:
-        member_ids += [project.lead_id, *project.participants]
+        member_ids += [project.lead_id, *project.partners_on_record]
     organisations = context.store.organisations.get_many(member_ids)
     milestones = context.store.action_items.list_milestones()
     title = translate("project-passport")
@@ -182,7 +185,9 @@ def _participant_section(
     project: Project, organisations: Mapping[int, Organisation], translate: Translate
 ) -> list[Block]:
     """List the lead and the participants, without the columns that none of them has filled in."""
-    members = [organisations[each].details for each in (project.lead_id, *project.participants)]
+    members = [
+        organisations[each].details for each in (project.lead_id, *project.partners_on_record)
+    ]
     cells_by_column: dict[RuledColumn, list[str | None]] = {
         RuledColumn(translate("directory-organisation")): [each.short_name for each in members],
         RuledColumn(translate("label-organisation_inn"), 26): [each.inn for each in members],

@@ -95,12 +95,14 @@ LINK_FORM = Form(
         questions.pick_organisation(SUPPLIER, options=_list_own_first, tell=Tell.ALWAYS),
         questions.pick_organisation(CUSTOMER, options=_list_own_first, tell=Tell.ALWAYS),
         replace(questions.text_question("link_subject", name_parser(150)), tell=Tell.ALWAYS),
-        questions.choice_question("link_kind", tuple(LinkKind)),
+        questions.choice_question("link_kind", tuple(LinkKind), tell=Tell.ALWAYS),
         questions.choice_question(
             "link_status", (ACTIVE, PLANNED), default=ACTIVE, tell=Tell.ALWAYS
         ),
         replace(
-            questions.choice_question(HAS_CONTRACT, tuple(_HAS_CONTRACT_BY_ANSWER)),
+            questions.choice_question(
+                HAS_CONTRACT, tuple(_HAS_CONTRACT_BY_ANSWER), tell=Tell.ALWAYS
+            ),
             preselected="unstated",
         ),
         replace(questions.optional_text("link_contract", line_parser(100)), notes=_offer_contract),
@@ -111,10 +113,16 @@ PROJECT_FORM = Form(
     "project",
     (
         questions.text_question("project_title", name_parser(120)),
-        questions.text_question("project_goal", paragraph_parser(500), Widget.TEXTAREA),
+        replace(
+            questions.text_question("project_goal", paragraph_parser(500), Widget.TEXTAREA),
+            tell=Tell.ALWAYS,
+        ),
         questions.pick_organisation(LEAD, options=_list_possible_leads, tell=Tell.ALWAYS),
         questions.pick_organisation(PARTICIPANTS, many=True, optional=True, tell=Tell.NEVER),
-        questions.optional_text("project_roles", paragraph_parser(1000), Widget.TEXTAREA),
+        replace(
+            questions.optional_text("project_roles", paragraph_parser(1000), Widget.TEXTAREA),
+            tell=Tell.ALWAYS,
+        ),
         questions.choice_question(STAGE, tuple(ProjectStage), default=ProjectStage.IDEA),
         questions.optional_text(BUDGET, line_parser(60)),
         _optional_date("project_start"),
@@ -126,6 +134,7 @@ PROJECT_FORM = Form(
         questions.optional_text(PRIORITY, _parse_priority),
     ),
 )
+"""A partner takes part unless it leaves, so it always hears of a new goal or new roles."""
 MILESTONE_FORM = Form("project_milestone", item_forms.BASIC_QUESTIONS)
 
 

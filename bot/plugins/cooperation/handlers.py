@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
+from bot.features.home.my_tasks import staff_only
 from bot.features.home.views import menu_button
 from bot.features.people.callbacks import MergeOrganisations, ShowOrganisation
 from bot.features.people.exports import export_file_screen
@@ -19,11 +20,12 @@ from bot.features.roadmap.services import review_item
 from bot.features.roadmap.views import item_table
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.confirmation import Confirmation
-from bot.framework.feature import Feature, MenuSection, NoticePart
+from bot.framework.feature import Feature, MenuSection, NoticePart, Task
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
+from bot.framework.records import responses
 from bot.framework.records.callbacks import EditRecord, GetGeneratedFile
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
@@ -62,6 +64,7 @@ from bot.framework.screen import (
     by_channel,
     screen,
 )
+from bot.lib.refusal import Refusal
 from bot.plugins.cooperation import (
     callbacks,
     connectedness,
@@ -90,7 +93,14 @@ def _entry_button(link: Link, _response: Response) -> Button:
 
 def _is_link_relied_on(_context: Context, link: Link) -> bool:
     """Return whether a side has confirmed it, so that it can only be ended and not deleted."""
-    return link.is_confirmed and not link.is_entered
+    return link.is_changed or link.is_agreed
+
+
+def _becomes_card(request: Request, link: Link) -> bool:
+    """Return whether the reader's side has answered. The other side keeps the news of that."""
+    if link.state is LinkState.ENDED:
+        return True
+    return not responses.load_answered(request, link).keys().isdisjoint(request.list_own_ids())
 
 
 LINK = RecordType[Link](
@@ -106,6 +116,7 @@ LINK = RecordType[Link](
         form=forms.LINK_FORM,
         to_answers=forms.link_to_answers,
         save=services.save_link,
+        warn_of_edit=services.warn_of_link_edit,
     ),
     removal=Removal(
         delete=lambda request, link: request.store.use(LinkRepository).delete(link.id),
@@ -116,7 +127,7 @@ LINK = RecordType[Link](
     messages=Messages(
         audience=services.link_audience,
         notice=views.link_notice,
-        becomes_card=lambda _request, link: link.state is not LinkState.PROPOSED,
+        becomes_card=_becomes_card,
         cancellation_notice=lambda _context, link: views.link_ended_notice(link),
     ),
     responding=Responding(entry_button=_entry_button, has_turnout=False),
@@ -158,6 +169,7 @@ PROJECT = RecordType[Project](
         to_answers=forms.project_to_answers,
         editable=_list_editable,
         save=services.save_project,
+        warn_of_edit=services.warn_of_project_edit,
     ),
     removal=Removal(
         delete=lambda request, project: request.store.use(ProjectRepository).delete(project.id),
@@ -166,6 +178,7 @@ PROJECT = RecordType[Project](
     messages=Messages(
         audience=lambda _context, project: Audience([project.lead_id, *project.participants]),
         notice=views.project_notice,
+        news_job=roadmap_news.JOB,
         amend_recall=lambda _context, _project, message: message.append(Text("project-recalled")),
     ),
     publicity=Publicity(
@@ -202,18 +215,18 @@ def _may_create(request: Request, *, min_participants: int) -> bool:
 def show_cooperation(request: Request) -> Screen:
     links = request.store.use(LinkRepository).list_current()
     confirmed = [link for link in links if link.is_confirmed]
-    total = Text.of("cooperation-links", count=len(confirmed))
+    total = views.count_links(confirmed)
     rows = [
         Row(Text("connectedness-title"), [total], callbacks.ShowConnectedness(), lead=Icon.PEOPLE)
     ]
     own_organisations = request.list_own_organisations()
     label_key = "links-own" if len(own_organisations) == 1 else "links-of"
     for organisation in own_organisations:
-        own_count = sum(organisation.id in link.side_ids for link in confirmed)
+        own_links = [link for link in confirmed if organisation.id in link.side_ids]
         rows.append(
             Row(
                 Text.of(label_key, organisation=organisation.name),
-                [Text.of("cooperation-links", count=own_count)],
+                [views.count_links(own_links)],
                 callbacks.ShowLinks(organisation.id),
                 lead=Icon.COOPERATION,
             )
@@ -253,6 +266,7 @@ def show_connectedness(request: Request) -> Screen:
     buttons = []
     if figures.links:
         blocks.append(Folded(connectedness.main_figures(figures)))
+        blocks.append(views.count_by_basis(figures.links))
         buttons.append(Button(Text("connectedness-matrix"), callbacks.DownloadLinkMatrix()))
     else:
         blocks.append(Callout("neutral", Text("connectedness-none"), text=Text("links-how")))
@@ -337,8 +351,11 @@ def add_links_section(_request: Request, organisation_id: int) -> Screen:
 
 
 @routes.part(MergeOrganisations)
-def add_to_merge_warning(_request: Request) -> Screen:
-    return screen(Text("merge-moves-cooperation"))
+def add_to_merge_warning(request: Request, organisation_id: int, survivor_id: int) -> Screen:
+    links = request.store.use(LinkRepository).list_with(organisation_id, survivor_id)
+    between = [link for link in links if set(link.side_ids) == {organisation_id, survivor_id}]
+    doubled = rules.plan_merge(links, organisation_id, survivor_id)
+    return screen(*views.describe_merge(between, doubled))
 
 
 @routes.page(callbacks.ShowLink, path="/links/{}", allows_email_link=True)
@@ -535,6 +552,8 @@ def assign_to_lead(request: Request, project: Project) -> Answers:
     sending_jobs=[roadmap_news.JOB],
 )
 def submit_milestone(request: Request, project: Project, answers: Answers) -> Screen:
+    if not project.is_open:
+        raise Refusal("project-is-closed")
     milestone = item_forms.from_answers(request, answers)
     return create_item(request, replace(milestone, project_id=project.id))
 
@@ -568,10 +587,23 @@ def leave_project(request: Request, project: Project, acting_for: ActingFor) -> 
     return show_project(request, changed).prepend(receipt)
 
 
+@staff_only
+def list_tasks(request: Request) -> list[Task]:
+    """Ask staff to give a project another lead, or to close it, once its lead has left."""
+    tasks = []
+    for project in request.store.use(ProjectRepository).list_without_lead():
+        title = Text.of("as-is", text=project.title)
+        button = Button(Text("record-open"), callbacks.ShowProject(project.id))
+        detail = Text.of("project-lead-left", name=project.lead_name)
+        tasks.append(Task(None, title, button, detail=detail, icon=Icon.COOPERATION))
+    return tasks
+
+
 FEATURE = routes.feature(
     LINK,
     PROJECT,
     hooks=Feature(
+        tasks=(list_tasks,),
         on_merged=(services.end_doubled_links,),
         notice_parts=(NoticePart(ActionItem, _offer_new_link),),
         exports={"links": exports.links_table},

@@ -53,6 +53,8 @@ class Link:
     """The side that is to answer or has answered; None if staff stated it and nobody objects."""
     is_entered: bool = False
     """Whether staff stated the link, or entered the answer."""
+    is_changed: bool = False
+    """Whether its terms have changed since it was last confirmed."""
 
     @property
     def side_ids(self) -> tuple[int, int]:
@@ -72,6 +74,11 @@ class Link:
     @property
     def is_confirmed(self) -> bool:
         return self.state is LinkState.CONFIRMED
+
+    @property
+    def is_agreed(self) -> bool:
+        """Whether a side has itself confirmed its present terms. A link may count without that."""
+        return self.is_confirmed and not (self.is_entered or self.is_changed)
 
 
 class ProjectStage(StrEnum):
@@ -98,6 +105,8 @@ class Project:
 
     The lead may be one of them.
     """
+    former: Mapping[int, str] = field(default_factory=dict)
+    """Those that were ticked and have since left the cluster: id -> name. Read only."""
     roles: str | None = None
     """Who does what, as free text."""
     stage: ProjectStage = ProjectStage.IDEA
@@ -118,6 +127,15 @@ class Project:
         participants = dict(self.ticked)
         participants.pop(self.lead_id, None)
         return participants
+
+    @property
+    def partners_on_record(self) -> dict[int, str]:
+        """Its `participants` and, once it is closed, those that have left the cluster too."""
+        if self.is_open:
+            return self.participants
+        partners = {**self.ticked, **self.former}
+        partners.pop(self.lead_id, None)
+        return partners
 
     @property
     def member_ids(self) -> set[int]:

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 from typing import Any
 
+from bot.features.people.models import OrganisationStatus
 from bot.features.people.organisations.rules import name_sort_key
 from bot.features.roadmap.models import ActionItem
 from bot.framework.records.models import SearchEntry, Void
@@ -28,6 +29,10 @@ class LinkRepository(Repository):
     def find(self, link_id: int) -> Link | None:
         return self._sql.find("find_link", Link, id=link_id)
 
+    def list_with(self, first_id: int, second_id: int) -> list[Link]:
+        """Return two organisations' links that have not ended, also those with a former member."""
+        return self._sql.list_of("list_links_of_two", Link, first_id=first_id, second_id=second_id)
+
     def list_current(self) -> list[Link]:
         """Return the links between participants that have not ended, by their sides' names."""
         return sorted(
@@ -44,7 +49,7 @@ class ProjectRepository(Repository):
 
     def update(self, project: Project) -> None:
         self._sql.change("update_project", **_columns(project))
-        self._sql.change("delete_project_participants", id=project.id)
+        self._sql.change("delete_present_project_participants", id=project.id)
         self._add_participants(project.id, project)
 
     def _add_participants(self, project_id: int, project: Project) -> None:
@@ -71,15 +76,28 @@ class ProjectRepository(Repository):
         """Return all projects by priority, then oldest first; closed ones come last."""
         return self._to_projects(self._sql.all("list_projects"))
 
+    def list_without_lead(self) -> list[Project]:
+        """Return the open projects whose lead has left the cluster, without their participants."""
+        rows = self._sql.all("list_projects_without_lead")
+        return [from_row(Project, row, ticked={}, former={}) for row in rows]
+
+    def list_ids_with_changed_partners(self) -> set[int]:
+        """Return the projects that somebody has joined or left since they were created."""
+        return {row[0] for row in self._sql.all("list_projects_with_changed_partners")}
+
     def _to_projects(self, rows: Sequence[Any]) -> list[Project]:
         """Build projects from their rows, loading all their participants with one query."""
-        names_by_project: dict[int, dict[int, str]] = defaultdict(dict)
+        ticked: dict[int, dict[int, str]] = defaultdict(dict)
+        former: dict[int, dict[int, str]] = defaultdict(dict)
         ids = json.dumps([row["id"] for row in rows])
         participants = self._sql.all("list_project_participants", ids=ids)
         for participant in sorted(participants, key=lambda row: name_sort_key(row["short_name"])):
-            names = names_by_project[participant["project_id"]]
-            names[participant["id"]] = participant["short_name"]
-        return [from_row(Project, row, ticked=names_by_project[row["id"]]) for row in rows]
+            names = former if participant["status"] == OrganisationStatus.FORMER else ticked
+            names[participant["project_id"]][participant["id"]] = participant["short_name"]
+        return [
+            from_row(Project, row, ticked=ticked[row["id"]], former=former[row["id"]])
+            for row in rows
+        ]
 
     def list_search_entries(self) -> Iterator[SearchEntry]:
         for project_id, title, *lines, void in self._sql.all("list_searched_projects"):
@@ -87,4 +105,6 @@ class ProjectRepository(Repository):
 
 
 def _columns(project: Project) -> dict[str, object]:
-    return {name: value for name, value in vars(project).items() if name != "ticked"}
+    return {
+        name: value for name, value in vars(project).items() if name not in {"ticked", "former"}
+    }

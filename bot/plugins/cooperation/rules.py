@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from bot.features.people.models import Organisation
 from bot.lib.parsing.text_folding import fold_words
@@ -44,14 +45,18 @@ def state_link(link: Link, own_ids: Collection[int], *, is_staff: bool) -> Link:
 def edit_link(old: Link, new: Link, own_ids: Collection[int], *, is_staff: bool) -> Link:
     """Return an edited link. For the arguments and errors, see `state_link`.
 
-    It is stated anew if it has another side, or if a side corrects it before both agree. Any other
-    edit keeps the answer: the other side is told, and can still say that the link is wrong.
+    No answer outlasts an edit (product rule 3). A side's edit states the link anew, and so does one
+    that gives it another side. After any other edit by staff, the side that was asked is asked
+    again; a link that staff stated goes on counting as their entry.
     """
     has_other_sides = set(new.side_ids) != set(old.side_ids)
     is_edited_by_side = not set(own_ids).isdisjoint(old.side_ids)
-    if has_other_sides or (is_edited_by_side and not old.is_confirmed):
-        return state_link(new, own_ids, is_staff=is_staff)
-    return replace(new, state=old.state, asked_id=old.asked_id, is_entered=old.is_entered)
+    if has_other_sides or is_edited_by_side or old.asked_id is None:
+        edited = state_link(new, own_ids, is_staff=is_staff)
+    else:
+        edited = replace(new, state=LinkState.PROPOSED, asked_id=old.asked_id, is_entered=False)
+    is_asked_again = edited.state is LinkState.PROPOSED and not has_other_sides
+    return replace(edited, is_changed=is_asked_again and (old.is_confirmed or old.is_changed))
 
 
 def may_enter_answer(link: Link) -> bool:
@@ -71,6 +76,65 @@ def _duplicate_key(link: Link) -> tuple[object, ...]:
     return link.side_ids, link.kind, fold_words(link.subject)
 
 
+class DoubledLink(NamedTuple):
+    """A link that a merge ends, because another says the same."""
+
+    ended: Link
+    kept: Link
+
+
+def plan_merge(links: Iterable[Link], duplicate_id: int, survivor_id: int) -> list[DoubledLink]:
+    """Return the links that merging two organisations doubles, each with the one that stays.
+
+    The one with a contract stays, in its own state, so that nobody's confirmation comes to stand on
+    a contract that they did not see. Links with different contracts both stay. A planned link that
+    stays becomes active if the sides have confirmed its double as active.
+    """
+    moved = [
+        _move_side(link, duplicate_id, survivor_id)
+        for link in links
+        if set(link.side_ids) != {duplicate_id, survivor_id}
+    ]
+
+    staying: list[Link] = []
+    doubled = []
+    for link in sorted(moved, key=_rank_in_merge):
+        kept = find_duplicate(
+            link, [each for each in staying if link.contract in {None, each.contract}]
+        )
+        if kept is None:
+            staying.append(link)
+            continue
+        if link.is_active and link.is_agreed and kept.is_confirmed:
+            kept = replace(kept, is_active=True)
+        doubled.append(DoubledLink(link, kept))
+    return doubled
+
+
+def _move_side(link: Link, old_id: int, new_id: int) -> Link:
+    """Return a link with another organisation in one side's place, under the old name."""
+    if link.asked_id == old_id:
+        link = replace(link, asked_id=new_id)
+    if link.supplier_id == old_id:
+        return replace(link, supplier_id=new_id)
+    if link.customer_id == old_id:
+        return replace(link, customer_id=new_id)
+    return link
+
+
+def _rank_in_merge(link: Link) -> tuple[int, ...]:
+    """Return a sort key that puts first the link which should stay."""
+    return (
+        link.state is LinkState.DISPUTED,
+        not link.has_contract,
+        not link.contract,
+        not link.is_confirmed,
+        not link.is_agreed,
+        not link.is_active,
+        link.id,
+    )
+
+
 @dataclass(frozen=True)
 class Connectedness:
     """The figures of a cluster. "Eligible" participants are those with a vote."""
@@ -78,7 +142,7 @@ class Connectedness:
     participants: Sequence[Organisation]
     """All participants, observers included, ordered by name."""
     links: Sequence[Link]
-    """Confirmed links, active and planned."""
+    """The links that count, active and planned: those confirmed, and those that staff entered."""
     active_count: int
     """How many of those links are active."""
     eligible_count: int

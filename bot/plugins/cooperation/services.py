@@ -6,17 +6,19 @@ from dataclasses import replace
 from datetime import datetime, time
 
 from bot.features.roadmap import lifecycle
+from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.services import mark_reported
 from bot.framework.acting import ActingFor
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.messages import MessageKind
-from bot.framework.records import copies, responses
+from bot.framework.records import copies, editing, responses
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Context, Request
+from bot.framework.screen import Text, lines
 from bot.lib.refusal import Refusal
 from bot.plugins.cooperation import forms, rules, views
-from bot.plugins.cooperation.models import Link, LinkState, Need, Project
+from bot.plugins.cooperation.models import Link, LinkState, Need, Project, ProjectStage
 from bot.plugins.cooperation.needs import split_needs
 from bot.plugins.cooperation.repository import LinkRepository, ProjectRepository
 
@@ -52,22 +54,42 @@ def answer_survey(request: Request, link: Link) -> None:
             mark_reported(request, survey, ActingFor(side.id, side.name, is_entered=False))
 
 
-def save_link(request: Request, old: Link, answers: Answers) -> None:
-    """Save an edited link, and ask for confirmation again if the edit calls for it.
+def _apply_edit(request: Request, old: Link, new: Link) -> Link:
+    return rules.edit_link(old, new, request.list_acting_ids(), is_staff=request.actor.is_organiser)
 
-    A side that was on the link before is sent the notice again here. A new side gets it from the
-    framework, like any recipient that an edit adds.
+
+def warn_of_link_edit(request: Request, old: Link, answers: Answers) -> list[Text]:
+    """Say that a link which counts will stop counting until it is confirmed again."""
+    try:
+        edited = _apply_edit(request, old, forms.link_from_answers(answers, old.id))
+    except (QuestionNeededError, Refusal):  # saving asks for the sides again
+        return []
+    if edited.is_agreed or not old.is_confirmed:
+        return []
+    if edited.asked_id is not None:
+        name = request.store.organisations.get(edited.asked_id).name
+        return [Text.of("link-edit-asks-again", name=name)]
+    if old.asked_id is not None:
+        return [Text("link-edit-becomes-entry")]
+    return []
+
+
+def save_link(request: Request, old: Link, answers: Answers) -> None:
+    """Save an edited link, take its answer away, and ask for confirmation again.
+
+    A side that was on the link before is sent the notice again here: the one that is asked or, if
+    staff edit, both. A new side gets it from the framework, like any recipient that an edit adds.
     """
-    new = forms.link_from_answers(answers, old.id)
-    own_ids = request.list_acting_ids()
-    new = rules.edit_link(old, new, own_ids, is_staff=request.actor.is_organiser)
+    new = _apply_edit(request, old, forms.link_from_answers(answers, old.id))
     request.store.use(LinkRepository).update(new)
     if (new.state, new.asked_id) != (old.state, old.asked_id):
         request.store.responses.delete_all(Subject.of(old))
         _ask_for_confirmation(request, new)
         if new.state is LinkState.PROPOSED and new.asked_id in old.side_ids:
             stored = type_of(request, new).get(request, new.id)  # with the names of its sides
-            copies.send_notice(request, stored, except_ids=copies.list_guest_ids(request, stored))
+            colleague_ids = copies.list_listed_ids(request, request.list_acting_ids())
+            asked_ids = copies.list_listed_ids(request, new.answering_ids)
+            copies.send_notice(request, stored, except_ids=colleague_ids - asked_ids)
 
 
 def _ask_for_confirmation(request: Request, link: Link) -> None:
@@ -93,7 +115,11 @@ def answer_link(request: Request, link: Link, acting_for: ActingFor, state: Link
         raise Refusal("link-answered-itself")
     organisation_id = acting_for.organisation_id
     answered = replace(
-        link, state=state, asked_id=organisation_id, is_entered=acting_for.is_entered
+        link,
+        state=state,
+        asked_id=organisation_id,
+        is_entered=acting_for.is_entered,
+        is_changed=False,
     )
     confirms_staff_entry = state is link.state and link.asked_id is None
     if answered == link or confirms_staff_entry:
@@ -135,15 +161,17 @@ def end_link(request: Request, link: Link, _reason: str) -> None:
     request.store.use(LinkRepository).update(replace(link, state=LinkState.ENDED))
 
 
-def end_doubled_links(context: Context, _duplicate_id: int, organisation_id: int) -> None:
-    """End the links that a merge has made duplicates, keeping a confirmed, active one if any."""
+def end_doubled_links(context: Context, duplicate_id: int, survivor_id: int) -> None:
+    """End the links that a merge has doubled; see `rules.plan_merge`."""
     repository = context.store.use(LinkRepository)
-    links = [link for link in repository.list_current() if organisation_id in link.side_ids]
-    links.sort(key=lambda link: (not link.is_confirmed, not link.is_active, link.is_entered))
-    for index, link in enumerate(links):
-        if rules.find_duplicate(link, links[:index]):
-            repository.update(replace(link, state=LinkState.ENDED))
-            responses.stop_asking(context, link)
+    links = repository.list_with(duplicate_id, survivor_id)
+    for ended, kept in rules.plan_merge(links, duplicate_id, survivor_id):
+        repository.update(replace(ended, state=LinkState.ENDED))
+        responses.stop_asking(context, ended)
+        context.redraw_cards(ended)
+        if kept.is_active:  # it may have been planned until now
+            repository.update(kept)
+            context.redraw_cards(kept)
 
 
 # Projects and needs
@@ -157,11 +185,33 @@ def add_project(request: Request, answers: Answers) -> int:
     return request.store.use(ProjectRepository).add(project)
 
 
+def _list_cancelled_by_edit(context: Context, old: Project, answers: Answers) -> list[ActionItem]:
+    """Return the milestones that an edit cancels by closing the project.
+
+    One that has been reported stays, for staff to mark as done.
+    """
+    if not old.is_open or answers[forms.STAGE] != ProjectStage.CLOSED:
+        return []
+    milestones = context.store.use(ProjectRepository).list_milestones(old.id)
+    return [item for item in milestones if item.awaits_report]
+
+
+def warn_of_project_edit(request: Request, old: Project, answers: Answers) -> list[Text]:
+    milestones = _list_cancelled_by_edit(request, old, answers)
+    if not milestones:
+        return []
+    titles = [Text.of("project-milestone-line", text=item.text) for item in milestones]
+    return [Text.of("project-closing-cancels", milestones=lines(*titles))]
+
+
 def save_project(request: Request, old: Project, answers: Answers) -> None:
     new = forms.project_from_answers(answers, old.id)
     if new.participants.keys() - old.participants.keys():
         request.use_daily_quota("project", str(request.actor.id), PROJECT_QUOTA)
     _update_project(request, old, new)
+    reason = request.app.in_default_language(Text("project-closed-reason"))
+    for milestone in _list_cancelled_by_edit(request, old, answers):
+        editing.cancel_record(request, milestone, reason)
 
 
 def _update_project(request: Request, old: Project, new: Project) -> None:

@@ -42,7 +42,7 @@ from bot.lib.parsing.text import filled_lines
 from bot.plugins.cooperation import callbacks
 from bot.plugins.cooperation.labels import HAS_CONTRACT_LABELS, LINK_KIND_LABELS, STAGE_LABELS
 from bot.plugins.cooperation.models import Link, LinkState, Need, Project
-from bot.plugins.cooperation.rules import Connectedness
+from bot.plugins.cooperation.rules import Connectedness, DoubledLink
 
 TO_COOPERATION = Button(Text("form-back"), callbacks.ShowCooperation()).as_back()
 NEW_LINK = Button(Text("link-new"), callbacks.NewLink()).as_primary()
@@ -107,9 +107,41 @@ def confirmation_text(link: Link) -> Text:
     if link.asked_id is None:
         return Text("link-entered")
     answer = Text.of(_ANSWER_TEXT_KEYS[link.state], name=link.asked_name)
+    if link.is_changed and link.is_confirmed:
+        answer = Text.of("link-answer-outdated", name=link.asked_name)
     if link.is_entered:
         return Text.of("link-answer-entered", answer=answer)
     return answer
+
+
+def describe_basis(link: Link) -> Text | None:
+    """Say why a link counts although no side has itself confirmed it; None for any other link."""
+    if link.is_agreed or not link.is_confirmed:
+        return None
+    if link.asked_id is None:
+        return Text("link-entered")
+    if link.is_entered:
+        return Text("link-confirmation-entered")
+    return Text("link-changed-since")
+
+
+def count_by_basis(links: Sequence[Link]) -> Text:
+    """Say how many of the links that count were confirmed by the sides, and how many were not."""
+    agreed_count = sum(link.is_agreed for link in links)
+    entered_count = sum(link.is_entered for link in links)
+    changed_count = len(links) - agreed_count - entered_count
+    if agreed_count == len(links):
+        return Text("links-all-agreed")
+    return Text.of(
+        "links-by-basis", agreed=agreed_count, entered=entered_count, changed=changed_count
+    )
+
+
+def count_links(links: Sequence[Link]) -> Text:
+    """Count the links that count, and call them confirmed only if the sides confirmed them all."""
+    if all(link.is_agreed for link in links):
+        return Text.of("cooperation-links", count=len(links))
+    return count_by_basis(links)
 
 
 def link_heading(link: Link, *, has_receipt: bool) -> Heading:
@@ -154,6 +186,14 @@ def link_facts(link: Link, *, with_contract: bool) -> Facts:
     )
 
 
+def contract_text(link: Link) -> Text | None:
+    """Return what a link states about its contract, in one line; None if it states nothing."""
+    if link.has_contract is None and not link.contract:
+        return None
+    value = joined(HAS_CONTRACT_LABELS[link.has_contract], link.contract)
+    return Text.of("form-line", label=Text("label-link_has_contract"), value=value)
+
+
 def link_question(link: Link) -> Options | Callout:
     """Ask a side whether a link is right. One from staff counts, and can only be disputed."""
     dispute = Button(
@@ -168,7 +208,7 @@ def link_question(link: Link) -> Options | Callout:
         options = [button.as_option().chat_only() for button in (confirm, dispute)]
         buttons = [*options, dispute.not_in_chat()]
         return Callout("neutral", Text("link-already-counts"), text=text, buttons=buttons)
-    confirm = replace(confirm, is_chosen=link.is_confirmed)
+    confirm = replace(confirm, is_chosen=link.is_confirmed and not link.is_changed)
     question = Options(Text("link-question"), [confirm, dispute])
     if link.state is LinkState.PROPOSED:
         return replace(question, note=Text("link-will-be-public"))
@@ -178,19 +218,26 @@ def link_question(link: Link) -> Options | Callout:
 
 
 def _details_button(link: Link) -> Button:
-    """Lead from a notice to the card, which alone has the contract, Edit and History."""
+    """Lead from a notice to the card, which has Edit and History."""
     chat_label = Text("link-correct") if link.state is LinkState.DISPUTED else Text("link-details")
     label = by_channel(chat=chat_label, elsewhere=Text("record-open"))
     return Button(label, callbacks.ShowLink(link.id))
 
 
 def link_notice(_context: Context, link: Link) -> Screen:
-    """Return the notice for both sides. Only those who may answer get its buttons."""
+    """Return the notice for both sides. Only those who may answer get its buttons.
+
+    A chat has the contract, since a press confirms that too. An email, which may be forwarded, only
+    says that there is one.
+    """
     heading_key = "link-notice-entered" if link.asked_id is None else _NOTICE_TEXT_KEYS[link.state]
+    if link.is_changed and link.state is LinkState.PROPOSED:
+        heading_key = "link-notice-changed"
     sides = Text.of("link-sides", supplier=link.supplier_name, customer=link.customer_name)
     meta = [
         Meta(Icon.COOPERATION, sides),
         Meta(Icon.CALENDAR, joined(LINK_KIND_LABELS[link.kind], _active_or_planned(link))),
+        Meta(Icon.FILE, by_channel(chat=contract_text(link))),
         Meta(Icon.INFO, Capitalised(confirmation_text(link))),
     ]
     news = Text(heading_key)
@@ -208,6 +255,8 @@ def _link_email_heading(link: Link) -> Heading:
     state = str(link.state)
     if link.asked_id is None and link.state is not LinkState.ENDED:
         state = "entered"
+    elif link.is_changed and link.state is LinkState.PROPOSED:
+        state = "changed"
     meta = [
         Meta(Icon.COOPERATION, link.supplier_name, Text("email-supplier")),
         Meta(Icon.COOPERATION, link.customer_name, Text("email-customer")),
@@ -216,6 +265,9 @@ def _link_email_heading(link: Link) -> Heading:
         kind = joined(LINK_KIND_LABELS[link.kind], _active_or_planned(link))
         confirmation = Capitalised(confirmation_text(link))
         meta.append(Meta(Icon.CALENDAR, kind, Text("label-link_kind"), confirmation))
+    if link.has_contract is not None:
+        answer = HAS_CONTRACT_LABELS[link.has_contract]
+        meta.append(Meta(Icon.FILE, answer, Text("label-link_has_contract")))
     return Heading(Capitalised(link.subject), summary=Text.of("email-link", state=state), meta=meta)
 
 
@@ -283,7 +335,7 @@ def _partner_link_row(link: Link, organisation_id: int) -> Row:
         status = _link_badge(link)
     return Row(
         partner,
-        [Capitalised(link.subject)],
+        [joined(Capitalised(link.subject), describe_basis(link))],
         callbacks.ShowLink(link.id),
         lead=_avatar(partner),
         status=status,
@@ -300,6 +352,28 @@ def _partner_project_row(project: Project, organisation_id: int) -> Row:
         lead=Icon.COOPERATION,
         group=Text("projects"),
     )
+
+
+def describe_merge(between: Sequence[Link], doubled: Sequence[DoubledLink]) -> list[Text]:
+    """List the links that a merge ends: those between the two, and those that it doubles."""
+    ended = []
+    for link in between:
+        ended.append(Text.of("merge-link-between", link=_describe_in_merge(link)))
+    for link, kept in doubled:
+        ended.append(
+            Text.of(
+                "merge-link-doubled", link=_describe_in_merge(link), kept=_describe_in_merge(kept)
+            )
+        )
+    texts = [Text("merge-moves-cooperation")]
+    if ended:
+        texts.append(Text.of("merge-ends-links", lines=tuple(ended)))
+    return texts
+
+
+def _describe_in_merge(link: Link) -> Value:
+    terms = joined(_active_or_planned(link), contract_text(link), confirmation_text(link))
+    return Text.of("merge-link", title=link_title(link), terms=terms)
 
 
 # Connectedness
@@ -374,7 +448,7 @@ def _project_status(project: Project) -> Status:
 
 
 def _project_size(project: Project) -> Text:
-    return Text.of("project-size", count=len(project.member_ids))
+    return Text.of("project-size", count=1 + len(project.partners_on_record))
 
 
 def _project_priority(project: Project) -> Text | None:
@@ -432,7 +506,7 @@ def project_aside(context: Context, project: Project) -> Aside:
     blocks: list[Block] = []
     if any(terms.values()):
         blocks += [Heading(Text("project-terms")), Facts(terms)]
-    names = list(project.participants.values())
+    names = list(project.partners_on_record.values())
     caption = Text("label-project_participants")
     blocks.append(Table(names, lambda name: Row(name, lead=_avatar(name)), caption=caption))
     return Aside(*blocks)

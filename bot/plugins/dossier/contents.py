@@ -97,6 +97,8 @@ class Contents:
     milestones: list[ActionItem]
     """The cluster's milestones. A project's are in its passport."""
     has_project_milestones: bool
+    entered_share_ids: set[int]
+    """The organisations whose share of output staff entered or imported."""
     connectedness: Connectedness
     projects: list[Project]
     minutes: list[IssuedMinutes]
@@ -196,6 +198,7 @@ def load_contents(context: Context, language: Language) -> Contents:
         decisions=decisions,
         connectedness=figures,
         projects=projects,
+        entered_share_ids=context.store.use(DossierRepository).list_entered_share_ids(),
         annexes=annexes,
     )
 
@@ -221,10 +224,12 @@ def _find_legal_form_vote(context: Context) -> LegalFormVote | None:
 
 
 def list_projects(context: Context) -> list[Project]:
-    """Return the projects, except closed ones in which only the lead took part."""
+    """Return the projects, except closed ones in which only the lead ever took part."""
+    repository = context.store.use(ProjectRepository)
+    changed_ids = repository.list_ids_with_changed_partners()
     projects = []
-    for project in context.store.use(ProjectRepository).list_all():
-        if project.is_open or project.participants:
+    for project in repository.list_all():
+        if project.is_open or project.partners_on_record or project.id in changed_ids:
             projects.append(project)
     return projects
 

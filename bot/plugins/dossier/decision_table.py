@@ -134,7 +134,8 @@ def _words_cell(meeting: ReportedMeeting, reported: ReportedDecision, translate:
     for dissent in reported.dissents:
         if dissent.text != minuted_texts.get(dissent.organisation_id):
             text = as_sentence(one_line(dissent.text))
-            notes.append(translate("proceedings-dissent", name=dissent.organisation, text=text))
+            key = "proceedings-dissent-entered" if dissent.is_entered else "proceedings-dissent"
+            notes.append(translate(key, name=dissent.organisation, text=text))
     return cell(*lines, notes=notes)
 
 

@@ -12,6 +12,10 @@ class DossierRepository(Repository):
     def get_profile(self) -> ClusterProfile:
         return from_row(ClusterProfile, self._sql.one("get_cluster_settings"))
 
+    def list_entered_share_ids(self) -> set[int]:
+        """Return the organisations whose share of output none of their own people last gave."""
+        return {row[0] for row in self._sql.all("list_entered_shares")}
+
     def save_profile(self, profile: ClusterProfile) -> None:
         self._sql.change("update_cluster_profile", **asdict(profile))
 

@@ -2,9 +2,16 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from functools import partial
+
 from bot.framework.acting import ActingFor
+from bot.framework.records.editing import created
 from bot.framework.request import Request
 from bot.plugins.cooperation import services as cooperation
+from bot.plugins.cooperation.forms import link_to_answers
+from bot.plugins.cooperation.handlers import LINK
+from bot.plugins.cooperation.models import LinkState
 from tests.support.email_samples import load_latest
 
 
@@ -14,6 +21,33 @@ def _leave_project(request: Request) -> None:
     cooperation.leave_project(request, project, ActingFor(organisation_id, name, is_entered=False))
 
 
-STEPS = [_leave_project]
+def _enter_link(request: Request) -> None:
+    """State the latest link again, as staff."""
+    link_id = cooperation.add_link(
+        request, replace(load_latest(request, "link"), subject="Pallets")
+    )
+    created(request, LINK, link_id)
+
+
+def _answer_link(request: Request, state: LinkState) -> None:
+    link = replace(load_latest(request, "link"), state=LinkState.PROPOSED)
+    acting_for = ActingFor(link.customer_id, link.customer_name, is_entered=False)
+    cooperation.answer_link(request, link, acting_for, state)
+
+
+def _change_link(request: Request) -> None:
+    link = load_latest(request, "link")
+    cooperation.save_link(request, link, link_to_answers(link) | {"link_subject": "Pallets"})
+
+
+STEPS = [
+    _leave_project,
+    _enter_link,
+    partial(_answer_link, state=LinkState.CONFIRMED),
+    partial(_answer_link, state=LinkState.DISPUTED),
+    _change_link,
+]
+TYPES_WITH_OWN_STEPS = ["link"]
+"""Its notice goes to other readers in each state, so only the steps above send what is real."""
 
 WITHOUT_REVIEW = {"project participant left": "A button sends it, with nobody's typed words."}

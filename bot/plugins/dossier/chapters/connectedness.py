@@ -20,6 +20,7 @@ from bot.lib.reports.paper import UNKNOWN
 from bot.plugins.cooperation.map_by_roles import map_for_staff
 from bot.plugins.cooperation.models import Link
 from bot.plugins.cooperation.rules import Connectedness, count_by_side
+from bot.plugins.cooperation.views import count_by_basis, describe_basis
 from bot.plugins.dossier.contents import AnnexKind, Contents
 from bot.plugins.dossier.models import ClusterType
 from bot.plugins.dossier.paper import Chapters, number_column
@@ -51,8 +52,11 @@ def add_chapter(chapters: Chapters, contents: Contents) -> None:
 
 
 def _describe_links(figures: Connectedness, translate: Translate) -> str:
+    basis = translate("dossier-links-confirmed-only")
+    if not all(link.is_agreed for link in figures.links):
+        basis = translate("as-is", text=count_by_basis(figures.links))
     if not figures.active_count:
-        return translate("dossier-links-only-planned", planned=figures.planned_count)
+        return translate("dossier-links-only-planned", planned=figures.planned_count, basis=basis)
     sentences = []
     linked_count = figures.eligible_count - len(figures.unlinked)
     if linked_count and figures.unlinked:
@@ -66,7 +70,7 @@ def _describe_links(figures: Connectedness, translate: Translate) -> str:
         contracted=len(figures.contracted_links),
         planned=figures.planned_count,
     )
-    return " ".join([*sentences, counts, translate("dossier-links-confirmed-only")])
+    return " ".join([*sentences, counts, basis])
 
 
 def _add_industrial(chapters: Chapters, contents: Contents) -> None:
@@ -83,10 +87,13 @@ def _add_industrial(chapters: Chapters, contents: Contents) -> None:
         count = len(figures.industrial_with_contract)
         total = len(figures.industrial)
         sentences.append(translate("dossier-links-with-contract", count=count, total=total))
+    source = translate("dossier-links-partly-entered")
+    if _are_own_figures(contents):
+        source = translate("dossier-links-own")
     if contents.profile.cluster_type is ClusterType.INDUSTRIAL and contents.country == "RU":
-        sentences.append(translate("dossier-links-decree"))
+        sentences.append(translate("dossier-links-decree", source=source))
     else:
-        sentences.append(translate("dossier-links-self-reported"))
+        sentences.append(translate("dossier-links-source", source=source))
     chapters.add_prose(" ".join(sentences))
 
     heads = [
@@ -104,6 +111,16 @@ def _add_industrial(chapters: Chapters, contents: Contents) -> None:
 
     if UNKNOWN in columns.get("dossier-links-share", ()):
         chapters.add_remark(translate("dossier-links-share-unknown"))
+    if names := [each.name for each in industrial if each.id in contents.entered_share_ids]:
+        chapters.add_remark(translate("dossier-links-shares-entered", names=", ".join(names)))
+
+
+def _are_own_figures(contents: Contents) -> bool:
+    """Return whether staff entered none of the industrial participants' links and shares."""
+    figures = contents.connectedness
+    link_counts = count_by_side(link for link in figures.links if not link.is_agreed)
+    entered_ids = link_counts.keys() | contents.entered_share_ids
+    return entered_ids.isdisjoint(each.id for each in figures.industrial)
 
 
 def _list_industrial_columns(
@@ -143,7 +160,10 @@ def _add_links(chapters: Chapters, contents: Contents) -> None:
             rows.append(GroupRow(translate(key), f"— {len(links)}"))
         for link in links:
             number += 1
-            subject = cell(link.subject, notes=[_describe_contract(link, translate)])
+            notes = [_describe_contract(link, translate)]
+            if basis := describe_basis(link):
+                notes.append(contents.plain(basis))
+            subject = cell(link.subject, notes=notes)
             rows.append((str(number), link.supplier_name, link.customer_name, subject))
 
     subject_heading = translate("dossier-column-subject")

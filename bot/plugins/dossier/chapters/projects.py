@@ -86,7 +86,7 @@ def _project_cell(contents: Contents, project: Project) -> Cell:
     lead = project.lead_name
     if not contents.organisations[project.lead_id].is_participant:
         lead = translate("projects-former-lead", name=lead)
-    notes = [translate("projects-members", lead=lead, count=len(project.participants))]
+    notes = [translate("projects-members", lead=lead, count=len(project.partners_on_record))]
     if project.result:
         notes.append(translate("projects-result", result=_in_one_line(project.result)))
     else:

@@ -129,10 +129,9 @@ async def test_disputed_link_is_corrected_and_confirmed_by_the_other_side(cluste
 async def test_edit_of_a_confirmed_link_is_told_and_a_new_side_is_asked(cluster: World) -> None:
     await add_link(cluster)
     await edit_fields(cluster, CUSTOMER, {ru("label-link_status"): ru("link-status-planned")})
+    assert "планируется" in cluster.screen(SUPPLIER)
+    await cluster.presses(SUPPLIER, ru("link-confirm"))
     assert "Всего связей: 1\nНи одна пока не действует" in await show_connectedness(cluster)
-    cluster.clock.tick(minutes=11)
-    await cluster.settle()
-    assert "Стало: планируется" in cluster.screen(SUPPLIER)
 
     await edit_fields(cluster, CUSTOMER, {ru("label-link_supplier"): THIRD_NAME})
     assert "Подтверждённых связей пока нет" in await show_connectedness(cluster)
@@ -234,6 +233,7 @@ async def test_the_review_in_the_chat_asks_for_a_contract_until_it_is_given(clus
 async def test_contract_and_share_reach_only_the_sides_and_the_organisers(cluster: World) -> None:
     await add_link(cluster)
     await edit_fields(cluster, CUSTOMER, {ru("label-link_contract"): "Д-17"})
+    await cluster.presses(SUPPLIER, ru("link-confirm"))
     assert "Д-17" in (await open_link(cluster, SUPPLIER)).text
     await cluster.says(SUPPLIER, "/organisation")
     assert "Доля в кластере: 66" in await edit_fields(

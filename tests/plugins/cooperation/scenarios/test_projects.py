@@ -20,7 +20,7 @@ from tests.plugins.cooperation.steps import (
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import change_status, list_by_email, open_organisation
-from tests.support.steps.records import edit_fields
+from tests.support.steps.records import edit_fields, texts, wait
 from tests.support.steps.roadmap import open_item
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER, participant
@@ -216,3 +216,59 @@ async def test_front_page_counts_open_projects_if_staff_allow_it(cluster: World)
     await cluster.execute("UPDATE projects SET stage = 'closed'")
     cluster.clock.tick(minutes=1)
     assert ru("front-in-progress") not in await staff.opens("/about")
+
+
+async def close_project(world: World, person: int = LEAD) -> str:
+    """Close the project, and return the review of that edit."""
+    await open_project(world, person, TITLE)
+    await world.presses_keys(person, "record-edit", "label-project_stage")
+    review = await world.presses(person, ru("project-stage-closed"))
+    await world.presses(person, ru("record-save"))
+    return review
+
+
+async def test_staff_have_a_task_while_an_open_project_has_a_former_lead(cluster: World) -> None:
+    await change_status(cluster, LEAD_NAME, OrganisationStatus.FORMER)
+    task = ru("project-lead-left", name=LEAD_NAME)
+    assert task in await cluster.says(ORGANISER, "/desk")
+    assert task not in await cluster.says(CERAMICS, "/desk")
+
+    await close_project(cluster, ORGANISER)
+
+    assert task not in await cluster.says(ORGANISER, "/desk")
+
+
+async def test_closing_a_project_cancels_the_partners_tasks(cluster: World) -> None:
+    await add_milestone(cluster, TITLE, "Отлить раму", "09.04.2026")
+    await edit_fields(cluster, ORGANISER, {ru("label-action_organisation"): CERAMICS_NAME})
+    await wait(cluster, minutes=11)
+    assert "Отлить раму" in await cluster.says(CERAMICS, "/desk")
+
+    assert "• Отлить раму" in await close_project(cluster)
+
+    await wait(cluster, minutes=11)
+    assert any("отменён" in text for text in texts(cluster, CERAMICS, "Отлить раму"))
+    assert await cluster.rows("SELECT state FROM action_items") == [("cancelled",)]
+    assert "Отлить раму" not in await cluster.says(CERAMICS, "/desk")
+
+
+@pytest.mark.parametrize("leaves_first", [False, True])
+async def test_a_closed_project_keeps_a_partner_that_left_the_cluster(
+    cluster: World, *, leaves_first: bool
+) -> None:
+    if leaves_first:
+        await change_status(cluster, CERAMICS_NAME, OrganisationStatus.FORMER)
+        assert CERAMICS_NAME not in await open_project(cluster, LEAD, TITLE)
+    await close_project(cluster)
+    if not leaves_first:
+        await change_status(cluster, CERAMICS_NAME, OrganisationStatus.FORMER)
+    assert CERAMICS_NAME in await open_project(cluster, LEAD, TITLE)
+
+
+async def test_a_partner_always_hears_of_a_new_goal(cluster: World) -> None:
+    await cluster.presses_keys(LEAD, "record-edit", "label-project_goal")
+    await cluster.says(LEAD, "Продавать за рубеж")
+    assert ru("record-save-silently") not in cluster.labels(LEAD)
+    await cluster.presses(LEAD, ru("record-save-and-tell"))
+    await wait(cluster, minutes=11)
+    assert "Продавать за рубеж" in cluster.screen(CERAMICS)

@@ -101,11 +101,31 @@ def test_member_cannot_turn_a_link_into_one_of_others() -> None:
         rules.edit_link(link(1, 2), link(3, 2), [1], is_staff=False)
 
 
-def test_only_a_side_reopens_a_disputed_link_by_editing_it() -> None:
+def test_an_edit_reopens_a_disputed_link() -> None:
     disputed = replace(link(1, 2), state=LinkState.DISPUTED)
-    assert rules.edit_link(disputed, link(1, 2), [], is_staff=True) == disputed
+    by_staff = rules.edit_link(disputed, link(1, 2), [], is_staff=True)
+    assert by_staff == replace(disputed, state=LinkState.PROPOSED)
     assert not rules.may_enter_answer(disputed)
     assert rules.may_enter_answer(rules.edit_link(disputed, link(1, 2), [1], is_staff=False))
+
+
+@pytest.mark.parametrize("state", [LinkState.CONFIRMED, LinkState.PROPOSED])
+@pytest.mark.parametrize("contract_side_id", [1, 2])
+def test_merge_keeps_the_link_with_a_contract_in_its_own_state(
+    state: LinkState, contract_side_id: int
+) -> None:
+    signed = replace(link(contract_side_id, 3), id=2, has_contract=True, contract="5", state=state)
+    plain = replace(link(3 - contract_side_id, 3), id=1)
+    [(ended, kept)] = rules.plan_merge([plain, signed], 1, 2)
+    assert (ended.id, kept) == (1, replace(signed, supplier_id=2))
+
+
+def test_merge_keeps_both_of_two_contracts_and_that_a_link_is_active() -> None:
+    first = replace(link(1, 3, is_active=False), id=1, has_contract=True, contract="5")
+    second = replace(link(2, 3), id=2, has_contract=True, contract="7")
+    assert rules.plan_merge([first, second], 1, 2) == []
+    [(_ended, kept)] = rules.plan_merge([first, replace(link(2, 3), id=2)], 1, 2)
+    assert (kept.contract, kept.is_active) == ("5", True)
 
 
 def test_duplicate_has_the_same_direction_and_words() -> None:

@@ -163,3 +163,34 @@ async def test_register_has_addresses_and_shares_but_no_contacts(world: World) -
     ]
     assert first[-2:] == ["ул. Заводская, 1", 30]
     assert second[-2:] == ["ул. Заводская, 2", "—"]
+
+
+async def test_what_staff_entered_is_not_printed_as_the_participants_own(world: World) -> None:
+    await add_makers(world, None, None, None)
+    await add_link(world, 1, 2)
+    assert "Ниже приведены сведения самих участников." in read_chapter(await load(world))
+    await add_link(world, 1, 3, asked_id=None, is_entered=True)
+    await add_link(world, 2, 1, is_entered=True)
+    await add_link(world, 2, 3, is_changed=True)
+
+    lines = read_chapter(await load(world, Language.EN))
+
+    assert lines[1].endswith(
+        "There are 4 active links. Links confirmed by the participants: 1;"
+        " entered by the organisers: 2; changed after they were confirmed: 1."
+    )
+    assert "participants’ own" not in "".join(lines)
+    assert lines[-4:] == [
+        "1 | Завод 1 | Завод 2 | Детали",
+        "2 | Завод 1 | Завод 3 | Детали | entered by the organisers",
+        "3 | Завод 2 | Завод 1 | Детали | confirmation entered by the organisers",
+        "4 | Завод 2 | Завод 3 | Детали | changed after it was confirmed",
+    ]
+
+
+async def test_a_share_that_staff_entered_is_named(world: World) -> None:
+    await add_makers(world, "30", None)
+    await add_link(world, 1, 2)
+    lines = read_chapter(await load(world))
+    assert "Долю внесли организаторы: Завод 1." in lines
+    assert "самих участников" not in "".join(lines)

@@ -6,17 +6,22 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
+import pytest
+
+from bot.features.people.models import OrganisationStatus
 from bot.plugins.cooperation.models import Project
 from bot.plugins.cooperation.repository import ProjectRepository
 from bot.plugins.figures.columns.models import Cell, CellKey, CellValue, ColumnKind, Printing
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
+from tests.plugins.cooperation.steps import create_project
 from tests.plugins.dossier.paper_clusters import fill_tiny
 from tests.plugins.dossier.steps import download_dossier
 from tests.plugins.dossier.tables import find_tables, read_tiles
 from tests.plugins.figures.steps import add_column
 from tests.support.labels import ru
-from tests.support.steps.people import as_organiser
+from tests.support.steps.people import as_organiser, change_status
 from tests.support.steps.voters import add_voters
+from tests.support.users import participant
 from tests.support.world import World
 
 
@@ -99,3 +104,18 @@ async def test_budgets_are_printed_as_typed_and_never_added_up(world: World):
     assert [row[-1] for row in rows[1:]] == ["9,5 млн руб.", "112 млн рублей", "около 5 млн руб."]
     assert ru("summary-priority-projects") not in dossier.text
     assert read_tiles(dossier.summary)[ru("summary-projects")] == ("3", "")
+
+
+@pytest.mark.parametrize("leaves", ["the cluster", "the project"])
+async def test_a_closed_project_stays_when_its_partner_leaves(world: World, leaves: str) -> None:
+    partner_name = participant(3).short_name
+    await add_voters(world, 2, 3)
+    await create_project(world, 502, "Эндопротез", partner_name)
+    await world.execute("UPDATE projects SET stage = 'closed'")
+
+    if leaves == "the cluster":
+        await change_status(world, partner_name, OrganisationStatus.FORMER)
+    else:
+        await world.presses_keys(503, "project-about", "project-leave", "project-leave")
+
+    assert "Эндопротез" in (await download_dossier(world)).text

@@ -80,11 +80,25 @@ link-answer-proposed = awaited from { $name }
 link-answer-confirmed = confirmed by { $name }
 link-answer-disputed = { $name } says that this is wrong
 link-answer-entered = { $answer } (entered by the organisers)
+link-answer-outdated = changed after { $name } confirmed it
+link-confirmation-entered = confirmation entered by the organisers
+link-changed-since = changed after it was confirmed
+links-all-agreed = All links were confirmed by the participants.
+links-by-basis = Links confirmed by the participants: { $agreed }{ $entered ->
+        [0] {""}
+       *[other] ; entered by the organisers: { $entered }
+    }{ $changed ->
+        [0] {""}
+       *[other] ; changed after they were confirmed: { $changed }
+    }.
+link-edit-asks-again = ⚠️ After this change the link will not count until { $name } confirms it. We will ask for that at once.
+link-edit-becomes-entry = ⚠️ The confirmation will go. The link will count as entered by the organisers.
 link-confirm = Confirm
 link-dispute = This is wrong
 link-disputed = The link does not count. If only a detail is wrong, correct it, and the other side will be asked to confirm.
 link-answered-itself = The organisation has answered itself. Only its representative can change that answer.
 link-notice-proposed = A link awaits confirmation
+link-notice-changed = A link has changed and awaits confirmation again
 link-notice-confirmed = Link confirmed
 link-notice-disputed = Link disputed
 link-notice-entered = The organisers have entered a link of yours
@@ -161,6 +175,7 @@ connectedness-matrix-title = Matrix of links
 connectedness-matrix-corner = Rows are suppliers, columns are customers.
     Cells count active links,
     with planned ones in brackets.
+connectedness-matrix-subtitle = { $subtitle } · { $basis }
 connectedness-matrix-count = Active links (planned)
 link-survey = Ask everyone for links
 link-survey-text = State your links with other participants: whom you supply, and from whom you buy
@@ -271,6 +286,12 @@ project-leave = Leave the project
 project-leave-sure = Leave the project?
 project-leave-effect = The lead will be told. It or the organisers can add you again.
 project-left-notice = { $name } has left the project “{ $title }”.
+project-lead-left = Its lead, { $name }, has left the cluster. Choose another, or close the project
+project-closing-cancels = ⚠️ <b>Closing the project cancels its open milestones:</b>
+    { $milestones }
+project-milestone-line = • { $text }
+project-closed-reason = The project is closed
+project-is-closed = The project is closed. To add a milestone, change its stage first.
 project-milestone = Milestone
 project-plan = Milestones
 project-roadmap = Milestones
@@ -279,7 +300,7 @@ project-add-milestone = Add a milestone
 project-download-passport = Download in Word
 project-passport = Project passport
 project-passport-title = Project passport: { $title }
-project-passport-note = As of { $day }.
+project-passport-note = As of { $day }. The details and the list of participants were given by the project’s lead or the organisers.
 
 front-in-progress = Under way
 front-projects-unit = { $count ->
@@ -294,6 +315,7 @@ email-supplier = Supplier
 email-title-project-left = Change of a project’s participants: { $title }
 email-link = { $state ->
         [confirmed] A link between your organisation and another participant has been confirmed.
+        [changed] The details of a link between your organisation and another participant have changed, so the link needs a new confirmation.
         [disputed] One of the sides says that the details of this link are wrong.
         [ended] A link between your organisation and another participant has been marked as ended.
         [entered] The organisers have put a link between your organisation and another participant on the cluster’s map.
@@ -314,3 +336,8 @@ form-send-project_milestone = Add the milestone
 
 paper-annex-subtitle = { $cluster } · as of { $day }
 merge-moves-cooperation = Links and projects move too.
+merge-ends-links = ⚠️ <b>These links will end:</b>
+    { $lines }
+merge-link = { $title } ({ $terms })
+merge-link-between = • { $link }. Its sides become one organisation.
+merge-link-doubled = • { $link }. In its place stays { $kept }.

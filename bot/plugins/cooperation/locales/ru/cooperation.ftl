@@ -81,11 +81,25 @@ link-answer-proposed = ждём ответа ({ $name })
 link-answer-confirmed = { $name } подтверждает
 link-answer-disputed = { $name } считает сведения неверными
 link-answer-entered = { $answer } (внесено организаторами)
+link-answer-outdated = сведения изменены после подтверждения ({ $name })
+link-confirmation-entered = подтверждение внесено организаторами
+link-changed-since = изменено после подтверждения
+links-all-agreed = Все связи подтверждены участниками.
+links-by-basis = Связей, подтверждённых участниками, — { $agreed }{ $entered ->
+        [0] {""}
+       *[other] ; внесённых организаторами — { $entered }
+    }{ $changed ->
+        [0] {""}
+       *[other] ; изменённых после подтверждения — { $changed }
+    }.
+link-edit-asks-again = ⚠️ После этой правки связь не будет учитываться, пока её не подтвердит { $name }. Запрос уйдёт сразу.
+link-edit-becomes-entry = ⚠️ Подтверждение будет снято. Связь будет учитываться как внесённая организаторами.
 link-confirm = Подтверждаю
 link-dispute = Это неверно
 link-disputed = Связь не учитывается. Если ошибка только в деталях, исправьте их: связь подтвердит другая сторона.
 link-answered-itself = Организация уже ответила сама. Изменить ответ может только её представитель.
 link-notice-proposed = Связь ждёт подтверждения
+link-notice-changed = Связь изменена и снова ждёт подтверждения
 link-notice-confirmed = Связь подтверждена
 link-notice-disputed = Связь не подтвердили
 link-notice-entered = Организаторы указали вашу связь
@@ -165,6 +179,7 @@ connectedness-matrix-title = Матрица связанности
 connectedness-matrix-corner = Строки — поставщики, столбцы — получатели.
     В ячейках — число действующих связей,
     в скобках — планируемых.
+connectedness-matrix-subtitle = { $subtitle } · { $basis }
 connectedness-matrix-count = Действующих связей (планируемых)
 link-survey = Запросить связи у всех
 link-survey-text = Указать связи с участниками кластера: кому вы поставляете и от кого получаете
@@ -276,6 +291,12 @@ project-leave = Выйти из проекта
 project-leave-sure = Выйти из проекта?
 project-leave-effect = Ведущая организация получит сообщение. Вернуть вас в проект сможет она или организаторы.
 project-left-notice = { $name } больше не участвует в проекте «{ $title }».
+project-lead-left = Ведущая организация выбыла из кластера ({ $name }). Выберите другую или завершите проект
+project-closing-cancels = ⚠️ <b>С завершением проекта будут отменены невыполненные пункты его плана:</b>
+    { $milestones }
+project-milestone-line = • { $text }
+project-closed-reason = Проект завершён
+project-is-closed = Проект завершён. Чтобы добавить пункт, сначала измените его стадию.
 project-milestone = Мероприятие
 project-plan = Мероприятия
 project-roadmap = План проекта
@@ -284,7 +305,7 @@ project-add-milestone = Добавить пункт
 project-download-passport = Скачать паспорт
 project-passport = Паспорт проекта
 project-passport-title = Паспорт проекта: { $title }
-project-passport-note = Сведения приведены по состоянию на { $day }.
+project-passport-note = Сведения приведены по состоянию на { $day }. Их, как и состав участников, указали ведущая организация или организаторы.
 
 front-in-progress = В работе
 front-projects-unit = { $count ->
@@ -300,6 +321,7 @@ email-supplier = Поставляет
 email-title-project-left = Изменение состава проекта: { $title }
 email-link = { $state ->
         [confirmed] Сообщаем, что связь вашей организации с другим участником кластера подтверждена.
+        [changed] Сведения о связи вашей организации с другим участником изменены, поэтому её нужно подтвердить заново.
         [disputed] Сообщаем, что одна из сторон считает сведения об этой связи неверными.
         [ended] Сообщаем, что связь вашей организации с другим участником кластера отмечена как прекращённая.
         [entered] Организаторы внесли на карту кластера связь вашей организации с другим участником.
@@ -320,3 +342,8 @@ form-send-project_milestone = Добавить пункт
 
 paper-annex-subtitle = { $cluster } · по состоянию на { $day }
 merge-moves-cooperation = Связи и проекты тоже перейдут.
+merge-ends-links = ⚠️ <b>Прекратятся связи:</b>
+    { $lines }
+merge-link = { $title } ({ $terms })
+merge-link-between = • { $link }. Её стороны станут одной организацией.
+merge-link-doubled = • { $link }. Вместо неё останется { $kept }.

@@ -102,6 +102,7 @@ proceedings-dissents-minuted = { $count ->
         [1] A dissent is recorded in the minutes.
        *[other] Dissents are recorded in the minutes.
     }
+proceedings-dissent-entered = A dissent has been entered by the organisers for { $name }: { $text }
 proceedings-dissent = A dissent has been entered ({ $name }): { $text }
 proceedings-election = election
 proceedings-ranking = ranking

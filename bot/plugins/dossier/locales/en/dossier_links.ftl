@@ -17,24 +17,27 @@ dossier-links-counts = { $active ->
        *[other] ; { $planned } more are planned
     }.
 dossier-links-confirmed-only = Only confirmed links are counted.
-dossier-links-only-planned = The participants plan { $planned } { $planned ->
-        [one] link
-       *[other] links
-    }; none is active yet. Only confirmed links are counted.
+dossier-links-only-planned = { $planned } { $planned ->
+        [one] link is
+       *[other] links are
+    } planned; none is active yet. { $basis }
 dossier-links-map = The cluster map. An arrow leads from the supplier to the customer
 
 dossier-links-with-contract = A contract with at least one other participant is stated for { $count } of { $total } industrial { $total ->
         [one] participant
        *[other] participants
     }.
-dossier-links-self-reported = The figures below are the participants’ own.
-dossier-links-decree = The figures below are the participants’ own; this dossier does not assess them against Decree No. 779 of the Government of the Russian Federation of 31 July 2015.
+dossier-links-own = The figures below are the participants’ own
+dossier-links-partly-entered = The figures below include some that the participants have not confirmed themselves
+dossier-links-source = { $source }.
+dossier-links-decree = { $source }; this dossier does not assess them against Decree No. 779 of the Government of the Russian Federation of 31 July 2015.
 dossier-links-industrial = Links of the industrial participants
 dossier-links-participant = Participant
 dossier-links-active = Active links
 dossier-links-contracted = Of which with a contract
 dossier-links-planned = Planned links
 dossier-links-share = Output used in the cluster, %
+dossier-links-shares-entered = The organisers entered the share for: { $names }.
 dossier-links-share-unknown = A dash means that the share is not known.
 
 dossier-links-table = Cooperation links (the matrix is in annex { $annex })

@@ -103,7 +103,7 @@ gap-unconfirmed = { $count } { $count ->
         [one] link awaits
        *[other] links await
     } confirmation
-gap-unconfirmed-effect = Only confirmed links are printed. You can enter an answer that came by telephone.
+gap-unconfirmed-effect = Until then they are not printed. You can enter an answer that came by telephone.
 gap-link = { $supplier } → { $customer }
 gap-unconfirmed-mend = Open the link
 gap-unconfirmed-list = Open the links

@@ -91,6 +91,7 @@ proceedings-dissents-minuted = { $count ->
         [1] В протокол внесено особое мнение.
        *[other] В протокол внесены особые мнения.
     }
+proceedings-dissent-entered = Заявлено особое мнение ({ $name }; внесено организаторами): { $text }
 proceedings-dissent = Заявлено особое мнение ({ $name }): { $text }
 proceedings-election = выборы
 proceedings-ranking = рейтинг

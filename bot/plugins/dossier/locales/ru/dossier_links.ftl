@@ -13,25 +13,24 @@ dossier-links-counts = Действующих связей — { $active }{ $con
        *[other] ; планируемых — { $planned }
     }.
 dossier-links-confirmed-only = Учтены только подтверждённые связи.
-dossier-links-only-planned = Участники планируют { $planned } { $planned ->
-        [one] связь
-        [few] связи
-       *[other] связей
-    }; действующих пока нет. Учтены только подтверждённые связи.
+dossier-links-only-planned = Планируемых связей — { $planned }; действующих пока нет. { $basis }
 dossier-links-map = Карта кластера. Стрелка ведёт от поставщика к получателю
 
 dossier-links-with-contract = Договор хотя бы с одним участником кластера указан у { $count } из { $total } { $total ->
         [one] промышленного участника
        *[other] промышленных участников
     }.
-dossier-links-self-reported = Ниже приведены сведения самих участников.
-dossier-links-decree = Ниже приведены сведения самих участников; соответствие требованиям постановления Правительства Российской Федерации от 31.07.2015 № 779 в досье не оценивается.
+dossier-links-own = Ниже приведены сведения самих участников
+dossier-links-partly-entered = Ниже учтены и сведения, которые сами участники не подтверждали
+dossier-links-source = { $source }.
+dossier-links-decree = { $source }; соответствие требованиям постановления Правительства Российской Федерации от 31.07.2015 № 779 в досье не оценивается.
 dossier-links-industrial = Связи промышленных участников
 dossier-links-participant = Участник
 dossier-links-active = Действующих связей
 dossier-links-contracted = Из них с договором
 dossier-links-planned = Планируемых связей
 dossier-links-share = Доля продукции в кластере, %
+dossier-links-shares-entered = Долю внесли организаторы: { $names }.
 dossier-links-share-unknown = Прочерк — сведений нет.
 
 dossier-links-table = Кооперационные связи (матрица — в приложении { $annex })

@@ -112,7 +112,7 @@ gap-unconfirmed = { $count } { $count ->
         [few] связи ждут
        *[other] связей ждут
     } подтверждения
-gap-unconfirmed-effect = В досье входят только подтверждённые. Ответ по телефону можно внести самим.
+gap-unconfirmed-effect = До подтверждения связь в досье не входит. Ответ по телефону можно внести самим.
 gap-link = { $supplier } → { $customer }
 gap-unconfirmed-mend = Открыть связь
 gap-unconfirmed-list = Открыть связи
