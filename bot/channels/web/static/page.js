@@ -72,14 +72,16 @@ function updateForm({ restore }) {
     if (restore) JSON.parse(sessionStorage[key] ?? "[]").forEach((value, index) => { inputs[index][state(inputs[index])] = value; });
     else sessionStorage[key] = JSON.stringify(inputs.map((input) => input[state(input)]));
   } catch { /* storage is disabled */ }
+  // A switch that is off answers with the hidden input of the same name, which follows it.
+  const answer = (name) => form.querySelector(`[name="${name}"]:is(:checked, [type=hidden])`)?.value ?? "";
   for (const field of form.querySelectorAll("[data-when]")) {
-    field.hidden = Object.entries(JSON.parse(field.dataset.when)).some(([name, choices]) => !choices.includes(form.elements[name]?.value));
+    field.hidden = Object.entries(JSON.parse(field.dataset.when)).some(([name, choices]) => !choices.includes(answer(name)));
   }
   for (const option of form.querySelectorAll("[data-when-any]")) {
-    option.hidden = !option.control.checked && !Object.entries(JSON.parse(option.dataset.whenAny)).some(([name, choices]) => choices.includes(form.elements[name]?.value));
+    option.hidden = !option.control.checked && !Object.entries(JSON.parse(option.dataset.whenAny)).some(([name, choices]) => choices.includes(answer(name)));
   }
   for (const option of form.querySelectorAll("[data-unless]")) {
-    const isGiven = (answers) => Object.entries(answers).every(([name, value]) => form.elements[name]?.value === value);
+    const isGiven = (answers) => Object.entries(answers).every(([name, value]) => answer(name) === value);
     const isRuledOut = JSON.parse(option.dataset.unless).some(isGiven);
     option.classList.toggle("ruled-out", isRuledOut);
     option.control.disabled = isRuledOut;
