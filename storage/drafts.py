@@ -63,6 +63,9 @@ class DraftRepository(Repository):
             "find_draft_review", ShownReview, person_id=person_id, version=version
         )
 
+    def forget_review(self, person_id: int, version: int) -> None:
+        self._sql.change("forget_draft_review", person_id=person_id, version=version)
+
     def save_review(self, person_id: int, version: int, review: ShownReview) -> None:
         params = {"person_id": person_id, "version": version}
         self._sql.change("save_draft_review", **params, digest=review.digest, at=review.at)

@@ -32,6 +32,10 @@ WHERE person_id = :person_id AND version = :version AND review_digest IS NOT NUL
 UPDATE drafts SET review_digest = :digest, reviewed_at = :at
 WHERE person_id = :person_id AND version = :version AND (review_digest IS NULL OR review_digest != :digest);
 
+-- name: forget_draft_review!
+-- Record that a draft has no review.
+UPDATE drafts SET review_digest = NULL, reviewed_at = NULL WHERE person_id = :person_id AND version = :version;
+
 -- name: close_open_draft!
 -- Close the open draft, unless it is the given one.
 UPDATE drafts SET is_open = 0 WHERE person_id = :person_id AND is_open = 1 AND NOT (form = :form AND subject = :subject);

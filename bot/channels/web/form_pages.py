@@ -28,7 +28,7 @@ from bot.channels.web.sessions import (
     read_form_field,
 )
 from bot.framework.forms.callbacks import ResumeForm
-from bot.framework.forms.engine import REVIEW_STEP, Draft, Question, Widget
+from bot.framework.forms.engine import REVIEW_STEP, WARNED_KEY, Draft, Question, Widget
 from bot.framework.forms.services import load_route
 from bot.framework.permissions import is_outsider
 from bot.framework.policies import authorise_form
@@ -129,14 +129,14 @@ class FormPages:
         """Return to the form for as long as its draft exists, and otherwise show the reply.
 
         `before` is the draft as it was before the POST. What was typed but not saved is put back
-        into its fields.
+        into its fields. A warning that awaits "Yes" gets a page of its own, as that of a button does.
         """
         draft = await self.actions.find_draft(visitor, _form_address(request))
-        if draft is None:
+        is_saved = draft != before
+        if draft is None or (is_saved and WARNED_KEY in draft.answers):
             return await self.actions.redirect_to_reply(request, visitor, reply)
         questions = await self._list_questions(request, visitor)
         texts = await _read_texts(request, questions)
-        is_saved = draft != before
         if is_saved:
             texts = _select_unsaved_texts(questions, draft, texts)
         response = await self.actions.redirect_to_form(visitor, reply, draft, entered=texts)

@@ -24,7 +24,7 @@ PRESET_KEY = "preset"
 """The entry of `Draft.answers` that only code fills in, and that is submitted with the answers."""
 
 WARNED_KEY = "warned"
-"""The key of the digest of the warning that the last attempt to submit has shown."""
+"""The entry of `Draft.answers` with the digest of the warning being shown, until the next move."""
 
 SILENT_KEY = "silent"
 """The entry of `Draft.answers` of an edit that is submitted by "Correct it without telling"."""
@@ -730,7 +730,7 @@ def _applicable_keys(form: Form, answers: Answers) -> list[str]:
 
 
 def _move_to(draft: Draft, step: str) -> Draft:
-    answers = merge(draft.answers, {TYPED_DAY_KEY: None, CORRECTION_KEY: None})
+    answers = merge(draft.answers, {TYPED_DAY_KEY: None, CORRECTION_KEY: None, WARNED_KEY: None})
     return replace(draft, step=step, answers=answers, version=draft.version + 1)
 
 

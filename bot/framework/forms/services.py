@@ -311,6 +311,9 @@ def show_confirmation(request: Request, draft: Draft) -> Screen:
     review, digest = _draw_review(request, draft)
     if request.store.sql.read_only:
         return review
+    if engine.WARNED_KEY in draft.answers:  # or the review's button would count as the "Yes"
+        unwarned = replace(draft, answers=engine.merge(draft.answers, {engine.WARNED_KEY: None}))
+        request.store.drafts.save(request.actor.id, unwarned, request.now, is_open=False)
     shown = request.store.drafts.find_review(request.actor.id, draft.version)
     if shown is None or not _reads_the_same(request, draft, shown, digest):
         shown = engine.ShownReview(digest, request.now)
@@ -568,7 +571,14 @@ def submit_reviewed(
     """
     if is_as_reviewed(request, draft):
         is_reviewed = request.store.drafts.find_review(request.actor.id, draft.version) is not None
-        return submit_draft(request, route, draft, is_silent=is_silent, is_reviewed=is_reviewed)
+        return submit_draft(
+            request,
+            route,
+            draft,
+            is_silent=is_silent,
+            is_reviewed=is_reviewed,
+            agreed_digest=int(draft.answers.get(engine.WARNED_KEY, 0)),
+        )
     if obstacle := check_complete_draft(request, route, draft):
         return replace(obstacle, alert=Text("press-outdated"), is_refusal=True)
     reply = submit_draft(request, route, draft, is_silent=is_silent)
@@ -584,24 +594,26 @@ def submit_draft(
     *,
     is_silent: bool = False,
     is_reviewed: bool = False,
+    agreed_digest: int | None = None,
 ) -> Screen:
     """Run the form's submit handler, delete the draft and return the handler's screen.
 
-    Nothing is submitted if a check returns a screen, which is shown instead. For `is_reviewed`, see
-    `asking_first`.
+    Nothing is submitted if a check returns a screen, which is shown instead. For `is_reviewed` and
+    `agreed_digest`, see `asking_first`.
     """
     if obstacle := check_complete_draft(request, route, draft):
         return obstacle
     submission = engine.to_submission(route.form, draft, is_silent=is_silent)
-    agreed_digest = int(draft.answers.get(engine.WARNED_KEY, 0))
     try:
         objects = form_object_ids(route, draft.subject)
         with asking_first(request, objects, agreed_digest, is_reviewed=is_reviewed):
             result = route.submit(request, submission)
     except UnconfirmedError as error:
-        warned = replace(draft, answers={**draft.answers, engine.WARNED_KEY: str(error.digest)})
-        warned = engine.advance(route.form, warned)
+        warned = engine.advance(route.form, draft)
+        warned = replace(warned, answers={**warned.answers, engine.WARNED_KEY: str(error.digest)})
         save_draft(request, warned)
+        if not is_reviewed:  # "Yes" must not rest on a review of earlier answers
+            request.store.drafts.forget_review(request.actor.id, warned.version)
         submit = SubmitSilently if is_silent else SubmitForm
         question = error.to_screen(submit(warned.version, warned.subject, warned.form))
         return question.append_buttons(views.leave_button(route.form, warned))
