@@ -8,9 +8,11 @@ from contextlib import closing, suppress
 from pathlib import Path
 
 import pytest
+from starlette.requests import Request
 from starlette.responses import PlainTextResponse
 from starlette.types import Receive, Scope, Send
 
+from bot.channels.web.sessions import MAX_URL_ENCODED_BYTES
 from bot.runtime.http_server import start_http_server
 from tests.support.proxies import PROXIES, run_proxy
 
@@ -18,7 +20,9 @@ from tests.support.proxies import PROXIES, run_proxy
 async def show_path(scope: Scope, receive: Receive, send: Send) -> None:
     """Stand in for the bot: answer anything with 200 and the path as its router would see it."""
     if scope["type"] == "http":
-        await PlainTextResponse(f"bot got {scope['path']}\n")(scope, receive, send)
+        body = await Request(scope, receive).body()
+        answer = f"bot got {scope['path']}\n{len(body)} bytes"
+        await PlainTextResponse(answer)(scope, receive, send)
 
 
 async def exchange(port: int, request: str) -> str:
@@ -49,6 +53,12 @@ async def test_large_head_does_not_reach_the_bot(port: int) -> None:
     assert "bot got" in await get(port, "/", f"Cookie: {'a' * 7000}")
     assert "bot got" not in await get(port, f"/?{'a' * 25_000}")
     assert "bot got" not in await get(port, "/", "\r\n".join([f"A: {'b' * 5000}"] * 5))
+
+
+async def test_the_longest_text_reaches_the_bot(port: int) -> None:
+    head = f"POST /forms/import HTTP/1.0\r\nHost: x\r\nContent-Length: {MAX_URL_ENCODED_BYTES}"
+    response = await exchange(port, f"{head}\r\n\r\n{'a' * MAX_URL_ENCODED_BYTES}")
+    assert f"{MAX_URL_ENCODED_BYTES} bytes" in response
 
 
 async def test_client_that_never_ends_its_head_is_dropped(port: int) -> None:

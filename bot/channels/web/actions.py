@@ -18,7 +18,7 @@ from bot.channels.web.navigation import Viewer, basic_viewer
 from bot.channels.web.redirects import (
     find_destination,
     referring_url,
-    returns_to_checklist,
+    returns_to_origin,
     to_status,
     without_actions,
 )
@@ -35,7 +35,6 @@ from bot.framework.forms.engine import Draft
 from bot.framework.forms.services import get_resumable_draft
 from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import Text
-from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.lib.refusal import Refusal
 from bot.runtime.file_store import FileStore
 from bot.runtime.inbound.dispatch import Dispatcher
@@ -48,9 +47,6 @@ from bot.runtime.inbound.events import (
 )
 from bot.runtime.inbound.reply import Reply
 from storage.database import Database, DatabaseUnavailableError
-
-_MAX_REFILLED_CHARS = 4 * MAX_MESSAGE_UTF16_UNITS
-"""Characters of a refused text that are put back into its field for the user to shorten."""
 
 _START_LINK_PATH = "/c/start/"
 
@@ -80,7 +76,7 @@ class WebActions:
         """Show a reply as the status of the page, and put the typed text back into its field."""
         viewer = await self.pages.read_as(visitor, basic_viewer)
         typed_text = await read_form_field(request, "typed")
-        entered = {await read_form_field(request, "target"): typed_text[:_MAX_REFILLED_CHARS]}
+        entered = {await read_form_field(request, "target"): typed_text}
         status = SavedReply(reply, viewer.access, entered=entered)
         self.pages.screens.set_status(visitor.session_key, status)
         return redirect(path or referring_url(request))
@@ -160,11 +156,13 @@ class WebActions:
         return reply or Reply(RenderedScreen(""))
 
     async def redirect_to_reply(
-        self, request: Request, visitor: Visitor, reply: Reply, referrer: str = ""
+        self, request: Request, visitor: Visitor, reply: Reply, referrer: str = "", origin: str = ""
     ) -> Response:
         """Redirect to the page that shows a reply. One without text stays on the same page.
 
-        `referrer` stands in for the page that was posted from.
+        Args:
+            referrer: Stands in for the page that was posted from.
+            origin: The page to return to in the end; by default, where these steps were begun.
         """
         screens = self.pages.screens
         response = redirect("/")
@@ -172,13 +170,13 @@ class WebActions:
         viewer = await self.pages.read_as(visitor, basic_viewer)
         referrer = referrer or referring_url(request)
         confirmation = screens.find(visitor.session_key, viewer.access, referrer.partition("?")[0])
-        origin = confirmation.origin if confirmation else referrer
+        origin = origin or (confirmation.origin if confirmation else referrer)
         source = self.pages.app_context.renderer.codec.find(reply.rendered.source)
         if isinstance(source, ResumeForm) and (draft := await self.find_draft(visitor, source)):
             return await self.redirect_to_form(visitor, reply, draft, origin=origin)
         url: str | None = referrer
         is_after_edit = confirmation is not None and confirmation.is_on_edit_form
-        returns = partial(returns_to_checklist, reply=reply, origin=origin)
+        returns = partial(returns_to_origin, reply=reply, origin=origin)
         if is_after_edit and await self.pages.read_as(visitor, returns):
             url = origin
             reply = without_actions(reply)

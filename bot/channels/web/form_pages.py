@@ -20,18 +20,18 @@ from bot.channels.web.form_view import load_form_view, render_last_step
 from bot.channels.web.navigation import basic_viewer, load_viewer
 from bot.channels.web.security_headers import redirect
 from bot.channels.web.sessions import (
-    MAX_FORM_BYTES,
     Visitor,
     is_same_origin,
     normalise_field,
     read_form,
     read_form_field,
 )
-from bot.framework.forms.callbacks import ResumeForm
+from bot.framework.forms.callbacks import EditAnswer, ResumeForm
 from bot.framework.forms.engine import REVIEW_STEP, WARNED_KEY, Draft, Question, Widget
 from bot.framework.forms.services import load_route
 from bot.framework.permissions import is_outsider
 from bot.framework.policies import authorise_form
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
 from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
@@ -42,7 +42,7 @@ from bot.runtime.file_store import (
     FileNotSavedError,
     content_matches_extension,
 )
-from bot.runtime.inbound.events import FileMessage, FormPost
+from bot.runtime.inbound.events import ButtonPress, FileMessage, FormPost
 from bot.runtime.inbound.reply import Reply
 from storage.database import DatabaseUnavailableError, suppress_write_attempt
 
@@ -108,7 +108,33 @@ class FormPages:
             saves_only="save" in request.query_params,
         )
         reply = await self.actions.handle(request, visitor, post)
+        pressed = await read_form_field(request, "data")
+        if pressed and not (reply.refused or reply.field_errors):
+            return await self._press_after_saving(request, visitor, pressed, reply, draft)
         return await self._redirect(request, visitor, reply, draft)
+
+    async def _press_after_saving(
+        self, request: HttpRequest, visitor: Visitor, data: str, reply: Reply, before: Draft | None
+    ) -> Response:
+        """Press a button that leads away from the fields, unless the draft lacks a typed text."""
+        draft = await self.actions.find_draft(visitor, _form_address(request))
+        questions = await self._list_questions(request, visitor)
+        texts = await _read_texts(request, questions)
+        if draft is None or _has_unsaved_text(questions, draft, texts):
+            return await self._redirect(request, visitor, reply, before)
+        codec = self.pages.app_context.renderer.codec
+        callback = codec.find(data)
+        if isinstance(callback, EditAnswer):  # saving has made a new version
+            data = codec.encode(replace(callback, version=draft.version))
+        reply = await self.actions.handle(request, visitor, ButtonPress(data, ""))
+        origin = ""
+        if isinstance(callback, EditRecord):  # she comes back to send this form
+            origin = urls.form_path(draft.form, draft.subject)
+        elif draft.has_changes and not (isinstance(callback, EditAnswer) or reply.refused):
+            viewer = await self.pages.read_as(visitor, basic_viewer)
+            note = self.actions.alert_reply(viewer, Text("form-saved")).rendered.alert
+            reply = replace(reply, rendered=replace(reply.rendered, alert=note))
+        return await self.actions.redirect_to_reply(request, visitor, reply, origin=origin)
 
     async def refuse(
         self, request: HttpRequest, visitor: Visitor, key: str = "form-page-expired"
@@ -129,7 +155,7 @@ class FormPages:
         """Return to the form for as long as its draft exists, and otherwise show the reply.
 
         `before` is the draft as it was before the POST. What was typed but not saved is put back
-        into its fields. A warning that awaits "Yes" gets a page of its own, as that of a button does.
+        into its fields. A warning that awaits "Yes" gets its own page, like that of a button.
         """
         draft = await self.actions.find_draft(visitor, _form_address(request))
         is_saved = draft != before
@@ -213,8 +239,6 @@ async def _read_texts(request: HttpRequest, questions: Sequence[Question]) -> di
         if question.widget is not Widget.CHECKBOXES:
             values = values[:1]
         texts[question.key] = " ".join(values)
-    if sum(map(len, texts.values())) > MAX_FORM_BYTES:
-        raise HTTPException(413)
     return texts
 
 
@@ -234,6 +258,13 @@ def _select_unsaved_texts(
         if text not in suggested_values:
             unsaved[question.key] = text
     return unsaved
+
+
+def _has_unsaved_text(
+    questions: Sequence[Question], draft: Draft, texts: Mapping[str, str]
+) -> bool:
+    asked = [question for question in questions if question.applies(draft.answers)]
+    return bool(_select_unsaved_texts(asked, draft, texts))
 
 
 def _load_uploader(request: Request) -> tuple[int, int, bool]:

@@ -18,7 +18,14 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.security_headers import SECURITY_HEADERS
-from bot.channels.web.sessions import MAX_FORM_BYTES, MAX_FORM_FIELDS, MAX_FORM_FILES
+from bot.channels.web.sessions import (
+    MAX_FIELD_CHARS,
+    MAX_FORM_BYTES,
+    MAX_FORM_FIELDS,
+    MAX_FORM_FILES,
+    MAX_URL_ENCODED_BYTES,
+    is_multipart,
+)
 from bot.channels.web.unavailable import RETRY_SOON
 from bot.framework.screen import Text
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
@@ -109,9 +116,11 @@ class RequestLimits:
         return open_count < MAX_OPEN_REQUESTS and self._sessions.allows(session_key)
 
     async def _serve_session(self, session_key: str, request: Request, send: Send) -> None:
-        is_multipart = request.headers.get("content-type", "").startswith("multipart/form-data")
-        is_upload = is_multipart and request.scope["path"].startswith("/forms/")
-        receive = _limit_body(request, MAX_UPLOAD_BYTES if is_upload else MAX_FORM_BYTES)
+        max_bytes = MAX_URL_ENCODED_BYTES
+        if is_multipart(request):
+            is_upload = request.scope["path"].startswith("/forms/")
+            max_bytes = MAX_UPLOAD_BYTES if is_upload else MAX_FORM_BYTES
+        receive = _limit_body(request, max_bytes)
         self._sessions.charge(session_key)
         self._open_requests.append(session_key)
         try:
@@ -121,7 +130,10 @@ class RequestLimits:
 
     async def _refuse_body(self, request: Request, _error: Exception) -> Response:
         message = Text.of(
-            "page-too-large", characters=MAX_MESSAGE_UTF16_UNITS, files=MAX_FORM_FILES
+            "page-too-large",
+            characters=MAX_MESSAGE_UTF16_UNITS,
+            pasted=MAX_FIELD_CHARS,
+            files=MAX_FORM_FILES,
         )
         return self._error_page(request, 413, Text("page-refused"), message)
 

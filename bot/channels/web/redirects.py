@@ -65,10 +65,15 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
     return urls.to_path(codec, source)
 
 
-def returns_to_checklist(request: Request, reply: Reply, origin: str) -> bool:
-    """Return whether the card with which an edit ends gives way to the page where it was begun."""
+def returns_to_origin(request: Request, reply: Reply, origin: str) -> bool:
+    """Return whether the card with which an edit ends gives way to the page where it was begun.
+
+    It does to a checklist, and to another form that is still to be sent.
+    """
     if not (reply.rendered.source and reply.rendered.title):
         return False
+    if origin.startswith("/forms/"):
+        return True
     return _load_or_empty(request, origin.partition("?")[0]).is_checklist
 
 

@@ -35,7 +35,15 @@ ERASURE_RECEIPT_TTL = timedelta(minutes=10)
 LANGUAGE_TTL = timedelta(days=365)
 FILE_LINK_SECONDS = 24 * 60 * 60
 MAX_FORM_BYTES = 64 * 1024
-"""The size limit for a form without files, and for each text field of an upload."""
+"""The size limit for a request that needs to carry no more than a chat message."""
+MAX_FIELD_CHARS = 60_000
+"""No question takes more; see `Question.max_page_chars`."""
+MAX_FORM_CHARS = 128 * 1024
+"""The limit for all texts of a form. Up to it, a text that is too long is put back in its field."""
+MAX_PART_BYTES = 256 * 1024
+"""The limit for one text of a multipart form, in which a character takes up to 4 bytes."""
+MAX_URL_ENCODED_BYTES = 1024 * 1024
+"""The limit for any other form of a session, in which a character takes up to 12 bytes."""
 MAX_FORM_FIELDS = 60
 MAX_FORM_FILES = 20
 _TOKEN_BYTES = 16
@@ -311,6 +319,10 @@ def is_same_origin(request: Request) -> bool:
     return fetch_site in {None, "same-origin"}
 
 
+def is_multipart(request: Request) -> bool:
+    return request.headers.get("content-type", "").lower().startswith("multipart/form-data")
+
+
 async def read_form(request: Request) -> FormData:
     """Parse the posted form once.
 
@@ -318,12 +330,19 @@ async def read_form(request: Request) -> FormData:
         HTTPException: If it is malformed or over the limits, or if there is no room for the
             temporary file in which a large upload is received.
     """
+    max_part_size = MAX_PART_BYTES if is_multipart(request) else MAX_URL_ENCODED_BYTES
     try:
-        return await request.form(
-            max_files=MAX_FORM_FILES, max_fields=MAX_FORM_FIELDS, max_part_size=MAX_FORM_BYTES
+        form = await request.form(
+            max_files=MAX_FORM_FILES, max_fields=MAX_FORM_FIELDS, max_part_size=max_part_size
         )
     except OSError as error:
         raise HTTPException(HTTPStatus.INSUFFICIENT_STORAGE) from error
+    if (
+        sum(len(value) for _, value in form.multi_items() if isinstance(value, str))
+        > MAX_FORM_CHARS
+    ):
+        raise HTTPException(HTTPStatus.REQUEST_ENTITY_TOO_LARGE)
+    return form
 
 
 async def read_form_field(request: Request, name: str) -> str:
