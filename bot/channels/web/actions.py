@@ -26,6 +26,7 @@ from bot.channels.web.rendering import PageRenderer, page_message_id, session_ch
 from bot.channels.web.screen_cache import SavedReply
 from bot.channels.web.security_headers import redirect
 from bot.channels.web.sessions import SessionGuard, Visitor, read_form, read_form_field
+from bot.channels.web.unfinished_acts import with_outcome_on_top
 from bot.channels.web.urls import form_path
 from bot.features.people.callbacks import GiveConsent
 from bot.framework.callbacks import read_stamp
@@ -132,6 +133,8 @@ class WebActions:
         response = redirect(visitor.next_path)
         if viewer.is_registered and visitor.pending_data:
             reply = await self.handle(request, arrived, ButtonPress(visitor.pending_data, ""))
+            add_outcome = partial(with_outcome_on_top, reply=reply, data=visitor.pending_data)
+            reply = await self.pages.read_as(arrived, add_outcome)
             response = await self.redirect_to_reply(request, arrived, reply, visitor.next_path)
         self.sessions.auth.set_session_cookie(response, arrived)
         return response

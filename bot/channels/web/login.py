@@ -17,6 +17,7 @@ from starlette.routing import Route
 
 from bot.channels.email.frame import Frame
 from bot.channels.email.rendering import OutgoingEmail, render_email
+from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
 from bot.channels.web.double_clicks import DoubleClickGuard, new_form_nonce
 from bot.channels.web.limits import RateLimit
@@ -348,6 +349,7 @@ class EmailLogin:
             nonce=new_form_nonce(),
             email=email,
             next=next_path,
+            next_data=urls.to_callback_data(pages.app_context.renderer.codec, next_path),
             is_applying=next_path == APPLY_PATH,
             is_signed_out="left" in request.query_params,
             has_session_ended="ended" in request.query_params,
@@ -371,6 +373,7 @@ class EmailLogin:
             error=error,
             email=code_request.email,
             next=code_request.next_path,
+            pending_data=code_request.pending_data,
             note=note,
             bot_url=pages.app_context.identity.link,
             nonce=new_form_nonce(),

@@ -25,6 +25,7 @@ from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import Authenticator, Visitor
 from bot.channels.web.static_files import static_url
 from bot.channels.web.timeline import build_axis
+from bot.channels.web.unfinished_acts import describe_unfinished
 from bot.features.home.callbacks import SwitchLanguage
 from bot.framework.app_context import AppContext
 from bot.framework.forms.callbacks import ResumeForm
@@ -159,6 +160,7 @@ class PageRenderer:
             template,
             viewer.language,
             viewer=viewer,
+            pending_data=visitor.pending_data,
             csrf_token=csrf_token,
             file_token=partial(self.auth.create_file_token, visitor, viewer.access),
             request_chart=_request_chart,
@@ -198,6 +200,7 @@ class PageRenderer:
             other_languages=self._list_other_languages(language),
             translate=translate,
             translate_uncached=translator.for_language(language),  # a Text cannot be hashed
+            describe_unfinished=partial(describe_unfinished, self.app_context),
             format_datetime=lambda at: translator.format_datetime(at, language),
             page_html=page_html,
             name_sections=partial(name_sections, translate=translate),

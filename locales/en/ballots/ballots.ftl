@@ -180,7 +180,7 @@ ballot-keep-code = Keep the code of your secret vote
 ballot-secret-code = <code>{ $code }</code>
 
     Use it to find your vote in the results. We cannot show it a second time.
-ballot-how-to-vote = A vote counts at once, and can be changed until voting closes.
+ballot-how-to-vote = A vote counts once the website confirms it, and can be changed until voting closes.
 ballot-how-to-vote-secret = Choose and confirm. A secret vote cannot be changed.
 ballot-how-to-mark = Mark up to { $most } and confirm. A second press removes a mark.
 ballot-how-to-rank = Press the options in order, the best first, and confirm. A second press removes an option. Those that you leave out share the last place.
