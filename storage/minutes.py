@@ -11,7 +11,7 @@ from typing import Any
 from pydantic import TypeAdapter
 
 from bot.features.assembly.models import Meeting
-from bot.features.minutes.models import AwaitedScan, Content, Edition, Participant
+from bot.features.minutes.models import AwaitedScan, Content, Edition, Participant, ReplacedScan
 from bot.lib.parsing.person_names import is_full_name, matches_name
 from bot.lib.refusal import require_target
 from storage.meetings import meeting_from_row
@@ -38,7 +38,7 @@ class MinutesRepository(Repository):
 
     def save_awaited_scan(self, edition: Edition, scan: AwaitedScan | None) -> None:
         """Remember the scan for whose files an edition waits; None forgets it."""
-        params = {"references": None, "sender_id": None} if scan is None else asdict(scan)
+        params = asdict(scan) if scan else dict.fromkeys(("references", "sender_id", "reason"))
         self._sql.change(
             "update_awaited_scan", meeting_id=edition.meeting_id, edition=edition.edition, **params
         )
@@ -46,10 +46,23 @@ class MinutesRepository(Repository):
     def find_awaited_scan(self, edition: Edition) -> AwaitedScan | None:
         return self._sql.find(
             "find_awaited_scan",
-            lambda row: AwaitedScan(row["awaited_scan"], row["awaited_scan_by"]),
+            lambda row: AwaitedScan(row["awaited_scan"], row["awaited_scan_by"], row["awaited_scan_reason"]),
             meeting_id=edition.meeting_id,
             edition=edition.edition,
         )
+
+    def add_replaced_scan(self, replaced: ReplacedScan) -> None:
+        params = asdict(replaced) | {"is_withdrawn": int(replaced.is_withdrawn)}
+        self._sql.change("insert_replaced_scan", **params)
+
+    def list_replaced_scans(self, meeting_id: int) -> list[ReplacedScan]:
+        """Return the replaced and withdrawn scans of all editions. A new one joins at the end."""
+        return self._sql.list_of("list_replaced_scans", ReplacedScan, meeting_id=meeting_id)
+
+    def list_replaced_scans_with_file(self, reference: str) -> list[ReplacedScan]:
+        """Return those that have this file; none if it is also part of a scan in force."""
+        word = f" {reference} "
+        return self._sql.list_of("list_replaced_scans_with_file", ReplacedScan, word=word)
 
     def find_next_number(self, body_id: int, year: int) -> int:
         return int(self._sql.value("find_next_minutes_number", body_id=body_id, year=year))

@@ -58,7 +58,7 @@ JOIN bodies y ON y.id = m.body_id;
 -- The edition of each meeting's minutes that is in force, without its content.
 CREATE VIEW latest_minutes AS
 SELECT n.meeting_id, n.edition, n.body_id, n.year, n.number, n.issued_at, n.issued_by, n.needs_signature, n.signer_ids,
-    n.asked_id, n.typo, n.signed_at, n.signed_by, n.signer_name, n.scan, n.scanned_by, n.scanner_name
+    n.asked_id, n.typo, n.signed_at, n.signed_by, n.signer_name, n.pressed_at, n.scan, n.scanned_by, n.scanner_name, n.scanned_at
 FROM minutes n
 WHERE NOT EXISTS (SELECT 1 FROM minutes later WHERE later.meeting_id = n.meeting_id AND later.edition > n.edition);
 

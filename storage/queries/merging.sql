@@ -115,13 +115,13 @@ WHERE person_id = :source_id AND meeting_id NOT IN (SELECT t.meeting_id FROM mee
 UPDATE seats SET attendee_id = :target_id WHERE attendee_id = :source_id;
 
 -- name: absorb_unsigned_minutes!
--- Name the target in the source person's place in unsigned minutes. Whoever was asked to sign is thus still asked, and
--- whoever issued them still may not sign.
+-- Name the target in the source person's place in minutes that nobody has signed by a press. Whoever was asked to sign is
+-- thus still asked, and whoever issued them still may not sign.
 -- Full scan: once when two accounts are joined.
 UPDATE minutes SET
     asked_id = CASE asked_id WHEN :source_id THEN :target_id ELSE asked_id END,
     issued_by = CASE issued_by WHEN :source_id THEN :target_id ELSE issued_by END
-WHERE signed_at IS NULL AND (asked_id = :source_id OR issued_by = :source_id);
+WHERE signed_by IS NULL AND (asked_id = :source_id OR issued_by = :source_id);
 
 -- name: mark_organisation_merged!
 -- Mark the duplicate as merged into the survivor, and free its INN. It keeps its names for closed rolls, votes and

@@ -11,18 +11,36 @@ INSERT INTO minutes (
 -- name: update_minutes_signature!
 -- Store an edition's signature and scan. Nothing else of an edition ever changes.
 UPDATE minutes
-SET signed_at = :signed_at, signed_by = :signed_by, signer_name = :signer_name,
-    scan = :scan, scanned_by = :scanned_by, scanner_name = :scanner_name
+SET signed_at = :signed_at, signed_by = :signed_by, signer_name = :signer_name, pressed_at = :pressed_at,
+    scan = :scan, scanned_by = :scanned_by, scanner_name = :scanner_name, scanned_at = :scanned_at
 WHERE meeting_id = :meeting_id AND edition = :edition;
 
 -- name: update_awaited_scan!
 -- Set or clear the scan whose files are still being downloaded.
-UPDATE minutes SET awaited_scan = :references, awaited_scan_by = :sender_id WHERE meeting_id = :meeting_id AND edition = :edition;
+UPDATE minutes SET awaited_scan = :references, awaited_scan_by = :sender_id, awaited_scan_reason = :reason
+WHERE meeting_id = :meeting_id AND edition = :edition;
 
 -- name: find_awaited_scan^
 -- Find the scan for whose files an edition waits; no row if there is none.
-SELECT awaited_scan, awaited_scan_by FROM minutes
+SELECT awaited_scan, awaited_scan_by, awaited_scan_reason FROM minutes
 WHERE meeting_id = :meeting_id AND edition = :edition AND awaited_scan IS NOT NULL;
+
+-- name: insert_replaced_scan!
+-- Keep a scan that has been replaced or withdrawn.
+INSERT INTO replaced_scans (meeting_id, edition, scan, scanner_name, scanned_at, replacer_name, replaced_at, reason, is_withdrawn)
+VALUES (:meeting_id, :edition, :scan, :scanner_name, :scanned_at, :replacer_name, :replaced_at, :reason, :is_withdrawn);
+
+-- name: list_replaced_scans
+-- List the replaced and withdrawn scans of a meeting's minutes, in the order in which that happened.
+SELECT * FROM replaced_scans WHERE meeting_id = :meeting_id ORDER BY id;
+
+-- name: list_replaced_scans_with_file
+-- List the replaced and withdrawn scans that have this file, unless it is also part of a scan in force.
+-- Full scan: few scans are replaced, and there are a few dozen editions a year.
+SELECT * FROM replaced_scans
+WHERE replace(' ' || scan || ' ', :word, '') <> ' ' || scan || ' '
+    AND NOT EXISTS (SELECT 1 FROM minutes n WHERE replace(' ' || n.scan || ' ', :word, '') <> ' ' || n.scan || ' ')
+ORDER BY id;
 
 -- name: find_next_minutes_number$
 -- Return the next number for minutes, counting from 1 within a body and a year.
@@ -39,7 +57,7 @@ SELECT content FROM minutes WHERE meeting_id = :meeting_id AND edition = :editio
 -- name: list_minutes_editions
 -- List the editions of a meeting's minutes without their content, the latest first.
 SELECT meeting_id, edition, body_id, year, number, issued_at, issued_by, needs_signature, signer_ids, asked_id, typo,
-    signed_at, signed_by, signer_name, scan, scanned_by, scanner_name
+    signed_at, signed_by, signer_name, pressed_at, scan, scanned_by, scanner_name, scanned_at
 FROM minutes WHERE meeting_id = :meeting_id ORDER BY edition DESC;
 
 -- name: list_latest_minutes
@@ -111,7 +129,7 @@ SELECT id, merged_into_id FROM people WHERE merged_into_id IS NOT NULL;
 -- List the editions that have fewer stored files than there are languages, the latest issue first.
 -- Full scan: there are a few dozen editions a year.
 SELECT meeting_id, edition, body_id, year, number, issued_at, issued_by, needs_signature, signer_ids, asked_id, typo,
-    signed_at, signed_by, signer_name, scan, scanned_by, scanner_name
+    signed_at, signed_by, signer_name, pressed_at, scan, scanned_by, scanner_name, scanned_at
 FROM minutes n
 WHERE (SELECT COUNT(*) FROM minutes_files f WHERE f.meeting_id = n.meeting_id AND f.edition = n.edition) < :languages
 ORDER BY issued_at DESC, meeting_id, edition;

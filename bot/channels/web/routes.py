@@ -41,6 +41,7 @@ from bot.channels.web.static_files import STATIC_PATH, CachedStaticFiles
 from bot.framework.i18n import refusal_text
 from bot.framework.policies import decode_and_authorise
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
+from bot.features.minutes.signers import is_closed_scan
 from bot.framework.records.files import build_file, get_listed_file
 from bot.framework.records.models import StoredFile
 from bot.framework.request import Request as BotRequest
@@ -228,6 +229,8 @@ class WebRoutes:
         )
         if not reference:
             return redirect("/")
+        if await self.pages.read_as(visitor, partial(is_closed_scan, reference=reference)):
+            return await self.actions.redirect_with_alert(request, visitor, Text("button-expired"))
         stored = await self.actions.file_store.read(reference)
         if stored is None and not inline:
             return await self.actions.redirect_with_alert(

@@ -23,7 +23,8 @@ a charter nothing is final at once, so staff always issue its minutes.
 * `typos`: finds a typo in the records that the minutes print, and mends it there.
 * `clauses`: numbers the resolutions. `register`: enters the typed ones, and cites all by clause.
 * `summary`: the list of resolutions that members are sent, and that stands above Sign.
-* `services`, `signing`: issuing and signing. `messages`, `notices`: what is said of both, to whom.
+* `services`, `signing`: issuing and signing. `scans`: adding, replacing and withdrawing the paper.
+* `messages`, `notices`: what is said of all these, and to whom.
 * `page`: the screen of one meeting's minutes. `views`: their list, files and shared parts.
 * `coming`: the signatures that staff are waiting for, on their start page.
 * `forms`, `answers`, `reviews`: the questions, what follows from each answer, and the last screen.

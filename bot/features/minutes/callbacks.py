@@ -46,6 +46,24 @@ class AddMinutesScan(Callback, tag="minscan"):
     """The number of the edition that was signed."""
 
 
+class ReplaceMinutesScan(Callback, tag="minnewscan"):
+    minutes_id: int
+    number: int
+    """The number of the edition, which may be a superseded one."""
+
+
+class WithdrawMinutesScan(Callback, tag="minnoscan"):
+    minutes_id: int
+    number: int
+    """The number of the edition, which may be a superseded one."""
+
+
+class GetReplacedScan(Callback, tag="minoldscan"):
+    minutes_id: int
+    number: int
+    """Its place among the replaced and withdrawn scans of all editions, from 1."""
+
+
 class UseMessageAsScan(Callback, tag="minscanmsg"):
     minutes_id: int
     number: int

@@ -103,12 +103,12 @@ class MinutesDocument:
     def render_copy(self, stored: bytes) -> bytes:
         """Return the edition's stored file, saying who signed it if somebody did so by a press."""
         edition = self.edition
-        if not (edition and edition.signed_by and edition.signed_at):
+        if not (edition and edition.signed_by and edition.signature_at):
             return stored
         text = self._translate(
             "minutes-doc-copy-signature",
             name=edition.signer_name,
-            at=self.phrases.day_and_time(edition.signed_at),
+            at=self.phrases.day_and_time(edition.signature_at),
             edition=edition.edition,
             code=check_code(sha256(stored).hexdigest()),
         )
@@ -514,9 +514,15 @@ class MinutesDocument:
             return [paragraph(self._translate("minutes-doc-unsigned"))]
         if edition.signed_at is None:
             return []
-        key = "minutes-doc-signed" if edition.signed_by else "minutes-doc-signed-on-paper"
-        day = self.phrases.day(edition.signed_at)
-        return [paragraph(self._translate(key, name=edition.signer_name, day=day))]
+        pressed_at = edition.signed_by and edition.signature_at
+        sentences = []
+        if pressed_at != edition.signed_at:
+            day = self.phrases.day(edition.signed_at)
+            sentences.append(self._translate("minutes-doc-signed-on-paper", day=day))
+        if pressed_at:
+            day = self.phrases.day(pressed_at)
+            sentences.append(self._translate("minutes-doc-signed", name=edition.signer_name, day=day))
+        return [paragraph(" ".join(sentences))]
 
 
 def _keep_with_next(blocks: Sequence[Block]) -> list[Block]:

@@ -1,4 +1,4 @@
-"""The forms that issue minutes, replace words in them and take their signed scan."""
+"""The forms that issue minutes, replace words in them and take or change their signed scan."""
 
 from __future__ import annotations
 
@@ -74,6 +74,8 @@ RIGHT = "minutes_right"
 SCAN = "minutes_scan"
 PAGES = "minutes_pages"
 """The further files of a scan that has more than one."""
+SCAN_REASON = "minutes_scan_reason"
+"""Why a scan is replaced or withdrawn."""
 
 
 def read_person_id(answers: Answers, key: str) -> int | None:
@@ -330,4 +332,11 @@ SCAN_FORM = Form(
     "minutes_scan",
     (replace(_SCAN_QUESTION, parse_many=_apply_scan), questions.files(PAGES)),
     is_irreversible=True,
+)
+_SCAN_REASON_QUESTION = questions.text_question(SCAN_REASON, _parse_line)
+NEW_SCAN_FORM = Form(
+    "minutes_new_scan", (*SCAN_FORM.questions, _SCAN_REASON_QUESTION), is_irreversible=True
+)
+WITHDRAW_SCAN_FORM = Form(
+    "minutes_no_scan", (_SCAN_REASON_QUESTION,), is_irreversible=True, is_destructive=True
 )

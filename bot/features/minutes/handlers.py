@@ -23,6 +23,7 @@ from bot.features.minutes import (
     officers,
     page,
     reviews,
+    scans,
     services,
     signers,
     signing,
@@ -44,11 +45,14 @@ from bot.features.minutes.callbacks import (
     CorrectMinutes,
     FixMinutesTypo,
     GetMinutesScan,
+    GetReplacedScan,
     GetStoredMinutes,
+    ReplaceMinutesScan,
     ShowAllMinutes,
     ShowMinutesFiles,
     SignMinutes,
     UseMessageAsScan,
+    WithdrawMinutesScan,
 )
 from bot.features.minutes.content import collect, minutes_date, name_person
 from bot.features.minutes.models import Content, Edition
@@ -166,14 +170,21 @@ def get_scan(request: Request, minutes: Meeting, number: int) -> Screen:
     """Send the scan of the signed paper.
 
     Unlike other uploaded files it is sent as a direct reply, which no recall can reach. That is
-    safe, because a signed paper is never recalled.
+    safe, because a scan that is in a chat stays there even if it is replaced.
     """
-    edition = _get_edition(request, minutes.id, number)
-    if not edition.scan:
-        raise Refusal("button-expired")
+    edition = scans.get_scanned(request, minutes.id, number)
     return screen(
         Text.of("minutes-scan-by", name=views.name_scanner(edition)), Attachments(edition.scan)
     )
+
+
+@routes.page(GetReplacedScan)
+def get_replaced_scan(request: Request, minutes: Meeting, number: int) -> Screen:
+    """Send a replaced or withdrawn scan to staff, or to somebody who may sign."""
+    replaced = dict(enumerate(request.store.minutes.list_replaced_scans(minutes.id), 1)).get(number)
+    if replaced is None or not signers.may_open_replaced_scan(request, replaced):
+        raise Refusal("button-expired")
+    return screen(views.describe_replacement(replaced), Attachments(replaced.scan))
 
 
 # Issuing
@@ -291,11 +302,15 @@ def sign(request: Request, minutes: Meeting, number: int, fingerprint: int) -> S
 
 
 def check_takes_scan(request: Request, minutes: Meeting, number: int) -> Answers:
-    """Refuse a nameless sender too: the roll is told who sent a scan (product rule 2)."""
-    signing.get_scannable(load_state(request, minutes), number)
+    scans.get_scannable(load_state(request, minutes), number)
+    _check_is_named(request)
+    return {}
+
+
+def _check_is_named(request: Request) -> None:
+    """Refuse a nameless user: the roll is told who sent or changed a scan (product rule 2)."""
     if not name_person(request, request.actor.id).name:
         raise Refusal("minutes-scan-needs-name")
-    return {}
 
 
 @routes.form(
@@ -308,8 +323,51 @@ def check_takes_scan(request: Request, minutes: Meeting, number: int) -> Answers
 )
 def submit_scan(request: Request, minutes: Meeting, number: int, answers: Answers) -> Screen:
     references = forms.list_scan_references(answers)
-    signing.add_scan(request, minutes, number, " ".join(references))
+    scans.add_scan(request, minutes, number, " ".join(references))
     return show_minutes(request, minutes)
+
+
+def check_has_scan(request: Request, minutes: Meeting, number: int) -> Answers:
+    scans.get_scanned(request, minutes.id, number)
+    _check_is_named(request)
+    return {}
+
+
+@routes.form(
+    ReplaceMinutesScan,
+    forms.NEW_SCAN_FORM,
+    permission=Permission.MANAGE,
+    refresh=show_minutes,
+    initial=check_has_scan,
+    preview=reviews.review_new_scan,
+)
+def submit_new_scan(request: Request, minutes: Meeting, number: int, answers: Answers) -> Screen:
+    edition = scans.get_scanned(request, minutes.id, number)
+    references = " ".join(forms.list_scan_references(answers))
+    scans.replace_scan(request, edition, references, answers[forms.SCAN_REASON])
+    receipt = Text("minutes-scan-replaced")
+    if request.store.minutes.find_awaited_scan(edition):
+        receipt = Text("minutes-new-scan-awaited")
+    return show_minutes(request, minutes).prepend(receipt)
+
+
+def check_may_withdraw_scan(request: Request, minutes: Meeting, number: int) -> Answers:
+    scans.get_withdrawable(request, minutes.id, number)
+    _check_is_named(request)
+    return {}
+
+
+@routes.form(
+    WithdrawMinutesScan,
+    forms.WITHDRAW_SCAN_FORM,
+    permission=Permission.MANAGE,
+    refresh=show_minutes,
+    initial=check_may_withdraw_scan,
+    preview=reviews.review_withdrawal,
+)
+def submit_withdrawal(request: Request, minutes: Meeting, number: int, answers: Answers) -> Screen:
+    scans.withdraw_scan(request, minutes, number, answers[forms.SCAN_REASON])
+    return show_minutes(request, minutes).prepend(Text("minutes-scan-withdrawn"))
 
 
 def _list_scan_files(request: Request, message: InboxItem) -> list[str]:
@@ -471,7 +529,7 @@ routes.job(
     about="meeting",
 )
 routes.job(
-    signing.SCAN_JOB, signing.take_awaited_scan, Text("failed-job-take-scan"), about="meeting"
+    scans.SCAN_JOB, scans.take_awaited_scans, Text("failed-job-take-scan"), about="meeting"
 )
 routes.job(
     NEXT_ROUND_JOB, signing.finalise_next_round, Text("failed-job-next-round"), about="meeting"

@@ -6,12 +6,13 @@ from dataclasses import replace
 
 from bot.features.assembly.ballot_words import show_question
 from bot.features.minutes import wording
-from bot.features.minutes.models import Content, Edition
+from bot.features.minutes.models import Content, Edition, ReplacedScan
 from bot.features.minutes.state import MinutesState
 from bot.features.minutes.summary import fold_assignments, show_reference, summarise
 from bot.features.minutes.views import (
     changes_line,
     chat_heading,
+    describe_replacement,
     explain_outdated,
     name_scanner,
     open_button,
@@ -20,6 +21,7 @@ from bot.features.minutes.views import (
     sign_button,
     sign_prompt,
     signature_receipt,
+    subject_line,
     title,
 )
 from bot.framework.i18n import Language
@@ -32,6 +34,7 @@ from bot.framework.screen import (
     Facts,
     Heading,
     Marker,
+    Markup,
     NotInChat,
     Screen,
     Text,
@@ -166,11 +169,51 @@ def scan_notice(edition: Edition, content: Content) -> Screen:
     return _reword_signed(message, edition, content, Text("email-minutes-scan"))
 
 
+def replacement_notice(
+    edition: Edition, content: Content, replaced: ReplacedScan, file_names: str
+) -> Screen:
+    """Return the message that says who replaced or withdrew which scan, with any new files.
+
+    Args:
+        file_names: Those of the old scan.
+    """
+    news = Text.of(
+        "minutes-scan-is-replaced",
+        withdrawn=int(replaced.is_withdrawn),
+        number=str(edition.number),
+        edition=edition.edition,
+    )
+    old_scan = Text.of(
+        "minutes-old-scan", names=file_names, name=name_scanner(replaced), at=replaced.scanned_at
+    )
+    texts = [describe_replacement(replaced), old_scan, Text("minutes-scan-changes-nothing")]
+    meeting = Text.of("minutes-comma", first=subject_line(content), second=content.day)
+    buttons = [_minutes_button(edition)]
+    if edition.scan:
+        buttons.insert(0, scan_button(edition).not_in_chat())
+    message = screen(
+        Heading(news, summary=meeting), *texts, Attachments(edition.scan), buttons=buttons
+    )
+    return message.marked(Marker.DOCUMENT).reworded_for_email(
+        Heading(_email_subject(title(edition, content.day), content), eyebrow=content.body),
+        Text.of("minutes-sentence", text=news),
+        *texts,
+        subject=_email_subject(news, content),
+    )
+
+
+def retired_scan_notice(edition: Edition, sent_html: str) -> Screen:
+    """Return the words of a message with a scan, under the remark that this is no longer it."""
+    remark = Text.of("minutes-scan-is-retired", withdrawn=int(not edition.scan))
+    words = Text.of("as-is", text=Markup(sent_html))
+    return screen(remark, words, buttons=[_minutes_button(edition)])
+
+
 def _reword_signed(message: Screen, edition: Edition, content: Content, opening: Text) -> Screen:
     minutes = title(edition, content.day)
     facts: dict[str, Value] = {}
     if edition.signed_by:
-        facts = {"email-signer": edition.signer_name, "email-when": edition.signed_at}
+        facts = {"email-signer": edition.signer_name, "email-when": edition.signature_at}
     return message.marked(Marker.DOCUMENT).reworded_for_email(
         Heading(_email_subject(minutes, content), eyebrow=content.body),
         opening,

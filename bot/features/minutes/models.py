@@ -444,6 +444,26 @@ class AwaitedScan:
     references: str
     """The references of its files, separated by spaces."""
     sender_id: int
+    reason: str | None = None
+    """Why it replaces the edition's scan; None if the edition has none."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReplacedScan:
+    """A scan that staff have replaced or withdrawn."""
+
+    meeting_id: int
+    edition: int
+    scan: str
+    """The references of its files, separated by spaces."""
+    scanner_name: str | None
+    scanned_at: datetime | None
+    replacer_name: str
+    """Who replaced or withdrew it, with their place."""
+    replaced_at: datetime
+    reason: str
+    is_withdrawn: bool
+    """Whether no other scan took its place."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -469,14 +489,29 @@ class Edition:
     typo: str | None = None
     """The correction that it was issued for, as "wrong → right"."""
     signed_at: datetime | None = None
+    """When it was first signed, by a press or on paper. Its results are final since then."""
     signed_by: int | None = None
     """Who pressed "Sign"; None if only the paper was signed."""
     signer_name: str | None = None
     """With their organisation or place, like `scanner_name`. Some rows have only the name."""
+    pressed_at: datetime | None = None
+    """When "Sign" was pressed. Rows from before 1.6 have only `signed_at`."""
     scan: str = ""
-    """The references of the signed paper's files, separated by spaces."""
+    """The references of the signed paper's files, separated by spaces; "" once it is withdrawn."""
     scanned_by: int | None = None
     scanner_name: str | None = None
+    scanned_at: datetime | None = None
+    """When the present scan came. Rows from before 1.6 have only `signed_at`."""
+
+    @property
+    def signature_at(self) -> datetime | None:
+        """When "Sign" was pressed or, if it was not, when the present scan came."""
+        own_time = self.pressed_at if self.signed_by else self.scanned_at
+        return own_time or self.signed_at
+
+    def is_confirmed_by_press(self, editions: Sequence[Edition]) -> bool:
+        """Return whether somebody pressed "Sign" under this or a later one of these editions."""
+        return any(each.signed_by and each.edition >= self.edition for each in editions)
 
     @property
     def is_signed(self) -> bool:

@@ -8,16 +8,17 @@ from itertools import chain
 
 from bot.features.minutes import messages, signers
 from bot.features.minutes.content import with_current_dissents
-from bot.features.minutes.models import Content, Edition
+from bot.features.minutes.models import Content, Edition, ReplacedScan
 from bot.features.minutes.state import load_state
 from bot.features.minutes.summary import describe_attendance, fold_assignments
 from bot.features.people.models import Listing
 from bot.features.roadmap.news import describe_for_minutes
 from bot.framework.i18n import Language
-from bot.framework.messages import MessageKind, SentMessage
+from bot.framework.messages import MessageKind, SentMessage, load_sent
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise
 from bot.framework.records.models import Addressee, Audience, Subject
+from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context, Notification, Request
 from bot.framework.screen import (
     Block,
@@ -68,7 +69,25 @@ ISSUED = MessageKind(
     restate=_restate_notice,
 )
 SIGNED = MessageKind("minutes signed", permission=Permission.SEE_MEETINGS)
-SCANNED = MessageKind("minutes scanned", permission=Permission.READ_MINUTES, is_bulk=True)
+
+
+def _restate_scan(request: Request, card: SentMessage) -> Screen | None:
+    """Mark a message whose files are no longer the scan of their edition."""
+    sent = load_sent(card)
+    for edition in request.store.minutes.list_editions(card.subject.id):
+        is_its_edition = card.key.startswith(f"{edition.edition}:")
+        if is_its_edition and sent.files and list(sent.files) != edition.scan.split():
+            return messages.retired_scan_notice(edition, sent.html)
+    return None
+
+
+SCANNED = MessageKind(
+    "minutes scanned",
+    permission=Permission.READ_MINUTES,
+    is_bulk=True,
+    keeps_words=True,
+    restate=_restate_scan,
+)
 
 
 def _list_roll_people(context: Context, content: Content) -> dict[int, dict[int, Listing]]:
@@ -261,11 +280,36 @@ def tell_issuer(context: Context, edition: Edition, content: Content) -> None:
 
 def send_scan(context: Context, edition: Edition, content: Content) -> None:
     """Send the signed paper to the whole roll, with the name of whoever uploaded it."""
+    _send_to_roll(context, edition, content, messages.scan_notice(edition, content))
+
+
+def build_replacement(
+    context: Context, edition: Edition, content: Content, replaced: ReplacedScan
+) -> Screen:
+    files = context.store.files.list_by_reference(replaced.scan.split())
+    names = ", ".join(file.name for file in files)
+    return messages.replacement_notice(edition, content, replaced, names)
+
+
+def send_replacement(
+    context: Context, edition: Edition, content: Content, replaced: ReplacedScan
+) -> None:
+    """Tell the whole roll that a scan is replaced or withdrawn. Its unsent copies do not go."""
+    unsent_ids = []
+    for copy in context.store.copies.list_current(Subject("minutes", edition.meeting_id)):
+        is_unsent = copy.kind == SCANNED.name and copy.state == "ready"
+        if is_unsent and list(RenderedScreen.from_json(copy.body).files) == replaced.scan.split():
+            unsent_ids.append(copy.id)
+    context.store.outbox.cancel(unsent_ids, context.now)
+    _send_to_roll(context, edition, content, build_replacement(context, edition, content, replaced))
+
+
+def _send_to_roll(context: Context, edition: Edition, content: Content, message: Screen) -> None:
     person_ids = [*_list_roll_people(context, content), edition.issued_by, edition.scanned_by]
     context.notify_all(
         _list_addressees(context, edition, content, person_ids),
-        messages.scan_notice(edition, content),
+        message,
         kind=SCANNED,
-        key=context.app.new_ref(),
+        key=f"{edition.edition}:{context.app.new_ref()}",
         about=Subject("minutes", edition.meeting_id),
     )

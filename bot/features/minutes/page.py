@@ -125,7 +125,11 @@ def _issued_screen(
     )
     signing = _signing_callout(request, state, edition, content, dissents)
 
-    is_asked = signing is not None and edition.asked_id == request.actor.person_id
+    is_asked = (
+        signing is not None
+        and not edition.is_signed
+        and edition.asked_id == request.actor.person_id
+    )
     blocks: list[Block | None] = [
         ChatOnly(views.chat_heading(edition, content, is_asked=is_asked)),
         NotInChat(_heading(state, edition, content)),
@@ -224,13 +228,13 @@ def _signing_callout(
     dissents: Sequence[Dissent],
 ) -> Callout | None:
     """Return the Sign button with what it does; None if the user cannot sign now."""
-    if edition.is_signed or not state.is_current:
+    if edition.signed_by or not state.is_current:
         return None
     if not signers.may_sign(request, request.actor.person_id, edition, content):
         return None
     sign = views.sign_button(edition, content, dissents)
     dissent = _dissent_buttons(request, edition, content)
-    if not edition.needs_signature:
+    if not edition.awaits_signature:
         hint = Text("minutes-sign-is-optional")
         return Callout("neutral", Text("minutes-you-may-sign"), text=hint, buttons=[sign])
 
@@ -273,6 +277,8 @@ def _list_other_buttons(
         )
     if edition.scan:
         buttons.append(views.scan_button(edition))
+    if request.actor.is_organiser:
+        buttons += views.list_scan_changes(edition, [edition])
     buttons += _dissent_buttons(request, edition, content)
     buttons += _withdraw_buttons(request, meeting.id, content)
     buttons.append(Section(Text("minutes-files"), ShowMinutesFiles(meeting.id)).button)

@@ -20,6 +20,7 @@ from bot.features.minutes import (
     messages,
     notices,
     officers,
+    scans,
     signers,
     signing,
     typos,
@@ -28,13 +29,13 @@ from bot.features.minutes import (
 from bot.features.minutes.answers import collect_as_answered
 from bot.features.minutes.clauses import get_inquorate_notes
 from bot.features.minutes.content import name_person
-from bot.features.minutes.models import Content
+from bot.features.minutes.models import AwaitedScan, Content, Edition
 from bot.features.minutes.state import MinutesState, load_state, needs_signature
 from bot.features.minutes.wording import count_unfilled_seats, hours_text
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import YES
-from bot.framework.forms.rehearsal import Rehearsal
+from bot.framework.forms.rehearsal import Rehearsal, commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.i18n import Translator
 from bot.framework.request import Request
@@ -291,17 +292,48 @@ def review_typo(request: Request, minutes: Meeting, answers: Answers) -> Review:
 def review_scan(request: Request, minutes: Meeting, number: int, answers: Answers) -> Review:
     edition, content = signing.get_signable(load_state(request, minutes), number)
     # The card is built here, since nothing is sent while the files are still downloading.
-    scanner_name = signers.identify(request, request.actor.id)
-    scanned = replace(edition, signed_at=request.now, scanner_name=scanner_name)
+    scanned = scans.with_scan(request, edition, AwaitedScan("", request.actor.id))
+    card = messages.scan_notice(scanned, content)
+    review = _review_files(request, edition, content, answers, card, "minutes-will-scan")
+    return replace(review, warnings=[Text("minutes-scan-is-final"), *review.warnings])
+
+
+def review_new_scan(request: Request, minutes: Meeting, number: int, answers: Answers) -> Review:
+    edition = scans.get_scanned(request, minutes.id, number)
+    content = request.store.minutes.load_content(edition)
+    references = " ".join(forms.list_scan_references(answers))
+    successor = AwaitedScan(references, request.actor.id, answers[forms.SCAN_REASON])
+    replaced = scans.to_replaced(request, edition, successor)
+    card = notices.build_replacement(request, replace(edition, scan=""), content, replaced)
+    review = _review_files(request, edition, content, answers, card, "minutes-will-replace-scan")
+    return replace(review, summary=lines(Text("minutes-old-scan-stays"), review.summary))
+
+
+def _review_files(
+    request: Request, edition: Edition, content: Content, answers: Answers, card: Screen, key: str
+) -> Review:
+    """Return the review of a scan. Its question, which has this `key`, names the files."""
     audience, warnings = _describe_roll(request, content)
     files = request.store.files.list_by_reference(forms.list_scan_references(answers))
     names = ", ".join(file.name for file in files)
     return Review(
-        Text.of("minutes-will-scan", number=str(edition.number), count=len(files), names=names),
+        Text.of(key, number=str(edition.number), count=len(files), names=names),
         summary=audience,
-        cards=lambda _rehearsal: [messages.scan_notice(scanned, content)],
+        cards=lambda _rehearsal: [card],
         edits=[{forms.SCAN: Text("minutes-replace-scan")}],
         quoted_keys=answers.keys(),
         hint=Text("minutes-scan-more-pages"),
-        warnings=[Text("minutes-scan-is-final"), *warnings],
+        warnings=warnings,
+    )
+
+
+def review_withdrawal(request: Request, minutes: Meeting, number: int) -> Review:
+    edition = scans.get_withdrawable(request, minutes.id, number)
+    audience, warnings = _describe_roll(request, request.store.minutes.load_content(edition))
+    return Review(
+        Text.of("minutes-will-withdraw-scan", number=str(edition.number)),
+        summary=lines(Text("minutes-old-scan-stays"), audience),
+        cards=commonest_notice,
+        quoted_keys=[forms.SCAN_REASON],
+        warnings=warnings,
     )

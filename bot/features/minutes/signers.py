@@ -7,7 +7,7 @@ from collections.abc import Collection
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.policies import may_see, runs_meeting
 from bot.features.minutes.content import name_person
-from bot.features.minutes.models import Content, Edition
+from bot.features.minutes.models import Content, Edition, ReplacedScan
 from bot.features.minutes.state import MinutesState, needs_signature
 from bot.features.people.listings.rules import filter_representatives
 from bot.features.people.models import Listing
@@ -76,6 +76,32 @@ def is_able_to_sign(context: Context, person_id: int, edition: Edition, content:
     if not may_sign(context, person_id, edition, content):
         return False
     return may_see(context.as_person(person_id), context.store.meetings.get(edition.meeting_id))
+
+
+def may_open_replaced_scan(request: Request, replaced: ReplacedScan) -> bool:
+    """Return whether the user is staff, or may sign the scan's edition or a later one.
+
+    An emailed link is not enough, since it may have been forwarded.
+    """
+    if request.actor.link_subject is not None:
+        return False
+    if request.actor.is_organiser:
+        return True
+    repository = request.store.minutes
+    person_id = request.actor.id
+    for edition in repository.list_editions(replaced.meeting_id):
+        content = repository.load_content(edition)
+        if edition.edition >= replaced.edition and is_able_to_sign(
+            request, person_id, edition, content
+        ):
+            return True
+    return False
+
+
+def is_closed_scan(request: Request, reference: str) -> bool:
+    """Return whether a file belongs to a replaced or withdrawn scan that the user may not open."""
+    replaced = request.store.minutes.list_replaced_scans_with_file(reference)
+    return bool(replaced) and not any(may_open_replaced_scan(request, each) for each in replaced)
 
 
 def identify(context: Context, person_id: int) -> str:

@@ -18,14 +18,17 @@ from bot.features.minutes.callbacks import (
     CorrectMinutes,
     FixMinutesTypo,
     GetMinutesScan,
+    GetReplacedScan,
     GetStoredMinutes,
+    ReplaceMinutesScan,
     ShowAllMinutes,
     ShowMinutesFiles,
     SignMinutes,
+    WithdrawMinutesScan,
 )
 from bot.features.minutes.content import fingerprint, minutes_date, name_person
 from bot.features.minutes.differences import describe_changes, name_topics
-from bot.features.minutes.models import Content, Edition
+from bot.features.minutes.models import Content, Edition, ReplacedScan
 from bot.features.minutes.state import MinutesState, load_state
 from bot.features.minutes.summary import MAX_REFERENCE_CHARS, excerpt
 from bot.framework.callbacks import Callback
@@ -184,34 +187,78 @@ def may_issue_now(request: Request, state: MinutesState) -> bool:
     return signers.may_issue(request, state.meeting) and not state.find_obstacle(request.now)
 
 
-def name_scanner(edition: Edition) -> Text:
-    """Return who sent the scan, with the stored word "organiser" in the reader's language."""
-    name, _comma, place = (edition.scanner_name or "").rpartition(", ")
+def name_scanner(scanned: Edition | ReplacedScan) -> Text:
+    return _translate_place(scanned.scanner_name or "")
+
+
+def _translate_place(name_and_place: str) -> Text:
+    """Return a stored name with the word "organiser" in the reader's language."""
+    name, _comma, place = name_and_place.rpartition(", ")
     organiser = Text("minutes-signer-is-organiser")
     translator = Translator(ZoneInfo("UTC"))
     if place in {translator.to_plain_text(organiser, language) for language in Language}:
         return Text.of("minutes-comma", first=name, second=organiser)
-    return Text.of("as-is", text=edition.scanner_name)
+    return Text.of("as-is", text=name_and_place)
+
+
+def describe_replacement(replaced: ReplacedScan) -> Text:
+    """Say who replaced or withdrew a scan, when and why."""
+    return Text.of(
+        "minutes-scan-replaced-by",
+        withdrawn=int(replaced.is_withdrawn),
+        name=_translate_place(replaced.replacer_name),
+        at=replaced.replaced_at,
+        reason=replaced.reason,
+    )
+
+
+def list_scan_changes(edition: Edition, editions: Sequence[Edition]) -> list[Button]:
+    """Return the buttons by which staff replace and withdraw an edition's scan.
+
+    Args:
+        editions: Those that may have the signature which lets it be withdrawn. If there are
+            several, the labels name the edition.
+    """
+    if not edition.scan:
+        return []
+    named = edition.edition if len(editions) > 1 else 0
+    label = Text.of("minutes-replace-scan-of", edition=named)
+    buttons = [Button(label, ReplaceMinutesScan(edition.meeting_id, edition.edition)).as_common()]
+    if edition.is_confirmed_by_press(editions):
+        label = Text.of("minutes-withdraw-scan-of", edition=named)
+        buttons.append(Button(label, WithdrawMinutesScan(edition.meeting_id, edition.edition)))
+    return buttons
+
+
+def _describe_first_signature(edition: Edition) -> Text | None:
+    """Say since when the edition is signed, if its present signature or scan came later."""
+    if edition.signature_at == edition.signed_at:
+        return None
+    return Text.of("minutes-signed-since", at=edition.signed_at)
 
 
 def signed_callout(edition: Edition) -> Callout:
     """Say who signed an edition, or who uploaded the signed paper."""
+    at = edition.signature_at
+    since = _describe_first_signature(edition)
     if edition.signed_by:
-        line = Text.of("minutes-line-signed", name=edition.signer_name, at=edition.signed_at)
-        return Callout("good", Text("minutes-state-signed"), text=line)
-    line = Text.of("minutes-line-scanned", name=name_scanner(edition), at=edition.signed_at)
-    return Callout("good", Text("minutes-state-scanned"), text=line)
+        line = Text.of("minutes-line-signed", name=edition.signer_name, at=at)
+        return Callout("good", Text("minutes-state-signed"), text=lines(line, since))
+    line = Text.of("minutes-line-scanned", name=name_scanner(edition), at=at)
+    return Callout("good", Text("minutes-state-scanned"), text=lines(line, since))
 
 
 def signature_receipt(edition: Edition, content: Content, buttons: Sequence[Button] = ()) -> Block:
     """Return `signed_callout`, which a chat words as the receipt of the signature."""
     callout = signed_callout(edition)
-    receipt = Text.of("minutes-receipt-scanned", name=name_scanner(edition), at=edition.signed_at)
+    at = edition.signature_at
+    receipt = Text.of("minutes-receipt-scanned", name=name_scanner(edition), at=at)
     if edition.signed_by:
-        receipt = Text.of("minutes-receipt-signed", name=edition.signer_name, at=edition.signed_at)
+        receipt = Text.of("minutes-receipt-signed", name=edition.signer_name, at=at)
     effect = Text("minutes-resolutions-are-final") if content.resolutions else None
     caption = by_channel(chat=receipt, elsewhere=callout.title)
-    text = by_channel(chat=effect, elsewhere=callout.text)
+    in_chat = joined(_describe_first_signature(edition), effect)
+    text = by_channel(chat=in_chat, elsewhere=callout.text)
     return Closing(Callout("good", caption, text=text, buttons=buttons))
 
 
@@ -286,7 +333,7 @@ def _unissued_card_part(request: Request, state: MinutesState) -> Screen:
 
 
 def correction_screen(state: MinutesState, edition: Edition, content: Content) -> Screen:
-    """Offer the two ways to a new edition."""
+    """Offer the two ways to a new edition, and to change a scan, which needs none."""
     meeting_id = edition.meeting_id
     replace_words = Button(Text("minutes-fix-typo"), FixMinutesTypo(meeting_id))
     to_meeting = None
@@ -300,6 +347,7 @@ def correction_screen(state: MinutesState, edition: Edition, content: Content) -
             replace_words,
             to_meeting,
             issue_button(state),
+            *list_scan_changes(edition, [edition]),
             open_button(meeting_id, "form-back").as_back(),
         ],
         source=CorrectMinutes(meeting_id),
@@ -371,8 +419,13 @@ def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
 
     for edition in editions:
         rows += _edition_rows(request, edition, is_latest=edition is latest)
+    for number, replaced in enumerate(request.store.minutes.list_replaced_scans(meeting_id), 1):
+        rows.append(_replaced_scan_row(request, replaced, number))
 
     buttons = []
+    if request.actor.is_organiser:
+        for edition in editions:
+            buttons += list_scan_changes(edition, editions)
     for language in Language:
         if language is not request.language:
             file = callbacks.GetMinutesFile(meeting_id, 0, language)
@@ -385,6 +438,19 @@ def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
         buttons=buttons,
         source=ShowMinutesFiles(meeting_id),
     )
+
+
+def _replaced_scan_row(request: Request, replaced: ReplacedScan, number: int) -> Row:
+    """Return what became of a scan. Only those who may open it get its link."""
+    title = Text.of(
+        "minutes-replaced-scan", edition=replaced.edition, withdrawn=int(replaced.is_withdrawn)
+    )
+    row = Row(
+        title, [describe_replacement(replaced)], lead=Icon.FILE, group=Text("minutes-old-scans")
+    )
+    if signers.may_open_replaced_scan(request, replaced):
+        return replace(row, link=GetReplacedScan(replaced.meeting_id, number))
+    return row
 
 
 def _edition_rows(request: Request, edition: Edition, *, is_latest: bool) -> list[Row]:

@@ -272,8 +272,56 @@ minutes-will-scan = Send { $count ->
     } as the signed minutes No. { $number }: { $names }?
 minutes-replace-scan = Replace the scan
 minutes-scan-more-pages = Another file sent here is added to the scan.
-minutes-scan-is-final = ⚠️ The results become final, and the scan cannot be deleted.
+minutes-scan-is-final = ⚠️ The results become final, and stay so even if the scan is replaced.
 minutes-scan-by = This is the scan of the signed minutes, uploaded by { $name }.
+minutes-signed-since = First signed: { $at }
+minutes-replace-scan-of = { $edition ->
+        [0] Replace the scan
+       *[other] Replace scan of edition { $edition }
+    }
+minutes-withdraw-scan-of = { $edition ->
+        [0] Withdraw the scan
+       *[other] Withdraw scan of edition { $edition }
+    }
+form-name-minutes_new_scan = replacing the scan of the minutes
+form-send-minutes_new_scan = Replace it and tell everybody
+form-name-minutes_no_scan = withdrawing the scan of the minutes
+form-send-minutes_no_scan = Withdraw it and tell everybody
+question-minutes_scan_reason = <b>What is wrong with the present scan?</b>
+
+    The members will read the reason.
+label-minutes_scan_reason = Reason
+minutes-will-replace-scan = Replace the scan of minutes No. { $number } with { $count ->
+        [one] { $count } file
+       *[other] { $count } files
+    }: { $names }?
+minutes-will-withdraw-scan = Withdraw the scan of minutes No. { $number }?
+minutes-old-scan-stays = Only the organisers and whoever may sign will be able to open the old scan here. Copies that are already in chats stay there.
+minutes-scan-replaced = The scan is replaced, and the members are being sent the new one.
+minutes-new-scan-awaited = The new scan is still being received. It replaces the old one once it has arrived.
+minutes-scan-withdrawn = The scan is withdrawn, and the members are being told.
+minutes-scan-is-replaced = The scan of minutes No. { $number }{ $edition ->
+        [1] {""}
+       *[other] {" "}(edition { $edition })
+    } is { $withdrawn ->
+        [1] withdrawn
+       *[0] replaced
+    }
+minutes-scan-replaced-by = { $withdrawn ->
+        [1] Withdrawn
+       *[0] Replaced
+    } by { $name }, { $at }. Reason: { $reason }
+minutes-old-scan = The old scan: { $names }. It was uploaded by { $name }, { $at }.
+minutes-scan-changes-nothing = The minutes stay signed, and their resolutions stay final.
+minutes-scan-is-retired = ⚠️ <b>This scan has been { $withdrawn ->
+        [1] withdrawn
+       *[0] replaced
+    }</b>
+minutes-old-scans = Old scans
+minutes-replaced-scan = { $withdrawn ->
+        [1] Withdrawn
+       *[0] Replaced
+    } scan of edition { $edition }
 
 minutes-final-when-signed = The results are final once the minutes are signed.
 minutes-asked-to-sign = Asked to sign: { $name }
@@ -320,7 +368,10 @@ minutes-are-replaced = There is a newer edition of the minutes, so this one was 
 minutes-are-outdated = Since the minutes were issued, the records have changed: { $topics }. The minutes must be corrected and signed again.
 minutes-are-signed = The minutes are already signed.
 minutes-scan-needs-name = A scan goes out with its sender’s name. First open “Account” and press “Give your name”.
-minutes-have-scan = This edition already has a scan. Another needs a new edition: open the minutes and press “Correct the minutes” and “Include changed records”.
+minutes-have-scan = This edition already has a scan. To send another, open the minutes and press “Replace the scan”.
+minutes-lack-scan = This edition has no scan now. Open the minutes to see how they are signed.
+minutes-scan-is-same = This is the scan that the minutes already have. Press “Replace the scan” and send the right one.
+minutes-scan-is-needed = Only this scan shows that the minutes are signed. Replace it, or first ask the chair or a representative who took part to open the minutes and press “Sign”.
 minutes-scan-failed = One of the scan’s files could not be received. Press “Replace the scan” and send all its pages again, as a PDF or photos.
 minutes-not-signer = The chair of a meeting may sign, or a representative of an organisation that took part who was listed before the issue. Whoever issued the minutes may not.
 minutes-have-new-dissent = These minutes contain something that you have not been shown yet. Read the resolutions and dissents, and press “Sign” again.

@@ -12,7 +12,7 @@ from bot.features.assembly import callbacks as assembly
 from bot.features.assembly.models import Meeting, Rsvp
 from bot.features.meetings.attendance.callbacks import RecordRsvp
 from bot.features.meetings.hall.callbacks import PutToVote
-from bot.features.minutes.callbacks import AddMinutesScan
+from bot.features.minutes.callbacks import AddMinutesScan, ReplaceMinutesScan
 from bot.features.people import callbacks as people
 from bot.features.roadmap.callbacks import MarkReached
 from bot.framework.callbacks import Callback
@@ -185,6 +185,15 @@ async def after_issue(opener: Callback, author: Reviewing, **answers: object) ->
     await submit(opener, author, **answers)
 
 
+async def replace_scan(author: Reviewing) -> None:
+    await issue_minutes(author.world, await hold(author.world))
+    await author.world.execute(
+        "UPDATE minutes SET signed_at = issued_at, scanned_by = issued_by, scan = 'document:old'"
+    )
+    answers = {"minutes_scan": "скан.pdf", "minutes_scan_reason": "Не тот файл"}
+    await submit(ReplaceMinutesScan(1, 1), author, **answers)
+
+
 async def answer_applicant(opener: Callback, author: Reviewing, **answers: object) -> None:
     await submit_applications(author.world, 12)
     await submit(opener, author, **answers)
@@ -218,6 +227,7 @@ CASES = [
     ("hall ballot", put_to_vote),
     ("minutes issued", issue),
     ("minutes scanned", partial(after_issue, AddMinutesScan(1, 1), minutes_scan="скан.pdf")),
+    ("minutes scanned", replace_scan),
     ("dissent", partial(after_issue, assembly.AddDissent(1, 2), text="Мы против")),
     ("dissent", partial(after_issue, assembly.AddItemDissent(1, 2), text="Мы против")),
     (
