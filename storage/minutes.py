@@ -64,6 +64,10 @@ class MinutesRepository(Repository):
         word = f" {reference} "
         return self._sql.list_of("list_replaced_scans_with_file", ReplacedScan, word=word)
 
+    def has_unsorted_notes(self, agenda_item_id: int) -> bool:
+        """Return whether what the minutes print as an item's speeches was never said to be so."""
+        return bool(self._sql.value("has_unsorted_notes", id=agenda_item_id))
+
     def find_next_number(self, body_id: int, year: int) -> int:
         return int(self._sql.value("find_next_minutes_number", body_id=body_id, year=year))
 

@@ -42,6 +42,10 @@ WHERE replace(' ' || scan || ' ', :word, '') <> ' ' || scan || ' '
     AND NOT EXISTS (SELECT 1 FROM minutes n WHERE replace(' ' || n.scan || ' ', :word, '') <> ' ' || n.scan || ' ')
 ORDER BY id;
 
+-- name: has_unsorted_notes$
+-- Return whether an agenda item's speeches are only the notes that were typed before 1.5.
+SELECT has_unsorted_notes FROM agenda_items WHERE id = :id;
+
 -- name: find_next_minutes_number$
 -- Return the next number for minutes, counting from 1 within a body and a year.
 SELECT COALESCE(MAX(number), 0) + 1 FROM minutes WHERE body_id = :body_id AND year = :year;

@@ -282,7 +282,10 @@ def notes_blocks(request: Request, state: ItemState) -> list[Block]:
     if not state.is_runner:
         return []
     notes: list[tuple[Value, Value]] = []
-    for section, text in rules.get_notes(state.item).items():
+    item = state.item
+    if item.spoke and request.store.minutes.has_unsorted_notes(item.id):
+        item = replace(item, spoke="", remarks=f"{item.spoke}\n{item.remarks}".strip())
+    for section, text in rules.get_notes(item).items():
         if len(text) > MAX_CHAT_NOTES_CHARS and not is_on_web(request):
             notes.append((_SECTION_LABELS[section], f"…{text[-MAX_CHAT_NOTES_CHARS:]}"))
         elif text:
