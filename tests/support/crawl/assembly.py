@@ -179,6 +179,13 @@ async def _add_past_meetings(cluster: Cluster) -> None:
         await cluster.act(Role.MAIN, item_dissent, f"{prefix}Dissent", SubmitForm)
         await cluster.settle()
     await act(AddMinutesScan(SIGNED, 1), await cluster.file("ForeignScan.pdf"), SubmitForm)
+    # Its notices are left out: the whole roll was sent the file, and is told its name.
+    replaced = (await cluster.file("ReplacedScan.pdf")).reference
+    await cluster.execute(
+        f"""INSERT INTO replaced_scans
+        (meeting_id, edition, scan, replacer_name, replaced_at, reason, is_withdrawn)
+        VALUES ({SIGNED}, 1, '{replaced}', 'Имя Фамилия', 0, 'ForeignReason', 0)"""
+    )
 
     meeting = await _begin_meeting(cluster, FINISHED, note="SharedNote", task="DraftTask")
     rejected = await steps.add_ballot(cluster, meeting, "SharedMotion")

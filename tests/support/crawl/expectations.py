@@ -53,6 +53,7 @@ _SECRETS = {
     "SharedMotion SharedDissent SharedReason SharedMinute SharedTask": INSIDERS | GUESTS,
     "ForeignMeeting ForeignPlace ForeignAgenda ForeignEnclosure ForeignReason": INSIDERS,
     "ForeignMotion ForeignOption ForeignDissent ForeignMinute ForeignTask ForeignScan": INSIDERS,
+    "ReplacedScan": STAFF | VOTERS,  # whoever may sign
     "BodyName DissolvingReason PollQuestion RemoteQuestion RemoteEnclosure": INSIDERS,
     # Until the minutes are issued, notes and action items are for those who run the meeting.
     "SharedNote DraftTask": STAFF | OFFICERS,
@@ -107,6 +108,8 @@ ONLY_FOR = {
     "form minutes_issue": STAFF | {Role.SECRETARY},
     "form minutes_typo": STAFF | {Role.SECRETARY},
     "SignMinutes": VOTERS | {Role.CHAIR},
+    "form minutes_new_scan": STAFF,
+    "form minutes_no_scan": STAFF,
 }
 """Route -> the only roles who may write minutes with it."""
 FINALISING_ROUTES = {"SignMinutes", "form minutes_scan", "CloseEarly"}
@@ -179,7 +182,7 @@ _TABLES = {
     "listings": [BY_STAFF, BY_MAIN],
     "invitations": [BY_STAFF, Grant(MAIN_REPRESENTATIVES, "listing")],
     # Bodies and polls
-    "bodies body_members polls decisions": [BY_STAFF],
+    "bodies body_members polls decisions replaced_scans": [BY_STAFF],
     "poll_answers": [BY_STAFF, BY_INFORMED],
     # Meetings, ballots and minutes
     "meetings": [BY_STAFF, Grant(OFFICERS, "meeting", "id")],
