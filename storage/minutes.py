@@ -46,7 +46,9 @@ class MinutesRepository(Repository):
     def find_awaited_scan(self, edition: Edition) -> AwaitedScan | None:
         return self._sql.find(
             "find_awaited_scan",
-            lambda row: AwaitedScan(row["awaited_scan"], row["awaited_scan_by"], row["awaited_scan_reason"]),
+            lambda row: AwaitedScan(
+                row["awaited_scan"], row["awaited_scan_by"], row["awaited_scan_reason"]
+            ),
             meeting_id=edition.meeting_id,
             edition=edition.edition,
         )

@@ -38,10 +38,10 @@ from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import Visitor
 from bot.channels.web.static_files import STATIC_PATH, CachedStaticFiles
+from bot.features.minutes.signers import is_closed_scan
 from bot.framework.i18n import refusal_text
 from bot.framework.policies import decode_and_authorise
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
-from bot.features.minutes.signers import is_closed_scan
 from bot.framework.records.files import build_file, get_listed_file
 from bot.framework.records.models import StoredFile
 from bot.framework.request import Request as BotRequest

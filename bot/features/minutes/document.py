@@ -521,7 +521,9 @@ class MinutesDocument:
             sentences.append(self._translate("minutes-doc-signed-on-paper", day=day))
         if pressed_at:
             day = self.phrases.day(pressed_at)
-            sentences.append(self._translate("minutes-doc-signed", name=edition.signer_name, day=day))
+            sentences.append(
+                self._translate("minutes-doc-signed", name=edition.signer_name, day=day)
+            )
         return [paragraph(" ".join(sentences))]
 
 

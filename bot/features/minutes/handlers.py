@@ -528,9 +528,7 @@ routes.job(
     Text("failed-job-remind-of-minutes"),
     about="meeting",
 )
-routes.job(
-    scans.SCAN_JOB, scans.take_awaited_scans, Text("failed-job-take-scan"), about="meeting"
-)
+routes.job(scans.SCAN_JOB, scans.take_awaited_scans, Text("failed-job-take-scan"), about="meeting")
 routes.job(
     NEXT_ROUND_JOB, signing.finalise_next_round, Text("failed-job-next-round"), about="meeting"
 )

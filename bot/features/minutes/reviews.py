@@ -21,7 +21,6 @@ from bot.features.minutes import (
     notices,
     officers,
     scans,
-    signers,
     signing,
     typos,
     views,

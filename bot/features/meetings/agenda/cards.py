@@ -277,19 +277,24 @@ def _last_result(request: Request, state: ItemState) -> list[Block]:
     return [verdict, *numbers]
 
 
-def notes_blocks(request: Request, state: ItemState) -> list[Block]:
-    """Return the notes for those who run the meeting, or else a hint on how to take them."""
-    if not state.is_runner:
-        return []
-    notes: list[tuple[Value, Value]] = []
-    item = state.item
+def _list_notes(request: Request, item: AgendaItem) -> list[tuple[Value, Value]]:
+    """Return the label and the text of each section that has notes."""
     if item.spoke and request.store.minutes.has_unsorted_notes(item.id):
         item = replace(item, spoke="", remarks=f"{item.spoke}\n{item.remarks}".strip())
+    notes: list[tuple[Value, Value]] = []
     for section, text in rules.get_notes(item).items():
         if len(text) > MAX_CHAT_NOTES_CHARS and not is_on_web(request):
             notes.append((_SECTION_LABELS[section], f"…{text[-MAX_CHAT_NOTES_CHARS:]}"))
         elif text:
             notes.append((_SECTION_LABELS[section], text))
+    return notes
+
+
+def notes_blocks(request: Request, state: ItemState) -> list[Block]:
+    """Return the notes for those who run the meeting, or else a hint on how to take them."""
+    if not state.is_runner:
+        return []
+    notes = _list_notes(request, state.item)
     edit = Button(Text("record-edit"), EditRecord.of(state.item))
     caption = Heading(Text("item-notes"), link=edit)
     record_vote = record_vote_button(request, [state.item])
