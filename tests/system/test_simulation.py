@@ -25,7 +25,7 @@ ACTIONS = (
     *("check_in", "check_in_everybody", "set_presence", "prepare_ballot", "put_to_vote"),
     *("vote", "take_back", "enter_hand", "enter_other_hands", "enter_papers", "close_ballot"),
     *("add_next_round", "reword", "cancel_ballot", "issue", "sign", "upload_scan"),
-    *("edit_listing", "appoint", "dismiss", "edit_meeting"),
+    *("edit_listing", "appoint", "dismiss", "edit_meeting", "pass_address"),
     *("type_resolution", "reword_resolution", "remove_resolution"),
 )
 MUST_BE_REACHED = (

@@ -222,8 +222,12 @@ class Actions:
         *,
         has_expired_power: bool = False,
         replaced: int | None = None,
+        passed_email: str | None = None,
     ) -> None:
-        """Enter a name, in place of somebody or not, and pass the invitation on to `person`."""
+        """Enter a name, in place of somebody or not, and pass the invitation on to `person`.
+
+        Whoever is replaced keeps their address, unless it is given as `passed_email`.
+        """
         cluster, listing = self.cluster, Listing(role, user, has_expired_power)
         answers = {"listing_name": f"Человек {person}", "listing_role": role}
         if has_expired_power:
@@ -232,8 +236,11 @@ class Actions:
         if replaced:
             start = people.ReplaceListing(self._listing_id(organisation, replaced))
         is_listed = replaced in {None, *self.model.organisations[organisation].people}
+        answers["listing_old_address"] = "kept"
+        if passed_email:
+            answers |= {"listing_email": passed_email, "listing_old_address": "passed"}
         must_accept = is_listed and self.model.list_person(
-            organisation, person, listing, replaced=replaced
+            organisation, person, listing, replaced=replaced, passes_address=bool(passed_email)
         )
         if not self._agree(cluster.fill_in(user, start, answers), must_accept):
             return

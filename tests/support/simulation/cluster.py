@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import sqlite3
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import ExitStack
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -53,6 +53,7 @@ from tests.support.true_buttons import ButtonJudge, HeldButton
 from tests.support.world import Clock, World, make_settings
 
 C = TypeVar("C", bound=Callback)
+T = TypeVar("T")
 Row = dict[str, Any]
 
 _update_ids = count(1)
@@ -183,6 +184,14 @@ class Cluster:
             return Topic.CREDENTIALS in state.differences
 
         return self._run(self._app.database.read(read))
+
+    def write(self, work: Callable[[Context], T]) -> T:
+        """Do what a channel that the simulation lacks would do."""
+
+        def unit(store: Store) -> T:
+            return work(Context(self.clock.now(), store, self._app.context))
+
+        return self._run(self._app.database.transaction(unit))
 
     def last_id(self, table: str) -> int:
         return self.value(f"SELECT coalesce(max(id), 0) FROM {table}")

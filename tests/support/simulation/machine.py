@@ -33,6 +33,7 @@ from bot.features.ballots.callbacks import EnterVote, TakeBackVote
 from bot.features.meetings.attendance.callbacks import RecordRsvp, ShowSeat
 from bot.features.meetings.hall.callbacks import EnterOtherHands
 from tests.support.simulation.actions import Actions, DisagreementError, Proposal
+from tests.support.simulation.addresses import Addresses, pass_an_address
 from tests.support.simulation.cluster import Cluster
 from tests.support.simulation.counting import MAJORITIES, QUORUMS, Question, Rules
 from tests.support.simulation.invariants import REMINDERS_QUERY, Checker, Invariant, InvariantError
@@ -121,6 +122,7 @@ class Simulation(RuleBasedStateMachine):
         self.model, self.counters = deepcopy(model), counters
         self.cluster = Cluster(model.now, database, follows_cards=follows_cards)
         self.actions = Actions(self.cluster, self.model)
+        self.addresses = Addresses(self.actions)
         self.checker = Checker(self.actions)
         self._history: list[partial[None]] = []
         self._disagreement: DisagreementError | None = None
@@ -294,7 +296,8 @@ class Simulation(RuleBasedStateMachine):
             self.call_meeting: 4 if has_room else 0,
             partial(self.tamper_with, model.meetings): 8 if model.meetings else 0,
             self.repeat_earlier_action: 7 if self._history else 0,
-            self.change_people: 7,
+            self.change_people: 6,
+            partial(pass_an_address, self, {*MEMBERS, CHEAT}): 2,
             self.cheat: 12,
             self.change_organisations: 3,
             partial(self.merge_organisations, idle): 6 if may_merge else 1,

@@ -370,6 +370,8 @@ class Model:
     """What `list_members` gave for each body after each change. One minute can have several."""
     late_elections: int = 0
     """How many became final after one that was voted later."""
+    addresses: dict[int, str] = field(default_factory=dict)
+    """The email address of each person who has one."""
 
     @property
     def ballots(self) -> list[Ballot]:
@@ -391,6 +393,10 @@ class Model:
         if not {user, person} <= self.staff or len(self.staff) == 1:
             return False
         self.staff.remove(person)
+        for meeting in self.meetings:
+            is_coming = meeting.starts_at > self.now and not (meeting.began_at or meeting.is_over)
+            if is_coming and meeting.secretary == person and not meeting.is_remote:
+                meeting.secretary = None
         return True
 
     # Organisations and their people
@@ -432,9 +438,17 @@ class Model:
         old.has_expired_power |= new.has_expired_power
 
     def list_person(
-        self, organisation: int, person: int, listing: Listing, *, replaced: int | None = None
+        self,
+        organisation: int,
+        person: int,
+        listing: Listing,
+        *,
+        replaced: int | None = None,
+        passes_address: bool = False,
     ) -> bool:
         if not self.manages_people(listing.listed_by, organisation):
+            return False
+        if passes_address and (listing.listed_by not in self.staff or replaced in self.staff):
             return False
         people = self.organisations[organisation].people
         people.pop(replaced, None)
