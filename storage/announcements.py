@@ -63,6 +63,10 @@ class AnnouncementRepository(Repository):
         """Return the scheduled announcements, then the others, newest first."""
         return self._sql.list_of("list_announcements", Headline)
 
+    def list_unsent(self) -> list[Headline]:
+        """Return the scheduled and the held announcements, the earliest first."""
+        return self._sql.list_of("list_unsent_announcements", Headline)
+
     def list_sent_to(self, organisation_ids: Sequence[int]) -> list[Headline]:
         """Return what these organisations may read, except what was cancelled, newest first."""
         ids = json.dumps(organisation_ids)

@@ -28,6 +28,12 @@ FROM announcements a WHERE a.id = :id;
 -- Full scan: the list shows every announcement; a few hundred a year.
 SELECT id, subject, html, send_at, is_sent, cancel_reason FROM announcements ORDER BY send_at DESC, id DESC;
 
+-- name: list_unsent_announcements
+-- List the announcements that are neither sent nor cancelled, the earliest time first.
+-- Full scan: partial index of unsent announcements.
+SELECT id, subject, html, send_at, is_sent, cancel_reason FROM announcements
+WHERE is_sent = 0 AND cancel_reason IS NULL ORDER BY send_at, id;
+
 -- name: list_announcements_sent_to
 -- List the sent, uncancelled announcements for the general assembly or for any organisation in the JSON array :ids.
 SELECT id, subject, html, send_at, is_sent, cancel_reason FROM announcements a

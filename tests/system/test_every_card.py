@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from bot.features.announcements.services import SEND_JOB
 from bot.framework.feature import Route
 from bot.framework.forms.callbacks import StepCallback
 from storage.cards import CardRepository
@@ -63,11 +64,19 @@ def test_cards_stay_true_after_the_common_actions(crawler: CardCrawler):
     assert {action for action, *_ in crawler.checked_changes} == ACTIONS
 
 
+def test_cards_stay_true_after_the_waiting_jobs(crawler: CardCrawler):
+    crawler.fill_chats(list_routes({*PAGES, "ShowAnnouncement"}))
+    crawler.run_waiting_jobs()
+    assert not crawler.findings, "\n".join(map(str, crawler.findings))
+    assert {SEND_JOB, "close poll"} <= crawler.checked_jobs
+
+
 @pytest.mark.nightly
 def test_cards_stay_true_after_every_button_and_form(crawler: CardCrawler):
     routes = [route for route in ALL_FEATURES.routes if route_name(route) not in DOWNLOADS]
     crawler.fill_chats([route for route in routes if route.is_read_only])
     crawler.press_held_buttons(routes)
+    crawler.run_waiting_jobs()
     list(crawler.crawl([route for route in routes if not route.is_read_only]))
     list(crawler.crawl_states())
     assert not crawler.findings, "\n".join(map(str, crawler.findings))

@@ -10,6 +10,7 @@ from bot.features.announcements import callbacks, forms, review, services, views
 from bot.features.announcements.callbacks import Place
 from bot.features.announcements.models import Announcement
 from bot.features.announcements.policies import POLICY
+from bot.features.home.my_tasks import staff_only
 from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.inbox.handlers import check_own_message
@@ -20,7 +21,7 @@ from bot.features.people.models import Organisation
 from bot.features.people.organisations import directory
 from bot.framework import dates
 from bot.framework.acting import Acting, ActingFor
-from bot.framework.feature import CommandPlace, Feature, MenuSection, Overview
+from bot.framework.feature import CommandPlace, Feature, MenuSection, Overview, Task
 from bot.framework.forms.callbacks import StepCallback
 from bot.framework.forms.engine import ADDED_KEY, HIDDEN_KEY, Answers, Draft, jump_to_question
 from bot.framework.forms.pickers import in_words
@@ -55,6 +56,7 @@ from bot.framework.screen import (
     Button,
     Callout,
     Capitalised,
+    Closing,
     Deadline,
     Folded,
     Group,
@@ -177,6 +179,9 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
     blocks: list[Block] = []
     if cancel_reason:
         blocks.append(Callout("warning", Text("announcement-withdrawn"), text=cancel_reason))
+    if announcement.is_held(request.now):
+        why = views.explain_holding(announcement)
+        blocks.append(Callout("warning", Text("announcement-is-held"), text=why))
     if is_staff or not cancel_reason:
         text = views.split_off_subject(announcement)
         heading = Heading(text.subject, eyebrow=views.number(announcement))
@@ -185,12 +190,12 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
     else:
         heading = Heading(views.number(announcement))
     heading = replace(
-        heading, status=views.status(announcement), meta=_list_meta(request, announcement)
+        heading, status=views.status(request, announcement), meta=_list_meta(request, announcement)
     )
     if _awaits_acknowledgement(request, announcement):
         blocks.append(views.acknowledgement_options(request, announcement))
 
-    buttons = [views.send_now_button(announcement)]
+    buttons = views.sending_buttons(request, announcement)
     if not is_staff and not cancel_reason:
         buttons.append(views.ask_button(announcement))
 
@@ -219,7 +224,10 @@ def _show_notice(request: Request, announcement: Announcement, place: Place) -> 
 def _show_progress(request: Request, announcement: Announcement) -> Screen:
     """Return the card for staff in a chat: how far it has got, above the folded text."""
     news = Text("announcement-is-sent")
-    if not announcement.is_sent:
+    is_held = announcement.is_held(request.now)
+    if is_held:
+        news = Text("announcement-is-held")
+    elif not announcement.is_sent:
         news = Text.of("announcement-goes-at", at=Deadline(announcement.send_at))
     heading = Heading(news, meta=[Meta(Icon.INFO, views.title(announcement))])
     _heading, text = views.text_blocks(announcement)
@@ -229,12 +237,14 @@ def _show_progress(request: Request, announcement: Announcement) -> Screen:
     details = lines(Text.of("announcement-text", text=text), facts)
 
     blocks: list[Block] = [Folded(details)]
-    if _awaits_acknowledgement(request, announcement):
+    if is_held:
+        blocks = [Group(details), Closing(views.explain_holding(announcement))]
+    elif _awaits_acknowledgement(request, announcement):
         blocks = [Group(details), views.acknowledgement_options(request, announcement)]
     elif announcement.acknowledge_by:
         day = dates.local_day(request, announcement.acknowledge_by)
         blocks.insert(0, Text.of("announcement-confirmations-due", day=day))
-    buttons = [views.send_now_button(announcement)]
+    buttons = views.sending_buttons(request, announcement)
     progress = card(
         request, announcement, heading=heading, buttons=buttons, is_pending=announcement.is_sent
     )
@@ -395,22 +405,44 @@ def offer_to_write(request: Request, organisation_id: int) -> Screen:
 
 
 def send_scheduled(job: JobContext) -> None:
-    """Send an announcement whose time has come. Its author signs it, and gets no copy."""
+    """Send an announcement whose time has come, unless it is so late that it is held.
+
+    Its author signs it, and gets no copy.
+    """
     announcement = services.find(job, int(job.key))
     if announcement is None or announcement.is_sent:
+        return
+    job.redraw_cards(announcement)
+    # After a restore it may have gone already, so staff decide on its messages as on any repeat.
+    restored_at = job.store.held_messages.find_pending_restore_time()
+    is_repeat = restored_at is not None and job.due_at <= restored_at
+    if announcement.is_held(job.now) and not is_repeat:
         return
     creation = job.store.changes.find(Subject.of(announcement), Action.CREATED)
     author_ids = []
     if creation and creation.author_id:
         author_ids.append(creation.author_id)
         job = job.on_behalf_of(creation.author_id)
-    announcement = services.save(job, announcement)
+    announcement = services.save(job, replace(announcement, send_at=job.now))
     copies.send_notice(job, announcement, except_ids=author_ids)
 
 
 routes.job(
     services.SEND_JOB, send_scheduled, Text("failed-job-send-announcement"), about="announcement"
 )
+
+
+@staff_only
+def list_held_tasks(request: Request) -> list[Task]:
+    """Lead staff to each held announcement's card, where it is sent, rescheduled or deleted."""
+    tasks = []
+    for headline in request.store.announcements.list_unsent():
+        if headline.is_held(request.now):
+            text = Text.of("task-announcement-held", title=views.title(headline))
+            button = Button(Text("record-open"), callbacks.ShowAnnouncement(headline.id))
+            detail = views.explain_holding(headline)
+            tasks.append(Task(None, text, button, detail=detail, icon=Icon.ALERT))
+    return tasks
 
 
 # Acknowledging
@@ -476,4 +508,4 @@ def build_overview(request: Request) -> Overview:
     return Overview(buttons=[Button(Text("announcement-new"), callbacks.NewAnnouncement())])
 
 
-FEATURE = routes.feature(ANNOUNCEMENT, hooks=Feature(overviews=(build_overview,)))
+FEATURE = routes.feature(ANNOUNCEMENT, hooks=Feature(overviews=(build_overview,), tasks=(list_held_tasks,)))

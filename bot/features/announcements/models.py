@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from bot.features.assembly.models import ASSEMBLY_ID
+
+HELD_AFTER = timedelta(hours=3)
+"""How long after its time a scheduled announcement no longer goes by itself (product rule 7)."""
 
 
 @dataclass(frozen=True)
@@ -22,6 +25,10 @@ class Headline:
     is_sent: bool
     cancel_reason: str | None
     """Why staff withdrew it; None if they have not."""
+
+    def is_held(self, now: datetime) -> bool:
+        """Return whether it has missed its time by so much that staff must decide what to do."""
+        return not (self.is_sent or self.cancel_reason) and now - self.send_at > HELD_AFTER
 
 
 @dataclass(frozen=True)

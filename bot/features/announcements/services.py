@@ -53,14 +53,14 @@ def save_edit(request: Request, announcement: Announcement, answers: Answers) ->
 def save(context: Context, announcement: Announcement) -> Announcement:
     """Store an announcement, as sent if its time has come, and return it as stored.
 
-    A later time schedules SEND_JOB. Once it is sent, the announcement has an `audience`, to which
-    the framework delivers the notice, and its recipients are asked to confirm reading it if the
-    author wanted that.
+    A later time schedules SEND_JOB, and one that is held stays so until it gets a new time. Once
+    it is sent, the announcement has an `audience`, to which the framework delivers the notice, and
+    its recipients are asked to confirm reading it if the author wanted that.
     """
     if not announcement.is_sent:
         if announcement.send_at > context.now:
             context.store.jobs.schedule(SEND_JOB, str(announcement.id), announcement.send_at)
-        else:
+        elif not announcement.is_held(context.now):
             announcement = _mark_sent(context, announcement)
 
     repository = context.store.announcements
@@ -103,11 +103,7 @@ def _acknowledgement_deadline(context: Context) -> datetime:
 
 def list_unsent_ids(context: Context) -> list[int]:
     """Return the ids of the announcements that are waiting for their time."""
-    unsent_ids = []
-    for headline in context.store.announcements.list_all():
-        if not headline.is_sent and not headline.cancel_reason:
-            unsent_ids.append(headline.id)
-    return unsent_ids
+    return [headline.id for headline in context.store.announcements.list_unsent()]
 
 
 def audience(context: Context, announcement: Announcement) -> Audience:

@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from bot.features.announcements import callbacks, rules
+from bot.features.announcements import callbacks, forms, rules
 from bot.features.announcements.callbacks import Place
 from bot.features.announcements.models import Announcement, Headline
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
 from bot.framework import dates
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.declaration import GivenAnswer
 from bot.framework.records.models import Response
 from bot.framework.request import Context
 from bot.framework.screen import (
     Button,
+    Deadline,
     Heading,
     Linkified,
     Markup,
@@ -81,11 +83,22 @@ def ask_button(announcement: Announcement) -> Button:
     return write_button(Topic.ANNOUNCEMENT, announcement.id)
 
 
-def send_now_button(announcement: Announcement) -> Button | None:
-    """Return the button of a scheduled announcement, which only staff can open."""
+def sending_buttons(context: Context, announcement: Announcement) -> list[Button]:
+    """Return the buttons of an unsent announcement, which only staff can open.
+
+    A held one may well be out of date, so sending it is not proposed as the usual step.
+    """
     if announcement.is_sent or announcement.cancel_reason:
-        return None
-    return Button(Text("send-now"), callbacks.SendAnnouncementNow(announcement.id)).as_primary()
+        return []
+    send = Button(Text("send-now"), callbacks.SendAnnouncementNow(announcement.id))
+    if not announcement.is_held(context.now):
+        return [send.as_primary()]
+    reschedule = Button(Text("announcement-reschedule"), EditRecord.at(announcement, forms.SEND_AT))
+    return [send.in_row(1), reschedule.in_row(1)]
+
+
+def explain_holding(announcement: Headline) -> Text:
+    return Text.of("announcement-held-why", at=Deadline(announcement.send_at))
 
 
 def entry_button(announcement: Announcement, response: Response) -> Button | None:
@@ -109,12 +122,14 @@ def acknowledgement_options(context: Context, announcement: Announcement) -> Opt
     return Options(Text("announcement-confirm"), [button], note=deadline)
 
 
-def status(announcement: Headline) -> Status | None:
+def status(context: Context, announcement: Headline) -> Status | None:
     """Return the badge of an announcement that is withdrawn or not yet sent."""
     if announcement.cancel_reason:
         return Status(Text("announcement-cancelled"))
     if announcement.is_sent:
         return None
+    if announcement.is_held(context.now):
+        return Status(Text("announcement-held"), "warning")
     return Status(Text("announcement-scheduled"), "active")
 
 
@@ -129,6 +144,6 @@ def list_row(context: Context, announcement: Headline) -> Row:
         [by_channel(elsewhere=excerpt)],
         link=callbacks.ShowAnnouncement(announcement.id),
         lead=day,
-        status=status(announcement),
+        status=status(context, announcement),
         group=dates.month_and_year(day),
     )

@@ -57,7 +57,7 @@ async def test_after_a_week_of_downtime_only_relevant_notices_are_sent_once(
     news = "\n".join(_new_texts(restarted, ANNA, before))
     assert not has_reminder(news), "the deadline is past"
     assert meetings.TITLE not in news, "the meeting is past"
-    assert news.count(ANNOUNCEMENT_TEXT) == 1
+    assert ANNOUNCEMENT_TEXT not in news, "it is held for the organisers"
 
     counts = _message_counts(restarted)
     await restarted.settle()

@@ -15,7 +15,7 @@ from bot.framework.email_links import NO_SUBJECT, subject_of
 from bot.framework.feature import Command, Route
 from bot.framework.policies import authorise_callback
 from bot.framework.rendered import RenderedButton, RenderedScreen
-from bot.framework.request import Request
+from bot.framework.request import JobContext, Request
 from bot.lib.refusal import Refusal
 from bot.runtime.inbound.cards import draw_card
 from bot.runtime.inbound.reply import Reply
@@ -53,6 +53,7 @@ class CardCrawler(ChatCrawler):
         self.findings: set[Finding] = set()
         self.checked_changes: set[tuple[str, Role, frozenset[str]]] = set()
         """As (action, by whom, changed tables). Each is checked once."""
+        self.checked_jobs: set[str] = set()
         self._messages: dict[int, tuple[str, list[HeldButton]]] = {}
         self._judge = ButtonJudge()
         self._untrue_at_start: set[HeldButton] = set()
@@ -125,6 +126,20 @@ class CardCrawler(ChatCrawler):
             callback = self._app.renderer.codec.decode(button.data)
             if type(callback) in triggers and Role(button.user) in {*_READERS, Role.DEPUTY}:
                 self._attempt(Role(button.user), callback)
+
+    def run_waiting_jobs(self) -> None:
+        """Run each waiting job by itself at its time, look at the chats, and roll it back."""
+        for kind, job_type in self._app.features.jobs.items():
+            for job in self._store.jobs.list_waiting(kind):
+                at = max(job.due_at, self._now)
+                with self._rolled_back(), patch.object(self, "_now", at):
+                    # Overlook what the clock alone outdates: other jobs would have run by then.
+                    with patch.object(self, "findings", set()):
+                        untrue = self._untrue_at_start | self._check_chats("")
+                    job_type.handler(JobContext(at, self._store, self._app, job.key, job.due_at))
+                    with patch.object(self, "_untrue_at_start", untrue):
+                        self._check_chats(f"job {kind}")
+                self.checked_jobs.add(kind)
 
     @contextmanager
     def enter(self, state: State) -> Iterator[list[Callback]]:

@@ -80,6 +80,9 @@ class Topic:
     """For a meeting, its start."""
     id: int = 0
     old_times: list[str] = field(default_factory=list)
+    is_held: bool = False
+    """Whether it is an announcement that an outage has delayed by over three hours."""
+    is_scheduled: bool = False
 
 
 @dataclass
@@ -144,6 +147,8 @@ class TimingSimulation:
         self._set_clock(until or self.now + timedelta(hours=self.random.choice([1, 14, 30])))
         self.cluster.restart(self.cluster.clock.now())
         for promise in self.promises:
+            if promise.topic.is_scheduled and self.now - promise.at > timedelta(hours=3):
+                promise.topic.is_held = True
             promise.at = max(promise.at, self.now)
 
     # Checks
@@ -170,7 +175,10 @@ class TimingSimulation:
     def _check_promise(self, promise: Promise) -> None:
         for user in promise.users:
             messages = self._list_messages(user, promise.topic, promise.earlier_count)
-            assert promise.at in [each.at for each in messages], f"not on time: {promise}"
+            if promise.topic.is_held:
+                assert not messages, f"not held: {promise}"
+            else:
+                assert promise.at in [each.at for each in messages], f"not on time: {promise}"
         self.counters["by day" if is_working_time(promise.at) else "in quiet hours"] += 1
 
     def _check_reminder(self, reminder: Message) -> None:
@@ -279,6 +287,7 @@ class TimingSimulation:
             self._submit(NewAnnouncement(), announcement_text=topic.title)
         else:
             topic.deadline = self._pick_time()
+            topic.is_scheduled = True
             self._submit(
                 NewAnnouncement(),
                 announcement_text=topic.title,
