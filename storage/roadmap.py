@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 from datetime import date
@@ -20,6 +21,7 @@ class ActionItemRepository(Repository):
     def update(self, item: ActionItem) -> None:
         flags = {
             "is_unassigned": int(item.is_unassigned),
+            "is_due_chosen": int(item.is_due_chosen),
             "is_move_public": int(item.is_move_public),
             "is_for_everybody": int(item.is_for_everybody),
             "is_assignee_notified": int(item.is_assignee_notified),
@@ -75,6 +77,13 @@ class ActionItemRepository(Repository):
     def list_to_tell(self) -> list[ActionItem]:
         """Return the published items that are open, or of whose end nobody has been told."""
         return self._sql.list_of("list_action_items_to_tell", ActionItem)
+
+    def load_old_answers(self) -> dict[tuple[int, str], set[str]]:
+        """Return {(item id, question key): its earlier answers}, with "" for an erased one."""
+        old_answers = defaultdict(set)
+        for item_id, field, old_value in self._sql.all("list_action_item_edits"):
+            old_answers[item_id, field].add(old_value or "")
+        return dict(old_answers)
 
     def add_report(self, report: Report) -> int:
         columns = asdict(report) | {"is_entered": int(report.is_entered)}

@@ -161,6 +161,10 @@ roadmap-rows-hint = The phase is “{ phase-development }”.
 roadmap-rows-left-out = <b>Left out, as the date is missing, unclear or past:</b>
     { $lines }
     To add them, correct your list: one milestone and one date on each line.
+roadmap-rows-known = <b>Already on the road map, and not added again:</b>
+    { $titles }
+roadmap-rows-none-new = There is nothing new in this plan
+roadmap-has-namesake = ⚠️ The road map already has “{ $text }”, due on { $due }. This adds another. To change that one, open it instead.
 roadmap-row = { $number }. { $row }
 roadmap-row-period = { $due } (“{ $words }”)
 roadmap-row-unused = <i>left out: { $words }</i>
@@ -279,6 +283,8 @@ news-next-undated = <b>Next</b>
     { $text }
 news-fact-result = Result
 news-fact-report = From the report
+news-fact-entered-report = From the report that an organiser entered
+news-report-is-entered = an organiser entered the report
 news-fact-new-due = New due date
 news-fact-old-due = Previous due date
 news-fact-project = Project
@@ -393,6 +399,12 @@ question-template_authority = <b>Who is responsible for approving the programme 
 roadmap-template-review = Create the road map from this date?
 roadmap-template-told = Each owner gets such a message about its own milestones.
 roadmap-redate = Recalculate the dates
+roadmap-redate-review = Recalculate the dates from this day?
+roadmap-redate-moved = <b>{ $due }</b> instead of { $old }
+roadmap-redate-same = Stays on { $due }
+roadmap-redate-by-hand = Stays on { $due }, as it was moved by hand
+roadmap-redate-reopened = no longer marked as done
+roadmap-follows-meeting = The milestone “{ $text }” moves to the same day.
 roadmap-has-template = The template has already been applied. You can add milestones one by one.
 roadmap-template-applied = The road map is ready. Its dates are the template’s proposals: please check them.
 roadmap-template-omitted = It leaves out the preparations whose time has passed. You can add them with their real dates.

@@ -164,6 +164,10 @@ roadmap-rows-hint = Этап — «{ phase-development }».
 roadmap-rows-left-out = <b>Не вошло, срок не указан, неясен или прошёл:</b>
     { $lines }
     Чтобы добавить и это, исправьте список: в каждой строке один пункт и один срок.
+roadmap-rows-known = <b>Уже есть в дорожной карте и повторно не добавятся:</b>
+    { $titles }
+roadmap-rows-none-new = В этом плане нет новых пунктов
+roadmap-has-namesake = ⚠️ В дорожной карте уже есть «{ $text }» со сроком { $due }. Появится ещё один пункт. Чтобы изменить прежний, откройте его.
 roadmap-row = { $number }. { $row }
 roadmap-row-period = { $due } («{ $words }»)
 roadmap-row-unused = <i>не вошло: { $words }</i>
@@ -283,6 +287,8 @@ news-next-undated = <b>Дальше</b>
     { $text }
 news-fact-result = Результат
 news-fact-report = Из отчёта
+news-fact-entered-report = Из отчёта, который внёс организатор
+news-report-is-entered = отчёт внёс организатор
 news-fact-new-due = Новый срок
 news-fact-old-due = Прежний срок
 news-fact-project = Проект
@@ -397,6 +403,12 @@ question-template_authority = <b>Кто отвечает за утвержден
 roadmap-template-review = Составить дорожную карту от этого дня?
 roadmap-template-told = Каждый ответственный получит такое сообщение о своих пунктах.
 roadmap-redate = Пересчитать сроки
+roadmap-redate-review = Пересчитать сроки от этого дня?
+roadmap-redate-moved = <b>{ $due }</b> вместо { $old }
+roadmap-redate-same = Срок прежний: { $due }
+roadmap-redate-by-hand = Срок перенесён вручную и остаётся: { $due }
+roadmap-redate-reopened = отметка о выполнении снимается
+roadmap-follows-meeting = Пункт дорожной карты «{ $text }» переносится на тот же день.
 roadmap-has-template = Дорожная карта по образцу уже составлена. Пункты можно добавлять по одному.
 roadmap-template-applied = Дорожная карта составлена. Сроки предложены по образцу: проверьте их.
 roadmap-template-omitted = Подготовительные шаги, время которых уже позади, в неё не вошли. Их можно добавить с настоящими датами.

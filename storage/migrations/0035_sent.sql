@@ -11,3 +11,18 @@ ALTER TABLE action_items ADD COLUMN public_reason_id BIGINT;
 -- =============================================================================
 
 CREATE INDEX unsent_announcements ON announcements (send_at) WHERE is_sent = 0;
+
+-- =============================================================================
+-- Recalculating the template's dates keeps those that were moved by hand
+-- =============================================================================
+
+ALTER TABLE action_items ADD COLUMN is_due_chosen BIGINT NOT NULL DEFAULT 0 CHECK (is_due_chosen IN (0, 1));
+
+-- A recalculation edited several dates at one moment. A date whose last edit stands alone was moved by hand.
+UPDATE action_items SET is_due_chosen = 1 WHERE (
+    SELECT max(c.at) FROM changes c
+    WHERE c.subject_type = 'action_item' AND c.subject_id = action_items.id AND c.field = 'action_due'
+) IN (
+    SELECT c.at FROM changes c WHERE c.subject_type = 'action_item' AND c.field = 'action_due'
+    GROUP BY c.at HAVING count(DISTINCT c.subject_id) = 1
+);

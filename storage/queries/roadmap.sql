@@ -10,7 +10,7 @@ UPDATE action_items SET text = :text, due = :due, result = :result, organisation
     published_on = :published_on, is_assignee_notified = :is_assignee_notified, notified_stage = :notified_stage, notified_due = :notified_due,
     changed_by = :changed_by, has_owner_left_project = :has_owner_left_project, achieved_result = :achieved_result,
     is_unassigned = :is_unassigned, is_move_public = :is_move_public, started_on = :started_on,
-    private_reason_id = :private_reason_id, public_reason_id = :public_reason_id
+    private_reason_id = :private_reason_id, public_reason_id = :public_reason_id, is_due_chosen = :is_due_chosen
 WHERE id = :id;
 
 -- name: delete_action_item!
@@ -61,6 +61,10 @@ SELECT * FROM action_items_with_assignees WHERE id IN (SELECT CAST(value AS BIGI
 -- Full scan: only a job runs it, after a change and once a day.
 SELECT * FROM action_items_with_assignees
 WHERE published_on IS NOT NULL AND (state = 'open' OR state <> COALESCE(notified_stage, '')) ORDER BY due, id;
+
+-- name: list_action_item_edits
+-- List the fields of action items that were edited, with the answers that they had before.
+SELECT subject_id, field, old_value FROM changes WHERE subject_type = 'action_item' AND action = 'edited';
 
 -- name: insert_report$
 -- Insert a report on an action item and return its id.

@@ -508,4 +508,6 @@ def build_overview(request: Request) -> Overview:
     return Overview(buttons=[Button(Text("announcement-new"), callbacks.NewAnnouncement())])
 
 
-FEATURE = routes.feature(ANNOUNCEMENT, hooks=Feature(overviews=(build_overview,), tasks=(list_held_tasks,)))
+FEATURE = routes.feature(
+    ANNOUNCEMENT, hooks=Feature(overviews=(build_overview,), tasks=(list_held_tasks,))
+)

@@ -31,6 +31,7 @@ from bot.features.polls import views as poll_views
 from bot.features.polls.models import Poll
 from bot.features.polls.rules import count_answered, result_useful_until
 from bot.features.polls.tally import has_totals
+from bot.features.roadmap import forms as milestone_forms
 from bot.features.roadmap import notices as milestone_notices
 from bot.features.roadmap.models import ActionItem, State
 from bot.features.roadmap.news import ROADMAP
@@ -328,7 +329,17 @@ def _announcement(context: Context, announcement: Announcement) -> Screen | None
 def _reached_milestone(context: Context, item: ActionItem) -> Screen | None:
     if item.state is not State.DONE or not item.is_milestone:
         return None
-    return milestone_news(context, ((Event.DONE, item),))
+    return milestone_news(context, ((Event.DONE, _as_first_posted(context, item)),))
+
+
+def _as_first_posted(context: Context, item: ActionItem) -> ActionItem:
+    """Return a reached milestone with the title that its post had, unless that was erased."""
+    times = [post.due_at for post in copies.list_posts(context, item) if post.kind == CARD.name]
+    posted_at = max(times, default=context.now)
+    for change in reversed(context.store.changes.list_for(Subject.of(item))):
+        if change.field == milestone_forms.TEXT and change.at > posted_at and change.old_value:
+            return replace(item, text=change.old_value)
+    return item
 
 
 def milestone_news(context: Context, news: News) -> Screen:

@@ -7,6 +7,7 @@ reported; a milestone stays open until staff or a decision close it.
 * `models`, `rules`: the records, the template of the road map, and what counts as news.
 * `callbacks`, `policies`, `forms`: buttons, access and questions.
 * `rows`, `assignees`: reading a pasted road map, and the names of its owners.
+* `pasted_plan`: which of those rows are new, and their review.
 * `lateness`: who may see that an item is late.
 * `labels`, `views`, `cards`, `overview`: texts, lists, an item's card, and the road map's page.
 * `gantt`: the Gantt chart, on its screen and in papers.

@@ -17,6 +17,7 @@ from bot.features.roadmap import (
     news,
     notices,
     overview,
+    pasted_plan,
     policies,
     rules,
     services,
@@ -24,14 +25,12 @@ from bot.features.roadmap import (
     template,
     views,
 )
-from bot.features.roadmap.assignees import Assignees
 from bot.features.roadmap.callbacks import Place
 from bot.features.roadmap.cards import item_card
 from bot.features.roadmap.coming import build_overview
 from bot.features.roadmap.labels import STAGE_LABELS
 from bot.features.roadmap.lateness import stage_on_paper
 from bot.features.roadmap.models import ActionItem, ActionItemStage, Milestone, Report, State
-from bot.features.roadmap.rows import read_rows
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import local_day, short_day
@@ -77,6 +76,7 @@ from bot.framework.screen import (
     Table,
     Text,
     by_channel,
+    lines,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -342,9 +342,16 @@ def _initial_template_answers(request: Request) -> Answers:
     return {}
 
 
-def _review_template(_request: Request) -> Review:
+def _review_template(request: Request, answers: Answers) -> Review:
+    """List every step as it will be, since the quoted message has only one owner's."""
+    if items := _list_from_template(request):
+        question = Text("roadmap-redate-review")
+        steps = template.describe_redating(request, items, answers)
+    else:
+        question = Text("roadmap-template-review")
+        steps = template.describe_creation(request, answers)
     told = Text("roadmap-template-told")
-    return Review(Text("roadmap-template-review"), cards=commonest_notice, under_answers=told)
+    return Review(question, lines(*steps), cards=commonest_notice, under_answers=told)
 
 
 @routes.form(
@@ -383,11 +390,10 @@ def submit_template(request: Request, answers: Answers) -> Screen:
 def submit_item(request: Request, answers: Answers) -> Screen:
     if not forms.is_list(answers):
         return services.create(request, forms.from_answers(request, answers))
-    assignees = Assignees(request)
-    rows = list(filter(forms.is_milestone, read_rows(answers[forms.TEXT], request.local_now)))
-    for row in rows:
-        services.create(request, forms.to_item(row, assignees)[0])
-    return show_roadmap(request).prepend(Text.of("roadmap-rows-added", count=len(rows)))
+    new_rows = pasted_plan.read_plan(request, answers[forms.TEXT]).new_rows
+    for row in new_rows:
+        services.create(request, row.item)
+    return show_roadmap(request).prepend(Text.of("roadmap-rows-added", count=len(new_rows)))
 
 
 @routes.button(callbacks.SetOwner, refresh=show_roadmap)

@@ -69,6 +69,8 @@ class ActionItem:
     agenda_item_id: int | None = None
     code: str | None = None
     """The entry of the template from which it was made, or another domain's name for it."""
+    is_due_chosen: bool = False
+    """Whether somebody moved its date by hand, so that recalculating the template keeps it."""
     state: State = State.OPEN
     started_on: date | None = None
     """Since when a milestone had been in progress before it was postponed; None for any other."""

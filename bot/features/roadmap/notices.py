@@ -13,7 +13,7 @@ from enum import Enum, auto
 from functools import partial
 
 from bot.features.roadmap import callbacks, overview, past_events, rules, views
-from bot.features.roadmap.models import ActionItem, ActionItemStage
+from bot.features.roadmap.models import ActionItem, ActionItemStage, Report
 from bot.features.roadmap.rules import Event
 from bot.features.roadmap.views import (
     assignee_in_sentence,
@@ -267,7 +267,8 @@ def _describe_in_chat(
     ]
     if event is Event.DONE:
         blocks += views.captioned(Text("news-fact-result"), describe_result(context, item))
-        blocks += views.captioned(Text("news-fact-report"), quote_report(context, item))
+        for key, excerpt in _caption_report(context, item).items():
+            blocks += views.captioned(Text(key), excerpt)
     elif item.is_open:
         blocks += views.captioned(Text("action-expected"), item.result)
     if reader is not Reader.OWNER and _names_owner(item):
@@ -281,7 +282,7 @@ def _describe_in_letter(context: Context, event: Event, item: ActionItem) -> lis
     facts: dict[str, Value] = {}
     if event is Event.DONE:
         facts["news-fact-result"] = describe_result(context, item)
-        facts["news-fact-report"] = quote_report(context, item)
+        facts |= _caption_report(context, item)
         facts["label-action_done_on"] = item.done_on
     elif event is Event.MOVED:
         facts["news-fact-new-due"] = item.due
@@ -320,7 +321,12 @@ def _to_row(context: Context, event: Event, item: ActionItem) -> Row:
     if not _is_reopened_in_public(event, item):
         details += [_details(event, item), explain_move(context, event, item)]
     if event is Event.DONE:
-        result = describe_result(context, item) or quote_report(context, item)
+        result: Value = describe_result(context, item)
+        report = _find_public_report(context, item)
+        if report and not result:
+            result = report_excerpt(report)
+            if report.is_entered:
+                details.append(Text("news-report-is-entered"))
         if result:
             details.append(Text.of("news-result", result=result))
     return Row(Capitalised(item.text), details)
@@ -359,13 +365,22 @@ def describe_result(context: Context, item: ActionItem) -> Text | None:
     return None
 
 
-def quote_report(context: Context, item: ActionItem) -> str | None:
-    """Return the start of the latest report on a milestone, if all members may read it."""
+def _caption_report(context: Context, item: ActionItem) -> dict[str, Value]:
+    """Return {key of its caption: the start of the public report}; {} if there is none."""
+    report = _find_public_report(context, item)
+    if report is None:
+        return {}
+    key = "news-fact-entered-report" if report.is_entered else "news-fact-report"
+    return {key: report_excerpt(report)}
+
+
+def _find_public_report(context: Context, item: ActionItem) -> Report | None:
+    """Return the owner's latest report on a milestone, if all members may read it."""
     if not item.has_public_reports or item.decision_id:
         return None
     for report in context.store.action_items.list_reports(item.id):
         if report.organisation_id == item.organisation_id:
-            return report_excerpt(report) or None
+            return report
     return None
 
 

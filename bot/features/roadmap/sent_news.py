@@ -26,6 +26,7 @@ from bot.lib.parsing.rich_text import fits_in_message, strip_html
 
 MAX_FOLLOWED_ITEMS = 200
 """How many items a message's key names. PostgreSQL limits the size of an index entry."""
+_REPORT_CAPTIONS = (Text("news-fact-report"), Text("news-fact-entered-report"))
 _BULLET = "• "
 _BEFORE_ENTRY = re.compile(f"(?=\n\n)|(?<!\n)(?=\n{_BULLET})")
 """Matches before each paragraph, and before each item of a list."""
@@ -154,14 +155,15 @@ def keep_words_of_one(context: Context, card: SentMessage, item: ActionItem, rea
     if item.is_open:
         del prompts[reader]
     old_prompts = {_letters(strip_html(translate(prompt))) for prompt in prompts.values()}
-    caption = _letters(translate(Text("news-fact-report")))
-    report = _letters(notices.quote_report(context, item) or "")
+    captions = {_letters(translate(caption)) for caption in _REPORT_CAPTIONS}
+    reports = context.store.action_items.list_reports(item.id)
+    excerpts = {_letters(views.report_excerpt(report)) for report in reports}
 
     kept = []
     for paragraph in load_sent(card).html.split("\n\n"):
         text = strip_html(paragraph)
         first_line, _newline, rest = text.partition("\n")
-        is_old_report = _letters(first_line) == caption and _letters(rest) != report
+        is_old_report = _letters(first_line) in captions and _letters(rest) not in excerpts
         if not is_old_report and _letters(text) not in old_prompts:
             kept.append(paragraph)
     return "\n\n".join(kept)

@@ -6,10 +6,8 @@ from dataclasses import replace
 from datetime import date
 
 from bot.features.people.reachability import warn_of_unreached
-from bot.features.roadmap import forms, lifecycle, news, rules
-from bot.features.roadmap.assignees import Assignees
+from bot.features.roadmap import forms, lifecycle, news, pasted_plan, rules
 from bot.features.roadmap.models import ActionItem, ActionItemStage, Report, State
-from bot.features.roadmap.rows import Row, read_rows
 from bot.framework.acting import ActingFor
 from bot.framework.forms.engine import SILENT_KEY, Answers, Draft
 from bot.framework.forms.questions import MOVE_REASON
@@ -20,68 +18,29 @@ from bot.framework.records.declaration import TellingChoice, type_of
 from bot.framework.records.filing import Reply
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Screen, Text, Value, joined, lines
+from bot.framework.screen import Screen, Text
 from bot.lib.refusal import Refusal
 
 
 def review_item(request: Request, answers: Answers) -> Review:
     """Word the review of a new item, with the message that its owners will get, if any."""
     if forms.is_list(answers):
-        return _review_rows(request, answers[forms.TEXT])
+        return pasted_plan.review(request, answers[forms.TEXT])
     item = forms.from_answers(request, answers)
     owner_ids = []
     quoted_keys = [forms.TEXT, forms.DUE, forms.RESULT]
     if item.organisation_id:
         owner_ids.append(item.organisation_id)
         quoted_keys.append(forms.ASSIGNEE)  # the name says that it is an organisation or a person
+    warnings = [Text("roadmap-is-public"), *warn_of_unreached(request, owner_ids)]
+    if namesake := pasted_plan.KnownMilestones(request).describe_namesake(item):
+        warnings.insert(0, namesake)
     return Review(
         Text.of("roadmap-item-review", text=item.text),
         cards=commonest_notice,
         quoted_keys=quoted_keys,
-        warnings=[Text("roadmap-is-public"), *warn_of_unreached(request, owner_ids)],
+        warnings=warnings,
     )
-
-
-def _review_rows(request: Request, text: str) -> Review:
-    """List each row as it was understood, and then the lines that are no milestone."""
-    assignees = Assignees(request)
-    described: list[Text] = []
-    left_out = []
-    for row in read_rows(text, request.local_now):
-        if forms.is_milestone(row):
-            item, unused = forms.to_item(row, assignees)
-            described.append(_describe_row(request, len(described) + 1, row, item, unused))
-        else:
-            left_out.append(row.line)
-    warnings = [Text.of("roadmap-rows-left-out", lines=lines(*left_out))] if left_out else []
-    question = Text.of("roadmap-rows-review", count=len(described))
-    return Review(
-        question,
-        lines(*described),
-        quoted_keys=(forms.TEXT,),
-        warnings=[*warnings, Text("roadmap-is-public")],
-        hint=Text("roadmap-rows-hint"),
-    )
-
-
-def _describe_row(
-    context: Context, number: int, row: Row, item: ActionItem, unused: list[str]
-) -> Text:
-    due: Value = Text.of("as-is", text=item.due)
-    if row.due_words:
-        due = Text.of("roadmap-row-period", due=item.due, words=row.due_words)
-    owner: Value = None
-    if item.is_for_everybody:
-        owner = Text("action-for-everybody")
-    elif item.person_id:
-        owner = context.store.people.get(item.person_id).name
-    elif item.organisation_id:
-        owner = context.store.organisations.get(item.organisation_id).name
-    rest = None
-    if unused:
-        key = "roadmap-row-unused" if owner else "roadmap-row-no-owner"
-        rest = Text.of(key, words="; ".join(unused))
-    return Text.of("roadmap-row", number=number, row=joined(item.text, due, owner, rest))
 
 
 def create(request: Request, item: ActionItem, *, is_published: bool = True) -> Screen:
@@ -108,6 +67,8 @@ def add(request: Request, item: ActionItem, *, is_published: bool = True) -> Act
 def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
     """Save an edited item. Former assignees are told, and a new owner is asked for a report."""
     new = forms.from_answers(request, answers, old)
+    if new.due != old.due:
+        new = replace(new, is_due_chosen=True)
     has_same_owner = (
         new.organisation_id == old.organisation_id and new.is_for_everybody == old.is_for_everybody
     )

@@ -19,7 +19,7 @@ from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import picked_id, picked_ids
 from bot.framework.records import editing
 from bot.framework.request import Context, Request
-from bot.framework.screen import Text
+from bot.framework.screen import Text, joined
 
 if TYPE_CHECKING:
     from bot.features.assembly.models import Ballot, Meeting
@@ -74,24 +74,77 @@ def redate(request: Request, items: Sequence[ActionItem], answers: Answers) -> N
     """Count the due dates of the template's milestones anew, as ordinary edits.
 
     Those that were taken as done are looked at again too, since that followed from the old day.
-    A preparation whose new day would be in the past stays as it is, and so does a decided step.
+    For those that stay as they are, see `_find_new_due`.
     """
     steps = _plan(request, answers)
     repository = request.store.action_items
     for item in items:
-        if item.code not in steps or item.decision_id:
+        due = _find_new_due(item, steps)
+        if due is None:
             continue
         if not item.is_open:
             reopened = replace(item, state=State.OPEN, done_on=None)
             lifecycle.save(request, replace(reopened, notified_stage=reopened.stage(request.today)))
-        due = steps[str(item.code)].day
         editing.edit_record(request, item, {forms.DUE: due.isoformat()})
+        moved = replace(repository.get(item.id), is_due_chosen=False)
         if not item.is_assignee_notified:  # nobody has heard of the old date
-            moved = repository.get(item.id)
             stage = rules.stage_to_remember(moved, request.today)
-            repository.update(replace(moved, notified_due=due, notified_stage=stage))
+            moved = replace(moved, notified_due=due, notified_stage=stage)
+        repository.update(moved)
     _record_what_is_done(request, steps)
     _tie_ballot(request, answers)
+
+
+def _find_new_due(item: ActionItem, steps: dict[str, StepDate]) -> date | None:
+    """Return a step's recalculated date; None if it keeps its own.
+
+    It does if it was moved by hand or decided, or is a preparation whose new day would be past.
+    The assembly always gets the day that staff have just given for it.
+    """
+    is_kept = item.is_due_chosen and item.code != rules.ASSEMBLY_CODE
+    if is_kept or item.decision_id or item.code not in steps:
+        return None
+    return steps[str(item.code)].day
+
+
+def describe_creation(context: Context, answers: Answers) -> list[Text]:
+    """Return a line for each milestone that `create_milestones` would add."""
+    steps = _plan(context, answers)
+    described = []
+    for entry in rules.TEMPLATE:
+        if step := steps.get(entry.code):
+            item = build_milestone(context, entry, step.day, answers)
+            state = Text("action-stage-done") if step.is_done else None
+            described.append(_describe_step(item, Text.of("as-is", text=step.day), state))
+    return described
+
+
+def describe_redating(
+    context: Context, items: Sequence[ActionItem], answers: Answers
+) -> list[Text]:
+    """Return a line for each of these milestones, with all that `redate` would do to it."""
+    steps = _plan(context, answers)
+    described = []
+    for item in items:
+        due = _find_new_due(item, steps)
+        if due is None and item.is_due_chosen:
+            day = Text.of("roadmap-redate-by-hand", due=item.due)
+        elif due in {None, item.due}:
+            day = Text.of("roadmap-redate-same", due=item.due)
+        else:
+            day = Text.of("roadmap-redate-moved", old=item.due, due=due)
+        step = steps.get(item.code or "")
+        state = None
+        if step and step.is_done:
+            state = Text.of("action-done-on", day=step.day)
+        elif due and not item.is_open:
+            state = Text("roadmap-redate-reopened")
+        described.append(_describe_step(item, day, state))
+    return described
+
+
+def _describe_step(item: ActionItem, day: Text, state: Text | None) -> Text:
+    return Text.of("news-line", text=item.text, details=joined(day, state))
 
 
 def _plan(context: Context, answers: Answers) -> dict[str, StepDate]:
@@ -153,18 +206,27 @@ def _list_steps_decided_at(context: Context, meeting: Meeting) -> list[tuple[Act
     return steps
 
 
-def follow_moved_meeting(context: Context, old: Meeting, meeting: Meeting) -> None:
-    """Move the steps that are due on the day of their meeting or vote together with it."""
+def _list_following_steps(context: Context, old: Meeting, meeting: Meeting) -> list[ActionItem]:
+    """Return the steps that are due on the day from which their meeting or vote is moved."""
     old_day = past_events.meeting_day(context, old)
-    day = past_events.meeting_day(context, meeting)
-    if day == old_day:
-        return
+    if past_events.meeting_day(context, meeting) == old_day:
+        return []
     items = [item for item, _ballot in _list_steps_decided_at(context, meeting)]
     if assembly := _find_open_step(context, meeting):
         items.append(assembly)
-    for item in items:
-        if item.due == old_day:
-            lifecycle.save(context, replace(item, due=day))
+    return [item for item in items if item.due == old_day]
+
+
+def follow_moved_meeting(context: Context, old: Meeting, meeting: Meeting) -> None:
+    """Move the steps that are due on the day of their meeting or vote together with it."""
+    for item in _list_following_steps(context, old, meeting):
+        lifecycle.save(context, replace(item, due=past_events.meeting_day(context, meeting)))
+
+
+def describe_following_steps(context: Context, old: Meeting, meeting: Meeting) -> list[Text]:
+    """Name the steps that `follow_moved_meeting` would move, for the review of that edit."""
+    steps = _list_following_steps(context, old, meeting)
+    return [Text.of("roadmap-follows-meeting", text=item.text) for item in steps]
 
 
 def allow_time_to_sign(context: Context, meeting: Meeting) -> None:

@@ -21,6 +21,7 @@ from bot.framework.forms.rehearsal import (
 from bot.framework.forms.reviews import Review, list_notes, quote_card
 from bot.framework.records import editing, history
 from bot.framework.records.declaration import CancelText, RecordType, TellingChoice
+from bot.framework.records.models import Subject
 from bot.framework.request import Notification, Request
 from bot.framework.screen import Block, Button, ChatOnly, Closing, Screen, Text, lines, screen
 
@@ -37,7 +38,7 @@ def needs_review(record_type: RecordType[Any], request: Request, draft: Draft) -
         reading.TEXTS_KEY in draft.answers
         or (request.is_in_chat and any(question.accepts_files for question in questions))
         or _list_warnings(record_type, request, draft)
-        or _quote_messages(request, draft)
+        or _quote_messages(record_type, request, draft)
         or rehearse_consequences(request, request.app.forms[draft.form], draft)
     )
 
@@ -47,7 +48,7 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
     record = record_type.get(request, draft.subject)
     form = request.app.forms[draft.form].form
     changed = editing.find_changes(request, record, draft)
-    messages = _quote_messages(request, draft)
+    messages = _quote_messages(record_type, request, draft)
     is_told_of_move = bool(messages) and record_type.editing.move_key in changed
 
     current = record_type.read_answers(request, record)
@@ -62,7 +63,7 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
             changes.append(history.was_and_now(question, old[question.key], new[question.key]))
 
     choice = record_type.messages.offer_to_tell_more(request, record, changed)
-    if messages and not (choice or _quote_messages(request, draft, is_silent=True)):
+    if messages and not (choice or _quote_messages(record_type, request, draft, is_silent=True)):
         choice = TellingChoice(Text("record-ask-to-tell"))
     submit = SubmitForm(draft.version, draft.subject, draft.form)
     if choice:
@@ -153,13 +154,23 @@ def _describe_dropped(record_type: RecordType[Any], request: Request, draft: Dra
     return [Text.of("record-edit-drops", answers=lines(*dropped))]
 
 
-def _quote_messages(request: Request, draft: Draft, *, is_silent: bool = False) -> list[Block]:
+def _quote_messages(
+    record_type: RecordType[Any], request: Request, draft: Draft, *, is_silent: bool = False
+) -> list[Block]:
     """Quote the commonest message of each kind that saving would send, and say who gets it when."""
     captions = []
 
+    def is_about_another(notification: Notification) -> bool:
+        """Recognise the news of another record, which a job that gathers news sends too."""
+        if notification.about is None:
+            return False
+        about = Subject.of(notification.about)
+        return about.type == record_type.name and about.id != draft.subject
+
     def choose(rehearsal: Rehearsal) -> list[Screen]:
         screens = []
-        for group in _group_new_messages(rehearsal.notifications):
+        own = [each for each in rehearsal.notifications if not is_about_another(each)]
+        for group in _group_new_messages(own):
             captions.append(describe_recipients(request, group))
             screens += commonest_notice(replace(rehearsal, notifications=group))
         return screens
