@@ -14,11 +14,15 @@ WHERE :name NOT IN (SELECT name FROM sqlite_sequence)
 
 
 class IdRepository(Repository):
-    """Carries the id counters of `AUTOINCREMENT` tables from one database to another."""
+    """Compares the records of two databases, and carries id counters from one to the other."""
 
     def list_last(self) -> dict[str, int]:
         """Return the highest id by table, even if its row is deleted; unused tables are absent."""
         return dict(self._sql.all("list_last_ids"))
+
+    def list_record_keys(self) -> set[tuple[str, str]]:
+        """Return (kind, identity) of each record, by which two copies of a cluster are compared."""
+        return {(row[0], row[1]) for row in self._sql.all("list_record_keys")}
 
     def reserve(self, last_ids: Mapping[str, int]) -> None:
         """Raise each table's counter, so that its new ids exceed the given one.

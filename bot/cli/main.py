@@ -26,6 +26,7 @@ from bot.lib.version import VERSION
 from bot.runtime.failpoints import FAIL_POINTS
 
 if TYPE_CHECKING:
+    from bot.app.admin.restore import RestoreReport
     from bot.app.admin.smoke_test.findings import Finding
     from bot.config.settings import Settings
     from bot.framework.problems import Problem
@@ -38,7 +39,7 @@ RESTORE_TEMPLATE = (
     'Backup of "{cluster_name}", {made_at:%d.%m.%Y %H:%M} UTC, {organisations} organisations.\n'
     f"{TOTALS_TEMPLATE}\n"
     "People to erase again: {erased_again}. Addresses to stop again: {stopped_again}. "
-    "Open ballots to cancel: {cancelled_ballots}.\n"
+    "Open ballots to cancel: {cancelled_ballots}."
 )
 RESTORED_ADVICE = (
     "It is restored. Start the bot: it asks the organisers whether to send messages that were due."
@@ -289,11 +290,14 @@ def backup(*, file: Path | None, as_json: bool) -> int:
 
 @veche.command()
 @click.argument("file", type=FilePath(exists=True, dir_okay=False))
-@click.option("--dry-run", is_flag=True, help="Only test the archive. Safe while the bot runs.")
+@click.option("--dry-run", is_flag=True, help="Only report. Safe while the bot runs.")
 @click.option("--force", is_flag=True, help="Accept the archive of another cluster.")
 @json_option
 def restore(*, file: Path, dry_run: bool, force: bool, as_json: bool) -> int:
     """Replace the database with the one in a backup archive. Stop the bot first.
+
+    It counts the signed minutes, votes and other records that the archive lacks, and names newer
+    archives. See that first with --dry-run.
 
     Later erasures are repeated from the file "erased" beside the archive. Messages that were due
     are held until an organiser decides in the chat whether to send them.
@@ -306,17 +310,17 @@ def restore(*, file: Path, dry_run: bool, force: bool, as_json: bool) -> int:
     settings = _cluster_settings()
     if dry_run:
         report, damage = rehearse_restore(settings, file, force=force)
-        _print_rows([asdict(report)], as_json=as_json, template=RESTORE_TEMPLATE + DRY_RUN_ADVICE)
+        _print_restore(report, DRY_RUN_ADVICE, as_json=as_json)
         if not report.has_erasure_log:
             click.echo('Warning: the erasure log "erased" is not beside the archive.', err=True)
         for problem in damage:
             click.echo(f"The archive is damaged: {problem.describe()}", err=True)
         return 1 if damage else 0
     result = restore_backup(settings, file, force=force)
-    template = RESTORE_TEMPLATE + RESTORED_ADVICE
+    advice = RESTORED_ADVICE
     if result.kept:
-        template += "\nThe previous data are saved as {kept}"
-    _print_rows([asdict(result)], as_json=as_json, template=template)
+        advice += f"\nThe previous data are saved as {result.kept}"
+    _print_restore(result, advice, as_json=as_json)
     _warn_of_missing_files(result.missing_files)
     is_place_chosen = settings.uses_postgres or "data_dir" in settings.model_fields_set
     if not is_place_chosen and (message := describe_missing_channel(settings)):
@@ -490,6 +494,19 @@ def _print_rows(rows: Sequence[Mapping[str, object]], *, as_json: bool, template
         return
     for row in rows:
         click.echo(template.format_map(row))
+
+
+def _print_restore(report: RestoreReport, advice: str, *, as_json: bool) -> None:
+    """Print a restore's report, with what it loses and the archives that would lose less."""
+    from bot.app.admin.restore_losses import describe_losses
+
+    _print_rows([asdict(report)], as_json=as_json, template=RESTORE_TEMPLATE)
+    if as_json:
+        return
+    click.echo(describe_losses(report.lost))
+    for path in report.newer_archives:
+        click.echo(f"A newer archive of this cluster: {path}")
+    click.echo(advice)
 
 
 def _warn_of_missing_files(count: int) -> None:

@@ -171,6 +171,14 @@ def extract_database(archive: Path, folder: Path) -> Path:
     return folder / DATABASE_NAME
 
 
+def find_backup_time(archive: Path) -> datetime | None:
+    """Return the time in an archive's manifest, unverified; None if it is no readable backup."""
+    with suppress(*_READ_ERRORS, FatalError, RuntimeError, TypeError), ZipFile(archive) as packed:
+        manifest = json.loads(packed.read(_list_members(packed)[MANIFEST_NAME]))
+        return datetime.fromisoformat(manifest["made_at"]).astimezone(UTC)
+    return None
+
+
 def _list_files(files_dir: Path) -> list[Path]:
     return sorted(files_dir.glob("[0-9a-f]*"))
 

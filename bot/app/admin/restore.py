@@ -24,6 +24,12 @@ from bot.app.admin.data_check import check_data_file
 from bot.app.admin.database_errors import describe_schema_error
 from bot.app.admin.engine import Engine, SqliteEngine, select_unchecked_engine
 from bot.app.admin.erasure_log import LOST_LOG_MARKER, cluster_entry, read_log
+from bot.app.admin.restore_losses import (
+    RecordKeys,
+    count_losses,
+    list_newer_archives,
+    read_present_keys,
+)
 from bot.app.registry import build_app_context
 from bot.config import data_dir
 from bot.config.errors import FatalError
@@ -60,6 +66,10 @@ class RestoreReport:
     cancelled_ballots: int
     has_erasure_log: bool
     """False if later erasures and stops are unknown."""
+    lost: dict[str, int] | None
+    """How many records of each kind the backup lacks; None if the present data are unreadable."""
+    newer_archives: list[Path]
+    """The cluster's later archives beside this one or in the backups folder, newest first."""
 
 
 @dataclass(frozen=True)
@@ -70,6 +80,17 @@ class RestoreResult(RestoreReport):
     """Where the replaced data were saved; None if there were none."""
     missing_files: int
     """How many stored files the restored database needs that are not there."""
+
+
+@dataclass(frozen=True)
+class _Present:
+    """What the installation has besides the chosen backup."""
+
+    last_ids: dict[str, int]
+    record_keys: RecordKeys | None
+    """None if the database is unreadable."""
+    is_same_cluster: bool
+    newer_archives: list[Path]
 
 
 def rehearse_restore(
@@ -89,7 +110,8 @@ def rehearse_restore(
         check_data_file(backup.path, settings)
         entries, removed = _list_withdrawals(engine, settings, file, folder)
         trial = settings.model_copy(update={"data_dir": folder, "database_url": SecretStr("")})
-        report = asyncio.run(_prepare_database(backup, trial, entries, removed, {}, now))
+        present = _read_present(engine, settings, file, backup)
+        report = asyncio.run(_prepare_database(backup, trial, entries, removed, present, now))
         return report, find_damage(trial, build_app_context(trial), now)
 
 
@@ -128,8 +150,8 @@ def _restore_locked(
         check_data_file(backup.path, settings)
         entries, removed = _list_withdrawals(engine, settings, file, folder)
         engine.log_erasures(entries)
-        last_ids = _list_last_ids(engine)
-        report = asyncio.run(_prepare_database(backup, settings, entries, removed, last_ids, now))
+        present = _read_present(engine, settings, file, backup)
+        report = asyncio.run(_prepare_database(backup, settings, entries, removed, present, now))
         previous_data = None
         if engine.exists():
             previous_data = _save_present_data(engine, settings, now)
@@ -181,6 +203,18 @@ def _list_withdrawals(
     return entries, removed
 
 
+def _read_present(
+    engine: Engine, settings: Settings, file: Path, backup: UnpackedBackup
+) -> _Present:
+    folders = {file.parent, settings.backups_dir}
+    return _Present(
+        last_ids=_list_last_ids(engine),
+        record_keys=read_present_keys(engine),
+        is_same_cluster=engine.find_cluster_uid() == find_cluster_uid(backup.path),
+        newer_archives=list_newer_archives(backup, folders, scratch_dir=backup.path.parent),
+    )
+
+
 def _list_last_ids(engine: Engine) -> dict[str, int]:
     """Return the highest ids that the present database has given out; {} if it is unreadable."""
     try:
@@ -225,7 +259,7 @@ async def _prepare_database(
     settings: Settings,
     entries: set[str],
     removed: list[RemovedAddress],
-    last_ids: dict[str, int],
+    present: _Present,
     now: datetime,
 ) -> RestoreReport:
     """Migrate, repeat erasures, hold overdue work and schedule the question to organisers."""
@@ -235,7 +269,8 @@ async def _prepare_database(
     def prepare(store: Store) -> RestoreReport:
         app_context.cluster.load(store)
         context = Context(now, store, app_context)
-        store.ids.reserve(last_ids)
+        restored_keys = store.ids.list_record_keys() if present.is_same_cluster else set()
+        store.ids.reserve(present.last_ids)
         erased_before = set(store.people.list_erased_refs(EPOCH))
         for ref in sorted(entries):
             if person := store.people.find_by_ref(ref):
@@ -262,6 +297,8 @@ async def _prepare_database(
             stopped_again=stopped_again,
             cancelled_ballots=open_ballots,
             has_erasure_log=has_erasure_log,
+            lost=count_losses(present.record_keys, restored_keys),
+            newer_archives=present.newer_archives,
         )
 
     try:

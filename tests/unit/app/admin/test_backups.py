@@ -346,3 +346,15 @@ def test_backup_skips_a_file_that_is_deleted_while_it_runs(
     monkeypatch.setattr(cli, "_cluster_settings", lambda: settings)
     result = CliRunner().invoke(cli.veche, ["backup", str(tmp_path / "copy.zip")])
     assert result.exit_code == 0, result.output
+
+
+def test_a_restore_over_damaged_data_says_that_it_cannot_count_the_loss(
+    settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    appoint(settings, 1)
+    backup = create_backup(settings, tmp_path / "copy.zip").path
+    settings.database_path.write_bytes(b"damaged" * 1000)
+    monkeypatch.setattr(cli, "_cluster_settings", lambda: settings)
+    result = CliRunner().invoke(cli.veche, ["restore", str(backup)])
+    assert "cannot be counted" in result.output
+    assert list_organisers(settings) == [1]
