@@ -101,6 +101,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
         related_answers=forms.current_candidates,
         editable=_list_editable,
         save=services.save_edit,
+        warn_of_edit=services.warn_of_edit,
         move_key=forms.DEADLINE,
     ),
     removal=Removal(

@@ -20,14 +20,14 @@ from bot.features.assembly.operations import absentee, ballots, meetings
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.ballots import record
 from bot.features.minutes.services import issue_automatically
-from bot.features.roadmap.template import follow_moved_meeting
+from bot.features.roadmap.template import describe_following_steps, follow_moved_meeting
 from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.messages import MessageKind, Sound
 from bot.framework.permissions import Permission
 from bot.framework.records import copies
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
-from bot.framework.screen import Button
+from bot.framework.screen import Button, Text
 from bot.lib.refusal import Refusal, require_target
 
 OPEN_JOB = "open absentee vote"
@@ -179,6 +179,11 @@ def check_may_propose(context: Context, ballot: Ballot) -> None:
     subject = ballots.find_subject(context, ballot)
     if subject:
         subject.check_may_open(context, ballot)
+
+
+def warn_of_edit(request: Request, old: AbsenteeVote, answers: Answers) -> list[Text]:
+    """Name the milestones that move together with the deadline."""
+    return describe_following_steps(request, old, apply_answers(request, old, answers))
 
 
 def save_edit(request: Request, old: AbsenteeVote, answers: Answers) -> None:

@@ -41,7 +41,7 @@ from bot.features.meetings.attendance.rules import (
 from bot.features.meetings.attendance.views import rsvp_options
 from bot.features.meetings.rules import GuestLine
 from bot.features.people.listings.services import find_or_add_person, find_other_holder
-from bot.features.roadmap.template import follow_moved_meeting
+from bot.features.roadmap.template import describe_following_steps, follow_moved_meeting
 from bot.framework.forms.engine import Answers
 from bot.framework.messages import MessageKind
 from bot.framework.records import copies, editing, responses
@@ -168,7 +168,7 @@ def _has_begun(context: Context, meeting: Meeting) -> bool:
 
 
 def warn_of_edit(request: Request, old: Meeting, answers: Answers) -> list[Text]:
-    """Say whose answers and check-ins an edit erases, and what becomes of the reply date."""
+    """Say whose answers and check-ins an edit erases, and which other dates move with it."""
     meeting = forms.from_answers(answers, old)
     told_start, moved_at = _read_move(
         request, old, request.store.changes.list_to_tell(Subject.of(old))
@@ -187,6 +187,7 @@ def warn_of_edit(request: Request, old: Meeting, answers: Answers) -> list[Text]
         if names := [seat.name for seat in seats] + [guest.name for guest in guests]:
             listed = shorten(", ".join(names), MAX_WARNED_NAMES_CHARS, placeholder="…")
             warnings.append(Text.of(key, count=len(names), names=listed))
+    warnings += describe_following_steps(request, old, meeting)
     return warnings + _describe_reply_date(request, old, meeting)
 
 

@@ -22,6 +22,7 @@ from bot.framework.records.models import Subject
 from tests.support.labels import has_text, ru, ticked
 from tests.support.snapshots import cached_step
 from tests.support.steps.absentee import send_vote
+from tests.support.steps.assembly import as_person
 from tests.support.steps.callbacks import press
 from tests.support.steps.inbox import answer_item, let_staff_hear, write_to_organisers
 from tests.support.steps.live_cards import advance_time
@@ -258,7 +259,12 @@ async def test_a_deleted_or_edited_report_leaves_combined_news(cluster):
     assert "в долг" not in news.text
     assert "Каталог" in news.text
     assert "работает" in news.text
-    await edit(cluster, Subject("report", 2), {forms.REPORT_TEXT: "Открыт"})
+    report = Subject("report", 2)
+    reworded = {forms.REPORT_TEXT: "Открыт"}
+    await as_person(
+        cluster, OWNER, lambda r: editing.edit_record(r, access.load(r, report), reworded)
+    )
+    await advance_time(cluster, seconds=5)
     assert "работает" not in news.text
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from bot.features.roadmap.callbacks import ApplyTemplate
 from bot.features.roadmap.handlers import export_roadmap
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.steps import absentee, assembly, meetings, minutes
 from tests.support.steps.absentee import draft_legal_form_ballot
 from tests.support.steps.callbacks import press
@@ -160,7 +160,10 @@ async def test_step_is_not_late_while_its_ballot_runs_longer_or_awaits_a_signatu
     await start_template(cluster, "20.02.2026", ballot="марта")
     vote = await absentee.latest_vote(cluster)
     await absentee.open_vote_card(cluster, vote)
-    await edit_fields(cluster, ORGANISER, {ru("label-absentee_open_until"): "17.03.2026 18:00"})
+    await cluster.presses_keys(ORGANISER, "record-edit", "label-absentee_open_until")
+    review = await cluster.says(ORGANISER, "17.03.2026 18:00")
+    assert has_text(review, "roadmap-follows-meeting", text=ru("template-legal_form"))
+    await cluster.presses(ORGANISER, ru("record-save"))
     assert "17 марта" in await open_milestone(cluster, OTHER, 5)
 
     for person in (OWNER, OTHER):
@@ -178,8 +181,11 @@ async def test_called_meeting_gives_the_date_and_takes_it_along(cluster: World) 
     assert "прош" not in await start_template(cluster, "23.03.2026")
     assert "23 марта" in await open_milestone(cluster, OTHER, 4)
 
-    await meetings.edit_meeting(cluster, ru("label-meeting_start"), "30.03.2026 10:00")
+    await meetings.open_meeting(cluster, ORGANISER, ru("record-edit"), ru("label-meeting_start"))
+    review = await cluster.says(ORGANISER, "30.03.2026 10:00")
+    await cluster.presses(ORGANISER, ru("record-save"))
 
+    assert has_text(review, "roadmap-follows-meeting", text=ru("template-assembly"))
     assert "30 марта" in await open_milestone(cluster, OTHER, 4)
 
 
