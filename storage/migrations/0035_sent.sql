@@ -7,12 +7,6 @@ ALTER TABLE action_items ADD COLUMN private_reason_id BIGINT;
 ALTER TABLE action_items ADD COLUMN public_reason_id BIGINT;
 
 -- =============================================================================
--- An announcement that has missed its time is a task for staff
--- =============================================================================
-
-CREATE INDEX unsent_announcements ON announcements (send_at) WHERE is_sent = 0;
-
--- =============================================================================
 -- Recalculating the template's dates keeps those that were moved by hand
 -- =============================================================================
 

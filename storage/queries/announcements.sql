@@ -30,7 +30,6 @@ SELECT id, subject, html, send_at, is_sent, cancel_reason FROM announcements ORD
 
 -- name: list_unsent_announcements
 -- List the announcements that are neither sent nor cancelled, the earliest time first.
--- Full scan: partial index of unsent announcements.
 SELECT id, subject, html, send_at, is_sent, cancel_reason FROM announcements
 WHERE is_sent = 0 AND cancel_reason IS NULL ORDER BY send_at, id;
 
