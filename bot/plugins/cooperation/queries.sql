@@ -103,7 +103,6 @@ SELECT DISTINCT subject_id FROM changes WHERE subject_type = 'project' AND field
 
 -- name: list_projects_without_lead
 -- List the open projects whose lead has left the cluster.
--- Full scan: a few dozen projects.
 SELECT p.*, o.short_name AS lead_name FROM projects p JOIN organisations o ON o.id = p.lead_id
 WHERE p.stage <> 'closed' AND o.status = 'former' ORDER BY p.id;
 

@@ -44,6 +44,7 @@ async def link(world: World) -> None:
 
 async def test_only_staff_get_a_map_that_marks_contracts(world: World, link, draw: Mock):
     await edit_fields(world, METHODIST, {ru("label-link_contract"): "Д-17"})
+    await world.presses(HEAD, ru("link-confirm"))
     await world.execute("UPDATE links SET has_contract = 1")
     for reader, sees_contracts in ((HEAD, False), (ORGANISER, True)):
         await show_connectedness(world, reader)
