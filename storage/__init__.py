@@ -77,6 +77,7 @@ ids, and so the buttons that were shown between that backup and the restore are 
 stays valid when a person is erased.
 
 **Erasure and /mydata follow the schema** (`people/privacy.py`). They find a person's rows by the
-foreign keys to `people`, and never rewrite what other people wrote. A new column that refers to
-`people` must be listed in `ERASURE` there, or in `KEPT` in tests/unit/storage/test_erasure.py.
+foreign keys to `people`. A new column that refers to `people` must be listed in `ERASURE` there, or
+in `KEPT` in tests/unit/storage/test_erasure.py. Erasure also searches the text columns of the
+tables in `people/texts.py` for the person's contacts and surname.
 """

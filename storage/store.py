@@ -31,12 +31,14 @@ from storage.outbox import AttemptRepository, OutboxRepository
 from storage.people.account_messages import AccountMessageRepository
 from storage.people.accounts import AccountRepository
 from storage.people.applications import ApplicationRepository
+from storage.people.fingerprints import FingerprintRepository
 from storage.people.listings import ActivityRepository, InvitationRepository, ListingRepository
 from storage.people.organisations import OrganisationRepository
 from storage.people.people import PersonRepository
 from storage.people.privacy import PrivacyRepository
 from storage.people.staff import OrganiserRepository
 from storage.people.successions import SuccessionRepository
+from storage.people.texts import TextRepository
 from storage.polls import PollRepository
 from storage.rate_limits import RateLimitRepository
 from storage.records.changes import ChangeRepository
@@ -83,6 +85,7 @@ class Store:
     email_stops = _repository(EmailStopRepository)
     emails = _repository(EmailRepository)
     files = _repository(FileRepository)
+    fingerprints = _repository(FingerprintRepository)
     group_chats = _repository(GroupChatRepository)
     handled_updates = _repository(HandledUpdateRepository)
     held_messages = _repository(HeldMessageRepository)
@@ -107,6 +110,7 @@ class Store:
     responses = _repository(ResponseRepository)
     seats = _repository(SeatRepository)
     sessions = _repository(SessionRepository)
+    texts = _repository(TextRepository)
     votes = _repository(VoteRepository)
 
     def __init__(self, sql: Sql) -> None:

@@ -10,6 +10,7 @@ from datetime import datetime
 from bot.features.people.accounts.rules import RemovedAddress, SignInCode
 from bot.lib.address import EMAIL, TELEGRAM, Address
 from bot.lib.mailboxes import is_same_mailbox
+from storage.people.fingerprints import FingerprintRepository
 from storage.sql import Repository
 
 ADDRESS_REMOVED = "address removed"
@@ -37,6 +38,7 @@ class AccountRepository(Repository):
         An email address also goes from any listing that has passed from them to somebody else.
         """
         if channel == EMAIL:
+            FingerprintRepository(self._sql).keep_former_emails(person_id)
             self._sql.change("erase_unconfirmed_copies_of_email", id=person_id)
         params = {"person_id": person_id, "channel": channel}
         removed = self._sql.find("find_verified_identity", RemovedAddress, **params)

@@ -16,9 +16,9 @@ from bot.features.people.models import (
     ListingDetails,
     ListingRole,
     MembershipChange,
-    Person,
     PowerOfAttorney,
 )
+from storage.people.fingerprints import FingerprintRepository
 from storage.sql import Repository, from_micros, from_row
 
 
@@ -70,6 +70,10 @@ class ListingRepository(Repository):
         self._sql.change("update_listed_by", id=listing_id, by=person_id)
 
     def end(self, listing_id: int, now: datetime) -> None:
+        """End a listing. Of its contacts, only the fingerprints stay until an erasure."""
+        if listing := self.find(listing_id):
+            contacts = (listing.phone, listing.shown_email)
+            FingerprintRepository(self._sql).keep_former_contacts(listing.person_id, contacts)
         self._sql.change("end_listing", id=listing_id, at=now)
 
     def find(self, listing_id: int) -> Listing | None:
@@ -180,10 +184,6 @@ class InvitationRepository(Repository):
     def find_taken(self, listing_id: int) -> Invitation | None:
         """Return the invitation by which a listing came to its holder."""
         return self._sql.find("find_taken_invitation", Invitation, listing_id=listing_id)
-
-    def list_replaced(self, taker_id: int) -> list[Person]:
-        """Return the people whose listings this one took by invitation, unless they signed in."""
-        return self._sql.list_of("list_people_replaced_by_invitation", Person, id=taker_id)
 
     def mark_taken(
         self, invitation_id: int, listing_id: int, taker_name: str | None, now: datetime

@@ -13,6 +13,7 @@ from bot.features.people.models import Person
 from bot.lib.address import EMAIL, TELEGRAM, Address
 from storage.email_stops import EmailStopRepository
 from storage.mailboxes import MailboxRepository
+from storage.people.fingerprints import FingerprintRepository
 from storage.sql import Repository, from_row
 
 
@@ -115,6 +116,8 @@ class PersonRepository(Repository):
 
     def rename(self, person_id: int, name: str | None) -> None:
         """Set the name. If that changes it, minutes forget the full name that went with it."""
+        if old_name := self.get(person_id).name:
+            FingerprintRepository(self._sql).keep_former_name(person_id, old_name)
         self._sql.change("update_person_name", id=person_id, name=name)
 
     def find_full_name(self, person_id: int) -> str | None:

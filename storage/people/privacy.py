@@ -6,6 +6,7 @@ import json
 import sqlite3
 from collections.abc import Collection
 from contextlib import closing
+from dataclasses import dataclass
 from datetime import datetime
 from functools import cache
 from typing import Any
@@ -15,7 +16,7 @@ from bot.features.people.organisations.contact_line import PersonalDetail
 from storage.files import FileRepository
 from storage.migrate import create_schema, list_migrations
 from storage.people.import_erasure import ImportErasure
-from storage.sql import Repository
+from storage.sql import Repository, from_row
 
 DELETE = None
 _SET_ENDED_AT = "ended_at = COALESCE(ended_at, :now)"
@@ -30,6 +31,7 @@ ERASURE: dict[tuple[str, str], str | None] = {
     ("drafts", "person_id"): DELETE,
     ("files", "owner_id"): "owner_id = NULL, is_from_outsider = 0",
     ("files", "sender_id"): "sender_id = NULL",
+    ("former_details", "person_id"): DELETE,
     ("identities", "person_id"): DELETE,
     ("import_tasks", "person_id"): DELETE,
     ("imports", "sent_by"): DELETE,
@@ -52,6 +54,9 @@ A key is (table, column that names the person). Its value is DELETE, or the SQL 
 clear such a row. All other rows stay, and name a person who no longer has a name or an address.
 """
 
+AUTHORED_TABLES = {"reports": "report", "review_comments": "comment"}
+"""The tables of people's own words whose author only the history names, with their record types."""
+
 _TITLE_QUERIES = {
     "organisation": "SELECT short_name FROM organisations WHERE id = t.organisation_id",
     "meeting": "SELECT title FROM meetings WHERE id = t.meeting_id",
@@ -59,25 +64,49 @@ _TITLE_QUERIES = {
 }
 
 
-@cache
-def list_references() -> dict[tuple[str, str], list[str]]:
-    """Map each (table, column) that names a person to all the columns of its table.
+@dataclass(frozen=True)
+class TableSchema:
+    columns: list[str]
+    text_columns: list[str]
+    key_columns: list[str]
+    foreign_keys: dict[str, str]
+    """The table to which a column refers, by column."""
 
-    These are `people.id` and the foreign keys to it. The schema is the same in both engines.
-    """
-    references: dict[tuple[str, str], list[str]] = {}
+    def list_references_to(self, table: str) -> list[str]:
+        return [column for column, target in self.foreign_keys.items() if target == table]
+
+
+@cache
+def describe_tables() -> dict[str, TableSchema]:
+    """Return the schema, which is the same in both engines, by table."""
+    described = {}
     with closing(sqlite3.connect(":memory:", isolation_level=None)) as schema:
         latest_version = list_migrations()[-1][0]
         create_schema(schema, latest_version)
         tables = schema.execute("SELECT name FROM sqlite_master WHERE type = 'table'").fetchall()
         schema.row_factory = sqlite3.Row
         for (table,) in tables:
-            columns = [column["name"] for column in schema.execute(f"PRAGMA table_info({table})")]
-            if table == "people":
-                references[table, "id"] = columns
-            for foreign_key in schema.execute(f"PRAGMA foreign_key_list({table})"):
-                if foreign_key["table"] == "people":
-                    references[table, foreign_key["from"]] = columns
+            columns = schema.execute(f"PRAGMA table_info({table})").fetchall()
+            foreign_keys = schema.execute(f"PRAGMA foreign_key_list({table})")
+            described[table] = TableSchema(
+                [column["name"] for column in columns],
+                [column["name"] for column in columns if column["type"] == "TEXT"],
+                [column["name"] for column in columns if column["pk"]],
+                {key["from"]: key["table"] for key in foreign_keys},
+            )
+    return described
+
+
+@cache
+def list_references() -> dict[tuple[str, str], list[str]]:
+    """Map each (table, column) that names a person to all the columns of its table.
+
+    These are `people.id` and the foreign keys to it.
+    """
+    references = {("people", "id"): describe_tables()["people"].columns}
+    for table, schema in describe_tables().items():
+        for column in schema.list_references_to("people"):
+            references[table, column] = schema.columns
     return references
 
 
@@ -104,6 +133,19 @@ class PrivacyRepository(Repository):
         rows = self._sql.all("list_organisations_that_listed", ids=json.dumps([*ids]))
         return [row["id"] for row in rows]
 
+    def list_details_of_others(self, ids: Collection[int]) -> list[tuple[int, PersonalDetail]]:
+        """Return (organisation id, detail) for all other listed people; the id is 0 for staff."""
+        rows = self._sql.all("list_details_of_others", ids=json.dumps([*ids]))
+        return [(row["organisation_id"], from_row(PersonalDetail, row)) for row in rows]
+
+    def list_unused_records(self, organisation_ids: Collection[int]) -> list[Person]:
+        """Return these organisations' former people who never signed in and have no role now."""
+        return self._sql.list_of("list_unused_records", Person, ids=json.dumps([*organisation_ids]))
+
+    def list_organisation_ids_with_erasure(self) -> set[int]:
+        """Return the organisations for which an erased person was listed."""
+        return {row["id"] for row in self._sql.all("list_organisations_with_erasure")}
+
     def erase_change(self, change_id: int) -> None:
         self._sql.change("erase_one_change", id=change_id)
 
@@ -122,6 +164,18 @@ class PrivacyRepository(Repository):
         order = f"t.{columns[0]}, t.{columns[1]}"
         select = f"SELECT {', '.join(selected)} {_from_where(table, column)} ORDER BY {order}"
         rows = self._sql.all_unnamed(select, ids=json.dumps(list(ids)))
+        return [dict(row) for row in rows]
+
+    def list_authored(self, table: str, ids: Collection[int]) -> list[dict[str, Any]]:
+        """Return what these people wrote themselves in one of AUTHORED_TABLES, and when."""
+        select = f"""
+            SELECT ({_TITLE_QUERIES["organisation"]}) AS organisation, c.at, t.html
+            FROM {table} t JOIN changes c ON c.subject_id = t.id
+            WHERE c.subject_type = :type AND c.action = 'created' AND t.is_entered = 0
+                AND c.author_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+            ORDER BY t.id
+        """  # noqa: S608 - constants
+        rows = self._sql.all_unnamed(select, type=AUTHORED_TABLES[table], ids=json.dumps([*ids]))
         return [dict(row) for row in rows]
 
     def count_rows(self, table: str, column: str, ids: Collection[int]) -> int:

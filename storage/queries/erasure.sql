@@ -53,3 +53,17 @@ DELETE FROM register_cells WHERE organisation_id = :id;
 -- Erase the old and new values of the cells whose field in a column's history is like :pattern.
 UPDATE changes SET old_value = NULL, new_value = NULL, is_erased = 1
 WHERE subject_type = 'register_column' AND field LIKE :pattern;
+
+-- name: list_import_task_notes
+-- List what the tasks of imports quote.
+-- Full scan: the table has only what imports could not read.
+SELECT id, note FROM import_tasks ORDER BY id;
+
+-- name: update_import_task_note!
+-- Overwrite what the task of an import quotes.
+UPDATE import_tasks SET note = :note WHERE id = :id;
+
+-- name: list_own_columns
+-- List the columns that staff added to the register, with whether each has texts and was made by an import.
+-- Full scan: there are a few dozen at most.
+SELECT id, name, CASE WHEN kind = 'text' THEN is_imported ELSE 0 END AS is_imported_text FROM register_columns ORDER BY id;

@@ -144,14 +144,6 @@ SELECT * FROM invitations WHERE sha256 = :sha256;
 -- Find the invitation by which a listing came to its holder; the latest, if they took several.
 SELECT * FROM invitations WHERE listing_id = :listing_id AND taken_at IS NOT NULL ORDER BY id DESC LIMIT 1;
 
--- name: list_people_replaced_by_invitation
--- List the people who never signed in and whose invitations a person has taken.
-SELECT p.*, 0 AS has_signed_in FROM listings own
-JOIN invitations i ON i.listing_id = own.id
-JOIN listings former ON former.id = i.former_listing_id
-JOIN people p ON p.id = former.person_id
-WHERE own.person_id = :id AND p.signed_in_at IS NULL AND p.erased_at IS NULL ORDER BY p.id;
-
 -- name: mark_invitation_taken!
 -- Mark an invitation as taken, and move it to the taker's listing.
 UPDATE invitations SET former_listing_id = listing_id, listing_id = :listing_id, taker_name = :name, taken_at = :at WHERE id = :id;

@@ -85,3 +85,81 @@ SELECT id FROM organisations WHERE COALESCE(merged_into_id, id) IN (
 -- name: erase_one_change!
 -- Erase the old and new values of one edit.
 UPDATE changes SET old_value = NULL, new_value = NULL, is_erased = 1 WHERE id = :id;
+
+-- name: list_details_of_others
+-- List the names, addresses and telephones of all listed people and organisers but those in the JSON array :ids. An
+-- unconfirmed copy of one of their addresses does not count, because it is erased with them.
+-- Full scan: once for an erasure.
+WITH ids (id) AS (SELECT CAST(value AS BIGINT) FROM json_each(:ids)),
+others AS (SELECT * FROM current_listings WHERE person_id NOT IN (SELECT id FROM ids))
+SELECT organisation_id, kind, value FROM (
+    SELECT organisation_id, 'name' AS kind, name AS value FROM others
+    UNION SELECT organisation_id, 'phone', phone FROM others
+    UNION SELECT organisation_id, 'email', email FROM others
+    UNION SELECT organisation_id, 'email', unconfirmed_email FROM others
+    WHERE unconfirmed_email NOT IN (SELECT address FROM identities WHERE person_id IN (SELECT id FROM ids))
+    UNION SELECT 0, 'email', i.address FROM organisers g JOIN identities i ON i.person_id = g.person_id AND i.channel = 'email'
+    WHERE g.ended_at IS NULL AND g.person_id NOT IN (SELECT id FROM ids)
+) details WHERE value <> '' ORDER BY organisation_id, kind, value;
+
+-- name: list_unused_records
+-- List the people who were listed for the organisations in the JSON array :ids, never signed in, and have no listing,
+-- role or place as a guest now.
+-- Full scan: once for an erasure.
+SELECT p.*, 0 AS has_signed_in FROM people p
+WHERE p.signed_in_at IS NULL AND p.erased_at IS NULL AND p.merged_into_id IS NULL
+    AND p.id IN (SELECT person_id FROM listings WHERE organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)))
+    AND p.id NOT IN (
+        SELECT person_id FROM listings WHERE ended_at IS NULL
+        UNION ALL SELECT person_id FROM organisers WHERE ended_at IS NULL
+        UNION ALL SELECT person_id FROM meeting_guests
+    )
+ORDER BY p.id;
+
+-- name: list_organisations_with_erasure
+-- List the ids of the organisations for which an erased person was listed, or those into which they were merged.
+-- Full scan: once for the preview of an import.
+SELECT DISTINCT COALESCE(o.merged_into_id, o.id) AS id
+FROM listings r JOIN people p ON p.id = r.person_id JOIN organisations o ON o.id = r.organisation_id
+WHERE p.erased_at IS NOT NULL ORDER BY 1;
+
+-- name: get_fingerprint_key$
+-- Return the key of all fingerprints.
+SELECT random_value FROM cluster_identity WHERE id = 1;
+
+-- name: insert_former_details!
+-- Remember the fingerprints in the JSON array :values as a person's. "WHERE true" lets SQLite parse the ON CONFLICT.
+INSERT INTO former_details (person_id, kind, fingerprint)
+SELECT :id, :kind, value FROM json_each(:values) WHERE true ON CONFLICT DO NOTHING;
+
+-- name: list_former_details
+-- List the fingerprints of the former names or contacts of the people in the JSON array :ids.
+SELECT fingerprint FROM former_details
+WHERE kind = :kind AND person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY 1;
+
+-- name: insert_erased_contacts!
+-- Remember the fingerprints in the JSON array :values as those of an erased person's contacts.
+INSERT INTO erased_contacts (fingerprint) SELECT value FROM json_each(:values) WHERE true ON CONFLICT DO NOTHING;
+
+-- name: list_erased_contacts
+-- List the fingerprints of all erased people's contacts.
+-- Full scan: a few short rows for each erasure.
+SELECT fingerprint FROM erased_contacts ORDER BY 1;
+
+-- name: insert_erasure_findings!
+-- Insert what staff have to judge. :rows is a JSON array of {type, id, fingerprint}.
+INSERT INTO erasure_findings (subject_type, subject_id, fingerprint)
+SELECT value ->> 'type', CAST(value ->> 'id' AS BIGINT), value ->> 'fingerprint' FROM json_each(:rows);
+
+-- name: list_erasure_findings
+-- List all that staff have yet to judge.
+-- Full scan: their page shows all of it.
+SELECT * FROM erasure_findings ORDER BY id;
+
+-- name: find_last_erasure_finding$
+-- Return the id of the latest finding; NULL if there is none.
+SELECT MAX(id) FROM erasure_findings;
+
+-- name: delete_erasure_findings!
+-- Delete the findings up to :last_id, which staff have judged.
+DELETE FROM erasure_findings WHERE id <= :last_id;

@@ -21,7 +21,7 @@ from bot.framework.forms import text_keys
 from bot.framework.i18n import zone_text_key
 from bot.framework.menu import SECTION_LABELS
 from bot.framework.records.declaration import CancelText
-from storage.people.privacy import list_references
+from storage.people.privacy import AUTHORED_TABLES, list_references
 from tests.support.paths import ROOT, locale_files, parse_module, python_files, relative_path
 from tests.support.plugins import ALL_FEATURES
 
@@ -203,6 +203,7 @@ def list_synonym_keys() -> set[str]:
 def list_data_export_keys() -> set[str]:
     """Return the keys that `/mydata` looks up for the tables that name a person."""
     keys = {"data-table-journal", "data-table-others"}  # the sections that follow no foreign key
+    keys |= {f"data-table-{table}" for table in AUTHORED_TABLES}
     for (table, _column), columns in list_references().items():
         keys.add(f"data-table-{table}")
         for column in columns:

@@ -7,6 +7,7 @@ they take from optional files in `tests/plugins/NAME/`, in which every name is o
 * `samples.py`, for the tests of every record type and form: see `records/setup.py`.
 * `emails.py`, for the test of every kind of email: see `email_samples.py`. Its `WITHOUT_REVIEW`
   says why no review precedes a kind of message: see `test_every_notice.py`.
+* `erasure.py`, for the test of erasure in every text: see `test_erasure_everywhere.py`.
 * `installation.py`, for the tests of a whole installation, such as `tests/deploy`.
 * `release.py`, for the data of a release: see `releases/activity.py`.
 * `years.py`, for a cluster with a long past: see `years.py`.

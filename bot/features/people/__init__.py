@@ -12,7 +12,7 @@ contact. A row of `organisers` gives them the only staff role.
 * `applications`: requests to join the cluster, and the decisions of staff.
 * `staff`: appointing and removing organisers.
 * `exports`: spreadsheets to download, with `sheet_columns` and `sheet_labels`.
-* `privacy`: a copy of a person's data, and its erasure.
+* `privacy`: a copy of a person's data, its erasure, and the task to check what that leaves.
 * `activity`: the log of these changes, which all members can read.
 * `reachability`: the organisations that a message would miss.
 

@@ -358,3 +358,12 @@ class ShowEverybody(Callback, tag="everybody"):
 
 class ErasePerson(Callback, tag="erase"):
     person_id: int
+
+
+class ShowErasureFindings(Callback, tag="leftover"):
+    """List the texts that erasures have left for staff to judge."""
+
+
+class CloseErasureFindings(Callback, tag="leftdone"):
+    number: int
+    """The id of the last finding that the page was made from."""

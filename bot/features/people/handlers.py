@@ -11,6 +11,7 @@ from bot.features.people.listings import handlers as listings
 from bot.features.people.organisations import adding, directory
 from bot.features.people.organisations import handlers as organisations
 from bot.features.people.policies import POLICIES
+from bot.features.people.privacy import findings
 from bot.features.people.privacy import handlers as privacy
 from bot.features.people.staff import handlers as staff
 from bot.framework.feature import Feature, merge_features
@@ -32,5 +33,6 @@ FEATURE = merge_features(
         activity.FEATURE,
         staff.FEATURE,
         privacy.FEATURE,
+        findings.FEATURE,
     )
 )

@@ -6,22 +6,24 @@ from dataclasses import replace
 
 from bot.features.home.views import menu_button
 from bot.features.people.callbacks import ExportParticipants
-from bot.framework.feature import MenuSection
+from bot.framework.feature import Feature, MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
-from bot.framework.request import Request
+from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
     Callout,
+    Capitalised,
     Folded,
     Heading,
     LazyFile,
     Marker,
     NotInChat,
     ReplyKind,
+    Row,
     Screen,
     Text,
     screen,
@@ -104,4 +106,9 @@ def submit_profile(request: Request, answers: Answers, initial_answers: Answers)
     return show_dossier(request).prepend(receipt)
 
 
-FEATURE = routes.feature()
+def _cite_profile(_context: Context, _id: int) -> Row:
+    """Lead staff to the dossier's texts, if an erasure has found somebody in them."""
+    return Row(Capitalised(Text("form-name-cluster_profile")), link=callbacks.ShowDossier())
+
+
+FEATURE = routes.feature(hooks=Feature(citations={"cluster_profile": _cite_profile}))

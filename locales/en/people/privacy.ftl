@@ -7,16 +7,18 @@ mydata-erase = Erase my data
 erase-sure = Withdraw your consent and erase your data?
 erase-person-sure = Erase the data of { $name }?
 erase-is-final = This cannot be undone.
-erase-what-goes = The name, addresses, telephone, position, power of attorney, applications, drafts and correspondence with the organisers are erased at once. All roles end, and colleagues in the organisation are told.
+erase-what-goes = The name, addresses, telephone, position, power of attorney, applications, drafts and correspondence with the organisers are erased at once. The addresses and telephones also go from the organisation’s card, its columns and their history, unless another listed person has them. All roles end, and colleagues in the organisation are told.
 erase-contact-goes = ⚠️ The contact for partners of { $organisation } has this surname, email or telephone, and will be cleared too.
 erase-contact-quoted = ⚠️ The contact for partners of { $organisation } will be cleared too: { $line }
 erase-contact-cleared = The contact for partners of { $organisation } has been cleared
 erase-contact-cleared-body = It named somebody whose personal data has been erased. You can enter a new one on the organisation’s card.
 data-what-remains = <b>What remains after erasure.</b>
-    • Issued minutes and the results of ballots keep the name.
+    • Issued minutes and the results of ballots keep the name. Minutes, their notes, resolutions, ballots, dissents and adopted documents stay as they were written, and so do the names of organisations and groups in the activity log.
     • Votes, answers, comments and documents given for an organisation or the cluster stay with it, without the author’s name.
-    • What other people wrote does not change, nor does an earlier or duplicate record of the same person: the organisers edit or erase these on request. Messages delivered to others stay with them, and copies are kept for up to 180 days.
-    • The dates of consent stay, without a name. If mail to an address was stopped, a fingerprint (hash) of the address stays, so that we do not write to it again. For a day, the same kind of fingerprint counts recent messages against the daily limit.
+    • A telephone or address that another listed person has too stays. An earlier record of the same person is erased only if nobody signed in with it, it has no role, and it bears one of their names.
+    • Other texts, such as comments, announcements and projects, do not change by themselves. The organisers get a list of those with the surname or contacts, and decide what to edit or delete. Scans and most other files are not searched. What was cancelled keeps its words and the reason, but a withdrawn announcement loses the contacts.
+    • Messages delivered to others stay with them, and copies are kept for up to 180 days. Other people’s applications, unfinished forms and uploaded lists stay until they are dealt with or expire.
+    • The dates of consent stay, without a name. Fingerprints (hashes) of the addresses and telephones stay too: so that a list does not bring the person back unnoticed, stopped mail stays stopped, and the daily limit of messages holds. Those of the words that were found stay until the organisers have checked them.
     • Backups keep everything until they are deleted after 30 days; a failure of the server can delay that. If one is restored, the erasure is repeated. But if the server is lost before the next backup, the data comes back and must be erased again.
 erase-yes = Yes, erase
 erase-done = Your consent has been withdrawn and your data has been erased
@@ -42,6 +44,22 @@ erase-whose = <b>Whose data should be erased?</b>
 erase-person-done = The data has been erased.
 erase-nothing-left = This data has already been erased or joined to another record.
 
+# What an erasure leaves for staff to judge.
+
+erase-check-task = Personal data has been erased: check the texts that may still have it
+erase-check-open = Check the texts
+erase-check = Texts to check after an erasure
+erase-check-note = These have the person’s surname, a telephone or an email, or came from an imported list. Open each, and edit or delete what is about that person. After an edit, erase the old values in its history too.
+erase-check-none = No texts are left to check.
+erase-check-history = History · { $record }
+erase-check-person = Another record of a person
+erase-check-settings = The cluster’s settings
+erase-check-done = All checked
+erase-check-sure = Leave the remaining texts as they are?
+erase-check-sure-note = The task will be closed, and this list cannot be made again.
+erase-check-yes = Yes, leave them
+erase-check-closed = The texts have been checked.
+
 # The /mydata file. A column is printed only if it has a label here: never give one to a secret.
 
 data-title = Your personal data
@@ -49,6 +67,7 @@ data-line = { $label }: { $value }
 
 data-table-people = You
 data-table-identities = Your addresses
+data-table-former_details = Fingerprints of your former names and contacts
 data-table-consents = Consent to data processing
 data-table-organisers = Organiser’s rights
 data-table-listings = Roles in organisations
@@ -70,6 +89,8 @@ data-table-votes = Votes
 data-table-dissents = Dissents
 data-table-minutes = Issuing and signing of minutes
 data-table-action_items = Action items
+data-table-reports = Reports on action items
+data-table-review_comments = Comments on documents
 data-table-inbox_items = Messages to the organisers
 data-table-inbox_answers = Answers to messages
 data-table-journal = Technical journal
@@ -79,7 +100,7 @@ data-column-name = Name
 data-column-full_name = Full name for minutes
 data-column-language = Language
 data-column-address = Email or Telegram ID
-data-column-version = Version
+data-column-version = Edition of the text
 data-column-organisation = Organisation
 data-column-meeting = Meeting
 data-column-rsvp = Reply to the invitation
@@ -92,7 +113,6 @@ data-column-unconfirmed_email = Email, not confirmed
 data-column-power_number = Power of attorney
 data-column-power_date = Issued on
 data-column-power_until = Valid until
-data-column-answers = Answers
 data-column-sent_at = Sent
 data-column-choice = Choice
 data-choice-secret = secret, not stored with your name

@@ -267,6 +267,9 @@ _SIDE_EFFECTS = {
     "files",
     "channel_files",
     "rate_limit_events",
+    "former_details",
+    "erased_contacts",
+    "erasure_findings",
 }
 """Tables that record the consequences of another change, which is checked in their place."""
 

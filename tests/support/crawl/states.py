@@ -88,6 +88,10 @@ STATES = (
         sql="""UPDATE people SET signed_in_at = NULL
             WHERE id IN (SELECT person_id FROM organisers WHERE ended_at IS NULL)""",
     ),
+    State(
+        [people.CloseErasureFindings(1)],
+        sql="INSERT INTO erasure_findings VALUES (1, 'organisation', 1, '')",
+    ),
     State([people.StartApplication()], sql="UPDATE cluster_settings SET requires_identifiers = 0"),
     State([forms.ShowAnswers], [Role.OUTSIDER, forms.ResumeForm(0, "application"), "+73830007711"]),
     State([home.ChangeTimeZone(option_id("Europe/Moscow"))]),

@@ -25,7 +25,7 @@ WEBSITE_LINK_PATH = "/login/link/"
 SESSION_TTL = timedelta(days=30)
 SESSION_TTL_BEFORE_CONSENT = timedelta(days=1)
 
-CONSENT_VERSION = "2027-05"
+CONSENT_VERSION = "2027-06"
 """The version of the consent text in `locales/`. Any change needs a new one (152-FZ, art. 9)."""
 
 CODE_BYTES = 16

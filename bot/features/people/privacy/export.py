@@ -10,23 +10,27 @@ from __future__ import annotations
 import json
 from collections import Counter
 from collections.abc import Mapping
+from datetime import date
+from string import ascii_uppercase
 from typing import Any
 
+from bot.features.people.applications.forms import APPLICATION_FORM
 from bot.features.people.labels import LISTING_ROLE_LABELS
+from bot.framework.forms.text_keys import label_key
 from bot.framework.i18n import LANGUAGE_LABELS, Translator, restore_links
+from bot.framework.phones import spell_out_extension
 from bot.framework.request import Request
 from bot.framework.screen import Text, TextFile, Value
 from bot.lib.parsing.rich_text import strip_html
-from bot.lib.parsing.text import join_filled
 from bot.lib.reports.html_page import PageSection, render_html_page
-from storage.people.privacy import list_references
+from storage.people.privacy import AUTHORED_TABLES, list_references
 from storage.sql import from_micros
 
 _OWN_ROW_COLUMNS = {"id", "person_id", "author_id", "owner_id"}
-_COUNTED_TABLES = {"activity", "changes", "drafts", "outbox"}
+_COUNTED_TABLES = {"activity", "cards", "changes", "drafts", "outbox"}
 """The tables whose rows are only counted: they mean nothing in print, or hold others' data."""
-_HIDDEN_COLUMNS = {("listings", "name")}
-"""The (table, column) pairs left out. A member typed this name, perhaps meaning somebody else."""
+_HIDDEN_COLUMNS = {("listings", "name"), ("applications", "version")}
+"""The (table, column) pairs left out. A member typed that name, perhaps meaning somebody else."""
 _VALUE_LABELS: dict[str, dict[str, Text]] = {
     "choice": {
         "for": Text("ballot-choice-for"),
@@ -72,10 +76,14 @@ def _collect_paragraphs(request: Request) -> dict[str, list[Text]]:
             counts[table] += privacy.count_rows(table, column, ids)
             continue
         for row in privacy.list_rows(table, column, ids):
-            if lines := _describe(texts, table, row):
+            if lines := _describe(request, table, row):
                 paragraphs.setdefault(table, []).append(Text.of("lines", lines=lines))
             else:
                 counts[table] += 1
+    for table in AUTHORED_TABLES:
+        for row in privacy.list_authored(table, ids):
+            lines = _describe(request, table, row)
+            paragraphs.setdefault(table, []).append(Text.of("lines", lines=lines))
     counts["journal"] = sum(privacy.count_journal_entries(account.ref) for account in accounts)
     paragraphs["others"] = [
         Text.of("data-line", label=_table_title(texts, table), value=count)
@@ -89,7 +97,7 @@ def _table_title(texts: Translator, table: str) -> Text:
     return Text.of(texts.choose_key(f"data-table-{table}", "as-is"), text=table)
 
 
-def _describe(texts: Translator, table: str, row: Mapping[str, Any]) -> tuple[Text, ...]:
+def _describe(request: Request, table: str, row: Mapping[str, Any]) -> tuple[Text, ...]:
     """Return a line for each column that has a value and a label."""
     if row.get("is_unverified"):  # a forger may have written it
         return ()
@@ -97,18 +105,35 @@ def _describe(texts: Translator, table: str, row: Mapping[str, Any]) -> tuple[Te
     for column, value in row.items():
         if value in {None, ""} or (table, column) in _HIDDEN_COLUMNS:
             continue
-        if label := texts.choose_key(f"data-column-{column}", ""):
-            lines.append(Text.of("data-line", label=Text(label), value=_in_words(column, value)))
+        if column == "answers":
+            lines += _describe_application(json.loads(value))
+        elif label := request.app.renderer.translator.choose_key(f"data-column-{column}", ""):
+            words = _in_words(request, row, column)
+            lines.append(Text.of("data-line", label=Text(label), value=words))
     return tuple(lines)
 
 
-def _in_words(column: str, value: str | int) -> Value:
+def _describe_application(answers: Mapping[str, str]) -> list[Text]:
+    lines = []
+    for key, question in APPLICATION_FORM.questions_by_key.items():
+        if answer := answers.get(key):
+            label = Text(label_key(key))
+            lines.append(Text.of("data-line", label=label, value=question.display(answer)))
+    return lines
+
+
+def _in_words(request: Request, row: Mapping[str, Any], column: str) -> Value:
+    value = row[column]
     if column in {"at", "since"} or column.endswith("_at"):
         return from_micros(int(value))
+    if column in {"power_date", "power_until"}:
+        return date.fromisoformat(value)
     if column == "html":
-        return strip_html(str(value))
-    if column == "answers":
-        answers = json.loads(str(value)).values()
-        return join_filled("; ", answers)
+        return strip_html(value)
+    if column == "phone":
+        return spell_out_extension(value)
+    if column == "choice" and value.isupper():  # a letter for each option
+        options = request.store.ballots.get(row["ballot_id"]).options
+        return "; ".join(options[ascii_uppercase.index(letter)].title for letter in value)
     labels = _VALUE_LABELS.get(column, {})
     return labels.get(str(value), str(value))

@@ -7,6 +7,7 @@ from bot.features.people import callbacks
 from bot.features.people.listings import views as listing_views
 from bot.features.people.models import KnownPerson, Person
 from bot.features.people.privacy.export import build_export
+from bot.features.people.privacy.findings import check_button
 from bot.features.people.privacy.services import erase_person, list_naming_organisations
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace
@@ -121,6 +122,8 @@ def show_everybody(request: Request) -> Screen:
 
     people = _list_others(request)
     blocks: list[Block] = [Heading(Text("erase-everybody"), summary=Text("erase-everybody-note"))]
+    if check := check_button(request):
+        blocks.append(Callout("warning", Text("erase-check-task"), buttons=[check]))
     if people:
         blocks.append(Table(people, to_row, search=Text("directory-search-people")))
         blocks.append(ChatOnly(Closing(Text("erase-whose"))))

@@ -1,7 +1,7 @@
 -- name: insert_register_column$
 -- Add a column to the register and return its id.
-INSERT INTO register_columns (name, kind, unit, is_yearly, printing, is_summed)
-VALUES (:name, :kind, :unit, CAST(:is_yearly AS INTEGER), :printing, CAST(:is_summed AS INTEGER)) RETURNING id;
+INSERT INTO register_columns (name, kind, unit, is_yearly, printing, is_summed, is_imported)
+VALUES (:name, :kind, :unit, CAST(:is_yearly AS INTEGER), :printing, CAST(:is_summed AS INTEGER), :is_imported) RETURNING id;
 
 -- name: update_register_column!
 -- Overwrite the definition of a column.

@@ -21,11 +21,13 @@ from storage.sql import Repository, from_row
 
 
 class RegisterColumnRepository(Repository):
-    def add(self, column: RegisterColumn) -> int:
+    def add(self, column: RegisterColumn, *, is_imported: bool = False) -> int:
         """Insert a column and return its id."""
         params = asdict(column)
         del params["id"]
-        return int(self._sql.value("insert_register_column", **params))
+        return int(
+            self._sql.value("insert_register_column", **params, is_imported=int(is_imported))
+        )
 
     def update(self, column: RegisterColumn) -> None:
         self._sql.change("update_register_column", **asdict(column))

@@ -23,9 +23,9 @@ from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.requests.repository import FigureRequestRepository
 
 
-def add_column(request: Request, column: RegisterColumn) -> int:
-    """Store a new column and return its id."""
-    column_id = request.store.use(RegisterColumnRepository).add(column)
+def add_column(request: Request, column: RegisterColumn, *, is_imported: bool = False) -> int:
+    """Store a new column and return its id. An erasure has staff check the imported texts."""
+    column_id = request.store.use(RegisterColumnRepository).add(column, is_imported=is_imported)
     subject = Subject(type_name(RegisterColumn), column_id)
     request.store.changes.add(subject, Action.CREATED, request.actor.id, request.now)
     request.audit("register_column created", register_column=column_id)

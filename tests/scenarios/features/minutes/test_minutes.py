@@ -496,6 +496,19 @@ async def test_reissue_keeps_the_name_of_somebody_erased(world: World, meeting: 
     assert "Лугов Евгений Викторович\nДиректор" in " ".join(await read_minutes(world, meeting))
 
 
+async def test_minutes_store_no_contacts_that_would_outlast_an_erasure(
+    world: World, meeting: Meeting
+):
+    await world.execute("UPDATE listings SET phone = '+79135550102', unconfirmed_email = 'a@b.ru'")
+    await issue_minutes(world, meeting)
+    await sign_minutes(world, meeting, MEMBER)
+    await issue_minutes(world, meeting)
+    stored = str(await world.rows("SELECT * FROM minutes"))
+    assert "Лугов" in stored
+    assert "9135550102" not in stored
+    assert "a@b.ru" not in stored
+
+
 async def test_an_edition_replaces_the_unsent_message_of_the_one_before(
     world: World, meeting: Meeting
 ):

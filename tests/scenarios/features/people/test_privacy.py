@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 
 import pytest
 
@@ -64,6 +65,23 @@ async def test_export_has_own_data_in_words_and_nobody_elses(cluster: World) -> 
     for absent in ("Напарник", "{", "None", "&amp;", *filter(None, secrets)):
         assert absent not in export
     assert "Полевая" not in await download_personal_data(cluster, ORGANISER)
+
+
+async def test_export_has_no_technical_lines(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, MEMBER)
+    await world.presses(ORGANISER, ru("application-accept"))
+    ballot = await open_remote_ballot(world)
+    await assembly.cast_vote(world, ballot, APPLICANT, "for")
+    await world.execute(
+        """UPDATE ballots SET options = '[["1", "Совет"], ["2", "Правление"]]', kind = 'choice'"""
+    )
+    await world.execute("UPDATE votes SET choice = 'B'")
+    export = await download_personal_data(world, APPLICANT)
+    assert "Выбор: Правление" in export
+    assert export.count(ru("data-column-version")) == 1  # that of the consent
+    assert re.findall(r": 0\b|[a-z]+_[a-z]+|\d{4}-\d\d-\d\d", export) == []
+    assert MEMBER.cluster_role not in export
 
 
 async def test_export_in_english(world: World) -> None:
