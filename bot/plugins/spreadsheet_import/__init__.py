@@ -14,6 +14,7 @@ An import goes through these steps:
 3. `rules` compares the entries with the register and makes a `Plan`, which `views` shows as a
    preview, with a question for each likely duplicate (`organisations.sameness`) and for each row
    that may be a subheading (`doubtful_rows`).
+   It also asks about a new person where somebody was erased (`erased_people`).
    `own_columns` adds to the plan what becomes of the other columns, and their values.
    The organiser can correct how the list is read with a form from `forms`.
 4. `services` applies the plan. The plan is never stored: it is made again when the button is

@@ -30,6 +30,7 @@ class AnswerAboutOrganisation(Callback, tag="impsame"):
 
     The question is whether it is the organisation that it resembles or, if it may be a subheading,
     whether it is a participant. With the digest `WHOLE_LIST`, it is whether the list has any.
+    For a person who may have been erased, it is whether to add them.
     """
 
     import_id: int

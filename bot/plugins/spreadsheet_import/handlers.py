@@ -168,6 +168,7 @@ def answer_about_organisation(
     plan = services.make_plan(request, pending)
     digests = {question.digest for question in plan.sameness_questions}
     digests |= {row.digest for row in plan.doubtful_rows} | {WHOLE_LIST}
+    digests |= {question.digest for question in plan.erasure_questions}
     if digest in digests:
         answers[str(digest)] = bool(enabled)
     pending = replace(pending, same_organisations=answers)

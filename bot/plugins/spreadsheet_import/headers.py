@@ -17,6 +17,7 @@ from typing import NamedTuple
 from bot.features.people.sheet_columns import PERSON_COLUMNS
 from bot.features.people.sheet_labels import CHOICES
 from bot.lib.parsing import shapes
+from bot.lib.parsing.contact_search import has_contact
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, is_abbreviation
 from bot.lib.parsing.person_names import NAME_WITH_PATRONYMIC
 from bot.lib.parsing.phone_and_email import looks_like_phone
@@ -37,6 +38,7 @@ from bot.plugins.spreadsheet_import.vocabulary import (
     NAME_PART_HEADINGS,
     ORGANISATION_HEADINGS,
     OTHER_ORGANISATIONS_IN_HEADINGS,
+    OTHER_OWNERS_OF_CONTACTS,
     OTHER_THINGS_IN_HEADINGS,
     PARTICIPANT_IN_HEADINGS,
     RUSSIAN_NO,
@@ -59,6 +61,7 @@ _OTHER_ORGANISATION = re.compile(rf"\b(?:{OTHER_ORGANISATIONS_IN_HEADINGS})")
 _PARTICIPANT_WORD = re.compile(PARTICIPANT_IN_HEADINGS)
 _ACTIVITY_CODE = re.compile(r"\d\d\.\d\d?\b")
 _HEAD_WORD = re.compile(HEAD_WORDS, re.IGNORECASE)
+_OTHER_OWNER = re.compile(OTHER_OWNERS_OF_CONTACTS, re.IGNORECASE)
 _EMAIL = shapes.CONTACT_PATTERNS["email"]
 _EMAIL_OR_LONG_NUMBER = re.compile(r"\w@\w|\d{6}")
 _LINK = re.compile(
@@ -153,6 +156,30 @@ def is_column_of_people(heading: str, cells: Sequence[str]) -> bool:
     """Return whether a column's heading and its cells both say that it has people's names."""
     samples = [_sample(cell) for cell in cells]
     return _best_key(heading) == "name" and _is_mostly(samples, shapes.names_a_person)
+
+
+def is_column_of_contacts(heading: str, cells: Sequence[str]) -> bool:
+    """Return whether a column has telephones or addresses. A bare number needs such a heading."""
+    samples = [_sample(cell) for cell in cells]
+    is_announced = _best_key(heading) == "phone" and _is_mostly(samples, _SHAPES["phone"].search)
+    return is_announced or _is_mostly(samples, has_contact)
+
+
+def find_filled_key(number: int, headings: Mapping[int, str], people: Sequence[int]) -> str:
+    """Return "phone" or "email" if a further column of contacts is the imported person's, or "".
+
+    "Mobile" is, but "Fax" and "Email of the accountant" are not.
+
+    Args:
+        people: The numbers of the columns with people's names, the imported one first.
+    """
+    heading = headings[number]
+    key = _best_key(heading)
+    if key not in {"phone", "email"} or _is_about_another_person(number, people, headings):
+        return ""
+    if _OTHER_OWNER.search(heading):
+        return ""
+    return key
 
 
 def _with_row_above(rows: Sequence[Row], header: Header) -> Header:

@@ -148,6 +148,10 @@ class OtherColumn:
     """Whether it is a second column of people's names."""
     stated_units: Sequence[str] = field(default_factory=list)
     """The units that the sheet states outside the heading, which may be those of its numbers."""
+    has_contacts: bool = False
+    """Whether it is a further column of telephones or email addresses."""
+    fills: str = ""
+    """"phone" or "email", if its cells stand in for the empty ones of that column."""
 
 
 @dataclass(frozen=True)
@@ -169,6 +173,8 @@ class Entry:
     other_cells: Sequence[OtherCell] = field(default_factory=list)
     is_below_total: bool = False
     """Whether it comes after the last row of totals, as an average or a signature does."""
+    has_erased_contact: bool = False
+    """Whether its person has the telephone or address of somebody who was erased."""
 
     @classmethod
     def from_fields(cls, fields: dict[str, Any]) -> Entry:
@@ -277,7 +283,7 @@ class Import:
     revision: int
     """A counter that grows whenever the list has to be read again."""
     same_organisations: Mapping[str, bool] = field(default_factory=dict)
-    """The answers to "the same organisation?" and "a participant?", by the question's digest."""
+    """The answers to the questions about rows, such as "a participant?", by their digests."""
 
 
 @dataclass(frozen=True)

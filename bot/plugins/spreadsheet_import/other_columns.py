@@ -15,8 +15,10 @@ from bot.plugins.figures.columns.rules import MAX_TEXT_CHARS
 from bot.plugins.spreadsheet_import.headers import (
     MAX_COLUMNS,
     Header,
+    find_filled_key,
     find_header,
     has_known_headings,
+    is_column_of_contacts,
     is_column_of_people,
 )
 from bot.plugins.spreadsheet_import.models import (
@@ -109,16 +111,26 @@ def list_other_columns(
             continue
         title = normalise_text(titles.get(number, "")[:MAX_TITLE_CHARS])
         has_people = False
+        has_contacts = False
         if number not in own_numbers:
             if _ROW_NUMBER_HEADING.fullmatch(normalise_heading(title)):
                 continue
             cells = [row[number - 1] for _, row in body[:_GLANCED_ROWS] if number <= len(row)]
             has_people = is_column_of_people(header.headings[number - 1], cells)
+            has_contacts = is_column_of_contacts(header.headings[number - 1], cells)
         title = title or f"#{number}"
         title_counts[fold_spelling(title)] += 1
         if (count := title_counts[fold_spelling(title)]) > 1:
             title = f"{title} ({count})"
-        columns.append(OtherColumn(number, title, has_people))
+        columns.append(OtherColumn(number, title, has_people, has_contacts=has_contacts))
+
+    people = [number for number, key in keys.items() if key == "name"][:1]
+    people += [column.number for column in columns if column.has_people]
+    headings = dict(enumerate(header.headings, start=1))
+    for index, column in enumerate(columns):
+        if column.has_contacts:
+            fills = find_filled_key(column.number, headings, people)
+            columns[index] = replace(column, fills=fills)
     return columns
 
 

@@ -99,7 +99,9 @@ def parse_sheets(
     else:
         totals = [number for number, cells in skipped if _is_total(cells, keys)]
         last_total = max(totals, default=0)
-        for entry, (_, cells) in zip(_parse_rows(keys, body, parser), body, strict=True):
+        spare_keys = {column.number: column.fills for column in others}
+        parsed_rows = _parse_rows(keys, spare_keys, body, parser)
+        for entry, (_, cells) in zip(parsed_rows, body, strict=True):
             other_cells = other_columns.list_other_cells(cells, others, header)
             is_below_total = body[0][0] < last_total < entry.row
             entries.append(replace(entry, other_cells=other_cells, is_below_total=is_below_total))
@@ -235,16 +237,20 @@ def _is_total(cells: Sequence[str], keys: Mapping[int, str]) -> bool:
     return any(_TOTAL_LABEL.match(normalise_heading(label)) for label in labels)
 
 
-def _parse_rows(keys: Mapping[int, str], body: Sequence[Row], parser: RowParser) -> Iterator[Entry]:
+def _parse_rows(
+    keys: Mapping[int, str], spare_keys: Mapping[int, str], body: Sequence[Row], parser: RowParser
+) -> Iterator[Entry]:
     """Yield an entry for each row.
 
     A row with only a person continues the organisation above it, as under merged cells. So does
-    one with "the same" for a name.
+    one with "the same" for a name. The columns of `spare_keys` fill the fields that stay empty.
     """
     number_above = 0
     values_above: dict[str, str] = {}
     for number, cells in body:
         values = _extract_values(keys, cells)
+        for key, cell in _extract_values(spare_keys, cells, separator="; ").items():
+            values.setdefault(key, cell)
         is_only_person = not cells[0] and values.keys() <= set(PERSON_COLUMNS)
         is_continuation = is_only_person and number - number_above <= 1
         for key, cell in list(values.items()):
@@ -271,7 +277,9 @@ def _pick_identity(values: Mapping[str, str]) -> dict[str, str]:
     return {key: values[key] for key in ("full_name", *IDENTITY_COLUMNS) if key in values}
 
 
-def _extract_values(keys: Mapping[int, str], cells: Sequence[str]) -> dict[str, str]:
+def _extract_values(
+    keys: Mapping[int, str], cells: Sequence[str], separator: str = " "
+) -> dict[str, str]:
     """Return a row's filled cells by column key. Columns that share a key are joined."""
     values: dict[str, str] = {}
     for number, cell in enumerate(cells, start=1):
@@ -279,7 +287,7 @@ def _extract_values(keys: Mapping[int, str], cells: Sequence[str]) -> dict[str, 
         if not key or _is_blank(key, cell):
             continue
         if key in values:
-            values[key] += f" {cell}"
+            values[key] += separator + cell
         else:
             values[key] = cell
     inn, kpp = split_inn_and_kpp(values.get("inn", ""))

@@ -1,13 +1,14 @@
 """Compares a parsed list with the participants, and plans what importing it adds.
 
 An import only adds and completes cards. It never overwrites a value on one, and never brings back a
-former participant or somebody whose listing was ended. For staff's own columns, see `own_columns`.
+former participant or somebody whose listing was ended. It asks before it adds a person where
+somebody was erased. For staff's own columns, see `own_columns`.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from hashlib import blake2b
 from itertools import combinations, product
@@ -69,6 +70,8 @@ class Register:
     """Who already has the addresses of the list, by lower-case address."""
     former_names: Mapping[int, Sequence[str]] = field(default_factory=dict)
     """The names that organisations used to have, by id."""
+    ids_with_erasure: Collection[int] = ()
+    """The organisations for which an erased person was listed."""
 
 
 @dataclass
@@ -204,6 +207,21 @@ class DoubtfulRow:
 
 
 @dataclass(frozen=True)
+class ErasureQuestion:
+    """Whether to add a person who may be one that was erased. Without a yes, they are left out."""
+
+    row: int
+    person: str
+    """Their name, or else their address or telephone."""
+    organisation: str
+    has_erased_contact: bool
+    """Whether they have an erased person's contact. Otherwise they only have their organisation."""
+    digest: int
+    """A short number that stands for the question in a button and in the stored answers."""
+    is_added: bool
+
+
+@dataclass(frozen=True)
 class Plan:
     """What importing a list would do."""
 
@@ -214,6 +232,7 @@ class Plan:
     questions: Sequence[AddressQuestion]
     sameness_questions: Sequence[SamenessQuestion]
     doubtful_rows: Sequence[DoubtfulRow] = ()
+    erasure_questions: Sequence[ErasureQuestion] = ()
     left_out: Sequence[Note] = ()
     """The sheets and columns that are not read, although they have participants or people."""
     columns: ColumnsPlan = field(default_factory=ColumnsPlan)
@@ -312,7 +331,7 @@ def plan_import(
 
     Args:
         shared_mailboxes: Staff's answers by lower-case address; the others get a default.
-        same_organisations: Their answers by the digest of a `SamenessQuestion` or `DoubtfulRow`.
+        same_organisations: Their answers to the other questions, by the digest of each.
     """
     grouping = _Grouping(register, same_organisations)
     grouping.add_rows(entries)
@@ -320,9 +339,18 @@ def plan_import(
     ended = defaultdict(list)
     for listing in register.ended:
         ended[listing.organisation_id].append(listing)
+    erasure_questions = {}
     for plan in plans:
+        had_erasure = plan.stored and plan.stored.id in register.ids_with_erasure
         for entry in plan.rows:
+            known_count = len(plan.people)
             person = _plan_person(plan, entry, ended[plan.organisation.id], register.holders)
+            if len(plan.people) > known_count and (had_erasure or entry.has_erased_contact):
+                asked = _ask_about_erasure(plan, entry, same_organisations)
+                erasure_questions[asked.digest] = asked
+                if not asked.is_added:
+                    plan.people.pop()
+                    continue
             for note in entry.notes:
                 if note.key in UNREAD_KINDS:
                     plan.unread.append((entry.row, note, person))
@@ -342,6 +370,23 @@ def plan_import(
         list(questions.values()),
         list(grouping.questions.values()),
         grouping.doubtful_rows,
+        list(erasure_questions.values()),
+    )
+
+
+def _ask_about_erasure(
+    plan: OrganisationPlan, entry: Entry, answers: Mapping[str, bool]
+) -> ErasureQuestion:
+    details = _to_person(entry)
+    organisation = plan.organisation.name
+    digest = to_digest(f"erased {organisation} {details}")
+    return ErasureQuestion(
+        row=entry.row,
+        person=details.name or details.email or str(details.phone),
+        organisation=organisation,
+        has_erased_contact=entry.has_erased_contact,
+        digest=digest,
+        is_added=answers.get(str(digest), False),
     )
 
 

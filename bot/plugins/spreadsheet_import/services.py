@@ -18,7 +18,7 @@ from bot.framework.screen import Marker, Screen
 from bot.lib.address import email_address
 from bot.lib.mailboxes import mailbox_key
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
-from bot.plugins.spreadsheet_import import rules, tasks, views
+from bot.plugins.spreadsheet_import import erased_people, rules, tasks, views
 from bot.plugins.spreadsheet_import.cells import RowParser, excerpt, list_choice_spellings
 from bot.plugins.spreadsheet_import.doubtful_rows import WHOLE_LIST, may_list_other_things
 from bot.plugins.spreadsheet_import.models import (
@@ -104,18 +104,22 @@ def make_plan(context: Context, pending: Import) -> Plan:
     store = context.store
     parsed = pending.parsed or ParsedList()
     entries = _spell_mailboxes_alike(context, parsed.entries)
+    listed = store.listings.list_by_organisation()
+    entries = list(erased_people.mark_entries(context, entries, listed))
     register = rules.Register(
         [*store.organisations.list_all(), *store.organisations.list_merged()],
-        store.listings.list_by_organisation(),
+        listed,
         store.use(ImportRepository).list_ended_listings(),
         _find_holders(context, entries),
         store.organisations.list_former_names(),
+        store.privacy.list_organisation_ids_with_erasure(),
     )
     if parsed.other_columns:
         entries = rules.name_by_numbers(entries, register.organisations)
     plan = rules.plan_import(
         entries, register, pending.shared_mailboxes, pending.same_organisations
     )
+    erased_people.drop_personal_cells(plan)
     names = {organisation.name for organisation in register.organisations}
     names |= {planned.organisation.name for planned in plan.organisations}
     # A sheet whose last participant is known has been imported already.

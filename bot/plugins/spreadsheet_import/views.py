@@ -61,6 +61,7 @@ from bot.plugins.spreadsheet_import.reading.sheets import UnreadableReason
 from bot.plugins.spreadsheet_import.rules import (
     AddressQuestion,
     DoubtfulRow,
+    ErasureQuestion,
     OrganisationPlan,
     PersonPlan,
     Plan,
@@ -218,6 +219,9 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     blocks.append(column_views.new_columns_callout(plan.columns, import_without))
     questions = Group(
         _questions_table(
+            plan.erasure_questions, partial(_erasure_row, pending), Text("import-erased")
+        ),
+        _questions_table(
             plan.doubtful_rows, partial(_doubtful_row, pending), Text("import-doubtful")
         ),
         _questions_table(
@@ -328,6 +332,7 @@ def _list_warnings(plan: Plan) -> list[Text]:
     warnings += [note_text(0, note) for note in plan.left_out[:_MAX_LISTED]]
     questions = [
         *plan.columns.unanswered,
+        *plan.erasure_questions,
         *plan.doubtful_rows,
         *plan.sameness_questions,
         *plan.questions,
@@ -400,6 +405,22 @@ def _doubtful_row(pending: Import, row: DoubtfulRow) -> Row:
     answer = AnswerAboutOrganisation(pending.id, row.digest, int(not row.is_participant))
     title = Text.of("import-likely-row", name=row.name, row=row.row)
     return Row(title, [state], buttons=[Button(label, answer)])
+
+
+def _erasure_row(pending: Import, question: ErasureQuestion) -> Row:
+    """Say why a new person may be an erased one, and offer the other answer."""
+    reason = Text.of("import-erased-here", organisation=question.organisation)
+    if question.has_erased_contact:
+        reason = Text("import-erased-contact")
+    if question.is_added:
+        state = Text("import-erased-is-added")
+        label = Text("import-erased-leave-out")
+    else:
+        state = Text("import-erased-is-left-out")
+        label = Text("import-erased-add")
+    answer = AnswerAboutOrganisation(pending.id, question.digest, int(not question.is_added))
+    title = Text.of("import-likely-row", name=question.person, row=question.row)
+    return Row(title, [reason, state], buttons=[Button(label, answer)])
 
 
 def _sameness_row(pending: Import, question: SamenessQuestion) -> Row:

@@ -142,3 +142,10 @@ HEAD_WORDS = "руководител|директор|director"
 
 UNCONFIRMED_MARK = r"\s\((?:не\sподтверждена|not\sconfirmed)\)"
 """A pattern for what the export of participants writes after an address that nobody has proved."""
+
+# Accountant, secretary, reception, assistant, deputy, department, service, fax.
+OTHER_OWNERS_OF_CONTACTS = (
+    r"бухгалт|секретар|при[её]мн|помощни|заместител|\bзам\b|отдел|служб|факс"
+    r"|account|secretar|reception|assistant|deputy|department|sales|support|fax"
+)
+"""Words by which a heading says that its telephones or addresses are not the listed person's."""

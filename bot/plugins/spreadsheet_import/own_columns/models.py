@@ -78,6 +78,8 @@ class Offer:
     """The column that gets the values; None if they are left out. A new one has a negative id."""
     is_converted: bool = False
     """Whether the numbers are converted from `unit` to that of the column."""
+    fills: str = ""
+    """See `OtherColumn.fills`."""
 
     @property
     def is_new(self) -> bool:

@@ -30,7 +30,7 @@ class _Group:
     match: Match
     sources: list[Source]
     cells: list[OtherCell]
-    has_people: bool
+    first: OtherColumn
     stated_units: list[str]
 
 
@@ -88,6 +88,7 @@ def list_offers(
                 answer=answer,
                 column=column,
                 is_converted=Answer.CONVERT in {answer, unit_answer},
+                fills=group.first.fills,
             )
         )
     return offers
@@ -166,9 +167,7 @@ def _add_to_group(
             if group.match.heading.unit is None:
                 group.match = match
             return
-    groups.append(
-        _Group(match, [source], list(own_cells), column.has_people, list(column.stated_units))
-    )
+    groups.append(_Group(match, [source], list(own_cells), column, list(column.stated_units)))
 
 
 def _are_years_of_one_column(one: Match, other: Match) -> bool:
@@ -238,7 +237,8 @@ def _default_answer(group: _Group) -> Answer | None:
     fit = group.match.fit
     if fit is Fit.SAME:
         return Answer.FILL
-    if fit is Fit.NEW and group.has_people:  # people belong in the listings, where they are erased
+    # People and their contacts belong in the listings, where they are erased.
+    if group.first.has_contacts or (fit is Fit.NEW and group.first.has_people):
         return Answer.LEAVE_OUT
     if fit in {Fit.NEW, Fit.HAS_YEAR}:
         return Answer.NEW_COLUMN

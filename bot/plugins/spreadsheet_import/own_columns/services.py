@@ -45,7 +45,7 @@ def apply_plan(
     """
     column_ids = {}
     for column in plan.new_columns:
-        column_ids[column.id] = services.add_column(request, column)
+        column_ids[column.id] = services.add_column(request, column, is_imported=True)
 
     def to_real(key: CellKey) -> CellKey:
         column_id = column_ids.get(key.column_id, key.column_id)

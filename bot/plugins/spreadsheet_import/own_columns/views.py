@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from functools import partial
 
+from bot.features.people.sheet_labels import heading
 from bot.framework.screen import Block, Button, Callout, Figure, Group, Row, Table, Text
 from bot.plugins.figures.columns.labels import column_label, value_text
 from bot.plugins.figures.columns.models import NO_YEAR, ColumnKind, RegisterColumn
@@ -68,6 +69,8 @@ def describe_sources(plan: ColumnsPlan) -> dict[int, Text]:
         for source in offer.sources:
             if offer.column:
                 labels[source.number] = column_label(offer.column, source.year)
+            elif offer.fills:
+                labels[source.number] = Text.of("import-spare", column=heading(offer.fills))
     return labels
 
 
@@ -146,6 +149,8 @@ def _offer_row(import_id: int, plan: ColumnsPlan, offer: Offer) -> Row:
         details.append(Text.of("import-column-in-stated-unit", unit=offer.unit))
     elif offer.answer == Answer.FILL:
         details.append(Text.of("import-column-not-in-stated-unit", unit=offer.unit))
+    elif offer.fills:
+        details.append(Text.of("import-column-spare", column=heading(offer.fills)))
     else:
         details.append(Text("import-column-left-out"))
 

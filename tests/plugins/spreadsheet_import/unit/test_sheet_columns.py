@@ -19,7 +19,7 @@ from bot.plugins.spreadsheet_import.own_columns.headings import (
     ColumnHeading,
     parse_heading,
 )
-from bot.plugins.spreadsheet_import.own_columns.models import ColumnsPlan, Fit
+from bot.plugins.spreadsheet_import.own_columns.models import Answer, ColumnsPlan, Fit
 from bot.plugins.spreadsheet_import.own_columns.offers import list_offers
 from bot.plugins.spreadsheet_import.own_columns.planning import plan_values
 from bot.plugins.spreadsheet_import.parser import parse_pasted, parse_sheets
@@ -124,7 +124,6 @@ def test_heading_finds_its_column_by_meaning(title: str, column: RegisterColumn 
         ("№ договора", ("15", "16"), TEXT),
         ("Индекс", ("630090",), TEXT),
         ("Шифр", ("007", "15", "16"), TEXT),
-        ("Бухгалтерия", ("+79130000001", "89130000002"), TEXT),
         ("Вступил", ("12.03.2016", "01.02.2017"), TEXT),
         ("Год основания", ("1998", "2004"), TEXT),
     ],
@@ -286,3 +285,57 @@ def test_workbook_is_read_as_it_looks():
 def test_number_far_off_the_others_is_pointed_out():
     plan = plan_column("Выручка 2025", "120", "0", "900", "2400000000")
     assert [change.new for change in plan.far_off] == [2_400_000_000]
+
+
+@pytest.mark.parametrize(
+    ("title", "cells", "kind"),
+    [
+        ("Бухгалтерия", ("+79130000001", "89130000002"), TEXT),
+        ("Факс", ("(383) 200-11-22", "4-45-67"), TEXT),
+        ("Для связи", ("Орлова, 8 913 000 00 01", "Ким, kim@lad.example", "уточнить"), TEXT),
+    ],
+)
+def test_contacts_become_a_column_only_if_staff_say_so(
+    title: str, cells: tuple[str, ...], kind: ColumnKind
+):
+    rows = [(f"ООО «Завод {number}»", cell) for number, cell in enumerate(cells)]
+    parsed = parse_rows(("Название", title), *rows)
+    [offer] = list_offers(parsed, COLUMNS, {}, 2026)
+    assert offer.answer == Answer.LEAVE_OUT
+    [kept] = list_offers(parsed, COLUMNS, {str(offer.digest): Answer.NEW_COLUMN}, 2026)
+    assert kept.column.kind is kind
+
+
+@pytest.mark.parametrize(
+    ("title", "cell", "column", "value"),
+    [
+        ("Телефон 2", "8 913 000-00-02", "phone", "+79130000002"),
+        ("Мобильный телефон", "9130000002", "phone", "+79130000002"),
+        ("Доп. e-mail", "kim@lad.example", "email", "kim@lad.example"),
+        ("Телефон секретаря", "8 913 000-00-02", "phone", None),
+        ("Email of the accountant", "kim@lad.example", "email", None),
+        ("Факс", "8 383 200-00-02", "phone", None),
+    ],
+)
+def test_a_second_contact_fills_only_an_empty_field_of_its_owner(
+    title: str, cell: str, column: str, value: str | None
+):
+    parsed = parse_rows(
+        ("Название", "Контактное лицо", "Телефон", "Почта", title),
+        ("ООО «Лад»", "Анна Орлова", "+79130000001", "anna@lad.example", cell),
+        ("ООО «Строй»", "Пётр Ким", "", "", cell),
+    )
+    full, filled = parsed.entries
+    assert (full.values["phone"], full.values["email"]) == ("+79130000001", "anna@lad.example")
+    assert filled.values.get(column) == value
+    assert make_plan(parsed).new_columns == []
+
+
+def test_the_telephone_of_another_person_fills_nothing():
+    parsed = parse_rows(
+        ("Название", "Контактное лицо", "Телефон", "Руководитель", "Телефон"),
+        ("ООО «Лад»", "Анна Орлова", "+79130000001", "Иван Соколов", "+79130000002"),
+        ("ООО «Строй»", "Пётр Ким", "", "Олег Лугов", "+79130000003"),
+    )
+    assert "phone" not in parsed.entries[1].values
+    assert make_plan(parsed).new_columns == []
