@@ -33,6 +33,8 @@ class Source:
     """See `StoredText.is_withdrawn`."""
 
 
+_IS_REMOTE_ITEM = "t.meeting_id IN (SELECT id FROM meetings WHERE is_remote = 1)"
+
 SOURCES = {
     "organisations": Source("'organisation'", owner_id="t.id"),
     "register_cells": Source("'organisation'", "t.organisation_id", owner_id="t.organisation_id"),
@@ -52,9 +54,9 @@ SOURCES = {
     "bodies": Source("'body'"),
     "meetings": Source("CASE t.is_remote WHEN 1 THEN 'absentee_vote' ELSE 'meeting' END"),
     "agenda_items": Source(
-        "'agenda_item'",
-        condition="""t.meeting_id IN (SELECT id FROM meetings WHERE is_remote = 0)
-            AND t.meeting_id NOT IN (SELECT meeting_id FROM minutes)""",
+        f"CASE WHEN {_IS_REMOTE_ITEM} THEN 'absentee_vote' ELSE 'agenda_item' END",
+        f"CASE WHEN {_IS_REMOTE_ITEM} THEN t.meeting_id ELSE t.id END",
+        condition="t.meeting_id NOT IN (SELECT meeting_id FROM minutes)",
     ),
     "ballots": Source("'ballot'", condition="t.opened_at IS NULL"),
     "polls": Source("'poll'"),

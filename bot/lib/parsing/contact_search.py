@@ -21,7 +21,10 @@ _AT_SIGN = rf" ?(?:@|[(\[](?:{AT_SIGN_NAMES})[)\]]) ?"
 _EMAIL = rf"(?<!\w)\w[\w.+'-]{{0,63}}{_AT_SIGN}[\w-]+(?:\.[\w-]+)+"
 _GROUP = r"(?:\(\+?(?=\d+\))|\+ ?)?\d+"
 _SEPARATORS = r"(?:[^\S\n]|[()./\u2010-\u2015\u2212-]){1,3}"
-_EXTENSION = rf"[ ,;]{{0,2}}(?:\((?:{EXTENSION_LABEL})[ .]*\d+\)|(?:{EXTENSION_LABEL})[ .:=]*\d+)"
+_EXTENSION = (
+    rf"[ ,;]{{0,2}}(?:\((?:{EXTENSION_LABEL})[ .]*\d+\)"
+    rf"|(?:{EXTENSION_LABEL})[ .:=]*\d+(?!\d|{_SEPARATORS}\d))"
+)
 _FRAGMENT = re.compile(
     rf"(?P<email>{_EMAIL})"
     rf"|(?P<number>{_GROUP}(?:{_SEPARATORS}\d+)*)(?P<extension>{_EXTENSION})?"

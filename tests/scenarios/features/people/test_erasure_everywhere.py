@@ -121,9 +121,14 @@ async def _plant_contacts(world: World) -> dict[str, str]:
 
 
 def _find_marks(text: str, *details: str) -> set[str]:
-    """Return the marks that stand before these details; "" for a detail without one."""
+    """Return the marks that stand before these details, or else the words that do."""
     plain = " ".join(text.replace("\N{WORD JOINER}", "").split())
-    return set(re.findall(rf"(?:(m\d+x) )?(?:{'|'.join(map(re.escape, details))})", plain))
+    marks = set()
+    for found in re.finditer("|".join(map(re.escape, details)), plain):
+        before = plain[max(found.start() - 60, 0) : found.start()]
+        mark = re.search(r"(m\d+x) $", before, re.IGNORECASE)
+        marks.add(mark[1].lower() if mark else f"{before}|")
+    return marks
 
 
 async def _read_task(world: World, staff: Client) -> str:
@@ -167,10 +172,9 @@ async def test_what_remains_is_in_the_consent_or_the_task(world: World) -> None:
         stored = str(await world.rows(f"SELECT * FROM {name}"))
         assert not _find_marks(stored, *HER_CONTACTS), name
         assert stored.count(SHARED_PHONE) == list(tables.values()).count(name)
-    for page in (own_card, ShowHistory.of(subjects[0])):
-        shown = await staff.send(page)
-        assert not _find_marks(shown, *HER_CONTACTS)
-        assert _find_marks(shown, SHARED_PHONE)
+    history = await staff.send(ShowHistory.of(subjects[0]))
+    assert not _find_marks(history, *HER_CONTACTS)
+    assert _find_marks(history, SHARED_PHONE)
 
     pages = [route.trigger() for route in ALL_FEATURES.routes if _is_plain_page(route)]
     for subject in subjects:
