@@ -8,16 +8,10 @@ from collections.abc import Callable, Collection, Iterable
 from functools import cache
 from typing import Literal
 
-from bot.lib.parsing.contact_search import list_keys
-from bot.lib.parsing.text_folding import fold_words
+from bot.lib.parsing.contact_search import list_keys, name_key
 from storage.sql import Repository
 
 Kind = Literal["name", "contact"]
-
-
-def name_key(name: str) -> str:
-    """Return a text that is equal for names with the same words, in any case and order."""
-    return " ".join(sorted(fold_words(name)))
 
 
 class FingerprintRepository(Repository):

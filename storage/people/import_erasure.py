@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -22,13 +22,6 @@ class ImportErasure(Repository):
     def delete_expired(self, now: datetime) -> None:
         self._delete_copies(self._sql.all("delete_expired_imports", before=now - IMPORT_TTL))
         self._sql.change("delete_expired_import_tasks", before=now - IMPORT_TASK_TTL)
-
-    def rewrite_quotes(self, rewrite: Callable[[str], str]) -> None:
-        """Pass the cells that tasks quote through a function, which must leave JSON valid."""
-        for row in self._sql.all("list_import_task_notes"):
-            note = rewrite(row["note"])
-            if note != row["note"]:
-                self._sql.change("update_import_task_note", id=row["id"], note=note)
 
     def _delete_copies(self, deleted_rows: Sequence[Any]) -> None:
         """Delete what else holds the content of deleted imports: sent previews and the files."""

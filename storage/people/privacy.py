@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import sqlite3
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from contextlib import closing
 from dataclasses import dataclass
 from datetime import datetime
@@ -145,6 +145,13 @@ class PrivacyRepository(Repository):
     def list_organisation_ids_with_erasure(self) -> set[int]:
         """Return the organisations for which an erased person was listed."""
         return {row["id"] for row in self._sql.all("list_organisations_with_erasure")}
+
+    def rewrite_import_quotes(self, rewrite: Callable[[str], str]) -> None:
+        """Pass what the tasks of imports quote through a function, which must leave JSON valid."""
+        for row in self._sql.all("list_import_task_notes"):
+            note = rewrite(row["note"])
+            if note != row["note"]:
+                self._sql.change("update_import_task_note", id=row["id"], note=note)
 
     def erase_change(self, change_id: int) -> None:
         self._sql.change("erase_one_change", id=change_id)

@@ -12,6 +12,7 @@ from collections.abc import Callable, Sequence
 import phonenumbers
 
 from bot.lib.mailboxes import mailbox_key
+from bot.lib.parsing.text_folding import fold_words
 from bot.lib.vocabulary.people import AT_SIGN_NAMES, EXTENSION_LABEL
 
 GAP = "[…]"
@@ -59,6 +60,11 @@ def list_keys(contact: str) -> set[str]:
     keys |= {f"8{national}", f"0{national}", f"{number.country_code}0{national}"}
     keys |= {national[-length:] for length in range(_MIN_LOCAL_DIGITS, len(national) + 1)}
     return keys
+
+
+def name_key(name: str) -> str:
+    """Return a text that is equal for names with the same words, in any case and order."""
+    return " ".join(sorted(fold_words(name)))
 
 
 def list_fragments(text: str) -> list[str]:

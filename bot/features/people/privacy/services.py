@@ -17,8 +17,7 @@ from bot.features.people.privacy.traces import Traces, list_contact_keys
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
 from bot.framework.screen import Heading, Text, screen
-from storage.people.fingerprints import name_key
-from storage.people.import_erasure import ImportErasure
+from bot.lib.parsing.contact_search import name_key
 
 
 def erase_person(context: Context, person: Person) -> list[Text]:
@@ -140,7 +139,7 @@ def _erase_from_texts(context: Context, traces: Traces) -> None:
     for subject in changed:
         context.redraw_cards(subject)
     store.texts.add_findings(traces.list_findings(left))
-    store.use(ImportErasure).rewrite_quotes(traces.remove_from)
+    store.privacy.rewrite_import_quotes(traces.remove_from)
     listed_fingerprints = set(map(traces.fingerprint, traces.listed_keys))
     store.fingerprints.keep_erased(traces.own_fingerprints - listed_fingerprints)
 

@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-from bot.plugins.search.callbacks import ShowSearch
 from tests.support.labels import ru
-from tests.support.steps.callbacks import press
 from tests.support.steps.people import add_colleague, admit_organisation, register_organisers
 from tests.support.users import APPLICANT, COLLEAGUE, participant
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 
 async def search(world: World, words: str) -> str:
-    await press(world, APPLICANT, ShowSearch())
-    return await world.says(APPLICANT, words)
+    browser = await telegram_user_browser(world, APPLICANT)
+    return await browser.opens(f"/search?q={words}")
 
 
 async def test_an_erased_telephone_is_not_found(world: World) -> None:

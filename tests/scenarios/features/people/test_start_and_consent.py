@@ -51,7 +51,7 @@ async def test_consent_is_saved_with_version_hash_and_time(world: World) -> None
     [(version, language, digest, agreed_at)] = await world.rows(
         "SELECT version, language, sha256, agreed_at FROM consents"
     )
-    assert (version, language) == ("2027-05", "ru")
+    assert (version, language) == ("2027-06", "ru")
     assert digest == sha256(consent.encode()).hexdigest()
     assert agreed_at == int(world.clock.now().timestamp() * 1_000_000)
 
