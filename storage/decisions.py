@@ -42,16 +42,18 @@ class DecisionRepository(Repository):
         )
         return int(decision_id)
 
-    def save_citation(
-        self, decision_id: int, minutes_day: date, clause: str, body: str | None
-    ) -> None:
+    def save_citation(self, decision_id: int, minutes_day: date, clause: str) -> None:
         self._sql.change(
-            "update_decision_citation",
-            id=decision_id,
-            minutes_day=minutes_day,
-            clause=clause,
-            body=body,
+            "update_decision_citation", id=decision_id, minutes_day=minutes_day, clause=clause
         )
+
+    def save_cited_body(self, meeting_id: int, name: str | None) -> None:
+        """Note what a meeting's minutes call its body; None for the general assembly."""
+        self._sql.change("update_cited_body", id=meeting_id, name=name)
+
+    def load_cited_bodies(self) -> dict[int, str | None]:
+        """Return by meeting id the name of its body: as its minutes have it, or else as it is."""
+        return {row["id"]: row["name"] for row in self._sql.all("list_cited_bodies")}
 
     def save_correction(self, decision_id: int, correction: str | None) -> None:
         self._sql.change("update_decision_correction", id=decision_id, correction=correction)

@@ -5,13 +5,11 @@
 -- The meeting that was called from a poll on dates. It may have been deleted since; its id is never used again.
 ALTER TABLE polls ADD COLUMN called_meeting BIGINT;
 
--- The name that a decision's body has in its minutes; NULL for the general assembly, and until they are issued.
-ALTER TABLE decisions ADD COLUMN minutes_body TEXT;
+-- The name that a meeting's body has in its minutes; NULL for the general assembly, and until they are issued.
+ALTER TABLE meetings ADD COLUMN minutes_body TEXT;
 
-UPDATE decisions SET minutes_body = (
-    SELECT n.content ->> 'body' FROM agenda_items i JOIN minutes n ON n.meeting_id = i.meeting_id
-    WHERE i.id = COALESCE(decisions.agenda_item_id, (SELECT b.agenda_item_id FROM ballots b WHERE b.id = decisions.ballot_id))
-    ORDER BY n.edition DESC LIMIT 1
+UPDATE meetings SET minutes_body = (
+    SELECT n.content ->> 'body' FROM minutes n WHERE n.meeting_id = meetings.id ORDER BY n.edition DESC LIMIT 1
 );
 
 -- The title that the document had when the latest ballot on the version opened; NULL if none has.

@@ -46,7 +46,7 @@ FROM body_members m JOIN organisations o ON o.id = m.organisation_id WHERE o.sta
 
 -- Decisions with what a citation needs: the body, the meeting and the number of its minutes.
 CREATE VIEW cited_decisions AS
-SELECT d.id, d.year, d.number, d.ballot_id, i.id AS agenda_item_id, i.meeting_id, m.body_id, COALESCE(d.minutes_body, y.name) AS body,
+SELECT d.id, d.year, d.number, d.ballot_id, i.id AS agenda_item_id, i.meeting_id, m.body_id, COALESCE(m.minutes_body, y.name) AS body,
     d.decided_on, d.winners, d.text, d.correction, d.repealed_by_id, d.clause, d.minutes_day,
     (SELECT n.number FROM minutes n WHERE n.meeting_id = m.id AND n.edition = 1) AS minutes_number
 FROM decisions d

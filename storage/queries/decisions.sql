@@ -14,8 +14,17 @@ VALUES (
 RETURNING id;
 
 -- name: update_decision_citation!
--- Record where the latest edition of the minutes has a decision, and what it calls the body.
-UPDATE decisions SET minutes_day = :minutes_day, clause = :clause, minutes_body = :body WHERE id = :id;
+-- Record where the latest edition of the minutes has a decision.
+UPDATE decisions SET minutes_day = :minutes_day, clause = :clause WHERE id = :id;
+
+-- name: update_cited_body!
+-- Record what the latest edition of a meeting's minutes calls the body.
+UPDATE meetings SET minutes_body = :name WHERE id = :id;
+
+-- name: list_cited_bodies
+-- List the name under which each meeting's body is cited.
+-- Full scan: a few dozen meetings a year.
+SELECT m.id, COALESCE(m.minutes_body, y.name) AS name FROM meetings m JOIN bodies y ON y.id = m.body_id ORDER BY m.id;
 
 -- name: update_decision_correction!
 -- Set the editorial correction that stands beside a decision's words.

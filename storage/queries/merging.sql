@@ -164,11 +164,13 @@ DELETE FROM responses WHERE organisation_id = :survivor_id AND answered_at IS NU
 );
 
 -- name: move_responses!
--- Give the duplicate's responses to the survivor, unless the survivor was asked too.
+-- Give the duplicate's responses to the survivor, unless the survivor was asked too. Closed reviews keep both names.
 -- Full scan: once for a merge.
 UPDATE responses SET organisation_id = :survivor_id WHERE organisation_id = :duplicate_id AND NOT EXISTS (
     SELECT 1 FROM responses s WHERE s.subject_type = responses.subject_type AND s.subject_id = responses.subject_id
         AND s.organisation_id = :survivor_id
+) AND NOT EXISTS (
+    SELECT 1 FROM document_reviews r WHERE responses.subject_type = 'review' AND r.id = responses.subject_id AND r.is_closed = 1
 );
 
 -- name: list_answered_by_both

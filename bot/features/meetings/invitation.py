@@ -143,7 +143,7 @@ def _was_moved(context: Context, meeting: Meeting) -> bool:
 def _list_facts(context: Context, meeting: Meeting, translate: Translate) -> list[Block]:
     """Return when and where it is. Once it has begun, its planned hours and link would mislead."""
     facts: dict[str, Value] = {
-        "papers-body": context.store.bodies.get(meeting.body_id).name,
+        "papers-body": context.store.decisions.load_cited_bodies()[meeting.id],
         "email-when": local_day(context, meeting.held_at),
         "email-where": meeting.place,
     }

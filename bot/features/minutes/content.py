@@ -47,6 +47,7 @@ from bot.framework.records.models import Subject
 from bot.framework.request import Context
 from bot.lib.parsing.person_names import is_full_name
 from bot.lib.parsing.text import join_filled
+from bot.lib.zone_history import zone_at
 
 _LONG_TEXT_CHARS = 200
 """A text above this length adds to the `fingerprint`."""
@@ -98,7 +99,7 @@ def compose(
     guests = context.store.meetings.list_guests(meeting.id)
     guest_ids = [guest.person_id for guest in guests if guest.is_present]
     roll_names: dict[int | None, str] = {seat.organisation_id: seat.name for seat in seats}
-    zone = context.app.zone
+    zone = zone_at(context.app.zone, _dating_moment(meeting))
     if previous and previous.starts_at == meeting.starts_at:
         zone = ZoneInfo(previous.time_zone)
     day = minutes_date(meeting, zone)
@@ -237,8 +238,11 @@ def _end_time(meeting: Meeting) -> datetime:
 
 def minutes_date(meeting: Meeting, zone: ZoneInfo) -> date:
     """Return the day on which a meeting began, or the last day of an absentee vote."""
-    moment = _end_time(meeting) if meeting.is_remote else meeting.held_at
-    return moment.astimezone(zone).date()
+    return _dating_moment(meeting).astimezone(zone).date()
+
+
+def _dating_moment(meeting: Meeting) -> datetime:
+    return _end_time(meeting) if meeting.is_remote else meeting.held_at
 
 
 def name_person(context: Context, person_id: int) -> Participant:

@@ -41,11 +41,12 @@ def register_corrections(context: Context, content: Content) -> None:
 def cite_decisions(context: Context, meeting_id: int, content: Content) -> None:
     """Let a meeting's decisions be cited by the date, clauses and body's name of this edition."""
     repository = context.store.decisions
+    repository.save_cited_body(meeting_id, content.body)
     for decision in repository.list_typed(meeting_id):
-        repository.save_citation(decision.id, content.day, str(decision.clause), content.body)
+        repository.save_citation(decision.id, content.day, str(decision.clause))
     for _section, resolution in list_resolutions(content):
         if resolution.ballot_id is None:
             continue
         voted = repository.find_for_ballot(resolution.ballot_id)
         if voted:
-            repository.save_citation(voted.id, content.day, resolution.clause, content.body)
+            repository.save_citation(voted.id, content.day, resolution.clause)

@@ -16,7 +16,8 @@ ORDER BY d.decided_on DESC, d.meeting_id DESC, d.id;
 -- The latest edition of each. The id is that of the meeting.
 -- Full scan: a search reads everything.
 SELECT n.meeting_id AS id, CASE m.is_remote WHEN 1 THEN COALESCE(m.closed_at, m.ends_at) ELSE m.starts_at END AS at,
-    n.number, n.body_id, n.plain_text, CASE WHEN m.cancel_reason IS NOT NULL THEN 'cancelled' END AS void
+    n.number, n.body_id, m.minutes_body, n.plain_text,
+    CASE WHEN m.cancel_reason IS NOT NULL THEN 'cancelled' END AS void
 FROM minutes n JOIN meetings m ON m.id = n.meeting_id
 WHERE NOT EXISTS (SELECT 1 FROM minutes later WHERE later.meeting_id = n.meeting_id AND later.edition > n.edition)
     AND (:guest_id = 0 OR m.id IN (SELECT meeting_id FROM meeting_guests WHERE person_id = :guest_id))

@@ -33,8 +33,8 @@ class SearchRepository(Repository):
 
     def list_minutes(self, body_names: Mapping[int, str], guest_id: int) -> Iterator[SearchEntry]:
         rows = self._sql.all("list_searched_minutes", guest_id=guest_id)
-        for meeting_id, at, number, body_id, text, void in rows:
-            title = body_names[body_id]
+        for meeting_id, at, number, body_id, cited_body, text, void in rows:
+            title = cited_body or body_names[body_id]
             yield SearchEntry(
                 meeting_id, title, [text], from_micros(at), number, Void.from_column(void)
             )

@@ -41,6 +41,8 @@ _Cells = tuple[str, str, str]
 def build_sign_in_sheet(request: Request, meeting: Meeting) -> LazyFile:
     """List everybody who is invited, with whoever has come or is expected.
 
+    A closed meeting's sheet has only the names of those who came: today's cards may not be theirs.
+
     Raises:
         Refusal: Unless the user runs the meeting.
     """
@@ -48,7 +50,7 @@ def build_sign_in_sheet(request: Request, meeting: Meeting) -> LazyFile:
         raise Refusal("button-expired")
     translate = request.app.renderer.translator.for_language(request.language)
     seats = list_seats(request, meeting)
-    listings = request.store.listings.list_by_organisation()
+    listings = {} if meeting.is_finished else request.store.listings.list_by_organisation()
     names = name_attendees(request, meeting, seats)
     day = meeting.starts_at.astimezone(request.app.zone).date()
 

@@ -6,6 +6,8 @@ from datetime import datetime
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
+import pytest
+
 from bot.features.home import time_zone
 from bot.features.home.cluster_settings import LANGUAGE
 from bot.sandbox.demo.cluster import ORGANISERS
@@ -13,6 +15,7 @@ from storage.sql import from_micros
 from storage.store import Store
 from tests.support.demo import open_demo
 from tests.support.labels import ru
+from tests.support.steps import assembly, minutes
 from tests.support.steps.announcements import ANNA, send_announcement, set_up_audience
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.meetings import call_meeting, edit_meeting, set_up_members
@@ -95,6 +98,19 @@ async def test_a_meeting_from_before_the_records_is_entered_in_the_present_zone(
 
     [(starts_at,)] = await world.rows("SELECT starts_at FROM meetings")
     assert from_micros(starts_at) == datetime(2026, 2, 16, 10, tzinfo=ZoneInfo("Europe/Moscow"))
+
+
+@pytest.mark.parametrize("key", ["Europe/Moscow", "America/New_York"])
+async def test_minutes_that_are_issued_later_have_the_hours_of_the_meeting(world: World, key: str):
+    await set_up_members(world)
+    meeting = await assembly.add_meeting(world)
+    await assembly.check_in(world, meeting)
+    await advance_time(world, days=1)
+    draft = await minutes.read_minutes(world, meeting)
+
+    await change_zone(world, key)
+
+    assert await minutes.read_minutes(world, meeting) == draft
 
 
 async def test_a_new_language_reaches_those_who_never_chose_one(world: World) -> None:
