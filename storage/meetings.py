@@ -173,6 +173,10 @@ class SeatRepository(Repository):
         rows = to_json_rows(map(asdict, seats))
         self._sql.change("upsert_seats", meeting_id=meeting_id, rows=rows)
 
+    def count_business(self, meeting_id: int) -> None:
+        """Add one to `Seat.business_since_mark` of all that came."""
+        self._sql.change("count_business_in_seats", meeting_id=meeting_id)
+
     def replace_all(self, meeting_id: int, seats: Iterable[Seat]) -> None:
         self._sql.change("delete_seats", meeting_id=meeting_id)
         self.save(meeting_id, seats)

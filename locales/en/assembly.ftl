@@ -56,7 +56,9 @@ correction-verdict = { $verdict ->
        *[ordered] an order of the options
     }
 correction-verdict-with = { $verdict } ({ $options })
-correction-loses-quorum = <b>The meeting loses its quorum,</b> so its resolutions without a vote are no longer decisions.
+correction-loses-quorum = <b>A resolution without a vote loses its quorum,</b> and is no longer a decision.
+correction-makes-final = { $question }: <b>the result becomes final,</b> and can no longer be corrected or cancelled.
+correction-issues-minutes = All results are then final, so <b>the minutes are issued</b> and the participants are told.
 correction-surplus-papers = { $question } would have more voters than the { $present } present. Correct the count first.
 correction-mend-papers = Correct the count
 correction-breaks-round = The next round of { $question } has already opened. After this change it would be needless, or have other candidates or seats. Cancel it first, and then make this change again.
@@ -67,12 +69,17 @@ attendance-all-along-note = You enter its raised hands next. Until then it count
 ballot-round-is-too-late = The minutes are signed, so this meeting can hold no further round. Open the earlier round and press “Call the next round” to hold it remotely.
 ballot-awaits-earlier-round = It becomes final only once the minutes of the earlier round are signed.
 attendance-leaving-question = { $name }: left early, or was never here?
-attendance-leaving-answers = <b>Left early:</b> its votes and the results stand.
+attendance-leaving-answers = <b>Left early:</b> the attendance, votes and results stand.
 
-    <b>Never here:</b>
+    <b>Never here:</b> the check-in is erased, and counts for no decision.
 attendance-left-early = Left early
-attendance-never-here = Never here: erase its votes
-attendance-is-late = { $name } counts as a latecomer, and is in none of the earlier votes.
+attendance-never-here = Never here
+attendance-is-late = { $count ->
+        [one] { $name } counts as a latecomer, and is missing from earlier decisions.
+       *[other] These count as latecomers, and are missing from earlier decisions: { $name }.
+    }
 attendance-all-along = Was here from the start
-attendance-all-along-question = Count { $name } as present at the earlier votes?
-attendance-all-along-done = { $name } now counts as present at the earlier votes. <b>It has no vote in them yet:</b> open each in which it raised a hand, and enter it.
+attendance-all-along-many = All were here from the start
+attendance-all-along-question = Count { $name } as present for the earlier decisions?
+attendance-all-along-done = { $name }: now counted as present for the earlier decisions.
+attendance-all-along-hands = <b>No vote is entered yet:</b> open each ballot in which a hand was raised, and enter it.

@@ -111,19 +111,25 @@ END;
 -- Insert or overwrite seats of a meeting. :rows is a JSON array of objects with every column.
 INSERT INTO seats (
     meeting_id, organisation_id, name, votes, rsvp, rsvp_by, is_present, is_online, has_left, is_entered,
-    attendee_id, attendee_name, attendee_position, roll_version
+    attendee_id, attendee_name, attendee_position, roll_version, check_in_group, business_since_mark
 )
 SELECT :meeting_id, CAST(value ->> 'organisation_id' AS BIGINT), value ->> 'name', CAST(value ->> 'votes' AS BIGINT),
     value ->> 'rsvp', CAST(value ->> 'rsvp_by' AS BIGINT), CAST(value ->> 'is_present' AS BIGINT),
     CAST(value ->> 'is_online' AS BIGINT), CAST(value ->> 'has_left' AS BIGINT), CAST(value ->> 'is_entered' AS BIGINT),
     CAST(value ->> 'attendee_id' AS BIGINT), value ->> 'attendee_name', value ->> 'attendee_position',
-    CAST(value ->> 'roll_version' AS BIGINT)
+    CAST(value ->> 'roll_version' AS BIGINT), CAST(value ->> 'check_in_group' AS BIGINT),
+    CAST(value ->> 'business_since_mark' AS BIGINT)
 FROM json_each(:rows) WHERE TRUE
 ON CONFLICT (meeting_id, organisation_id) DO UPDATE SET name = excluded.name, votes = excluded.votes,
     rsvp = excluded.rsvp, rsvp_by = excluded.rsvp_by, is_present = excluded.is_present, is_online = excluded.is_online,
     has_left = excluded.has_left, is_entered = excluded.is_entered, attendee_id = excluded.attendee_id,
     attendee_name = excluded.attendee_name, attendee_position = excluded.attendee_position,
-    roll_version = excluded.roll_version;
+    roll_version = excluded.roll_version, check_in_group = excluded.check_in_group,
+    business_since_mark = excluded.business_since_mark;
+
+-- name: count_business_in_seats!
+-- Count one more step of business for every organisation that came to a meeting.
+UPDATE seats SET business_since_mark = business_since_mark + 1 WHERE meeting_id = :meeting_id AND is_present = 1;
 
 -- name: find_last_voted_roll_version$
 -- Return the latest version of a meeting's roll with which a ballot has opened; 0 if none has. A ballot that was

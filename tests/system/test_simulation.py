@@ -27,6 +27,7 @@ ACTIONS = (
     *("add_next_round", "reword", "cancel_ballot", "issue", "sign", "upload_scan"),
     *("edit_listing", "appoint", "dismiss", "edit_meeting", "pass_address"),
     *("type_resolution", "reword_resolution", "remove_resolution"),
+    *("add_to_counts", "say_decided_before", "correct_typed_hall", "correct_ballot_hall"),
 )
 MUST_BE_REACHED = (
     *(f"{action} {outcome}" for action in ACTIONS for outcome in ("accepted", "refused")),
@@ -44,6 +45,8 @@ MUST_BE_REACHED = (
         f"typed: {state}"
         for state in ("final", "corrected", "without a quorum", "after a newcomer")
     ),
+    *("typed: before a latecomer", "typed: with a mark added afterwards"),
+    "typed: final with a corrected hall",
     *(f"typed: {change}" for change in ("outdated", "reissued", "dropped")),
 )
 

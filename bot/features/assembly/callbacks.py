@@ -108,7 +108,7 @@ class VoteOnTyped(Callback, tag="typedvote"):
 
 
 class SayWhenDecided(Callback, tag="typedwhen"):
-    """Say whether a typed resolution was decided before people left."""
+    """Say whether those on whom a typed resolution's quorum hangs were there for it."""
 
     FIELDS_WITHOUT_POLICY = ("is_before",)
 
@@ -116,6 +116,20 @@ class SayWhenDecided(Callback, tag="typedwhen"):
     digest: int
     """A digest of the resolution's words."""
     is_before: int
+
+
+class ShowTypedHall(Callback, tag="typedhall"):
+    """Show who was in the hall for a typed resolution."""
+
+    agenda_item_id: int
+    digest: int = 0
+    """A digest of the resolution's words; 0 asks which, if the item has several."""
+
+
+class ShowBallotHall(Callback, tag="votehall"):
+    """Show who was in the hall for a ballot."""
+
+    ballot_id: int
 
 
 class NewMotion(Callback, tag="motion"):

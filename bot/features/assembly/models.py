@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 from typing import NamedTuple
@@ -315,8 +315,8 @@ class Timing(StrEnum):
 
     AS_TYPED = ""
     """Only when it was typed. The secretary may have been writing up something earlier."""
-    AFTER_LEAVING = "after"
-    """The secretary has said that it was decided after people had left or joined."""
+    ANSWERED = "after"
+    """The secretary has said who was in the hall for it."""
     DRAFT = "draft"
     """It was typed before the meeting, and nothing shows yet when its item was taken up.
 
@@ -326,33 +326,61 @@ class Timing(StrEnum):
 
 @dataclass(frozen=True)
 class Moment:
-    """Who counts for a typed resolution: who was on the roll when it was typed, and who had left.
-
-    Who had come is no part of it, because attendance may be entered later (product rule 2).
-    """
+    """Who counts for a typed resolution: its roll, and who was in the hall (product rule 2)."""
 
     roll_version: int = 0
-    """`Meeting.roll_version` at that time."""
+    """`Meeting.roll_version` when it was typed."""
     left_ids: frozenset[int] = frozenset()
-    """The voters that were marked as having left; none if she says that it was decided before."""
+    """The voters that had left. It is only used without `hall_ids`."""
     timing: Timing = Timing.AS_TYPED
+    hall_ids: frozenset[int] | None = None
+    """The voters that were marked as in the hall, or that the secretary says were there.
+
+    None counts everybody who came: it is a draft, was typed before anybody was marked, or was
+    stored without a hall.
+    """
+    added_ids: frozenset[int] = frozenset()
+    """Those marked after the meeting. They count, but make no quorum until she confirms them."""
 
     @property
     def is_answered(self) -> bool:
-        """Whether the secretary has said that it was not decided earlier."""
-        return self.timing is Timing.AFTER_LEAVING
+        return self.timing is Timing.ANSWERED
+
+    def select_hall(self, came_ids: Iterable[int]) -> frozenset[int]:
+        """Return those of the organisations that came which were in the hall."""
+        if self.hall_ids is None:
+            return frozenset(came_ids) - self.left_ids
+        return (self.hall_ids | self.added_ids).intersection(came_ids)
+
+    def select_for_quorum(self, came_ids: Iterable[int]) -> frozenset[int]:
+        return self.select_hall(came_ids) - self.added_ids
+
+    def with_fixed_hall(self, came_ids: Iterable[int]) -> Moment:
+        """Return it with the same hall, which later marks do not join by themselves."""
+        if self.hall_ids is not None:
+            return self
+        return Moment(self.roll_version, hall_ids=self.select_hall(came_ids))
 
     def encode(self) -> str:
-        """Return one word: "0", or "1:4,7" for version 1 without the organisations 4 and 7."""
-        left_ids = ",".join(map(str, sorted(self.left_ids)))
-        return f"{self.roll_version}:{left_ids}:{self.timing}".rstrip(":")
+        """Return one word, such as "0", or "1:::=4,7:9" for 4 and 7 in the hall, and 9 added."""
+        hall = "" if self.hall_ids is None else f"={_join_ids(self.hall_ids)}"
+        left = _join_ids(self.left_ids)
+        added = _join_ids(self.added_ids)
+        return f"{self.roll_version}:{left}:{self.timing}:{hall}:{added}".rstrip(":")
 
     @classmethod
     def decode(cls, word: str) -> Moment:
-        version, _, rest = word.partition(":")
-        left_ids, _, timing = rest.partition(":")
-        ids = frozenset(map(int, left_ids.replace(",", " ").split()))
-        return cls(int(version), ids, Timing(timing))
+        version, left, timing, hall, added, *_padding = f"{word}::::".split(":")
+        hall_ids = _split_ids(hall.removeprefix("=")) if hall else None
+        return cls(int(version), _split_ids(left), Timing(timing), hall_ids, _split_ids(added))
+
+
+def _join_ids(ids: Iterable[int]) -> str:
+    return ",".join(map(str, sorted(ids)))
+
+
+def _split_ids(text: str) -> frozenset[int]:
+    return frozenset(map(int, text.replace(",", " ").split()))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -382,8 +410,17 @@ class AgendaItem:
 
     @property
     def moments(self) -> list[Moment]:
-        """`roll_versions`, decoded. For each resolution with its moment, see `list_typed`."""
-        return [Moment.decode(word) for word in self.roll_versions.split()]
+        """`roll_versions`, decoded. For each resolution with its moment, see `list_typed`.
+
+        If all are "0", there is one for each line under "Decided", which may be too many.
+        """
+        words = self.roll_versions.split() or ["0" for _line in self.decided.splitlines()]
+        return list(map(Moment.decode, words))
+
+    def with_moments(self, moments: Sequence[Moment]) -> AgendaItem:
+        if all(moment == Moment() for moment in moments):
+            return replace(self, roll_versions="")
+        return replace(self, roll_versions=" ".join(moment.encode() for moment in moments))
 
     @property
     def has_notes(self) -> bool:
@@ -467,6 +504,10 @@ class Seat:
     """The job title of an attendee who is not a known person."""
     roll_version: int = 0
     """The first version of the meeting's roll that counts it. Only a newcomer's is above 0."""
+    check_in_group: int = 0
+    """The same number for the organisations that one press has checked in: their lowest id."""
+    business_since_mark: int = 0
+    """How many steps of business there have been since it last came or left."""
 
     @property
     def is_in_hall(self) -> bool:
@@ -649,6 +690,11 @@ class Ballot:
     def is_open_electronically(self) -> bool:
         """Whether it is open for pressed votes or entered hands, rather than for papers."""
         return self.is_open and not self.is_on_paper
+
+    @property
+    def has_earlier_hall(self) -> bool:
+        """Whether it records the votes on a typed resolution, and keeps who was there for that."""
+        return Moment.decode(self.typed_moment or "0").hall_ids is not None
 
     @property
     def is_prepared(self) -> bool:

@@ -301,6 +301,9 @@ def _list_staff_buttons(
         buttons += [button.in_row(1) for button in list_correction_buttons(ballot)]
         if ballot.has_hand_totals:
             buttons.append(Button(Text("hall-mark-hands"), show_hands).as_rare())
+        if ballot.opened_at:
+            show_hall = callbacks.ShowBallotHall(ballot.id)
+            buttons.append(Button(Text("hall-who-was-there"), show_hall).as_rare())
         if not ballot.verdict:
             buttons.append(Button(Text("ballot-hold"), show_hands).as_primary())
     elif is_staff and may_enter_any(request, ballot, box):

@@ -9,8 +9,10 @@ from itertools import chain, repeat
 from typing import TypeVar
 from zlib import crc32
 
-from bot.features.assembly.models import AgendaItem, Meeting, Moment, Timing
-from bot.features.assembly.operations.roll import fix_moment, has_quorum_at, release_newcomers
+from bot.features.assembly.models import AgendaItem, Moment, Timing
+from bot.features.assembly.operations.cards import redraw_minutes
+from bot.features.assembly.operations.halls import find_quorate_moment
+from bot.features.assembly.operations.roll import fix_moment, load_turnout, release_newcomers
 from bot.features.decisions.wording import capitalise, starts_with_verb
 from bot.framework.request import Context
 from bot.lib.parsing.edited_lines import match_lines
@@ -151,16 +153,10 @@ def list_typed(item: AgendaItem) -> list[tuple[str, Moment]]:
     return list(zip(split_resolutions(item), moments, strict=False))
 
 
-def _with_moments(item: AgendaItem, moments: Sequence[Moment]) -> AgendaItem:
-    if all(moment == Moment() for moment in moments):
-        return replace(item, roll_versions="")
-    return replace(item, roll_versions=" ".join(moment.encode() for moment in moments))
-
-
 def save_item(context: Context, item: AgendaItem) -> None:
     """Save an item whose notes may have changed.
 
-    A new resolution rests on the meeting's roll and leavers as they are now. One that is reworded
+    A new resolution rests on the meeting's roll and marks as they are now. One that is reworded
     or moved keeps the moment at which it was first typed.
 
     Raises:
@@ -189,7 +185,7 @@ def _save_with_moments(
         else:
             moments.append(fix_moment(context, item.meeting_id))
     undone_moments = set(context.store.agenda.get(item.id).moments) - set(moments)
-    item = _with_moments(item, moments)
+    item = item.with_moments(moments)
     _check_keeps_final(context, item)
     context.store.agenda.update(item)
     if undone_moments:
@@ -202,49 +198,63 @@ def take_up_drafts(context: Context, item: AgendaItem) -> AgendaItem:
     for place, moment in enumerate(item.moments):
         if moment.timing is Timing.DRAFT:
             moments[place] = fix_moment(context, item.meeting_id)
-    item = _with_moments(item, moments)
+    item = item.with_moments(moments)
     context.store.agenda.update(item)
     return item
 
 
 def list_in_doubt(context: Context, item: AgendaItem) -> dict[int, Moment]:
-    """Return the resolutions that lack a quorum only because people had left or joined.
+    """Return the resolutions whose quorum hangs on a latecomer, a leaver or a later mark.
 
-    She may have been typing up something earlier, or moving it from another item.
+    She may have marked somebody late, or have been typing up something earlier. So may a newcomer
+    to the roll have taken the quorum away.
 
     Returns:
-        {place: the latest moment before it was typed at which it would have had a quorum}.
+        {place: the nearest moment at which it would have had a quorum}.
     """
+    if not item.roll_versions:
+        return {}
+    turnout = load_turnout(context, context.store.meetings.get(item.meeting_id))
     found = {}
-    for place, moment in enumerate(item.moments):
-        if moment.left_ids or moment.roll_version:
-            meeting = context.store.meetings.get(item.meeting_id)
-            if earlier := _find_earlier_quorum(context, meeting, moment):
-                found[place] = earlier
+    for place, (_text, moment) in enumerate(list_typed(item)):
+        if nearest := find_quorate_moment(turnout, moment):
+            found[place] = nearest
     return found
 
 
-def _find_earlier_quorum(context: Context, meeting: Meeting, moment: Moment) -> Moment | None:
-    if has_quorum_at(context, meeting, moment):
-        return None
-    for version in range(moment.roll_version, -1, -1):
-        for earlier in (Moment(version, moment.left_ids), Moment(version)):
-            if has_quorum_at(context, meeting, earlier):
-                return earlier
-    return None
+def list_correctable(context: Context, item: AgendaItem) -> dict[int, str]:
+    """Return {digest: words} of an item's typed resolutions that are not final."""
+    store = context.store
+    texts = split_resolutions(item)
+    if not texts:
+        return {}
+    final_places = set()
+    if final_clauses := {each.clause for each in store.decisions.list_typed(item.meeting_id)}:
+        content = store.minutes.load_content(store.minutes.get_latest(item.meeting_id))
+        for section in content.sections:
+            if section.item.id == item.id:
+                quorate = content.filter_quorate(list_typed(item))
+                clauses = match_resolutions(section.typed_texts, quorate)
+                final_places = {place for place in clauses if clauses[place] in final_clauses}
+    return {
+        resolution_digest(text, texts[:place]): text
+        for place, text in enumerate(texts)
+        if place not in final_places
+    }
 
 
-def save_timing(context: Context, item: AgendaItem, place: int, *, is_before: bool) -> AgendaItem:
-    """Save whether one of `list_in_doubt` was decided before they left or joined."""
-    moments = item.moments
-    if is_before:
-        moments[place] = list_in_doubt(context, item)[place]
-    else:
-        moments[place] = replace(moments[place], timing=Timing.AFTER_LEAVING)
-    item = _with_moments(item, moments)
-    context.store.agenda.update(item)
+def save_moment(context: Context, item: AgendaItem, place: int, moment: Moment) -> AgendaItem:
+    """Save the secretary's word on who counts for one resolution, and return the item."""
+    moments = [each for _text, each in list_typed(item)]
+    moments[place] = replace(moment, timing=Timing.ANSWERED)
+    saved = item.with_moments(moments)
+    if saved != item:
+        context.store.agenda.update(saved)
+        context.audit("resolution hall corrected", meeting=item.meeting_id, item=item.id)
     release_newcomers(context, item.meeting_id)
-    return item
+    context.redraw_cards(saved)
+    redraw_minutes(context, item.meeting_id)
+    return saved
 
 
 def _check_keeps_final(context: Context, item: AgendaItem) -> None:

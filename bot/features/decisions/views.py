@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AgendaItem, Ballot, BallotBox, Dissent, Moment
+from bot.features.assembly.operations.roll import list_voting_seats
 from bot.features.decisions.callbacks import WithdrawDissent
 from bot.features.decisions.typed import (
     list_in_doubt,
@@ -116,24 +117,29 @@ def typed_resolution_rows(items: Sequence[AgendaItem]) -> list[Row]:
 
 
 def describe_doubt(
-    context: Context, item: AgendaItem, moment: Moment, earlier: Moment
+    context: Context, item: AgendaItem, moment: Moment, nearest: Moment
 ) -> tuple[Text, Text]:
-    """Return the question about one of `list_in_doubt`, and who left or joined since `earlier`."""
+    """Return the question about one of `list_in_doubt`, and whom its "yes" would count or drop."""
     question = Text("typed-before-they-left")
     changes = []
-    seats = context.store.seats.list_for(item.meeting_id)
-    if left_ids := moment.left_ids - earlier.left_ids:
-        names = [seat.name for seat in seats if seat.organisation_id in left_ids]
+    seats = list_voting_seats(context, context.store.meetings.get(item.meeting_id))
+    roll_ids = {seat.organisation_id for seat in seats if seat.roll_version <= nearest.roll_version}
+    if away_ids := nearest.select_hall(roll_ids) - moment.select_for_quorum(roll_ids):
+        names = [seat.name for seat in seats if seat.organisation_id in away_ids]
         changes.append(Text.of("typed-leavers", names="; ".join(names)))
-    if versions := range(earlier.roll_version + 1, moment.roll_version + 1):
+    if versions := range(nearest.roll_version + 1, moment.roll_version + 1):
         question = Text("typed-before-they-joined")
         names = [seat.name for seat in seats if seat.roll_version in versions]
         changes.append(Text.of("typed-newcomers", names="; ".join(names)))
     return question, lines(*changes)
 
 
+def choose_hall_button(item: AgendaItem, digest: int) -> Button:
+    return Button(Text("typed-choose-hall"), callbacks.ShowTypedHall(item.id, digest))
+
+
 def ask_when_decided(context: Context, item: AgendaItem) -> Callout | None:
-    """Ask whether a resolution that lacks a quorum was decided before people left or joined.
+    """Ask who was there for a resolution whose quorum hangs on that.
 
     It asks about one resolution at a time. Once all are answered, a "no" can still be corrected.
     """
@@ -145,12 +151,14 @@ def ask_when_decided(context: Context, item: AgendaItem) -> Callout | None:
     *earlier, text = split_resolutions(item)[: place + 1]
     question, changes = describe_doubt(context, item, item.moments[place], doubts[place])
     before = callbacks.SayWhenDecided(item.id, resolution_digest(text, earlier), 1)
+    choose = choose_hall_button(item, before.digest).as_option()
     if not unanswered:
         correct = Button(Text("typed-was-before-after-all"), before).as_option()
-        return Callout("neutral", Text("typed-is-no-decision"), text, changes, [correct])
+        return Callout("neutral", Text("typed-is-no-decision"), text, changes, [correct, choose])
     answers = [
         Button(Text("typed-was-before"), before).as_option(),
         Button(Text("typed-was-after"), replace(before, is_before=0)).as_option(),
+        choose,
     ]
     explanation = lines(changes, Text("typed-awaits-answer"))
     return Callout("warning", question, text, explanation, answers)

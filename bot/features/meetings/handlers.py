@@ -25,7 +25,7 @@ from bot.features.meetings.attendance.rules import takes_rsvps
 from bot.features.meetings.callbacks import ShowNextMeeting, ShowPastMeetings
 from bot.features.meetings.card import meeting_card, next_meeting_screen
 from bot.features.meetings.hall import handlers as hall_handlers
-from bot.features.meetings.hall import paper_count, tasks
+from bot.features.meetings.hall import paper_count, tasks, who_was_there
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.features.polls import services as polls
 from bot.features.polls.models import Poll
@@ -352,6 +352,7 @@ FEATURE = merge_features(
         agenda_handlers.FEATURE,
         hall_handlers.FEATURE,
         paper_count.FEATURE,
+        who_was_there.FEATURE,
         typed_text.FEATURE,
         tasks.FEATURE,
         menu_part.FEATURE,

@@ -34,7 +34,8 @@ def add_resolutions(
         # Only a line that had a quorum in the last edition can be one of its clauses. A line
         # that has gained its quorum since then is a new resolution, not a rewording of another.
         clauses = match_resolutions(earlier.typed_texts, last_edition.filter_quorate(lines))
-        typed = _list_typed(content.filter_quorate(lines), clauses, earlier, final_texts)
+        away = [content.list_away_ids(moment) for _text, moment in lines]
+        typed = _list_typed(content.filter_quorate(lines), clauses, away, earlier, final_texts)
         resolutions = _add_voted(content, section, earlier, typed)
         sections.append(_number_new(section, resolutions, earlier))
     return replace(content, sections=tuple(sections))
@@ -96,6 +97,7 @@ def _add_voted(
 def _list_typed(
     texts: Mapping[int, str],
     clauses: Mapping[int, str],
+    away: Sequence[tuple[int, ...]],
     earlier: MinutedItem,
     final_texts: Mapping[str, str],
 ) -> list[Resolution]:
@@ -104,16 +106,17 @@ def _list_typed(
     Args:
         texts: Their words, by their place in the notes.
         clauses: The numbers that the earlier edition gave them, by the same places.
+        away: Who missed each, by the same places.
     """
     unplaced_finals = dict(final_texts)
     resolutions = []
     for place, text in texts.items():
         clause = clauses.get(place, "")
         signed_text = unplaced_finals.pop(clause, text)
-        if text == signed_text:
-            resolutions.append(Resolution(clause, text=text))
-        else:
-            resolutions.append(Resolution(clause, text=signed_text, correction=text))
+        resolution = Resolution(clause, text=signed_text, away_ids=away[place])
+        if text != signed_text:
+            resolution = replace(resolution, correction=text)
+        resolutions.append(resolution)
 
     # No edit of the notes or of the attendance can take a final resolution out of the minutes.
     for resolution in earlier.resolutions:

@@ -11,7 +11,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date
 
+from bot.features.assembly.models import AgendaItem
 from bot.features.assembly.views import join_texts
+from bot.features.decisions.typed import list_typed
 from bot.features.minutes.models import FORMAT, Assignment, Content, Participant, Topic
 from bot.framework.request import Context
 from bot.framework.screen import Text
@@ -168,11 +170,22 @@ def _list_facts(content: Content, identities: _Identities) -> dict[Topic, object
         Topic.ATTENDANCE: _describe_attendance(content, identities),
         Topic.AGENDA: [replace(item, decided="", roll_versions="") for item in items],
         Topic.RESOLUTIONS: {
-            item.id: (item.decided, item.roll_versions) for item in items if item.decided
+            item.id: (item.decided, _describe_halls(content, item))
+            for item in items
+            if item.decided
         },
         Topic.RESULTS: {result.ballot.id: result for result in content.results},
         Topic.ACTION_ITEMS: set(assignments),
     }
+
+
+def _describe_halls(content: Content, item: AgendaItem) -> list[object]:
+    """Return the roll, the hall and the standing of each resolution that is typed under an item."""
+    halls: list[object] = []
+    for _text, moment in list_typed(item):
+        hall_ids = moment.select_hall(content.list_came_ids(moment))
+        halls.append((moment.roll_version, hall_ids, content.has_quorum_at(moment)))
+    return halls
 
 
 def _describe_attendance(content: Content, identities: _Identities) -> object:

@@ -425,6 +425,12 @@ class MinutesDocument:
         if resolution.correction:
             correction = self._translate("minutes-doc-correction", text=resolution.correction)
             other_lines += filled_lines(correction)
+        if resolution.away_ids:
+            away = [
+                each for each in self.content.voters if each.organisation_id in resolution.away_ids
+            ]
+            names = "; ".join(voter.name for voter in away)
+            other_lines.append(self._translate("minutes-doc-away-typed", names=names))
 
         is_only_subject = self.content.is_remote and len(self.content.sections) == 1
         if is_only_subject and not other_lines:

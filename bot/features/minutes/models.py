@@ -183,6 +183,8 @@ class Resolution:
     """An editorial correction, which stands beside a typed one that is final."""
     next_ballot_id: int | None = None
     """The ballot before which a typed one was recorded; None if it follows them all."""
+    away_ids: tuple[int, ...] = ()
+    """The voters that attended the meeting, but were not in the hall for a typed one."""
 
     @property
     def is_typed(self) -> bool:
@@ -369,10 +371,20 @@ class Content:
         return rolls
 
     def has_quorum_at(self, moment: Moment) -> bool:
-        """Return whether enough of a moment's voters took part, and had not left by then."""
-        roll = self.as_of(moment.roll_version)
-        in_hall_ids = {voter.organisation_id for voter in roll.attending_voters} - moment.left_ids
-        return len(in_hall_ids) >= max(roll.quorum, 1)
+        """Return whether enough of a moment's voters were in the hall for it."""
+        quorum = self.as_of(moment.roll_version).quorum
+        return len(moment.select_for_quorum(self.list_came_ids(moment))) >= max(quorum, 1)
+
+    def list_came_ids(self, moment: Moment) -> set[int]:
+        """Return those of a moment's voters that came to the meeting, at whatever time."""
+        return {voter.organisation_id for voter in self.as_of(moment.roll_version).attending_voters}
+
+    def list_away_ids(self, moment: Moment) -> tuple[int, ...]:
+        """Return those that came but missed a typed resolution; none if it has no stored hall."""
+        if moment.hall_ids is None:
+            return ()
+        came_ids = self.list_came_ids(moment)
+        return tuple(sorted(came_ids - moment.select_hall(came_ids)))
 
     def filter_quorate(self, typed: Sequence[tuple[str, Moment]]) -> dict[int, str]:
         """Return the typed resolutions that had a quorum, as {index in `typed`: words}."""
@@ -394,7 +406,8 @@ class Content:
         for section in self.sections:
             for moment in section.item.moments:
                 if not self.has_quorum_at(moment):
-                    away_ids |= moment.left_ids
+                    came_ids = self.list_came_ids(moment)
+                    away_ids |= came_ids - moment.select_for_quorum(came_ids)
         inquorate = [each for each in self.results if each.outcome.verdict is Verdict.NO_QUORUM]
         missed = []
         for voter in self.attending_voters:

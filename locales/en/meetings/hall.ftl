@@ -163,3 +163,15 @@ paper-too-many-votes = { $has_several_marks ->
         [paper] more than the valid papers: { $most }.
        *[open] more than the voting organisations present: { $most }. Correct the numbers, or record who came. After the count, also open that organisation in the list and press “Was here from the start”.
     }
+
+## Who was in the hall for one decision
+
+hall-who-was-there = Who was in the hall?
+hall-for-which = For which resolution?
+hall-was-there = In the hall: { $count }. { $quorate ->
+        [1] There was a quorum.
+       *[0] There was no quorum.
+    }
+hall-who-was-there-hint = Press an organisation to tick or untick it for this decision only.
+hall-not-checked-in = This organisation is not checked in, or had no vote then. See “Who has come?”.
+hall-cannot-change = This resolution is final or has not been taken up, so its hall cannot be changed.

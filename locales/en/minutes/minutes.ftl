@@ -235,7 +235,7 @@ minutes-will-omit-motion = ⚠️ <b>{ $considered ->
     } were entered, so this will not be a decision:</b> { $question }
 minutes-open-item = Open item { $number }
 minutes-stray-resolution = ⚠️ The notes of item { $number } say that something was decided, but it will not be a decision. To make it one, open the item, press “Edit” and move those words to “Resolved”.
-minutes-ask-about-leavers = ⚠️ A resolution of item { $number } was typed when the quorum had gone. Was it decided earlier? Open the item to answer.
+minutes-ask-about-leavers = ⚠️ The quorum for a resolution of item { $number } depends on who was in the hall. It is not a decision until you open the item and answer.
 minutes-will-not-resolve-some = ⚠️ Typed without a quorum, so it will not be a decision: “{ $words }”
 minutes-will-not-resolve = ⚠️ There is no quorum, so nothing typed under “Resolved” will be a decision. If more came, first press “Who has come?”.
 

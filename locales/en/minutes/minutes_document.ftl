@@ -185,6 +185,7 @@ minutes-doc-correction = Editorial correction: { $text }.
 minutes-doc-as-voted = Note: a typo has been corrected; at the vote the text read “{ $text }”.
 minutes-doc-left-out = Not entitled to vote on this question: { $names }. Reason: { $reason }.
 minutes-doc-away = Attended the meeting, but not present for this vote: { $names }.
+minutes-doc-away-typed = Attended the meeting, but not present for this decision: { $names }.
 minutes-doc-dissent = Dissent
 minutes-doc-dissent-text = ({ $name }): “{ $text }”.
 

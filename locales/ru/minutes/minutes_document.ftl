@@ -185,6 +185,7 @@ minutes-doc-correction = Редакционная поправка: { $text }.
 minutes-doc-as-voted = Примечание: исправлена опечатка; при голосовании было записано «{ $text }».
 minutes-doc-left-out = К голосованию по этому вопросу не допускались: { $names }. Основание: { $reason }.
 minutes-doc-away = Из участников заседания во время этого голосования отсутствовали: { $names }.
+minutes-doc-away-typed = Из участников заседания при принятии этого решения отсутствовали: { $names }.
 minutes-doc-dissent = Особое мнение
 minutes-doc-dissent-text = ({ $name }): «{ $text }».
 

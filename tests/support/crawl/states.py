@@ -10,7 +10,13 @@ from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.inbox.callbacks import FillForm
 from bot.features.meetings.agenda.callbacks import MarkNoteDecided, UndoNote
-from bot.features.meetings.attendance.callbacks import AddToCounts, SetGuestPresence, TickAttendance
+from bot.features.meetings.attendance.callbacks import (
+    AddGroupToCounts,
+    AddToCounts,
+    SaveTicksAsLeft,
+    SetGuestPresence,
+    TickAttendance,
+)
 from bot.features.meetings.callbacks import NoteMessage, SendAndChangeAnswer
 from bot.features.meetings.hall.callbacks import (
     AskForHands,
@@ -18,6 +24,8 @@ from bot.features.meetings.hall.callbacks import (
     EnterHand,
     EnterOtherHands,
     EnterSelectedHands,
+    MarkInBallotHall,
+    MarkInTypedHall,
     SelectVoter,
 )
 from bot.features.minutes.callbacks import CloseWithoutMinutes, SignMinutes
@@ -121,6 +129,20 @@ STATES = (
         )
         for id_ in (RUNNING, FOREIGN)
     ),
+    *(
+        State(
+            [MarkInTypedHall],
+            [
+                assembly.ShowAgendaItem(first_item(id_)),
+                "Решили: утвердить план",
+                assembly.ShowTypedHall(first_item(id_)),
+            ],
+        )
+        for id_ in (RUNNING, FOREIGN)
+    ),
+    State([MarkInBallotHall(HALL_BALLOTS[0], NEIGHBOUR, 0)]),
+    State([AddGroupToCounts(RUNNING, NEIGHBOUR)], _MISS_VOTE),
+    State([SaveTicksAsLeft(RUNNING)], [TickAttendance(RUNNING)]),
     State([NoteMessage, FillForm], [home.ShowMenu(), "Запись"]),
     State([SendAndChangeAnswer], [Role.EMAIL_MEMBER, home.ShowMenu(), "Не приду"]),
     State([EnterSelectedHands(HALL_BALLOTS[0], "for")], [SelectVoter(HALL_BALLOTS[0], NEIGHBOUR)]),

@@ -34,6 +34,8 @@ from bot.features.meetings.hall.callbacks import (
     CloseInHall,
     EnterHand,
     EnterOtherHands,
+    MarkInBallotHall,
+    MarkInTypedHall,
     PutToVote,
     SendAnyway,
 )
@@ -505,6 +507,15 @@ class Actions:
         reply = self.cluster.press(user, EnterOtherHands(ballot.id, mark))
         self._agree(reply, self.model.enter_other_hands(user, ballot, mark))
 
+    def correct_ballot_hall(
+        self, user: int, ballot: Ballot, organisation: int, was_there: bool
+    ) -> None:
+        reply = self.cluster.press(user, MarkInBallotHall(ballot.id, organisation, int(was_there)))
+        must_accept = self.model.correct_ballot_hall(
+            user, ballot, organisation, was_there=was_there
+        )
+        self._agree(reply, must_accept)
+
     def close_ballot(self, user: int, ballot: Ballot) -> None:
         reply = self.cluster.press(user, CloseInHall(ballot.id))
         self._agree(reply, self.model.close_ballot(user, ballot))
@@ -579,6 +590,23 @@ class Actions:
         digest = resolution_digest(resolution.words)
         reply = self.cluster.press(user, callbacks.SayWhenDecided(self.item_id(meeting), digest, 1))
         self._agree(reply, self.model.say_decided_before(user, meeting, resolution))
+
+    def correct_typed_hall(
+        self,
+        user: int,
+        meeting: Meeting,
+        resolution: Resolution,
+        organisation: int,
+        was_there: bool,
+    ) -> None:
+        if resolution not in meeting.resolutions:
+            return
+        digest = resolution_digest(resolution.words)
+        mark = MarkInTypedHall(self.item_id(meeting), digest, organisation, int(was_there))
+        must_accept = self.model.correct_typed_hall(
+            user, meeting, resolution, organisation, was_there=was_there
+        )
+        self._agree(self.cluster.press(user, mark), must_accept)
 
     def _make_wording(self, subject: str) -> str:
         return f"{subject} {self._make_text('в редакции')}."

@@ -31,6 +31,7 @@ class HallSimulation(Simulation):
             partial(self.hold_ballot, meeting): 8 if len(counted) < 4 else 0,
             partial(self.come_or_go, meeting): 12,
             partial(self.correct_count, counted): 10 if counted else 0,
+            partial(self.correct_hall, meeting): 4 if counted else 0,
             partial(self.hold_next_round, counted): 8 if counted else 0,
             partial(self.call_off, counted): 2 if counted else 0,
             partial(self.work_on, [meeting]): 2 if self.checker.list_ways(meeting) else 0,

@@ -198,6 +198,11 @@ class Simulation(RuleBasedStateMachine):
             self.counters["typed: final"] += bool(resolution.final_words)
             is_later = resolution.voters not in (None, meeting.first_voters)
             self.counters["typed: after a newcomer"] += is_later
+            missed = meeting.came & meeting.list_roll(resolution) - meeting.list_hall(resolution)
+            self.counters["typed: before a latecomer"] += bool(missed - meeting.left)
+            self.counters["typed: with a mark added afterwards"] += bool(resolution.added)
+            is_corrected = resolution.is_corrected and bool(resolution.final_words)
+            self.counters["typed: final with a corrected hall"] += is_corrected
             self.counters["typed: corrected"] += bool(resolution.correction)
         for edition in meeting.editions:
             self.counters["minuted corrections"] += any(edition.corrections.values())
@@ -305,6 +310,7 @@ class Simulation(RuleBasedStateMachine):
             self.hold_elections: 1,
             self.revise_minutes: 1,
             self.change_roll_during_meeting: 2,
+            self.come_late: 2,
             self.work_side_by_side: 3 if CHEAT in model.staff else 0,
             self.type_text: 1,
             self.let_time_pass: 2,
@@ -648,6 +654,38 @@ class Simulation(RuleBasedStateMachine):
         self.pick([self.admit_newcomers, self.strike_off_the_absent, self.let_one_leave])(meeting)
         self.do(actions.issue, ORGANISER, meeting)
 
+    def come_late(self) -> None:
+        """About half come and decide. Others are marked later, and the secretary may correct it."""
+        actions, model = self.actions, self.model
+        self.do(actions.call_meeting, ORGANISER, self.pick_body(), 0, None, None)
+        meeting = model.meetings[-1]
+        invited = list(model.list_invited(meeting))
+        early_count = len(invited) // 2 + self.pick([0, 1, -1])
+        for organisation in invited[:early_count]:
+            self.do(actions.set_presence, ORGANISER, meeting, organisation, "in_person")
+        self.do(actions.type_resolution, ORGANISER, meeting, False)
+        if self.one_in(3):
+            self.do(actions.finish_meeting, ORGANISER, meeting)
+        for organisation in invited[early_count:][:2]:
+            self.do(actions.set_presence, ORGANISER, meeting, organisation, "in_person")
+        for _ in range(self.pick([1, 0, 2])):
+            self.correct_hall(meeting)
+        self.do(actions.issue, ORGANISER, meeting)
+
+    def correct_hall(self, meeting: Meeting) -> None:
+        """Say who was there for one decision, or that somebody was there for all."""
+        actions, user = self.actions, self.pick_officer(meeting)
+        organisation = self.pick_organisation(self.model.list_invited(meeting))
+        was_there = not self.one_in(3)
+        moves = [(actions.add_to_counts, meeting, organisation)]
+        for resolution in meeting.resolutions[-2:]:
+            moves.append((actions.correct_typed_hall, meeting, resolution, organisation, was_there))
+            moves.append((actions.say_decided_before, meeting, resolution))
+        for ballot in meeting.ballots[-2:]:
+            moves.append((actions.correct_ballot_hall, ballot, organisation, was_there))
+        action, *args = self.pick(moves)
+        self.do(action, user, *args)
+
     def let_one_leave(self, meeting: Meeting) -> None:
         """The resolution that is typed next may have been decided before that."""
         for organisation in sorted(meeting.came)[:1]:
@@ -697,6 +735,7 @@ class Simulation(RuleBasedStateMachine):
         is_hall, is_begun = not meeting.is_remote, self.model.has_begun(meeting)
         prepared, open_, counted = map(meeting.list_ballots, ("prepared", "open", "counted"))
         is_signable = meeting.editions and not meeting.is_outdated
+        has_decision = meeting.came and (meeting.resolutions or open_ + counted)
         is_due = is_begun and not open_ and (counted or meeting.is_over)
         weights = {
             partial(self.vote_in, open_): 16 if open_ and not meeting.is_over else 0,
@@ -709,6 +748,7 @@ class Simulation(RuleBasedStateMachine):
             partial(self.prepare_ballot, meeting): (1 if prepared + open_ else 4 if counted else 16)
             * is_hall,
             partial(self.edit_notes, meeting): (6 if is_signable else 3) * is_hall,
+            partial(self.correct_hall, meeting): 5 if is_hall and has_decision else 0,
             partial(self.edit_meeting, meeting): 2 * is_hall,
             partial(self.end, meeting): 0 if meeting.is_over else 1 if is_hall and is_begun else 6,
             partial(self.issue, meeting): 0 if not is_due else 1 if is_signable else 8,

@@ -94,8 +94,12 @@ class Resolution:
     """Other words than the final ones, once they have been signed too."""
     voters: set[int] | None = None
     """Those who had a vote when it was typed; None for those of the meeting's first roll."""
-    left: set[int] = field(default_factory=set)
-    """Those who had left when it was typed, unless it is said to have been decided before."""
+    hall: set[int] | None = None
+    """Who was there for it; None if it was typed before anybody was marked, and counts all."""
+    added: set[int] = field(default_factory=set)
+    """Those who were marked after the meeting. A quorum that hangs on them must be confirmed."""
+    is_corrected: bool = False
+    """Whether staff have corrected its hall."""
     roll: dict[int, bool] = field(default_factory=dict)
     """`Meeting.roll` when it was typed."""
 
@@ -130,6 +134,8 @@ class Edition:
     """Those who could sign at the issue."""
     attendance: tuple[Collection[object], ...] = ()
     """Who had come and who had left, and `Meeting.attendees`, at the issue."""
+    halls: dict[Resolution, object] = field(default_factory=dict)
+    """`Meeting.list_halls` at the issue."""
     roll: dict[int, bool] = field(default_factory=dict)
     """The meeting's roll at the issue. Undoing a decision may release a newcomer afterwards."""
     has_other_credentials: bool = False
@@ -168,6 +174,9 @@ class Meeting:
     first_voters: set[int] = field(default_factory=set)
     came: set[int] = field(default_factory=set)
     left: set[int] = field(default_factory=set)
+    business_count: int = 0
+    marked_at: dict[int, int] = field(default_factory=dict)
+    """`business_count` when each organisation last came or left."""
     attendees: dict[int, int] = field(default_factory=dict)
     """The id of the person who is named for an organisation. It is read, and not predicted."""
     closed_roll: dict[int, bool] | None = None
@@ -198,7 +207,7 @@ class Meeting:
             edition.notes != self.notes or edition.corrections != self.list_corrections()
         )
         has_other_words |= edition.was_considered != self.was_considered
-        has_other_words |= edition.typed != self.list_typed()
+        has_other_words |= edition.typed != self.list_typed() or edition.halls != self.list_halls()
         has_other_words |= bool(self.list_ballots("open"))
         has_other_words |= edition.attendance != (self.came, self.left, self.attendees)
         has_other_words |= edition.has_other_credentials
@@ -226,10 +235,35 @@ class Meeting:
         return max(self.ends_at, self.last_business_at) + MAX_PAUSE
 
     def has_quorum(self, resolution: Resolution) -> bool:
-        """At a closed meeting in a hall. An empty one has none, whatever the rule."""
-        voters = self.first_voters if resolution.voters is None else resolution.voters
-        came = voters & self.came - resolution.left
-        return bool(came) and QUORUMS[self.quorum](len(came), len(voters))
+        """An empty hall has none, whatever the rule."""
+        hall = self.list_hall(resolution) - resolution.added
+        return bool(hall) and QUORUMS[self.quorum](len(hall), len(self.list_roll(resolution)))
+
+    def list_roll(self, resolution: Resolution) -> set[int]:
+        return self.first_voters if resolution.voters is None else resolution.voters
+
+    def list_hall(self, resolution: Resolution) -> set[int]:
+        came = self.list_roll(resolution) & self.came
+        return came if resolution.hall is None else came & (resolution.hall | resolution.added)
+
+    def list_ticked(self, resolution: Resolution) -> set[int]:
+        """Without a quorum, the marks that were added afterwards still await the answer."""
+        hall = self.list_hall(resolution)
+        if resolution.added and not self.has_quorum(resolution):
+            return hall - resolution.added
+        return hall
+
+    def list_halls(self) -> dict[Resolution, object]:
+        """Return what minutes would state of who was there for each line."""
+        return {
+            each: (self.list_hall(each), self.has_quorum(each), self.list_roll(each))
+            for each in self.resolutions
+        }
+
+    def list_following_marks(self) -> list[Resolution]:
+        """Once one is final, no mark changes any resolution of its item that has a quorum."""
+        has_final = any(each.final_words for each in self.resolutions)
+        return [each for each in self.resolutions if not (has_final and self.has_quorum(each))]
 
     def list_typed(self) -> dict[Resolution, str]:
         """Return the typed resolutions that minutes would have now, with their words."""
@@ -342,7 +376,7 @@ def _if_possible(action: Callable[..., bool]) -> Callable[..., bool]:
     ) -> bool:
         meeting = subject.meeting if isinstance(subject, Ballot) else subject
         saved = []
-        for record in (meeting, *meeting.ballots):
+        for record in (meeting, *meeting.ballots, *meeting.resolutions):
             for name, value in vars(record).items():
                 saved.append(
                     (record, name, copy(value) if isinstance(value, set | dict) else value)
@@ -686,6 +720,7 @@ class Model:
     def _record_business(self, meeting: Meeting) -> None:
         if meeting.roll is None:
             self._fix_roll(meeting)
+        meeting.business_count += 1
         if self.is_running(meeting) and not (meeting.is_remote or self._is_written_up(meeting)):
             meeting.began_at = meeting.began_at or self.now
             meeting.last_business_at = self.now
@@ -717,7 +752,8 @@ class Model:
             meeting.came, meeting.left = set(), set()
             meeting.roll = meeting.quorum = None
             for resolution in meeting.resolutions:
-                resolution.voters = None
+                resolution.voters = resolution.hall = None
+                resolution.added = set()
                 resolution.roll = {}
         return True
 
@@ -810,13 +846,25 @@ class Model:
     # Attendance
 
     def _arrive(self, meeting: Meeting, organisations: Iterable[int]) -> None:
-        """A latecomer joins no counted vote."""
+        """A latecomer joins no counted vote and no typed resolution."""
         in_hall = meeting.came - meeting.left
         arrived = set(organisations).intersection(self.list_invited(meeting)) - in_hall
+        if arrived - meeting.came and (meeting.is_over or self._is_written_up(meeting)):
+            self._add_afterwards(meeting, arrived - meeting.came)
+        meeting.marked_at |= dict.fromkeys(arrived, meeting.business_count)
         meeting.came |= arrived
         meeting.left -= arrived
         for ballot in meeting.list_ballots("open"):
             ballot.present |= arrived & ballot.roll.keys()
+
+    def _add_afterwards(self, meeting: Meeting, organisations: set[int]) -> None:
+        following = meeting.list_following_marks()
+        for resolution in meeting.resolutions:
+            if resolution not in following:
+                if resolution.hall is None:
+                    resolution.hall = meeting.list_hall(resolution)
+            elif resolution.hall is not None:
+                resolution.added = resolution.added | organisations
 
     def check_in(self, user: int, meeting: Meeting, organisation: int) -> bool:
         is_invited = organisation in self.list_invited(meeting)
@@ -846,6 +894,7 @@ class Model:
             return self._remove_attendance(meeting, organisation)
         elif organisation not in meeting.left:
             meeting.left.add(organisation)
+            meeting.marked_at[organisation] = meeting.business_count
             for ballot in meeting.list_ballots("open"):
                 if ballot.procedure != "paper":
                     ballot.present -= {organisation} - ballot.votes.keys()
@@ -856,10 +905,36 @@ class Model:
         counted = meeting.list_ballots("counted")
         missed = [each for each in counted if organisation in each.roll.keys() - each.present]
         is_in_hall = organisation in meeting.came - meeting.left
-        if not (missed and is_in_hall and self.runs(user, meeting)):
+        resolutions = meeting.list_following_marks()
+        is_late = missed or any(
+            organisation in meeting.list_roll(each) - meeting.list_ticked(each)
+            for each in resolutions
+        )
+        if not (is_late and is_in_hall and self.runs(user, meeting)):
             return False
         for ballot in missed:
             ballot.present.add(organisation)
+        for resolution in resolutions:
+            if resolution.hall is not None:
+                resolution.hall = resolution.hall | {organisation}
+                resolution.added = resolution.added - {organisation}
+        return True
+
+    @_if_possible
+    def correct_ballot_hall(
+        self, user: int, ballot: Ballot, organisation: int, *, was_there: bool
+    ) -> bool:
+        """Whoever pressed a vote stays."""
+        meeting = ballot.meeting
+        is_due = ballot.state in {"open", "counted"} and self.runs(user, meeting)
+        if not (is_due and organisation in meeting.came & ballot.roll.keys()):
+            return False
+        if was_there:
+            ballot.present.add(organisation)
+        elif _has_pressed(ballot, organisation):
+            return False
+        else:
+            _leave_out(ballot, organisation)
         return True
 
     def is_possible(self, ballot: Ballot) -> bool:
@@ -871,10 +946,10 @@ class Model:
         return self._find_next_question(ballot) == later.question
 
     def _remove_attendance(self, meeting: Meeting, organisation: int) -> bool:
-        """A final typed resolution was taken by all the voters who came."""
-        has_final = any(resolution.final_words for resolution in meeting.resolutions)
-        if has_final and self.list_invited(meeting)[organisation]:
-            return False
+        following = meeting.list_following_marks()
+        for resolution in meeting.resolutions:
+            if resolution not in following and organisation in meeting.list_hall(resolution):
+                return False
         standing = meeting.list_ballots("open", "counted", "final")
         attended = [ballot for ballot in standing if organisation in ballot.present]
         if any(b.state == "final" or _has_pressed(b, organisation) for b in attended):
@@ -883,6 +958,12 @@ class Model:
             _leave_out(ballot, organisation)
         meeting.came.discard(organisation)
         meeting.left.discard(organisation)
+        for resolution in following:
+            resolution.added = resolution.added - {organisation}
+            if not meeting.came:
+                resolution.hall = None
+            elif resolution.hall is not None:
+                resolution.hall = resolution.hall - {organisation}
         return True
 
     # Ballots
@@ -1143,7 +1224,8 @@ class Model:
         if meeting.roll is not None:
             resolution.voters = set(self.list_voters(meeting.roll, ()))
             resolution.roll = meeting.roll
-            resolution.left = set(meeting.left)
+            if meeting.came:
+                resolution.hall = (meeting.came - meeting.left) & resolution.voters
         if not meeting.resolutions and self.now >= meeting.starts_at:
             self._record_business(meeting)
         meeting.resolutions.append(resolution)
@@ -1167,19 +1249,39 @@ class Model:
         return True
 
     def say_decided_before(self, user: int, meeting: Meeting, resolution: Resolution) -> bool:
-        """It can be said only of one that lacks a quorum because people had left or joined."""
+        """It can be said only of one that lacks a quorum because of who was away or joined."""
         if not (resolution.roll and self.runs(user, meeting)) or meeting.has_quorum(resolution):
             return False
         for roll in reversed(meeting.earlier_rolls):
             voters = set(self.list_voters(roll, ()))
             if not voters <= set(self.list_voters(resolution.roll, ())):
                 continue
-            for left in (resolution.left, set()):
-                if meeting.has_quorum(replace(resolution, voters=voters, left=left)):
-                    resolution.roll, resolution.voters, resolution.left = roll, voters, left
+            for hall in _list_fuller_halls(meeting, resolution):
+                if meeting.has_quorum(replace(resolution, voters=voters, hall=hall, added=set())):
+                    resolution.roll, resolution.voters = roll, voters
+                    resolution.hall, resolution.added = hall, set()
                     self._release_newcomers(meeting)
                     return True
         return False
+
+    def correct_typed_hall(
+        self,
+        user: int,
+        meeting: Meeting,
+        resolution: Resolution,
+        organisation: int,
+        *,
+        was_there: bool,
+    ) -> bool:
+        has_come = organisation in meeting.came & meeting.list_roll(resolution)
+        is_due = self.runs(user, meeting) and self.has_begun(meeting)
+        if resolution.final_words or not (has_come and is_due):
+            return False
+        hall = meeting.list_ticked(resolution)
+        resolution.hall = hall | {organisation} if was_there else hall - {organisation}
+        resolution.added = set()
+        resolution.is_corrected = True
+        return True
 
     # Minutes
 
@@ -1210,6 +1312,7 @@ class Model:
                 edition.voted[ballot.id] = (ballot.words, ballot.list_named_votes())
         edition.signers = self._list_witnesses(edition) - {issuer}
         edition.attendance = (set(meeting.came), set(meeting.left), meeting.attendees)
+        edition.halls = meeting.list_halls()
         edition.roll = dict(self.list_counted(meeting))
         edition.place = meeting.place
         edition.was_considered = meeting.was_considered
@@ -1251,6 +1354,21 @@ class Model:
             if words != resolution.final_words:
                 resolution.correction = words
         return True
+
+
+def _list_fuller_halls(meeting: Meeting, resolution: Resolution) -> list[set[int]]:
+    """Add those who left last; or else those who came first; or else everybody."""
+    hall = meeting.list_hall(resolution)
+    came = meeting.list_roll(resolution) & meeting.came
+    times = meeting.marked_at
+    leavers = (came - hall) & meeting.left
+    latecomers = came - hall - meeting.left
+    halls = [hall]
+    for time in sorted({times[id_] for id_ in leavers}, reverse=True):
+        halls.append(hall | {id_ for id_ in leavers if times[id_] >= time})
+    for time in sorted({times[id_] for id_ in latecomers}):
+        halls.append(hall | {id_ for id_ in latecomers if times[id_] <= time})
+    return [*halls, came]
 
 
 def _has_pressed(ballot: Ballot, organisation: int) -> bool:

@@ -7,7 +7,7 @@ if the record would be impossible, has undone what rests on it.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import wraps
@@ -16,10 +16,17 @@ from bot.features.assembly.ballot_words import show_title, show_wording
 from bot.features.assembly.callbacks import EnterPaperCount
 from bot.features.assembly.counting import rules
 from bot.features.assembly.counting.choices import winning_options
-from bot.features.assembly.models import Ballot, BallotBox, Meeting, Moment, Outcome
+from bot.features.assembly.models import (
+    Ballot,
+    BallotBox,
+    Meeting,
+    Moment,
+    Outcome,
+    filter_standing,
+)
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.operations.ballots import list_earlier_rounds
-from bot.features.assembly.operations.roll import has_quorum_at
+from bot.features.assembly.operations.roll import load_turnout
 from bot.features.assembly.views import join_texts
 from bot.framework.confirmation import Confirmation, require_agreement
 from bot.framework.records.callbacks import RemoveRecord
@@ -36,6 +43,8 @@ class Question:
     preface: Text | None = None
     instead: Sequence[Button] = ()
     """Harmless things that the user may have meant. They are offered with a refusal too."""
+    is_always_asked: bool = False
+    """Whether it is asked even if the change has no further consequences."""
 
 
 _USUAL_QUESTION = Question(Text("correction-question"), Text("correction-yes"))
@@ -65,8 +74,8 @@ class _Count:
 class _Facts:
     counts: Mapping[int, _Count]
     """The opened ballots that are not final, by id."""
-    has_quorum: Mapping[Moment, bool]
-    """For the moment of each resolution without a vote."""
+    has_quorum: Mapping[Hashable, bool]
+    """For each resolution without a vote, by a key that lasts while its item's words do."""
 
 
 @contextmanager
@@ -97,10 +106,13 @@ def changing_facts(
     )
     if any(before.has_quorum.get(key) and not has for key, has in after.has_quorum.items()):
         consequences.append(Text("correction-loses-quorum"))
+    if before.counts.keys() - after.counts.keys():
+        consequences += _describe_finality(request, meeting_id, [new.ballot for _old, new in pairs])
     own = _describe_ballots(request, [pair for pair in pairs if pair[0].ballot.id == own_id])
     # A ballot's own new verdict is what she meant, and is asked about only once it is minuted.
     is_minuted = own and request.store.minutes.find_latest(meeting_id)
-    if consequences or is_minuted or any(_replaces_entries(old, new) for old, new in pairs):
+    is_asked = consequences or is_minuted or question.is_always_asked
+    if is_asked or any(_replaces_entries(old, new) for old, new in pairs):
         blocks = (Heading(question.heading), Closing(lines(question.preface, *own, *consequences)))
         warning = Confirmation(blocks, question.yes, marker=Marker.ERROR, instead=question.instead)
         require_agreement(request, warning)
@@ -143,12 +155,16 @@ def _count(request: Request, ballot_id: int, facts: _Facts) -> _Count:
     return facts.counts.get(ballot_id) or _load_count(request, request.store.ballots.get(ballot_id))
 
 
-def _check_quorums(request: Request, meeting: Meeting) -> dict[Moment, bool]:
-    moments: set[Moment] = set()
+def _check_quorums(request: Request, meeting: Meeting) -> dict[Hashable, bool]:
+    moments: dict[Hashable, Moment] = {}
     for item in request.store.agenda.list_for(meeting.id):
-        if item.decided:
-            moments.update(item.moments or [Moment()])
-    return {moment: has_quorum_at(request, meeting, moment) for moment in moments}
+        for place, moment in enumerate(item.moments):
+            # A draft follows those who leave, and its item asks about that: it gets a new key.
+            moments[item.id, item.decided, place, moment.left_ids] = moment
+    if not moments:
+        return {}
+    turnout = load_turnout(request, meeting)
+    return {key: turnout.has_quorum(moment) for key, moment in moments.items()}
 
 
 def _check_is_possible(request: Request, old: _Count, new: _Count, question: Question) -> None:
@@ -175,7 +191,7 @@ def refuse(request: Request, reason: Text, steps: Sequence[Button]) -> None:
 
 
 def _describe_ballots(request: Request, pairs: Sequence[tuple[_Count, _Count]]) -> list[Text]:
-    """Name each ballot that loses a vote, is counted with other people, or ends otherwise."""
+    """Name each ballot that loses a vote, is counted without somebody, or ends otherwise."""
     consequences = []
     for old, new in pairs:
         words = _name_ballot(request, new.ballot)
@@ -185,7 +201,7 @@ def _describe_ballots(request: Request, pairs: Sequence[tuple[_Count, _Count]]) 
             consequences.append(Text.of("correction-erases", question=words, count=erased_count))
         elif _replaces_entries(old, new):
             consequences.append(Text.of("correction-erases-totals", question=words))
-        elif old.ballot.verdict and (is_overturned or old.box.present != new.box.present):
+        elif old.ballot.verdict and (is_overturned or set(old.box.present) - set(new.box.present)):
             present = new.outcome.took_part
             consequences.append(Text.of("correction-recounts", question=words, present=present))
         if old.ballot.verdict and is_overturned:
@@ -193,6 +209,38 @@ def _describe_ballots(request: Request, pairs: Sequence[tuple[_Count, _Count]]) 
                 Text.of("correction-overturns", old=_name_result(old), new=_name_result(new))
             )
     return consequences
+
+
+def _describe_finality(request: Request, meeting_id: int, changed: Sequence[Ballot]) -> list[Text]:
+    """Name the results that have just become final, and say if the minutes are issued with them.
+
+    That happens too when the only question that was not final is cancelled.
+    """
+    store = request.store
+    consequences = []
+    for ballot in changed:
+        following: Ballot | None = ballot if ballot.final_at else None
+        while following:
+            words = _name_ballot(request, following)
+            consequences.append(Text.of("correction-makes-final", question=words))
+            following = _find_decided_round(request, following)
+    meeting = store.meetings.get(meeting_id)
+    standing = filter_standing(store.ballots.list_for_meeting(meeting_id))
+    is_all_final = bool(standing) and all(ballot.final_at for ballot in standing)
+    if meeting.is_remote and is_all_final and store.minutes.find_latest(meeting_id) is None:
+        consequences.append(Text("correction-issues-minutes"))
+    return consequences
+
+
+def _find_decided_round(request: Request, ballot: Ballot) -> Ballot | None:
+    """Return the next round if it only waited for this one to be final."""
+    later = request.store.ballots.find_next_round(ballot.id)
+    if later is None or not later.awaits_signature:
+        return None
+    is_signed = request.store.minutes.find_last_signed(later.meeting_id)
+    if is_signed or rules.is_final_at_once(later, request.store.votes.load_box(later)):
+        return later
+    return None
 
 
 def _name_ballot(request: Request, ballot: Ballot) -> Text:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import TypeVar
 
 from bot.features.assembly.counting.majorities import quorum_needed
@@ -13,6 +13,7 @@ from bot.features.assembly.models import (
     MeetingStage,
     Member,
     Moment,
+    QuorumRule,
     RollEntry,
     Seat,
     Timing,
@@ -81,6 +82,11 @@ def _is_session_over(context: Context, meeting: Meeting) -> bool:
     return not meeting.is_remote and meeting.session_ends_at < context.now
 
 
+def is_written_up(context: Context, meeting: Meeting) -> bool:
+    """Return whether people have gone, so that a new mark is no arrival."""
+    return bool(meeting.closed_at) or _is_session_over(context, meeting)
+
+
 def list_roll(context: Context, meeting: Meeting) -> list[Seat]:
     """Return the seats that minutes state and closing stores.
 
@@ -106,19 +112,39 @@ def list_voting_seats(context: Context, meeting: Meeting) -> list[Seat]:
     return [seat for seat in _list_counted_seats(context, meeting) if seat.votes]
 
 
-def has_quorum_at(context: Context, meeting: Meeting, moment: Moment) -> bool:
-    """Return whether enough of a moment's voters have come, and had not left by then."""
-    seats = _list_voters_at(context, meeting, moment)
-    rule = get_meeting_terms(context, meeting).quorum
-    return sum(seat.is_in_hall for seat in seats) >= max(quorum_needed(rule, len(seats)), 1)
+@dataclass(frozen=True)
+class Turnout:
+    """A meeting's voters with their marks, by which its typed resolutions are judged."""
+
+    voters: Sequence[Seat]
+    rule: QuorumRule
+
+    @property
+    def came_ids(self) -> frozenset[int]:
+        return frozenset(seat.organisation_id for seat in self.voters if seat.is_present)
+
+    def list_roll(self, moment: Moment) -> list[Seat]:
+        return [seat for seat in self.voters if seat.roll_version <= moment.roll_version]
+
+    def list_came(self, moment: Moment) -> list[Seat]:
+        """Return those on a moment's roll that came to the meeting, at whatever time."""
+        return [seat for seat in self.list_roll(moment) if seat.is_present]
+
+    def has_quorum(self, moment: Moment) -> bool:
+        came_ids = [seat.organisation_id for seat in self.list_came(moment)]
+        needed = quorum_needed(self.rule, len(self.list_roll(moment)))
+        return len(moment.select_for_quorum(came_ids)) >= max(needed, 1)
+
+
+def load_turnout(context: Context, meeting: Meeting) -> Turnout:
+    return Turnout(list_voting_seats(context, meeting), get_meeting_terms(context, meeting).quorum)
 
 
 def _list_voters_at(context: Context, meeting: Meeting, moment: Moment) -> list[Seat]:
-    seats = []
-    for seat in list_voting_seats(context, meeting):
-        if seat.roll_version <= moment.roll_version:
-            seats.append(replace(seat, has_left=seat.organisation_id in moment.left_ids))
-    return seats
+    turnout = load_turnout(context, meeting)
+    hall_ids = moment.select_hall(turnout.came_ids)
+    seats = turnout.list_roll(moment)
+    return [replace(seat, has_left=seat.organisation_id not in hall_ids) for seat in seats]
 
 
 def fix_moment(context: Context, meeting_id: int) -> Moment:
@@ -126,7 +152,12 @@ def fix_moment(context: Context, meeting_id: int) -> Moment:
     meeting = context.store.meetings.get(meeting_id)
     if meeting.stage(context.now) is MeetingStage.BEFORE:
         return Moment(timing=Timing.DRAFT)
-    return Moment(fix_roll(context, meeting_id), _list_left_ids(context, meeting_id))
+    version = fix_roll(context, meeting_id)
+    seats = context.store.seats.list_for(meeting_id)
+    if not any(seat.is_present for seat in seats):
+        return Moment(version)
+    hall_ids = frozenset(seat.organisation_id for seat in seats if seat.votes and seat.is_in_hall)
+    return Moment(version, hall_ids=hall_ids)
 
 
 def _list_left_ids(context: Context, meeting_id: int) -> frozenset[int]:
@@ -146,8 +177,7 @@ def follow_leavers(context: Context, meeting: Meeting) -> None:
     for item in context.store.agenda.list_for(meeting.id):
         moments = [draft if each.timing is Timing.DRAFT else each for each in item.moments]
         if moments != item.moments:
-            roll_versions = " ".join(moment.encode() for moment in moments)
-            context.store.agenda.update(replace(item, roll_versions=roll_versions))
+            context.store.agenda.update(item.with_moments(moments))
             context.redraw_cards(item)
 
 
@@ -233,7 +263,7 @@ def to_seats(members: Sequence[Member], stored_seats: Sequence[Seat]) -> list[Se
 def build_roll(context: Context, meeting: Meeting, ballot: Ballot) -> list[RollEntry]:
     """Return the roll that a ballot would have if it opened now.
 
-    A motion that was made of a typed resolution has the roll and the leavers of that resolution.
+    A motion that was made of a typed resolution has the roll and the hall of that resolution.
     """
     if ballot.typed_moment:
         seats = _list_voters_at(context, meeting, Moment.decode(ballot.typed_moment))

@@ -30,6 +30,7 @@ def record_business(context: Context, meeting_id: int) -> None:
     meeting = context.store.meetings.get(meeting_id)
     if meeting.roll_version is None:
         fix_roll(context, meeting_id)
+    context.store.seats.count_business(meeting_id)
     if _is_in_session(meeting, context.now):
         began_at = meeting.began_at or context.now
         meeting = replace(meeting, began_at=began_at, last_business_at=context.now)

@@ -19,7 +19,7 @@ from bot.features.decisions.typed import (
     find_place,
     list_in_doubt,
     save_item,
-    save_timing,
+    save_moment,
     take_up_drafts,
 )
 from bot.features.meetings.agenda import cards, forms, rules, services
@@ -281,23 +281,27 @@ def undo_note(
     return show_item(request, request.store.agenda.get(item.id)).prepend(Text("item-note-undone"))
 
 
-@routes.button(callbacks.SayWhenDecided, refresh=show_item)
+def _list_asked_about(request: Request, agenda_item: AgendaItem, digest: int) -> list[object]:
+    """Return whom the question names, since a further mark may change that."""
+    nearest = list_in_doubt(request, agenda_item).get(find_place(agenda_item, digest))
+    return [nearest and nearest.encode()]
+
+
+@routes.button(callbacks.SayWhenDecided, refresh=show_item, rests_on=_list_asked_about)
 def say_when_decided(
     request: Request, agenda_item: AgendaItem, digest: int, is_before: int
 ) -> Screen:
     services.check_is_changeable(request, agenda_item)
     place = find_place(agenda_item, digest)
-    if place not in list_in_doubt(request, agenda_item):
+    nearest = list_in_doubt(request, agenda_item).get(place)
+    if nearest is None:
         raise Refusal("typed-has-changed")
-    item = save_timing(request, agenda_item, place, is_before=bool(is_before))
-    if item != agenda_item:
-        request.audit("resolution timed", meeting=item.meeting_id, is_before=is_before)
-    request.redraw_cards(item)
-    redraw_minutes(request, item.meeting_id)
     if is_before:
-        return show_item(request, item).prepend(
-            Text.of("item-noted-as-decision", number=item.number)
-        )
+        item = save_moment(request, agenda_item, place, nearest)
+        receipt = Text.of("item-noted-as-decision", number=item.number)
+        return show_item(request, item).prepend(receipt)
+    as_marked = replace(agenda_item.moments[place], added_ids=frozenset())
+    item = save_moment(request, agenda_item, place, as_marked)
     return show_item(request, item).prepend(Text("record-saved"))
 
 

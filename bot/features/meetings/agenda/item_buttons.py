@@ -6,11 +6,19 @@ from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.rules import is_unsettled, needs_next_round
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Verdict, filter_open
+from bot.features.assembly.models import (
+    AgendaItem,
+    Ballot,
+    Meeting,
+    MeetingStage,
+    Verdict,
+    filter_open,
+)
 from bot.features.assembly.operations.agenda import list_considered_ids
 from bot.features.assembly.operations.ballots import count
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.ballots.links import next_round_button
+from bot.features.decisions.typed import list_correctable
 from bot.features.meetings.agenda.callbacks import FinishMeeting, GoToItem
 from bot.features.meetings.agenda.item_state import ItemState
 from bot.features.meetings.attendance import cards as attendance_cards
@@ -157,6 +165,11 @@ def other_buttons(request: Request, state: ItemState) -> list[Button | None]:
         buttons.append(Button(Text("item-previous"), _show(state.previous)))
     if state.is_minuting:
         buttons.append(attendance_cards.projector_button(request, state.meeting))
+    has_begun = state.meeting.stage(request.now) is not MeetingStage.BEFORE
+    if state.is_runner and has_begun and list_correctable(request, item):
+        buttons.append(
+            Button(Text("hall-who-was-there"), callbacks.ShowTypedHall(item.id)).as_rare()
+        )
     if state.is_runner and state.is_running:
         buttons.append(finish_button(state.meeting))
     return buttons

@@ -57,6 +57,12 @@ class TickAttendance(Callback, tag="atttick"):
     meeting_id: int
 
 
+class SaveTicksAsLeft(Callback, tag="attleft"):
+    """Save the user's open form of ticks, with those whom she has unticked as having left."""
+
+    meeting_id: int
+
+
 class ShowSeat(Callback, tag="seat"):
     meeting_id: int
     invitee: int = 0
@@ -72,6 +78,15 @@ class SetPresence(Callback, tag="seatset"):
 class AddToCounts(Callback, tag="seatall"):
     meeting_id: int
     invitee: int
+
+
+class AddGroupToCounts(Callback, tag="seatsall"):
+    """Say that the latecomers whom one press has checked in were there from the start."""
+
+    FIELDS_WITHOUT_POLICY = ("check_in_group",)
+
+    meeting_id: int
+    check_in_group: int
 
 
 class AddGuest(Callback, tag="gadd"):

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
@@ -16,6 +17,7 @@ from bot.features.assembly.operations.roll import list_invited_ids, list_seats
 from bot.features.assembly.policies import may_see
 from bot.features.meetings.attendance import forms, guests, projector, rules, services, views
 from bot.features.meetings.attendance.callbacks import (
+    AddGroupToCounts,
     AddGuest,
     AddToCounts,
     Arrivals,
@@ -25,6 +27,7 @@ from bot.features.meetings.attendance.callbacks import (
     NameAttendee,
     RecordGuestRsvp,
     RecordRsvp,
+    SaveTicksAsLeft,
     SetGuestPresence,
     SetPresence,
     ShowProjectorLink,
@@ -77,6 +80,7 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
+    lines,
     screen,
 )
 from bot.framework.stamps import HarmlessEntry, describe_entry
@@ -278,9 +282,9 @@ def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
     if question := _ask_who_came(request, meeting, marked):
         return question
     if not request.is_in_chat:
-        return _show_after_entry(request, meeting, seats)
+        return _show_after_entry(request, meeting, seats, marked)
     toast = Text.of("attendance-marked", count=len(marked))
-    return show_attendance(request, meeting).with_toast(toast)
+    return _advise(request, meeting, marked, show_attendance(request, meeting)).with_toast(toast)
 
 
 def _ask_who_came(request: Request, meeting: Meeting, arrived: Sequence[Seat]) -> Screen | None:
@@ -315,40 +319,75 @@ def default_ticks(request: Request, meeting: Meeting) -> Answers:
 
 @routes.form(TickAttendance, forms.TICKS_FORM, refresh=show_attendance, initial=default_ticks)
 def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen:
-    """Save only what the user changed: people go on checking in while the form is open."""
+    return _save_ticks(request, meeting, answers, have_left=False)
+
+
+def _list_ticks(request: Request, meeting: Meeting) -> list[object]:
+    draft = request.store.drafts.find(request.actor.id, forms.TICKS_FORM.name, meeting.id)
+    return [draft and draft.answers.get(forms.TICKS)]
+
+
+@routes.button(SaveTicksAsLeft, refresh=show_attendance, rests_on=_list_ticks)
+def save_ticks_as_left(request: Request, meeting: Meeting) -> Screen:
+    draft = request.store.drafts.find(request.actor.id, forms.TICKS_FORM.name, meeting.id)
+    if draft is None:
+        raise Refusal("button-expired")
+    shown = _save_ticks(request, meeting, draft.answers, have_left=True)
+    request.store.drafts.delete(request.actor.id, draft)
+    return shown
+
+
+def _save_ticks(request: Request, meeting: Meeting, answers: Answers, *, have_left: bool) -> Screen:
+    """Save only what the user changed: people go on checking in while the form is open.
+
+    Args:
+        have_left: Whether she has said that those whom she unticked in the hall left early.
+    """
     rules.check_takes_attendance(meeting, request.now)
     draft = request.store.drafts.find(request.actor.id, forms.TICKS_FORM.name, meeting.id)
     initial_ticks = draft.initial_answers[forms.WERE_PRESENT] if draft else ""
     were_present = set(picked_ids(initial_ticks))
-    ticked = set(picked_ids(answers[forms.TICKS]))
+    ticked = set(picked_ids(answers.get(forms.TICKS, "")))
     added = ticked - were_present
     removed = were_present - ticked
 
     seats = list_seats(request, meeting)
     invited = request.store.meetings.list_guests(meeting.id)
     absent = [seat for seat in seats if seat.is_present and invitee_key(seat) in removed]
+    in_hall = [seat for seat in absent if seat.is_in_hall]
     offered = [*seats, *list_later_seats(request, meeting)]
     arrived = [seat for seat in offered if invitee_key(seat) in added]
     arrived_guest_ids = [guest.person_id for guest in invited if invitee_key(guest) in added]
     absent_guest_ids = [guest.person_id for guest in invited if invitee_key(guest) in removed]
-    with changing_facts(request, meeting):
+    gate = changing_facts(request, meeting)
+    if have_left:
+        attendance.set_left(request, meeting, *in_hall)
+        absent = [seat for seat in absent if seat.has_left]
+    elif in_hall:
+        gate = _taking_marks_off(request, meeting, in_hall, SaveTicksAsLeft(meeting.id))
+    with gate:
         attendance.remove_attendance(request, meeting, absent)
         marked = services.enter_arrivals(request, meeting, arrived)
         services.set_guests_present(request, meeting, arrived_guest_ids, is_present=True)
         services.set_guests_present(request, meeting, absent_guest_ids, is_present=False)
     correct_roll(request, meeting)
-    return _ask_who_came(request, meeting, marked) or _show_after_entry(request, meeting, seats)
+    question = _ask_who_came(request, meeting, marked)
+    return question or _show_after_entry(request, meeting, seats, marked)
 
 
-def _show_after_entry(request: Request, meeting: Meeting, seats_before: Sequence[Seat]) -> Screen:
-    """Go on to the agenda if it is time, and say how many are checked in."""
+def _show_after_entry(
+    request: Request, meeting: Meeting, seats_before: Sequence[Seat], marked: Sequence[Seat]
+) -> Screen:
+    """Go on to the agenda if it is time, and say how many are checked in, and who is late."""
     if rules.is_correction(meeting, seats_before):
-        return show_attendance(request, meeting).prepend(Text("attendance-saved"))
+        shown = _advise(request, meeting, marked, show_attendance(request, meeting))
+        return shown.prepend(Text("attendance-saved"))
     present = rules.filter_present(list_seats(request, meeting))
     if request.now < meeting.held_at:  # a note under an item would begin the meeting
         next_screen = show_attendance(request, meeting)
     else:
         next_screen = _show_page(request, views.show_current_item(request, meeting))
+    next_screen = _advise(request, meeting, marked, next_screen)
     return next_screen.prepend(Text.of("attendance-entered", count=len(present)))
 
 
@@ -406,37 +445,72 @@ def find_seat(request: Request, target: ShowSeat, message: FreeMessage) -> Scree
     )
 
 
-def _take_mark_off(request: Request, meeting: Meeting, seat: Seat) -> None:
-    """Remove a check-in. If anything rests on it, the organisation has more likely just left."""
-    leave = SetPresence(meeting.id, seat.organisation_id, Presence.LEFT)
+@contextmanager
+def _taking_marks_off(
+    request: Request, meeting: Meeting, seats: Sequence[Seat], leave: Callback
+) -> Iterator[None]:
+    """Let the block remove check-ins, but once business has begun ask whether they only left.
+
+    Args:
+        leave: What marks them as having left instead.
+    """
     question = Question(
-        heading=Text.of("attendance-leaving-question", name=seat.name),
+        heading=Text.of("attendance-leaving-question", name=_join_names(seats)),
         yes=Text("attendance-never-here"),
         preface=Text("attendance-leaving-answers"),
         instead=[Button(Text("attendance-left-early"), leave)],
+        is_always_asked=attendance.has_business(request, meeting),
     )
     with changing_facts(request, meeting, question):
         try:
-            attendance.remove_attendance(request, meeting, [seat])
+            yield
         except Refusal as refusal:
             refuse(request, refusal_text(refusal), question.instead)
 
 
+def _join_names(seats: Sequence[Seat]) -> str:
+    return "; ".join(seat.name for seat in seats)
+
+
 @routes.button(AddToCounts, refresh=show_seat)
 def add_to_counts(request: Request, meeting: Meeting, invitee: int) -> Screen:
-    rules.check_takes_attendance(meeting, request.now)
     seat = get_seat(request, meeting, invitee)
-    missed = attendance.list_missed(request, meeting, seat)
-    if not missed:
+    return _count_from_start(
+        request, meeting, attendance.filter_latecomers(request, meeting, [seat])
+    )
+
+
+def _list_late_group(request: Request, meeting: Meeting, check_in_group: int) -> list[Seat]:
+    seats = request.store.seats.list_for(meeting.id)
+    group = [seat for seat in seats if seat.check_in_group == check_in_group]
+    return attendance.filter_latecomers(request, meeting, group)
+
+
+def _list_late_ids(request: Request, meeting: Meeting, check_in_group: int) -> list[object]:
+    return [[seat.organisation_id for seat in _list_late_group(request, meeting, check_in_group)]]
+
+
+@routes.button(AddGroupToCounts, refresh=show_attendance, rests_on=_list_late_ids)
+def add_group_to_counts(request: Request, meeting: Meeting, check_in_group: int) -> Screen:
+    return _count_from_start(request, meeting, _list_late_group(request, meeting, check_in_group))
+
+
+def _count_from_start(request: Request, meeting: Meeting, late: Sequence[Seat]) -> Screen:
+    """Count latecomers for the earlier decisions, and lead to the ballots that lack their hands."""
+    rules.check_takes_attendance(meeting, request.now)
+    if not late:
         raise Refusal("button-expired")
-    heading = Text.of("attendance-all-along-question", name=seat.name)
+    missed = attendance.list_missed(request, meeting, late)
+    heading = Text.of("attendance-all-along-question", name=_join_names(late))
     question = Question(heading, Text("attendance-all-along"), Text("attendance-all-along-note"))
     with changing_facts(request, meeting, question):
-        attendance.add_to_counts(request, meeting, seat)
-    receipt = Text.of("attendance-all-along-done", name=seat.name)
-    by_hands = [ballot for ballot in missed if not ballot.is_secret]
+        attendance.add_to_counts(request, meeting, *late)
+    receipt = Text.of("attendance-all-along-done", name=_join_names(late))
+    by_hands = [ballot for ballot, _ids in missed if not ballot.is_secret]
+    if not by_hands:
+        return _with_advice(show_attendance(request, meeting), receipt)
     return screen(
-        receipt,
+        lines(receipt, Text("attendance-all-along-hands")),
         Table(
             by_hands, lambda ballot: Row(show_wording(ballot), link=callbacks.ShowHands(ballot.id))
         ),
@@ -459,7 +533,9 @@ def set_presence(request: Request, meeting: Meeting, invitee: int, presence: Pre
     rules.check_takes_attendance(meeting, request.now)
     seat = get_seat(request, meeting, invitee)
     if presence is Presence.ABSENT and seat.is_in_hall:
-        _take_mark_off(request, meeting, seat)
+        leave = SetPresence(meeting.id, invitee, Presence.LEFT)
+        with _taking_marks_off(request, meeting, [seat], leave):
+            attendance.remove_attendance(request, meeting, [seat])
     else:
         with changing_facts(request, meeting):
             services.enter_presence(request, meeting, seat, presence)
@@ -475,17 +551,25 @@ def _show_after_mark(request: Request, meeting: Meeting, seat: Seat) -> Screen:
     has_arrived = saved.is_present and not seat.is_present
     if has_arrived and (question := _ask_who_came(request, meeting, [saved])):
         return question.with_toast(toast)
-    return _show_list_after(request, meeting, saved).prepend(NotInChat(receipt)).with_toast(toast)
+    shown = _advise(request, meeting, [saved], show_attendance(request, meeting))
+    return shown.prepend(NotInChat(receipt)).with_toast(toast)
 
 
-def _show_list_after(request: Request, meeting: Meeting, seat: Seat) -> Screen:
-    """Show the list, with advice if this seat was checked in after a count."""
-    shown = show_attendance(request, meeting)
-    if not attendance.list_missed(request, meeting, seat):
+def _advise(request: Request, meeting: Meeting, marked: Sequence[Seat], shown: Screen) -> Screen:
+    """Name the latecomers among those who were checked in with these, and offer to correct that."""
+    saved = request.store.seats.list_for(meeting.id, [seat.organisation_id for seat in marked])
+    late = attendance.filter_latecomers(request, meeting, saved)
+    if not late:
         return shown
-    shown = _with_advice(shown, Text.of("attendance-is-late", name=seat.name))
-    all_along = Button(Text("attendance-all-along"), AddToCounts(meeting.id, seat.organisation_id))
-    return shown.prepend_buttons(all_along.in_row(1))
+    group = late[0].check_in_group
+    all_along = Button(
+        Text("attendance-all-along"), AddToCounts(meeting.id, late[0].organisation_id)
+    )
+    if group and len(together := _list_late_group(request, meeting, group)) > 1:
+        late = together
+        all_along = Button(Text("attendance-all-along-many"), AddGroupToCounts(meeting.id, group))
+    advice = Text.of("attendance-is-late", name=_join_names(late), count=len(late))
+    return _with_advice(shown, advice).prepend_buttons(all_along.in_row(1))
 
 
 @routes.button(SetGuestPresence, refresh=show_attendance)
@@ -532,7 +616,8 @@ def submit_attendee(request: Request, meeting: Meeting, invitee: int, answers: A
     asked_next = draft.answers.get(forms.ASKED_NEXT, "") if draft else ""
     next_seats = list_seats(request, meeting, picked_ids(asked_next))
     question = _ask_who_came(request, meeting, rules.filter_present(next_seats))
-    return (question or _show_list_after(request, meeting, seat)).prepend(receipt)
+    shown = question or _advise(request, meeting, [seat], show_attendance(request, meeting))
+    return shown.prepend(receipt)
 
 
 # The projector

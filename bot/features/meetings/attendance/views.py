@@ -9,7 +9,7 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Guest, Meeting, MeetingStage, Presence, Rsvp, Seat
 from bot.features.assembly.operations.agenda import find_current
-from bot.features.assembly.operations.attendance import list_missed
+from bot.features.assembly.operations.attendance import filter_latecomers
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import name_meeting
@@ -184,7 +184,7 @@ def _attendee_buttons(
         return []
     name_attendee = NameAttendee(meeting.id, seat.organisation_id)
     buttons = [Button(Text("attendance-set-person"), name_attendee)]
-    if list_missed(request, meeting, seat):
+    if filter_latecomers(request, meeting, [seat]):
         all_along = AddToCounts(meeting.id, seat.organisation_id)
         buttons.append(Button(Text("attendance-all-along"), all_along))
     return buttons

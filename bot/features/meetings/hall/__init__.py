@@ -7,6 +7,7 @@
 * `views` has what the two share, and `state` who is there and what can still be entered.
 * `secret_warning`: who cannot vote secretly by phone, and what to do about it.
 * `paper_count`: entering only the totals, of a paper ballot or of a show of hands.
+* `who_was_there`: correcting who was in the hall for one decision, typed or voted.
 * `tasks`: a representative's tasks to check in and to vote.
 
 A *mark* is what the secretary ticks for an organisation in a show of hands: a choice such as

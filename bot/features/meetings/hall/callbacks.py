@@ -78,3 +78,22 @@ class VoteOnPaper(Callback, tag="hallpaper"):
 
 class CloseInHall(Callback, tag="hallclose"):
     ballot_id: int
+
+
+class MarkInTypedHall(Callback, tag="typedmark"):
+    """Say whether an organisation was in the hall for one typed resolution."""
+
+    agenda_item_id: int
+    digest: int
+    """A digest of the resolution's words."""
+    voter: int
+    """The id of an organisation on its roll."""
+    is_ticked: int
+
+
+class MarkInBallotHall(Callback, tag="votemark"):
+    """Say whether an organisation was in the hall for one ballot."""
+
+    ballot_id: int
+    voter: int
+    is_ticked: int

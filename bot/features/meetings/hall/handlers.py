@@ -24,7 +24,7 @@ from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.agenda import make_current
 from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.corrections import changes_ballot, changing_facts
-from bot.features.assembly.operations.roll import list_in_hall_ids
+from bot.features.assembly.operations.roll import list_in_hall_ids, load_turnout
 from bot.features.ballots import forms, hall_form
 from bot.features.ballots.hall_form import BALLOT_FORM
 from bot.features.ballots.new_body import add_new_body
@@ -32,7 +32,7 @@ from bot.features.ballots.record import BALLOT
 from bot.features.ballots.review import review_for_item
 from bot.features.ballots.sending_to_phones import send_ballot
 from bot.features.decisions import typed
-from bot.features.decisions.views import describe_doubt, typed_resolution_rows
+from bot.features.decisions.views import choose_hall_button, describe_doubt, typed_resolution_rows
 from bot.features.meetings.agenda import cards, services
 from bot.features.meetings.agenda.handlers import show_item, take_note
 from bot.features.meetings.agenda.item_state import is_on_web
@@ -184,8 +184,8 @@ def choose_typed_resolution(request: Request, meeting: Meeting) -> Screen:
 def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Screen:
     """Move a typed resolution from the notes into a motion, and ask how people voted.
 
-    The motion keeps the resolution's moment: those who have joined since have no vote in it, and
-    those who have left since are present.
+    The motion keeps the resolution's moment: those who have joined or come since are not in it,
+    and those who have left since are. If that hall had no quorum, the motion waits for one.
     """
     store = request.store
     meeting = services.get_meeting(request, agenda_item)
@@ -193,18 +193,20 @@ def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Scr
     if ballot := _find_adopted_motion(request, agenda_item, place):
         return _drop_repeated_resolution(request, agenda_item, place, ballot)
     item = typed.take_up_drafts(request, agenda_item)
-    if earlier := typed.list_in_doubt(request, item).get(place):
-        doubt, explanation = describe_doubt(request, item, item.moments[place], earlier)
+    if nearest := typed.list_in_doubt(request, item).get(place):
+        doubt, explanation = describe_doubt(request, item, item.moments[place], nearest)
         blocks = (Heading(doubt), explanation)
         yes = Text("typed-was-before")
-        require_agreement(request, Confirmation(blocks, yes, is_destructive=False))
-        item = typed.save_timing(request, item, place, is_before=True)
+        choose = [choose_hall_button(item, digest)]
+        require_agreement(request, Confirmation(blocks, yes, is_destructive=False, instead=choose))
+        item = typed.save_moment(request, item, place, nearest)
 
     text, moment = typed.list_typed(item)[place]
     words, remarks = typed.split_off_vote(text)
     question = forms.parse_question(words)
     motion = Ballot(meeting_id=meeting.id, agenda_item_id=item.id, question=question)
-    if moment.timing is not Timing.DRAFT:
+    is_void = moment.hall_ids is not None and not load_turnout(request, meeting).has_quorum(moment)
+    if moment.timing is not Timing.DRAFT and not is_void:
         motion = replace(motion, typed_moment=moment.encode())
     motion = store.ballots.add(motion)  # first, or the roll would lose the moment's newcomers
     typed.take_out_resolution(request, item, place)

@@ -51,6 +51,7 @@ class Decision:
     words: str
     roll: set[int]
     left: set[int]
+    """Who had left, or had not come yet."""
     voters: set[int] | None = None
     """Who voted; None if it was only typed."""
 
@@ -124,7 +125,7 @@ class Story:
 
     def _next_decision(self) -> Decision:
         words = f"Утвердить смету {len(self.decisions) + 1}"
-        return Decision(words, set(self.roll), set(self.left))
+        return Decision(words, set(self.roll), self.left | (self.roll - self.came))
 
     def _is_in_doubt(self, decision: Decision) -> bool:
         has_quorum = is_quorum(self.came - decision.left, decision.roll)
@@ -132,7 +133,7 @@ class Story:
 
     async def _answer_before(self, decision: Decision) -> None:
         await self.world.presses_keys(ORGANISER, "typed-was-before")
-        decision.left = set()
+        decision.left -= self.came
         decision.roll = set(FIRST_ROLL)
 
     async def type(self) -> None:
@@ -206,7 +207,7 @@ class Story:
             if decision.voters or is_quorum(self.came - decision.left, decision.roll):
                 adopted.append(decision.words)
             else:
-                missed |= decision.left
+                missed |= decision.left & self.came
             if decision.voters and (away := self.came & decision.roll - decision.voters):
                 away_notes.append(join_names(away))
         if not is_quorum(present, roll):
@@ -330,14 +331,14 @@ async def test_secretary_is_asked_and_can_correct_her_answer(cluster: World, cha
     assert ru("typed-has-no-vote") in await secretary.press(callbacks.SayWhenDecided, is_before=1)
 
 
-async def test_question_leaves_her_chat_when_a_latecomer_makes_the_quorum(cluster: World):
+async def test_question_stays_in_her_chat_when_latecomers_make_a_quorum(cluster: World):
     story = await tell(cluster, 5, "three_leave type")
     assert ru("typed-was-before") in cluster.labels(ORGANISER)
 
     await check_in(cluster, story.meeting, [7, 8])
     await cluster.settle()
-    assert ru("typed-before-they-left") not in cluster.screen(ORGANISER)
-    assert ru("typed-was-before") not in cluster.labels(ORGANISER)
+    assert ru("typed-before-they-left") in cluster.screen(ORGANISER)
+    assert ru("typed-was-before") in cluster.labels(ORGANISER)
 
 
 async def begin_with_draft(cluster: World, item_id: int) -> Meeting:
