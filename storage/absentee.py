@@ -55,10 +55,6 @@ class AbsenteeRepository(Repository):
         """Return the people of the organisations on a vote's roll who can vote for none of them."""
         return {row["person_id"] for row in self._sql.all("list_absentee_informed_ids", id=vote_id)}
 
-    def list_late_ids(self, vote_id: int) -> set[int]:
-        """Return those who were listed too late to change the votes that others have pressed."""
-        return {row["person_id"] for row in self._sql.all("list_absentee_late_ids", id=vote_id)}
-
     def mark_responses(self, vote: Subject, organisation_ids: Collection[int]) -> None:
         """Mark each of these organisations as having answered if it voted on all its questions."""
         params = {"type": vote.type, "id": vote.id, "ids": json.dumps(list(organisation_ids))}

@@ -383,5 +383,10 @@ class VoteRepository(Repository):
         rows = self._sql.all("list_voter_names", ballot_id=ballot_id, ids=json.dumps(list(ids)))
         return {row["organisation_id"]: row["name"] for row in rows}
 
+    def list_restricted_listings(self, ballot_ids: Iterable[int]) -> list[tuple[int, int]]:
+        """Return (ballot id, listing id) for each vote that staff or a late representative has."""
+        rows = self._sql.all("list_restricted_listings", ids=json.dumps(list(ballot_ids)))
+        return [(row["ballot_id"], row["listing_id"]) for row in rows]
+
     def has_been_organiser(self, person_id: int, *, since: datetime) -> bool:
         return bool(self._sql.value("has_been_organiser_since", person_id=person_id, at=since))

@@ -50,28 +50,6 @@ WHERE b.meeting_id = :id
 GROUP BY l.person_id
 HAVING max(CASE WHEN r.is_left_out = 0 AND b.cancel_reason IS NULL AND l.role <> 'contact' THEN 1 ELSE 0 END) = 0;
 
--- name: list_absentee_late_ids
--- List the representatives who were listed after an absentee vote opened, if somebody else has pressed every vote that
--- they could cast, and they can replace none. Keep it in step with `may_cast` and `classify_press`.
-SELECT l.person_id
-FROM ballots b
-JOIN ballot_rolls r ON r.ballot_id = b.id
-JOIN listings l ON l.organisation_id = r.organisation_id AND l.ended_at IS NULL
-LEFT JOIN votes v ON v.ballot_id = b.id AND v.organisation_id = r.organisation_id AND v.source <> 'entered'
-WHERE b.meeting_id = :id AND r.is_left_out = 0 AND b.cancel_reason IS NULL AND l.role <> 'contact'
-GROUP BY l.person_id
-HAVING min(CASE
-    WHEN v.person_id IS NULL OR v.person_id = l.person_id THEN 0
-    WHEN l.person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(r.representative_ids)) THEN 0
-    WHEN b.procedure = 'secret' THEN 1
-    WHEN EXISTS (
-        SELECT 1 FROM organisers g
-        WHERE g.person_id IN (l.listed_by, l.person_id) AND COALESCE(g.ended_at, b.opened_at) >= b.opened_at
-    ) THEN 1
-    WHEN l.listed_by IN (SELECT CAST(value AS BIGINT) FROM json_each(r.representative_ids)) THEN 0
-    ELSE 1
-END) = 1;
-
 -- name: mark_absentee_responses!
 -- Mark as answered each organisation in the JSON array :ids that has voted on every question on which it has a vote.
 -- Full scan: reads the subquery, which has one row for each such organisation.

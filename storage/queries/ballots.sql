@@ -260,6 +260,21 @@ SELECT EXISTS (
     WHERE p.id = g.person_id AND :person_id IN (p.id, p.merged_into_id) AND (g.ended_at IS NULL OR g.ended_at >= :at)
 );
 
+-- name: list_restricted_listings
+-- List the representatives on the rolls of these ballots who have been organisers, or were listed for a voter after an opening.
+-- Full scan: reads the subquery, which has a row for each representative on the rolls.
+WITH representatives AS (
+    SELECT r.ballot_id, l.id AS listing_id, l.person_id, CASE
+        WHEN l.person_id IN (SELECT person_id FROM organisers) THEN 1
+        WHEN l.person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(r.representative_ids)) THEN 0
+        ELSE 1
+    END AS is_restricted
+    FROM ballot_rolls r JOIN listings l ON l.organisation_id = r.organisation_id AND l.ended_at IS NULL
+    WHERE r.ballot_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND r.is_left_out = 0 AND l.role <> 'contact'
+)
+SELECT ballot_id, listing_id FROM representatives
+WHERE person_id IN (SELECT person_id FROM representatives WHERE is_restricted = 1);
+
 -- name: list_searched_ballots
 -- One that has become a decision is found as that. An absentee vote is for staff only until it is sent.
 -- :guest_id is the person whose meetings alone are searched, or 0 for all meetings.

@@ -15,9 +15,11 @@ from bot.features.assembly.models import (
     Ballot,
     MeetingStage,
     Outcome,
+    filter_standing,
 )
 from bot.features.assembly.operations import absentee, ballots, meetings
 from bot.features.assembly.operations.roll import build_roll
+from bot.features.assembly.operations.unable_voters import find_unable_voters
 from bot.features.ballots import record
 from bot.features.minutes.services import issue_automatically
 from bot.features.roadmap.template import describe_following_steps, follow_moved_meeting
@@ -70,15 +72,18 @@ def audience(context: Context, vote: AbsenteeVote) -> Audience:
     """Return who gets the notice: the people of the organisations on the roll.
 
     Contacts, and the people of an organisation that is left out of every question, are only
-    informed. So is a successor who cannot change her predecessor's vote, and her notice says why.
+    informed. So is a representative who can give no vote. If she was listed too late to change
+    her organisation's, her notice says so.
     """
     has_vote_by_id = context.store.absentee_votes.list_roll(vote.id)
     if not has_vote_by_id:
         return Audience()
     informed_ids = context.store.absentee_votes.list_informed_ids(vote.id)
-    late_ids = context.store.absentee_votes.list_late_ids(vote.id)
+    unable = find_unable_voters(context, filter_standing(vote.ballots))
     return Audience(
-        list(has_vote_by_id), informed_ids=informed_ids | late_ids, invited_ids=late_ids
+        list(has_vote_by_id),
+        informed_ids=informed_ids | unable.person_ids,
+        invited_ids=unable.late_ids,
     )
 
 

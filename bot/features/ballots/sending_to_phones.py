@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Ballot, Meeting
+from bot.features.assembly.operations.unable_voters import find_unable_voters
 from bot.features.assembly.operations.votes import is_taking_votes
 from bot.features.ballots import question_heading
 from bot.features.ballots.links import details_button
@@ -78,6 +79,8 @@ def send_ballot(
         if only_ids is None or entry.organisation_id in only_ids:
             listings = listings_by_organisation.get(entry.organisation_id, ())
             recipients += filter_representatives(listings)
+    unable_ids = find_unable_voters(context, [ballot]).person_ids
+    recipients = [listing for listing in recipients if listing.person_id not in unable_ids]
     context.notify_all(recipients, voting_notice(context, ballot), kind=HALL_BALLOT, about=ballot)
 
 

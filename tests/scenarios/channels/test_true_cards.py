@@ -9,9 +9,10 @@ from datetime import timedelta
 import pytest
 
 from bot.channels.telegram.sender import TelegramSender
+from bot.features.absentee import services as absentee
 from bot.features.announcements.callbacks import ShowAnnouncement
 from bot.features.assembly.callbacks import ShowAgendaItem, ShowAttendance, ShowBallot, ShowHands
-from bot.features.assembly.models import Body, Threshold, VotingTerms
+from bot.features.assembly.models import Body, Procedure, Threshold, VotingTerms
 from bot.features.assembly.operations import ballots, meetings, votes
 from bot.features.ballots.sending_to_phones import send_ballot
 from bot.features.bodies import services as bodies
@@ -42,7 +43,7 @@ from tests.support.steps.polls import edit_poll, send_date_poll, send_poll
 from tests.support.steps.roadmap import HEAD, create_roadmap
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.steps.voting import TRACKING_CODE
-from tests.support.users import ORGANISER
+from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.world import World
 
 BEN, COLLEAGUE, OTHER = 502, 602, 503
@@ -490,6 +491,26 @@ async def test_an_open_ballot_has_no_options_while_its_meeting_is_put_off(cluste
     await advance_time(cluster, hours=3)
     assert AGAINST in list_all_labels(cluster, BEN)
     assert AGAINST in list_all_labels(cluster, OTHER)
+
+
+@pytest.mark.parametrize("is_remote", [False, True])
+async def test_an_organiser_who_lists_herself_is_offered_no_secret_vote(cluster, is_remote):
+    meeting = await assembly.add_meeting(cluster, "О смете", is_remote=is_remote)
+    ballot = await assembly.add_ballot(cluster, meeting, procedure=Procedure.SECRET)
+    await add_representative(cluster, 3, SECOND_ORGANISER)
+
+    def send(request):
+        if is_remote:
+            copies.send_notice(request, absentee.get(request, meeting.id))
+        else:
+            send_ballot(request, meeting, ballot)
+
+    if not is_remote:
+        await assembly.check_in(cluster, meeting)
+    await as_organiser(cluster, send)
+    await advance_time(cluster, seconds=5)
+    assert AGAINST in list_all_labels(cluster, OTHER)
+    assert AGAINST not in list_all_labels(cluster, SECOND_ORGANISER)
 
 
 @pytest.mark.parametrize("stays_a_member", [False, True])

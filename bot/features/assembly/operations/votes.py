@@ -134,6 +134,13 @@ def may_cast(
     return rules.may_replace(previous, person_id, source, is_organiser=is_organiser)
 
 
+def may_press(context: Context, ballot: Ballot, box: BallotBox, listing: Listing) -> bool:
+    """Return `may_cast` for a representative. `box` has their organisation and their own votes."""
+    organisation_id = listing.organisation_id
+    source = _classify_press(context, ballot, box, box.get_voter(organisation_id), listing)
+    return may_cast(context, ballot, box.votes.get(organisation_id), listing.person_id, source)
+
+
 def list_able_to_replace(context: Context, ballot: Ballot, organisation_id: int) -> list[Listing]:
     """Return the representatives who can change an organisation's vote now."""
     store = context.store
@@ -144,8 +151,7 @@ def list_able_to_replace(context: Context, ballot: Ballot, organisation_id: int)
     able = []
     for listing in filter_representatives(store.listings.list_for(organisation_id)):
         box = store.votes.load_part(ballot.id, [organisation_id], listing.person_id)
-        source = _classify_press(context, ballot, box, box.get_voter(organisation_id), listing)
-        if may_cast(context, ballot, box.votes.get(organisation_id), listing.person_id, source):
+        if may_press(context, ballot, box, listing):
             able.append(listing)
     return able
 
