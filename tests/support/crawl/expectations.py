@@ -181,6 +181,7 @@ _TABLES = {
     "organisations": [BY_STAFF, Grant(MEMBERS, "organisation", "id")],
     "listings": [BY_STAFF, BY_MAIN],
     "invitations": [BY_STAFF, Grant(MAIN_REPRESENTATIVES, "listing")],
+    "successions": [BY_STAFF, Grant(MAIN_REPRESENTATIVES)],  # of a listing that is just being made
     # Bodies and polls
     "bodies body_members polls decisions replaced_scans": [BY_STAFF],
     "poll_answers": [BY_STAFF, BY_INFORMED],
@@ -241,6 +242,8 @@ _ROUTE_GRANTS = {
         for route in (*_LISTING_FORMS, "form new_organiser", "form organisation")
         for table, column in (("people", "id"), ("identities", "person_id"))
     },
+    # The exception: staff give a successor an address that she has proved.
+    **{("PassAddress", table): [BY_STAFF] for table in ("identities", "sessions")},
     ("form listing_edit", "listings"): [BY_SELF],
     ("RemoveRecord", "listings"): [BY_SELF],
     **{("ErasePerson", table): [BY_STAFF] for table in _PERSONAL_TABLES.split()},

@@ -49,7 +49,7 @@ from tests.support.crawl.assembly import (
     first_item,
 )
 from tests.support.crawl.cluster import SENT_NEWS
-from tests.support.crawl.roles import ABSENT_LISTING, DELETED, LEFT, NEIGHBOUR, Role
+from tests.support.crawl.roles import ABSENT_LISTING, DELETED, LEFT, LISTINGS, NEIGHBOUR, Role
 from tests.support.crawl.steps import EditField, OpenInvitationLink, State
 from tests.support.plugins import collect_items
 
@@ -62,6 +62,12 @@ _ADD_ORGANISATION = (
 )
 _MERGE = people.MergeOrganisations(LEFT, DELETED + 1)
 """The other organisations are on the rolls of open ballots."""
+_DEPUTY_ID = 4
+"""People are numbered in the order of their roles."""
+_DECIDE_ON_ADDRESS = (people.PassAddress(_DEPUTY_ID), people.AllowJoining(_DEPUTY_ID))
+_PROVE_ADDRESS = f"""INSERT INTO successions (identity_id, listing_id, is_successor, proved_at)
+    SELECT id, {LISTINGS[Role.DEPUTY]}, 1, 1 FROM identities
+    WHERE address = '{Role.LISTED.email}'"""
 _CLOSE_MEETINGS = "UPDATE meetings SET closed_at = starts_at WHERE closed_at IS NULL"
 _DECIDE_NOTHING = f"UPDATE ballots SET cancel_reason = 'Ошибка' WHERE meeting_id = {PHONED_VOTE}"
 _REMOTE_VOTES = [
@@ -100,6 +106,8 @@ STATES = (
         [people.CloseErasureFindings(1)],
         sql="INSERT INTO erasure_findings VALUES (1, 'organisation', 1, '')",
     ),
+    State([*_DECIDE_ON_ADDRESS, people.LeaveAddress(_DEPUTY_ID)], sql=_PROVE_ADDRESS),
+    *(State([Confirm], [press], initial_sql=_PROVE_ADDRESS) for press in _DECIDE_ON_ADDRESS),
     State([people.StartApplication()], sql="UPDATE cluster_settings SET requires_identifiers = 0"),
     State([forms.ShowAnswers], [Role.OUTSIDER, forms.ResumeForm(0, "application"), "+73830007711"]),
     State([home.ChangeTimeZone(option_id("Europe/Moscow"))]),
