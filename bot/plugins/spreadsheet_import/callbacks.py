@@ -18,7 +18,7 @@ class ChangeImportLayout(Callback, tag="implayout"):
 
 
 class AnswerAboutAddress(Callback, tag="impaddr"):
-    """Say whether an address of a list is a shared mailbox (`enabled`) or one person's."""
+    """Say whose an address of a list is. `enabled` is an `AddressAnswer`."""
 
     import_id: int
     digest: int

@@ -37,7 +37,7 @@ from bot.plugins.spreadsheet_import.callbacks import (
     ShowImport,
 )
 from bot.plugins.spreadsheet_import.doubtful_rows import WHOLE_LIST
-from bot.plugins.spreadsheet_import.models import Import, ParsedList
+from bot.plugins.spreadsheet_import.models import AddressAnswer, Import, ParsedList
 from bot.plugins.spreadsheet_import.repository import ImportRepository
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
@@ -153,8 +153,8 @@ def answer_about_address(request: Request, import_id: int, digest: int, enabled:
     pending = _load(request, import_id)
     shared_mailboxes = dict(pending.shared_mailboxes)
     for question in services.make_plan(request, pending).questions:
-        if question.digest == digest:
-            shared_mailboxes[question.address] = bool(enabled)
+        if question.digest == digest and enabled in list(AddressAnswer):
+            shared_mailboxes[question.address] = enabled
     pending = replace(pending, shared_mailboxes=shared_mailboxes)
     return _save_and_show(request, pending)
 

@@ -6,7 +6,7 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from datetime import datetime
-from enum import StrEnum
+from enum import IntEnum, StrEnum
 from typing import Any
 
 from bot.features.people.sheet_columns import COLUMNS
@@ -264,6 +264,15 @@ class ParsedList:
         return cls(**fields)
 
 
+class AddressAnswer(IntEnum):
+    """Whose an address is that the list gives to a second name."""
+
+    ONE_PERSON = 0
+    SHARED = 1
+    PASSED = 2
+    """It has passed from its holder to a successor."""
+
+
 @dataclass(frozen=True)
 class Import:
     """A list that awaits its sender's decision. An organiser has at most one."""
@@ -278,8 +287,8 @@ class Import:
     layout: Layout
     parsed: ParsedList | None
     """What was read from it; None while the file waits to be read."""
-    shared_mailboxes: Mapping[str, bool]
-    """The answers to "the same person, or a shared mailbox?", by lower-case address."""
+    shared_mailboxes: Mapping[str, int]
+    """The `AddressAnswer` that staff have given, by lower-case address."""
     revision: int
     """A counter that grows whenever the list has to be read again."""
     same_organisations: Mapping[str, bool] = field(default_factory=dict)

@@ -33,6 +33,7 @@ from bot.plugins.spreadsheet_import.doubtful_rows import find_doubtful_names
 from bot.plugins.spreadsheet_import.models import (
     NAME_COLUMNS,
     UNREAD_KINDS,
+    AddressAnswer,
     EndedListing,
     Entry,
     ImportTask,
@@ -55,6 +56,8 @@ class Holder:
     is_shared_mailbox: bool = False
     has_signed_in: bool = False
     is_organiser: bool = False
+    cut_off: str = ""
+    """The organisations that they would lose with the address, if the list has another name."""
 
 
 @dataclass(frozen=True)
@@ -149,13 +152,30 @@ class OrganisationPlan:
 
 @dataclass(frozen=True)
 class AddressQuestion:
-    """Whether an address is one person's or a shared mailbox, with the answer in force."""
+    """Whether an address is one person's, shared or a successor's, with the answer in force."""
 
     address: str
     names: Sequence[str]
     """The names given for it. If they are all one person's, the first one is used."""
     holder: Holder
-    is_shared: bool
+    answer: AddressAnswer
+
+    @property
+    def is_shared(self) -> bool:
+        return self.answer is AddressAnswer.SHARED
+
+    @property
+    def is_passed(self) -> bool:
+        return self.answer is AddressAnswer.PASSED
+
+    def goes_to(self, name: str | None) -> bool:
+        """Return whether a row has the address, if it is passed on or an organiser keeps it."""
+        return not name or _is_named(self.holder.name, name) != self.is_passed
+
+    @property
+    def may_be_passed(self) -> bool:
+        """Whether it has one holder, who is no organiser, and one new name to pass to."""
+        return bool(self.holder.name) and not self.holder.is_organiser and len(self.names[1:]) == 1
 
     @property
     def digest(self) -> int:
@@ -292,6 +312,7 @@ class Plan:
                 (person.details, person.role, person.is_shared_mailbox) for person in plan.people
             ]
             changes.append((stored_id, plan.organisation.details, plan.organisation.status, people))
+        changes += [question.address for question in self.questions if question.is_passed]
         for column in self.columns.new_columns:
             changes.append((column.name, column.kind, column.unit, column.is_yearly))
         for change in self.columns.changes:
@@ -324,13 +345,13 @@ def name_by_numbers(entries: Sequence[Entry], known: Sequence[Organisation]) -> 
 def plan_import(
     entries: Sequence[Entry],
     register: Register,
-    shared_mailboxes: Mapping[str, bool],
+    shared_mailboxes: Mapping[str, int],
     same_organisations: Mapping[str, bool] = {},
 ) -> Plan:
     """Return what importing the entries would do.
 
     Args:
-        shared_mailboxes: Staff's answers by lower-case address; the others get a default.
+        shared_mailboxes: Staff's `AddressAnswer` by lower-case address; the others get a default.
         same_organisations: Their answers to the other questions, by the digest of each.
     """
     grouping = _Grouping(register, same_organisations)
@@ -744,7 +765,7 @@ def _complete_person(plan: OrganisationPlan, known: PersonPlan, new: PersonPlan)
 
 
 def _ask_about_addresses(
-    plans: Sequence[OrganisationPlan], holders: Mapping[str, Holder], answers: Mapping[str, bool]
+    plans: Sequence[OrganisationPlan], holders: Mapping[str, Holder], answers: Mapping[str, int]
 ) -> Iterator[AddressQuestion]:
     """Yield a question for each address that the import would give to a second name.
 
@@ -765,7 +786,12 @@ def _ask_about_addresses(
         is_one_person = is_renaming or all(
             _agree(one, other) for one, other in combinations(names, 2)
         )
-        yield AddressQuestion(address, names, holder, answers.get(address, not is_one_person))
+        default = AddressAnswer.ONE_PERSON if is_one_person else AddressAnswer.SHARED
+        answer = AddressAnswer(answers.get(address, default))
+        question = AddressQuestion(address, names, holder, answer)
+        if question.is_passed and not question.may_be_passed:  # the register has changed since
+            question = replace(question, answer=default)
+        yield question
 
 
 def _list_distinct_names(holder: Holder, claimants: Sequence[PersonPlan]) -> list[str]:
@@ -824,8 +850,8 @@ def _apply_answers(
             person.is_shared_mailbox = holder.is_shared_mailbox
         elif question.is_shared and not question.holder.is_organiser:
             person.is_shared_mailbox = True
-        elif question.is_shared:  # an organiser keeps their address, so the others get none
-            if person.details.name and not _is_named(question.holder.name, person.details.name):
+        elif question.answer is not AddressAnswer.ONE_PERSON:
+            if not question.goes_to(person.details.name):
                 person.details = replace(person.details, email=None)
         elif first is not person and not person.listing:
             plan.people.remove(person)

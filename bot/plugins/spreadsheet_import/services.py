@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import ExitStack
 from dataclasses import replace
 
+from bot.features.people.listings import passing
 from bot.features.people.listings import services as listings
 from bot.features.people.listings.rules import is_same_name
 from bot.features.people.models import Listing
@@ -163,12 +165,15 @@ def _find_holders(context: Context, entries: Sequence[Entry]) -> dict[str, Holde
         if person is None:
             continue
         is_same = not name or not person.name or is_same_name(name, person.name)
+        if is_same and email.lower() in holders:
+            continue
         if is_same or listings.find_other_holder(context, name, email):
             holders[email.lower()] = Holder(
                 person.name,
                 person.is_shared_mailbox,
                 person.has_signed_in,
                 is_organiser=person.id in organiser_ids,
+                cut_off="" if is_same else passing.name_cut_off(context, email),
             )
     return holders
 
@@ -192,8 +197,12 @@ def apply_plan(request: Request, plan: Plan) -> int:
         people += [(organisation_id, person) for person in planned.people]
     # An address becomes a shared mailbox with its second name, so the nameless rows wait for that.
     people.sort(key=lambda pair: _is_nameless_mailbox(pair[1]))
-    for organisation_id, person in people:
-        _save_person(request, organisation_id, person)
+    with ExitStack() as passed_addresses:
+        for question in plan.questions:
+            if question.is_passed:
+                passed_addresses.enter_context(passing.passing_address(request, question.address))
+        for organisation_id, person in people:
+            _save_person(request, organisation_id, person)
     request.audit("participants imported", new=len(plan.new), completed=len(plan.completed))
 
     left_to_do = [ImportTask(row, note) for row, note in plan.unread_rows]

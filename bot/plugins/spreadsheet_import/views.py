@@ -53,7 +53,14 @@ from bot.plugins.spreadsheet_import.callbacks import (
 )
 from bot.plugins.spreadsheet_import.cells import excerpt
 from bot.plugins.spreadsheet_import.doubtful_rows import WHOLE_LIST
-from bot.plugins.spreadsheet_import.models import Fault, Import, Note, NoteKind, ParsedList
+from bot.plugins.spreadsheet_import.models import (
+    AddressAnswer,
+    Fault,
+    Import,
+    Note,
+    NoteKind,
+    ParsedList,
+)
 from bot.plugins.spreadsheet_import.own_columns import views as column_views
 from bot.plugins.spreadsheet_import.own_columns.models import UnreadValue
 from bot.plugins.spreadsheet_import.pasted import join_messages, split_table
@@ -443,26 +450,37 @@ def _sameness_row(pending: Import, question: SamenessQuestion) -> Row:
 
 
 def _question_row(pending: Import, question: AddressQuestion) -> Row:
-    """Show how an address with several names is treated, with a button for the other answer."""
+    """Show how an address with several names is treated, with buttons for the other answers."""
     holder = question.holder
     name = question.names[0]
     warning = None
-    if not question.is_shared:
+    if question.is_passed:
+        state = Text.of("import-is-passed", name=name, successor=question.names[1])
+        if holder.cut_off:
+            warning = Text.of("address-cuts-off", name=name, organisations=holder.cut_off)
+    elif not question.is_shared:
         state = Text.of("import-is-one-person", name=name)
-        switch_key = "import-make-somebody-else" if holder.is_organiser else "import-make-shared"
     elif holder.is_organiser:
         state = Text.of("import-is-somebody-else", name=name)
-        switch_key = "import-make-one-person"
     else:
         state = Text.of("import-is-shared", name=name)
-        switch_key = "import-make-one-person"
         if holder.has_signed_in:
             warning = Text.of("import-is-taken-away", name=name)
-    answer = AnswerAboutAddress(pending.id, question.digest, int(not question.is_shared))
+    shared_key = "import-make-somebody-else" if holder.is_organiser else "import-make-shared"
+    labels = {
+        AddressAnswer.ONE_PERSON: Text("import-make-one-person"),
+        AddressAnswer.SHARED: Text(shared_key),
+    }
+    if question.may_be_passed:
+        labels[AddressAnswer.PASSED] = Text("listing-holder-passed")
+    del labels[question.answer]
     return Row(
         Text.of("import-shared-row", email=question.address, names=_join_first(question.names)),
         [state, warning],
-        buttons=[Button(Text(switch_key), answer)],
+        buttons=[
+            Button(label, AnswerAboutAddress(pending.id, question.digest, int(answer)))
+            for answer, label in labels.items()
+        ],
     )
 
 

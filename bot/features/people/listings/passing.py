@@ -70,6 +70,12 @@ def list_warnings(context: Context, email: str | None, ending: Listing | None = 
     return warnings
 
 
+def name_cut_off(context: Context, email: str) -> str:
+    """Name the organisations that an address's holder could no longer act for without it."""
+    holding = _find_holding(context, email, None)
+    return _list_names(context, holding.cut_off) if holding else ""
+
+
 def _list_names(context: Context, listings: list[Listing]) -> str:
     ids = [listing.organisation_id for listing in listings]
     organisations = context.store.organisations.get_many(ids)

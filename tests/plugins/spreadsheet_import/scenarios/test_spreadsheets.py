@@ -23,7 +23,7 @@ from tests.plugins.spreadsheet_import.steps import (
     upload_spreadsheet,
 )
 from tests.support import users
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.steps.emails import EmailWorld, open_email_world
 from tests.support.steps.files import last_file, read_xlsx
 from tests.support.steps.people import (
@@ -207,6 +207,18 @@ async def test_one_person_by_answer_or_by_initials(cluster: World, name: str) ->
     await cluster.presses(ORGANISER, ru("import-confirm"))
     expected = [(firm, "Орлова Анна", "office@lad.ru", "main") for firm in ("Лад", "Луч")]
     assert await cluster.rows(PEOPLE) == expected
+
+
+@pytest.mark.parametrize("firm", ["Лад", "Луч"])
+async def test_a_known_address_passes_to_a_successor(cluster: World, firm: str) -> None:
+    header = "Название;ФИО;Почта"
+    await import_list(cluster, f"{header}\nЛад;Орлова Анна;office@lad.ru")
+    await paste_list(cluster, f"{header}\n{firm};Ким Олег;office@lad.ru")
+    preview = await cluster.presses(ORGANISER, ru("listing-holder-passed"))
+    assert has_text(preview, "address-cuts-off", name="Орлова Анна", organisations="Лад")
+    await cluster.presses(ORGANISER, ru("import-confirm"))
+    people = {(name, email) for _firm, name, email, _role in await cluster.rows(PEOPLE)}
+    assert people == {("Орлова Анна", None), ("Ким Олег", "office@lad.ru")}
 
 
 async def test_export_round_trips_without_changes(cluster: World) -> None:
