@@ -6,18 +6,15 @@ shows each difference from the settled minutes, and takes none unless she says s
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.features.assembly.models import Meeting
 from bot.features.minutes import forms
 from bot.features.minutes.content import collect_present
-from bot.features.minutes.models import Content, Participant
+from bot.features.minutes.models import Content
 from bot.features.minutes.phrases import Phrases
 from bot.features.minutes.printed import Corrections, find_basis, keep_printed
 from bot.framework.forms.engine import Answers
 from bot.framework.request import Request
 from bot.framework.screen import Text
-from bot.lib.parsing.text import join_filled
 
 
 def read_corrections(answers: Answers) -> Corrections:
@@ -60,29 +57,23 @@ def describe_taken(
 
 def _compare_people(phrases: Phrases, kept: Content, taken: Content) -> list[str]:
     """Compare two contents that have the same people in the same places."""
+    pairs = zip(_list_credentials(phrases, kept), _list_credentials(phrases, taken), strict=True)
     lines = []
-    for (name, old), (_name, new) in zip(
-        _describe_people(phrases, kept), _describe_people(phrases, taken), strict=True
-    ):
+    for (name, old), (_name, new) in pairs:
         if old != new:
             lines.append(phrases.translate("minutes-card-differs", name=name, old=old, new=new))
     return list(dict.fromkeys(lines))
 
 
-def _describe_people(phrases: Phrases, content: Content) -> list[tuple[str | None, str]]:
-    """Return each printed name with what stands beside it."""
-    described = []
-    for each in content.attendance:
-        if each.attendee:
-            described.append(_describe(phrases, replace(each.attendee, organisation=each.name)))
+def _list_credentials(phrases: Phrases, content: Content) -> list[tuple[str | None, str]]:
+    """Return (name, words) for each place beside a name; the words of an empty one are a dash."""
+    credentials: list[tuple[str | None, str | None]] = []
+    for attendee in filter(None, (each.attendee for each in content.attendance)):
+        power = phrases.describe_power(attendee.power) if attendee.power else None
+        credentials += [(attendee.name, attendee.position), (attendee.name, power)]
     for person in filter(None, (content.chair, content.secretary, *content.guests)):
-        described.append(_describe(phrases, replace(person, power=None)))
-    return described
-
-
-def _describe(phrases: Phrases, person: Participant) -> tuple[str | None, str]:
-    power = phrases.describe_power(person.power) if person.power else None
-    return person.name, join_filled(", ", (person.position, person.organisation, power)) or "—"
+        credentials += [(person.name, person.position), (person.name, person.organisation)]
+    return [(name, words or "—") for name, words in credentials]
 
 
 def _compare_assignments(phrases: Phrases, kept: Content, taken: Content) -> list[str]:

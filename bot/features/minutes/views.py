@@ -346,7 +346,7 @@ def correction_screen(state: MinutesState, edition: Edition, content: Content) -
         buttons=[
             replace_words,
             to_meeting,
-            issue_button(state),
+            issue_button(state).as_common(),
             *list_scan_changes(edition, [edition]),
             open_button(meeting_id, "form-back").as_back(),
         ],
@@ -423,13 +423,13 @@ def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
         rows.append(_replaced_scan_row(request, replaced, number))
 
     buttons = []
-    if request.actor.is_organiser:
-        for edition in editions:
-            buttons += list_scan_changes(edition, editions)
     for language in Language:
         if language is not request.language:
             file = callbacks.GetMinutesFile(meeting_id, 0, language)
             buttons.append(Button(_FILE_IN_LANGUAGE_LABELS[language], file))
+    if request.actor.is_organiser:
+        for edition in editions:
+            buttons += list_scan_changes(edition, editions)
     buttons.append(open_button(meeting_id, "form-back").as_back())
 
     return screen(
