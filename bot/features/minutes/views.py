@@ -11,7 +11,6 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.models import Dissent, Meeting
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import body_name
 from bot.features.home.views import menu_button
 from bot.features.minutes import signers
 from bot.features.minutes.callbacks import (
@@ -358,7 +357,7 @@ def list_screen(request: Request) -> Screen:
     """Return the tab with the latest edition of all minutes, the most recent meeting first."""
     store = request.store
     editions = store.minutes.list_latest()
-    bodies = store.bodies.load_by_id()
+    bodies = store.decisions.load_cited_bodies()
     in_halls = store.meetings.list_all(is_remote=False)
     absentee_votes = store.meetings.list_all(is_remote=True)
     meetings = {meeting.id: meeting for meeting in [*in_halls, *absentee_votes]}
@@ -370,7 +369,8 @@ def list_screen(request: Request) -> Screen:
     def to_row(edition: Edition) -> Row:
         meeting = meetings[edition.meeting_id]
         number = Text.of("minutes-number", number=str(edition.number), edition=edition.edition)
-        body = bodies[edition.body_id]
+        body = bodies[meeting.id]
+        on_page = joined(number, body or Text("body-assembly"))
         badge = None
         if meeting.cancel_reason:
             badge = Status(Text("minutes-status-cancelled"))
@@ -378,7 +378,7 @@ def list_screen(request: Request) -> Screen:
             badge = status(edition)
         return Row(
             show_question(meeting.title),
-            [by_channel(chat=joined(number, body.name), elsewhere=joined(number, body_name(body)))],
+            [by_channel(chat=joined(number, body), elsewhere=on_page)],
             link=callbacks.ShowMinutes(meeting.id),
             lead=days[meeting.id],
             status=badge,
