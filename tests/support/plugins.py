@@ -10,6 +10,7 @@ they take from optional files in `tests/plugins/NAME/`, in which every name is o
 * `erasure.py`, for the test of erasure in every text: see `test_erasure_everywhere.py`.
 * `installation.py`, for the tests of a whole installation, such as `tests/deploy`.
 * `release.py`, for the data of a release: see `releases/activity.py`.
+* `past.py`, for the test that closed records stay as they were: see `test_the_past.py`.
 * `years.py`, for a cluster with a long past: see `years.py`.
 """
 
