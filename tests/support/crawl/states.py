@@ -103,7 +103,7 @@ STATES = (
             WHERE id IN (SELECT person_id FROM organisers WHERE ended_at IS NULL)""",
     ),
     State(
-        [people.CloseErasureFindings(1)],
+        [people.ShowErasureFindings(), people.CloseErasureFindings(1)],
         sql="INSERT INTO erasure_findings VALUES (1, 'organisation', 1, '')",
     ),
     State([*_DECIDE_ON_ADDRESS, people.LeaveAddress(_DEPUTY_ID)], sql=_PROVE_ADDRESS),

@@ -45,7 +45,7 @@ COPIES = {"outbox", "drafts", "typed_messages", "cards"}
 """The consent names these: messages to others, and other people's unfinished forms."""
 FIXED = {
     *("ballots", "ballot_rolls", "seats", "dissents", "decisions"),
-    *("minutes", "minutes_files", "activity"),
+    *("minutes", "minutes_files", "replaced_scans", "activity"),
 }
 """And these: ballots, dissents, resolutions, minutes, and the names in the activity log."""
 WITHOUT_PEOPLES_WORDS = """
