@@ -28,7 +28,7 @@ from bot.features.meetings.hall.callbacks import (
     MarkInTypedHall,
     SelectVoter,
 )
-from bot.features.minutes.callbacks import CloseWithoutMinutes, SignMinutes
+from bot.features.minutes.callbacks import CloseWithoutMinutes, SignMinutes, WithdrawMinutesScan
 from bot.features.people import callbacks as people
 from bot.framework.confirmation import Confirm
 from bot.framework.forms import callbacks as forms
@@ -45,6 +45,7 @@ from tests.support.crawl.assembly import (
     REMOTE_BALLOT,
     REMOTE_SECRET_BALLOT,
     RUNNING,
+    SIGNED,
     UNSENT_VOTE,
     first_item,
 )
@@ -180,6 +181,7 @@ STATES = (
             assembly.ShowMinutes(PHONED_VOTE),
         ],
     ),
+    State([WithdrawMinutesScan(SIGNED, 1)], [Role.MAIN, assembly.ShowMinutes(SIGNED), SignMinutes]),
     State([CloseWithoutMinutes(PHONED_VOTE)], sql=_DECIDE_NOTHING),
     State([Confirm], [CloseWithoutMinutes(PHONED_VOTE)], initial_sql=_DECIDE_NOTHING),
     State([CloseEarly(OPEN_VOTE)], _ALL_VOTE),

@@ -145,6 +145,7 @@ class Edition:
     needs_signature: bool = True
     is_signed: bool = False
     has_scan: bool = False
+    is_pressed: bool = False
 
 
 @dataclass(eq=False)
@@ -1338,10 +1339,14 @@ class Model:
         if on_paper:
             is_allowed = self.runs(user, meeting) and not edition.has_scan
         else:
-            is_allowed = user in self.list_signers(edition) and not edition.is_signed
+            is_allowed = user in self.list_signers(edition) and not edition.is_pressed
         if not is_allowed:
             return False
-        edition.is_signed, edition.has_scan = True, on_paper
+        edition.has_scan |= on_paper
+        edition.is_pressed |= not on_paper
+        if edition.is_signed:  # a second signature changes nothing
+            return True
+        edition.is_signed = True
         for ballot in meeting.list_ballots("counted"):
             self._make_final(ballot, "a scan" if on_paper else "a signature")
         for ballot in meeting.ballots:
