@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from functools import partial
 
 from bot.framework.acting import ActingFor
 from bot.framework.records.editing import created
@@ -35,6 +34,14 @@ def _answer_link(request: Request, state: LinkState) -> None:
     cooperation.answer_link(request, link, acting_for, state)
 
 
+def _confirm_link(request: Request) -> None:
+    _answer_link(request, LinkState.CONFIRMED)
+
+
+def _dispute_link(request: Request) -> None:
+    _answer_link(request, LinkState.DISPUTED)
+
+
 def _change_link(request: Request) -> None:
     link = load_latest(request, "link")
     cooperation.save_link(request, link, link_to_answers(link) | {"link_subject": "Pallets"})
@@ -43,8 +50,8 @@ def _change_link(request: Request) -> None:
 STEPS = [
     _leave_project,
     _enter_link,
-    partial(_answer_link, state=LinkState.CONFIRMED),
-    partial(_answer_link, state=LinkState.DISPUTED),
+    _confirm_link,
+    _dispute_link,
     _change_link,
 ]
 TYPES_WITH_OWN_STEPS = ["link"]
