@@ -1344,8 +1344,11 @@ class Model:
             return False
         edition.has_scan |= on_paper
         edition.is_pressed |= not on_paper
-        if edition.is_signed:  # a second signature changes nothing
-            return True
+        if not edition.is_signed:  # a second signature changes nothing
+            self._take_effect(meeting, edition, on_paper=on_paper)
+        return True
+
+    def _take_effect(self, meeting: Meeting, edition: Edition, *, on_paper: bool) -> None:
         edition.is_signed = True
         for ballot in meeting.list_ballots("counted"):
             self._make_final(ballot, "a scan" if on_paper else "a signature")
@@ -1358,7 +1361,6 @@ class Model:
             resolution.final_words = resolution.final_words or words
             if words != resolution.final_words:
                 resolution.correction = words
-        return True
 
 
 def _list_fuller_halls(meeting: Meeting, resolution: Resolution) -> list[set[int]]:
