@@ -24,7 +24,7 @@ from bot.features.meetings.attendance.callbacks import (
     SetGuestPresence,
     SetPresence,
 )
-from bot.features.meetings.hall.callbacks import SelectVoter
+from bot.features.meetings.hall.callbacks import MarkInBallotHall, MarkInTypedHall, SelectVoter
 from bot.features.polls.callbacks import AnswerPoll
 from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback
@@ -50,6 +50,13 @@ TICKS: dict[type[Callback], str] = {
         AND length(choice) = length(replace(:choice, 'none', '')) + 1))""",
     SelectVoter: """drafts WHERE person_id = :reader AND form = 'hands' AND subject = :ballot_id
         AND instr(' ' || json_extract(answers, '$.selected') || ' ', ' ' || :voter || ' ')""",
+    MarkInBallotHall: """ballot_rolls
+        WHERE ballot_id = :ballot_id AND organisation_id = :voter AND is_present""",
+    # It came, and one of the item's moments names it or has no hall (no "="), and so counts all.
+    MarkInTypedHall: """agenda_items JOIN seats USING (meeting_id)
+        WHERE id = :agenda_item_id AND organisation_id = :voter AND is_present
+        AND (roll_versions || ' ' GLOB '*[=,:]' || :voter || '[,: ]*'
+        OR length(replace(roll_versions, ' ', '')) <= length(replace(roll_versions, '=', '')))""",
     RecordRsvp: """seats
         WHERE meeting_id = :meeting_id AND organisation_id IN acting AND rsvp = :answer""",
     RecordGuestRsvp: """meeting_guests WHERE meeting_id = :meeting_id
