@@ -16,6 +16,7 @@ from types import SimpleNamespace
 from zoneinfo import ZoneInfo
 
 from bot.features.assembly.models import Ballot
+from bot.features.assembly.operations.ballots import open_ballot
 from bot.features.ballots import sending_to_phones
 from bot.features.home import time_zone
 from bot.features.inbox import services as inbox
@@ -206,9 +207,9 @@ def _open_ballot_in_hall(request: Request) -> None:
     meeting = email_samples._coming_meeting(request)
     item, *_ = request.store.agenda.list_for(meeting.id)
     ballot = Ballot(meeting_id=meeting.id, agenda_item_id=item.id, question="Adopt the plan")
-    ballot = request.store.ballots.add(ballot)
-    _execute(request, "UPDATE ballots SET opened_at = 1 WHERE id = ?", ballot.id)
-    notice = sending_to_phones.voting_notice(request, request.store.ballots.get(ballot.id))
+    request.store.meetings.update(replace(meeting, starts_at=request.now))
+    ballot = open_ballot(request, request.store.ballots.add(ballot))
+    notice = sending_to_phones.voting_notice(request, ballot)
     email_samples.queue_message(request, notice, sending_to_phones.HALL_BALLOT, ballot)
 
 
