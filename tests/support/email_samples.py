@@ -416,6 +416,14 @@ def _appoint_and_dismiss(request: Request) -> None:
     staff.dismiss(request, person)
 
 
+def _lose_secretary(request: Request) -> None:
+    reader = request.store.people.get(READER_ID)
+    request.store.organisers.add(reader.id, request.now, code=None)
+    meeting = replace(_coming_meeting(request), secretary_id=request.actor.id)
+    request.store.meetings.update(meeting)
+    staff.dismiss(_job(request), request.store.people.get(request.actor.id))
+
+
 def _write_weekly_note(request: Request) -> None:
     note = weekly_note_view.build_note(request)
     queue_message(request, note, weekly_note.WEEKLY_NOTE, weekly_note.SUBJECT)
@@ -476,6 +484,7 @@ STEPS: tuple[Callable[[Request], None], ...] = (
     _tell_of_several_milestones,
     _assign_action_item,
     _appoint_and_dismiss,
+    _lose_secretary,
     _write_weekly_note,
     _report_problem,
     _report_error,

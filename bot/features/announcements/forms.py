@@ -7,7 +7,7 @@ from datetime import datetime
 from functools import partial
 
 from bot.features.announcements import rules
-from bot.features.announcements.models import Announcement
+from bot.features.announcements.models import SEND_AT_KEY, Announcement
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.framework.forms import questions
 from bot.framework.forms.engine import ADDED_KEY, Answers, Form, Tell
@@ -39,7 +39,7 @@ SUBJECT = "announcement_subject"
 FILES = "announcement_files"
 AUDIENCE = "announcement_audience"
 ORGANISATIONS = "announcement_recipients"
-SEND_AT = "announcement_send_at"
+SEND_AT = SEND_AT_KEY
 ACKNOWLEDGE = "announcement_confirm"
 GROUPS = "announcement_groups"
 

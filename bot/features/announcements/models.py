@@ -7,6 +7,8 @@ from datetime import datetime, timedelta
 
 from bot.features.assembly.models import ASSEMBLY_ID
 
+SEND_AT_KEY = "announcement_send_at"
+"""The key of the form's question about the time of sending."""
 HELD_AFTER = timedelta(hours=3)
 """How long after its time a scheduled announcement no longer goes by itself (product rule 7)."""
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.features.announcements import callbacks, forms, rules
+from bot.features.announcements import callbacks, rules
 from bot.features.announcements.callbacks import Place
-from bot.features.announcements.models import Announcement, Headline
+from bot.features.announcements.models import SEND_AT_KEY, Announcement, Headline
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
 from bot.framework import dates
@@ -93,7 +93,7 @@ def sending_buttons(context: Context, announcement: Announcement) -> list[Button
     send = Button(Text("send-now"), callbacks.SendAnnouncementNow(announcement.id))
     if not announcement.is_held(context.now):
         return [send.as_primary()]
-    reschedule = Button(Text("announcement-reschedule"), EditRecord.at(announcement, forms.SEND_AT))
+    reschedule = Button(Text("announcement-reschedule"), EditRecord.at(announcement, SEND_AT_KEY))
     return [send.in_row(1), reschedule.in_row(1)]
 
 
