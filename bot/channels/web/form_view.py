@@ -202,11 +202,31 @@ def _load_field(
         options,
         {str(id_): note for id_, note in question.describe_options(request, labels).items()},
         {reference: request.store.files.get_name(reference) for reference in files},
-        fields.find_condition(form, question, draft.answers),
+        _find_condition(request, form, draft, question),
         option_conditions,
         excluded_when,
         excluded,
     )
+
+
+def _find_condition(
+    request: Request, form: Form, draft: Draft, question: Question
+) -> Mapping[str, list[str]]:
+    """Return the choices, and the options of pickers, under which a question applies."""
+    condition = dict(fields.find_condition(form, question, draft.answers))
+    if question.when is engine.always_ask:
+        return condition
+    answers = {**draft.answers, **{key: choices[0] for key, choices in condition.items()}}
+    for other in engine.applicable_questions(form, answers):
+        if other.is_picker and other.widget is Widget.RADIO and not other.choices:
+            values = [None, *map(str, pickers.list_draft_options(request, other, draft))]
+            enabling = []
+            for value in values:
+                if question.when(engine.merge(answers, {other.key: value})):
+                    enabling.append(value or "")
+            if 0 < len(enabling) < len(values):
+                condition[other.key] = enabling
+    return condition
 
 
 def _list_choices(
