@@ -170,7 +170,8 @@ class OpeningFinder(ChatCrawler):
             elif yes := next(self._list_yes_buttons(visit), None):
                 tables = frozenset(each.table for each in self._press(opening.role, yes).changes)
                 confirmed = replace(opening, changed_tables=tables)
-                self._found.confirmations[type(callback).__name__].append(confirmed)
+                if tables or opening.path:  # a made-up button may have nothing to act on
+                    self._found.confirmations[type(callback).__name__].append(confirmed)
             elif source is None and len(opening.presses) == 1:
                 for data in dict.fromkeys(visit.buttons):
                     following = self._codec.find(data)
