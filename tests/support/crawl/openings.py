@@ -29,10 +29,6 @@ from tests.support.web_client import parse_forms, parse_links, telegram_user_bro
 
 PAGES_PER_PATTERN = {Role.ORGANISER: 14, Role.MAIN: 7, Role.APPLICANT: 1, Role.OUTSIDER: 1}
 """Who looks through the site, and at how many pages of each kind."""
-_SQL_THAT_MAKES_ASK = {
-    "ClosePoll": "UPDATE polls SET is_anonymous = 1",
-    "SetDone": "UPDATE action_items SET achieved_result = 'Готово' WHERE state = 'done'",
-}
 _NOT_PAGES = ("/file", "/paper", "/chart/", "/picture/", "/language/", "/login")
 
 
@@ -108,10 +104,21 @@ class OpeningFinder(ChatCrawler):
                         path = to_path(self._codec, data)
                     self._try(Opening(presser, path, (data,), index))
 
+    def _list_needed_sql(self) -> dict[str, str]:
+        """Return, by route, the change of the cluster without which it has nothing to ask."""
+        stored = next(each for each in self._store.texts.list_all() if each.text)
+        fingerprint = self._store.fingerprints.load_hasher()(stored.text)
+        finding = f"1, '{stored.subject.type}', {stored.subject.id}, '{fingerprint}'"
+        return {
+            "CloseErasureFindings": f"INSERT INTO erasure_findings VALUES ({finding})",
+            "ClosePoll": "UPDATE polls SET is_anonymous = 1",
+            "SetDone": "UPDATE action_items SET achieved_result = 'Готово' WHERE state = 'done'",
+        }
+
     def _make_ask(self, route: Route) -> None:
         """Press a route's buttons, whether or not a page has them, until one of them asks."""
         name = route_name(route)
-        sql = _SQL_THAT_MAKES_ASK.get(name, "")
+        sql = self._list_needed_sql().get(name, "")
         with self._rolled_back():
             self._cluster.copy.execute(sql)
             self._take_changes()
