@@ -22,8 +22,7 @@ from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.form_answers import TYPED_CAUSES, list_asked_keys, list_texts, plan_choices
 from tests.support.crawl.inputs import NEEDED_ANSWERS
-from tests.support.crawl.openings import Opening, before_question
-from tests.support.crawl.states import STATES
+from tests.support.crawl.openings import Opening
 from tests.support.crawl.tab import Field, Tab
 from tests.support.crawl.visits import ChangeLog
 from tests.support.records.samples import DISTINCT_PICKERS
@@ -71,8 +70,7 @@ class BrowserUser:
         self._submitted.clear()
         with self._cluster.rolled_back(), ExitStack() as stack:
             if opening.state is not None:
-                state = before_question(STATES[opening.state])
-                stack.enter_context(ChatCrawler(self._cluster).enter(state))
+                stack.enter_context(ChatCrawler(self._cluster).enter(opening.state))
             stack.enter_context(patch.object(UnconfirmedError, "to_screen", note_warning))
             stack.enter_context(patch.object(services, "submit_draft", note_submission))
             self._cluster.copy.execute(opening.sql)

@@ -21,7 +21,7 @@ from tests.support.crawl.chat import ChatCrawler, route_name
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.inputs import variations
 from tests.support.crawl.roles import Role
-from tests.support.crawl.states import STATES
+from tests.support.crawl.states import QUESTION_STATES, STATES
 from tests.support.crawl.steps import State
 from tests.support.crawl.visits import Visit
 from tests.support.page_checks import address_pattern
@@ -41,8 +41,8 @@ class Opening:
     """The page that has the first button; "" if it is pressed without looking for one."""
     presses: tuple[str, ...]
     """The data of the buttons, in order."""
-    state: int | None = None
-    """The index among `STATES` of the state that it needs."""
+    state: State | None = field(default=None, repr=False)
+    """The state that it needs."""
     sql: str = ""
     """What must be changed in the cluster first."""
     changed_tables: frozenset[str] = frozenset()
@@ -83,13 +83,14 @@ class OpeningFinder(ChatCrawler):
             for data, path in (await self._list_page_buttons(role)).items():
                 self._try(Opening(role, path, (data,)))
         self._try_states()
+        self._add_question_states()
         for route in filter(declares_confirmation, self._app.features.routes):
             self._make_ask(route)
         return Openings(dict(self._found.forms), dict(self._found.confirmations))
 
     def _try_states(self) -> None:
         """Press the buttons of those temporary states that lead to a confirmation or a form."""
-        for index, state in enumerate(STATES):
+        for state in STATES:
             types = [each if isinstance(each, type) else type(each) for each in state.buttons]
             routes = [self._app.routes[each] for each in types if each in self._app.routes]
             may_ask = Confirm in types or any(map(declares_confirmation, routes))
@@ -102,7 +103,17 @@ class OpeningFinder(ChatCrawler):
                     path = ""
                     if self._app.routes[type(button)].opens_form:  # its page must have the button
                         path = to_path(self._codec, data)
-                    self._try(Opening(presser, path, (data,), index))
+                    self._try(Opening(presser, path, (data,), before_question(state)))
+
+    def _add_question_states(self) -> None:
+        for state in QUESTION_STATES:
+            with self.enter(state) as [button]:
+                path = to_path(self._codec, self._history[-1].reply.rendered.source)
+                data = self._cluster.to_event(self._store, Role.ORGANISER, button).data
+                visit = self._press(Role.ORGANISER, data)
+                assert visit.draft, (button, visit.error or visit.text)
+                opening = Opening(Role.ORGANISER, path, (data,), state)
+                self._found.forms[visit.draft.form].append(opening)
 
     def _list_needed_sql(self) -> dict[str, str]:
         """Return, by route, the change of the cluster without which it has nothing to ask."""

@@ -3,7 +3,8 @@
 A plug-in's `tests/plugins/NAME/crawl.py` may define these names, by the module that reads them:
 
 * cluster.py: `STEPS`, {Stage: async function of the cluster}, and `import_organisations(cluster)`.
-* states.py: `STATES`, for buttons that are otherwise always refused.
+* states.py: `STATES`, for buttons that are otherwise always refused, and `QUESTION_STATES`, for
+  questions that are otherwise never asked.
 * inputs.py: `OBJECTS`, `VALUES` and `NEEDED_ANSWERS`, which join the tables of those names.
 * expectations.py: `SECRETS`, `SECRET_PATTERNS` and `PUBLICATIONS` say who may read what, and
   `TABLES`, `ROUTE_GRANTS` and `OWNED` who may change what.

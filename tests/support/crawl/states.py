@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.features.absentee.callbacks import AddQuestion, CloseEarly
+from bot.features.absentee.callbacks import AddQuestion, CloseEarly, SendNow
 from bot.features.announcements.callbacks import KeepNewText, NewAnnouncement
 from bot.features.assembly import callbacks as assembly
 from bot.features.ballots.callbacks import ReplaceVote, ShowBallotSubject
@@ -28,13 +28,20 @@ from bot.features.meetings.hall.callbacks import (
     MarkInTypedHall,
     SelectVoter,
 )
-from bot.features.minutes.callbacks import CloseWithoutMinutes, SignMinutes, WithdrawMinutesScan
+from bot.features.minutes.callbacks import (
+    CloseWithoutMinutes,
+    CorrectMinutes,
+    SignMinutes,
+    WithdrawMinutesScan,
+)
 from bot.features.people import callbacks as people
+from bot.features.polls.callbacks import NewOpinionPoll
 from bot.framework.confirmation import Confirm
 from bot.framework.forms import callbacks as forms
-from bot.framework.records.callbacks import EditRecord
+from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from tests.support.crawl.assembly import (
     COUNCIL,
+    FINISHED,
     FOREIGN,
     FOREIGN_DRAFT,
     HALL_BALLOTS,
@@ -46,6 +53,7 @@ from tests.support.crawl.assembly import (
     REMOTE_SECRET_BALLOT,
     RUNNING,
     SIGNED,
+    UNSENT_BALLOT,
     UNSENT_VOTE,
     first_item,
 )
@@ -213,3 +221,47 @@ STATES = (
     State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
     *collect_items("crawl", "STATES"),
 )
+
+QUESTION_STATES = (
+    # The officers are three people, since an issuer cannot sign, and none has a full name.
+    State(
+        [assembly.IssueMinutes(FINISHED)],
+        [assembly.ShowMinutes(FINISHED)],
+        initial_sql=f"UPDATE meetings SET chair_id = 1 WHERE id = {FINISHED}",
+        sql="UPDATE people SET full_name = NULL",
+    ),
+    # What signed minutes print has changed since.
+    *(
+        State([assembly.IssueMinutes(SIGNED)], [CorrectMinutes(SIGNED)], initial_sql=sql)
+        for sql in (
+            "UPDATE listings SET position = 'Советник'",
+            "UPDATE action_items SET text = 'Составить смету'",
+        )
+    ),
+    # A cancelled choice is sent again.
+    State(
+        [assembly.SendCorrected],
+        [
+            EditRecord(UNSENT_VOTE, "absentee_vote"),
+            EditField("ballot_kind"),
+            "choice",
+            "Омск\nТомск",
+            SendNow(UNSENT_VOTE),
+            assembly.CastVote(UNSENT_BALLOT, NEIGHBOUR, 0, "abstain"),  # or it is only deleted
+            RemoveRecord(UNSENT_VOTE, "absentee_vote"),
+            "Ошибка",
+            forms.SubmitForm,
+            assembly.ShowAbsenteeVote(UNSENT_VOTE),
+        ],
+    ),
+    # An opinion poll has no answers yet.
+    State(
+        [EditRecord],
+        [NewOpinionPoll(), forms.PickOption, "Где?\nОмск\nТомск", "named", forms.SubmitForm],
+    ),
+    *collect_items("crawl", "QUESTION_STATES"),
+)
+"""States in which a form asks what it otherwise does not. Only the browser's test enters them.
+
+The steps end at a page, and the button is the one on it that opens the form.
+"""

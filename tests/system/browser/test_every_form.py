@@ -32,20 +32,25 @@ pytestmark = [USES_BROWSER_LOOP, pytest.mark.nightly]
 FORMS = {route.form.name: route.form for route in ALL_FEATURES.forms}
 CHAT_ONLY_FORMS = {"ballot_comment", "cell_value"}
 """A page has a field of its own for a comment, and takes a cell's value however late it comes."""
-_NOT_IN_EDITS = {"ballot_elects", "offered_legal_forms", "own_legal_forms"}
-UNASKED_QUESTIONS = {
-    "absentee_vote_edit": {*_NOT_IN_EDITS, "absentee_split"},
-    "ballot_edit": _NOT_IN_EDITS,
-    "cluster_profile": {"cluster_specialisation"},
-    "listing": {"listing_renamed", "listing_old_address"},
-    "minutes_issue": {
-        *("minutes_cards", "minutes_action_items"),
-        *("minutes_chair_name", "minutes_signer_name", "minutes_secretary_name"),
-    },
-    "proposal": {"ballot_options", "ballot_seats"},
-    "poll_edit": {"poll_options", "poll_several", "poll_anonymity"},
+_ONLY_OF_NEW_BALLOTS = {
+    "ballot_elects",  # a saved election of people is a choice, so an edit elects organisations
+    *("offered_legal_forms", "own_legal_forms"),  # once saved, they are ordinary options
 }
-"""By form: the conditional questions that no answer brings up in the crawled cluster."""
+UNASKED_QUESTIONS = {
+    "absentee_vote_edit": {
+        *_ONLY_OF_NEW_BALLOTS,
+        "absentee_split",  # an edit rewords one ballot, and never makes several of it
+    },
+    "ballot_edit": _ONLY_OF_NEW_BALLOTS,
+    # An answer is never printed more openly than its request first promised.
+    "figure_request_edit": {"figure_in_total"},
+    # They follow a name that is typed over another, which happens only in `listing_edit`.
+    "listing": {"listing_renamed", "listing_old_address"},
+}
+"""By form: questions that it cannot ask. It shares them with another form, which does.
+
+A question that only needs other data belongs in `QUESTION_STATES`, or in `TYPED_CAUSES`.
+"""
 FORMS_THAT_WARN = {"attendance", "attendee"}
 """They have no review, so a meeting with signed minutes makes them ask."""
 
@@ -94,7 +99,7 @@ async def test_form(site: Site, user: BrowserUser, name: str) -> None:
         if user.sent_keys and wanted_keys <= user.sent_keys:
             break
     assert user.sent_keys
-    assert wanted_keys - user.sent_keys == set()
+    assert conditional_keys - user.sent_keys == UNASKED_QUESTIONS.get(name, set())
 
     for opening in openings:
         if is_about_signed_meeting(site, opening):
