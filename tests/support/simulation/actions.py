@@ -623,6 +623,7 @@ class Actions:
         names = {f"minutes_{office}_name": "Анна Орлова" for office in offices}
         chair_id = self.cluster.value("SELECT max(chair_id) FROM meetings WHERE id = ?", meeting.id)
         answers = {**names, "minutes_chair": str(chair_id or 0), "minutes_tell": "no"}
+        answers["minutes_cards"] = "keep"
         reply = self.cluster.fill_in(user, callbacks.IssueMinutes(meeting.id), answers)
         if not self._agree(reply, self.model.issue(user, meeting)):
             return
