@@ -14,6 +14,7 @@ from tests.support.labels import has_text, ru
 from tests.support.samples import minutes as samples
 from tests.support.sandbox_page import USES_BROWSER_LOOP, button
 from tests.support.steps.minutes import issue_minutes, sign_minutes
+from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER, add_accounts
 from tests.support.web_client import WebSite, create_session_cookie
 from tests.support.world import World, make_settings
@@ -95,3 +96,21 @@ async def test_a_warning_lists_its_consequences_and_yes_saves(
     await yes.click()
     await expect(yes).to_have_count(0)
     assert len(await world.rows(present)) == len(before) - 1
+
+
+async def test_unsent_answers_stay_in_their_fields_when_a_list_of_options_grows(
+    world: World, context: BrowserContext, site_url: str
+) -> None:
+    page = await open_as_organiser(world, context, site_url, "/announcements")
+    await press(page, ru("announcement-new"))
+    await page.locator("[name=announcement_text]").fill("Автобус отходит в девять")
+    await page.locator("#form .defaults > summary").click()
+    await page.locator("[name=announcement_audience][value='0']").check()
+    await page.locator("[name=announcement_recipients][type=checkbox]").last.check()
+    read_answers = "form => [...new FormData(form)].filter(([name]) => /^announcement/.test(name))"
+    before = await page.locator("#form").evaluate(read_answers)
+
+    await add_voters(world, 20)
+    await page.reload()
+
+    assert await page.locator("#form").evaluate(read_answers) == before

@@ -67,10 +67,16 @@ function updateForm({ restore }) {
   if (!form) return;
   const inputs = [...form.querySelectorAll("textarea, input:not([type=hidden], [type=file])")];
   const state = (input) => (input.matches("[type=radio], [type=checkbox]") ? "checked" : "value");
+  // Not by position: a list of organisations may have grown since the form was last shown.
+  const nameOf = (input) => (state(input) === "checked" ? `${input.name}=${input.value}` : input.name);
   const key = `draft ${form.elements.draft.value}`;
   try {
-    if (restore) JSON.parse(sessionStorage[key] ?? "[]").forEach((value, index) => { inputs[index][state(inputs[index])] = value; });
-    else sessionStorage[key] = JSON.stringify(inputs.map((input) => input[state(input)]));
+    const kept = JSON.parse(sessionStorage[key] ?? "{}");
+    for (const input of inputs.filter(({ name }) => name)) {
+      if (!restore) kept[nameOf(input)] = input[state(input)];
+      else if (nameOf(input) in kept) input[state(input)] = kept[nameOf(input)];
+    }
+    sessionStorage[key] = JSON.stringify(kept);
   } catch { /* storage is disabled */ }
   // A switch that is off answers with the hidden input of the same name, which follows it.
   const answer = (name) => form.querySelector(`[name="${name}"]:is(:checked, [type=hidden])`)?.value ?? "";
