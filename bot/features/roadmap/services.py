@@ -98,7 +98,9 @@ def offer_to_tell_everybody(
 ) -> TellingChoice | None:
     """Ask whether all are to hear of a milestone's new date, or of its corrected result or day."""
     if _is_moved(context, item, changed):
-        no_key = "action-tell-owner" if item.organisation_id else "action-tell-nobody"
+        no_key = "action-tell-nobody"
+        if item.organisation_id and not item.is_for_observer:  # the bot gives an observer no dates
+            no_key = "action-tell-owner"
         question = Text("action-tell-of-move")
         if item.is_move_public:
             question = Text("action-tell-of-second-move")

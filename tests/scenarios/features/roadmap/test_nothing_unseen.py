@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from bot.features.people.models import OrganisationStatus
 from bot.features.roadmap import forms
 from bot.features.roadmap.callbacks import NewRoadmapItem
 from bot.framework.records import editing
@@ -11,9 +12,10 @@ from bot.framework.request import Request
 from tests.support.labels import has_text, ru
 from tests.support.steps.callbacks import press_forged
 from tests.support.steps.groups import connect_group, list_posts
-from tests.support.steps.people import as_organiser, register_organisers
+from tests.support.steps.people import as_organiser, change_status, register_organisers
 from tests.support.steps.records import texts, wait
 from tests.support.steps.roadmap import (
+    EVERYBODY,
     MARK_DONE,
     OTHER,
     OTHER_NAME,
@@ -178,3 +180,34 @@ async def test_a_report_says_if_its_words_are_the_staffs(
     assert has_text(news, key) is is_entered
     card = await open_item(cluster, OTHER, "Каталог")
     assert has_text(card, "report-is-entered") is is_entered
+
+
+async def test_a_private_report_stays_so_when_another_becomes_the_only_owner(
+    cluster: World,
+) -> None:
+    await add_item(cluster, "Каталог", EVERYBODY, "20.04.2026", PHASE)
+    await open_item(cluster, OTHER, "Каталог")
+    await send_report(cluster, OTHER, "Сократили сорок человек")
+    organisations = await cluster.rows("SELECT id, short_name FROM organisations")
+    [owner_id] = [row_id for row_id, name in organisations if OWNER_NAME in name]
+
+    await edit(cluster, 1, {forms.ASSIGNEE: "organisation", forms.ORGANISATION: str(owner_id)})
+
+    assert "сорок человек" not in await open_item(cluster, OWNER, "Каталог")
+    assert "сорок человек" in await open_item(cluster, OTHER, "Каталог")
+    await open_item(cluster, ORGANISER, "Каталог")
+    await cluster.presses(ORGANISER, *MARK_DONE)
+    await wait(cluster)
+    assert not texts(cluster, OWNER, "сорок человек")
+
+
+async def test_a_move_does_not_offer_to_tell_only_an_observer_who_would_get_nothing(
+    cluster: World,
+) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", PHASE)
+    await change_status(cluster, OWNER_NAME, OrganisationStatus.OBSERVES)
+    await open_item(cluster, ORGANISER, "Каталог")
+    await cluster.presses(ORGANISER, ru("record-move", type="action_item"))
+    await cluster.says(ORGANISER, "1 сентября 2026")
+
+    assert ru("action-tell-nobody") in cluster.labels(ORGANISER)
