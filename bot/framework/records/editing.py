@@ -539,6 +539,9 @@ def _list_already_informed(
         is_sent_after_changes = created_at < changes[-1].at <= copy.due_at
         if not copy.may_have_arrived or is_sent_after_changes:
             person_ids.add(copy.person_id)
+    for notification in context.rehearsed or ():  # a review queues no notice, so it has no copy
+        if notification.kind is copies.NOTICE and Subject.of(notification.about) == subject:
+            person_ids.add(notification.recipient.person_id)
 
     questions = type_of(context, subject).editing.form.questions
     always_told_keys = {question.key for question in questions if question.tell is Tell.ALWAYS}

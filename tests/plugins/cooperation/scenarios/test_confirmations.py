@@ -110,3 +110,12 @@ async def test_a_merge_keeps_the_contract_and_lists_the_link_that_ends(cluster: 
 
     rows = await cluster.rows("SELECT supplier_id, state, contract FROM links ORDER BY id")
     assert rows == [(3, "ended", None), (3, "confirmed", "Д-17")]
+
+
+async def test_the_review_of_an_edit_quotes_only_the_message_that_comes(cluster: World) -> None:
+    supplier = await ChatClient.connect(cluster, SUPPLIER)
+    await supplier.send(EditRecord(1, "link"))
+    await supplier.fill({"link_subject": Sample("Коробки", "Коробки")})
+
+    assert ru("link-notice-changed") in supplier.text
+    assert supplier.text.count(ru("link-will-be-public")) == 1
