@@ -179,9 +179,11 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
     blocks: list[Block] = []
     if cancel_reason:
         blocks.append(Callout("warning", Text("announcement-withdrawn"), text=cancel_reason))
+    buttons = views.sending_buttons(request, announcement)
     if announcement.is_held(request.now):
         why = views.explain_holding(announcement)
-        blocks.append(Callout("warning", Text("announcement-is-held"), text=why))
+        blocks.append(Callout("warning", Text("announcement-is-held"), text=why, buttons=buttons))
+        buttons = []
     if is_staff or not cancel_reason:
         text = views.split_off_subject(announcement)
         heading = Heading(text.subject, eyebrow=views.number(announcement))
@@ -195,7 +197,6 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
     if _awaits_acknowledgement(request, announcement):
         blocks.append(views.acknowledgement_options(request, announcement))
 
-    buttons = views.sending_buttons(request, announcement)
     if not is_staff and not cancel_reason:
         buttons.append(views.ask_button(announcement))
 

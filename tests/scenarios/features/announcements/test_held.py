@@ -82,6 +82,14 @@ async def test_a_new_time_sends_it_then(held: World) -> None:
     assert len(texts(held, ANNA, ANNOUNCEMENT_TEXT)) == 1
 
 
+async def test_the_page_shows_what_its_warning_advises(held: World) -> None:
+    page = await telegram_user_browser(held, ORGANISER)
+    text = await page.opens("/announcements/1")
+    _heading, under_warning = text.split(ru("announcement-is-held"))
+    assert ru("send-now") in under_warning
+    assert ru("announcement-reschedule") in under_warning
+
+
 async def test_deleting_it_ends_the_task(held: World) -> None:
     await open_task(held)
     await held.presses_keys(SECOND_ORGANISER, "record-delete", "record-delete-yes")
