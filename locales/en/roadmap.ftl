@@ -373,7 +373,7 @@ news-milestone-deleted = This milestone, which was due on { $due }, has been del
 ## The template
 
 form-name-roadmap_template = road map from the template
-form-send-roadmap_template = Create the road map
+form-send-roadmap_template = Use these dates
 label-template_date = Assembly date
 question-template_date = <b>When was the general assembly, or when will it be?</b>
     The dates are counted from that day. Give a past one with its year.

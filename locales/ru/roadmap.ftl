@@ -377,7 +377,7 @@ news-milestone-deleted = Пункт дорожной карты со сроко�
 ## The template
 
 form-name-roadmap_template = дорожная карта по образцу
-form-send-roadmap_template = Составить
+form-send-roadmap_template = Принять эти сроки
 label-template_date = День собрания
 question-template_date = <b>Когда было или будет общее собрание?</b>
     От этого дня отсчитаем сроки. Прошедший день пишите с годом.

@@ -47,7 +47,7 @@ async def add_responsible_organisations(world: World) -> None:
 
 
 async def fill_roadmap_template(world: World, *, day: str = "05.07.2016") -> str:
-    """Fill in the template as the organiser and return its review, which ends in «Составить»."""
+    """Fill in the template as the organiser and return its review."""
     await world.says(users.ORGANISER, "/roadmap")
     await world.presses(users.ORGANISER, ru("roadmap-template"))
     return await world.says(users.ORGANISER, day, *RESPONSIBLE_NAMES)
