@@ -235,10 +235,15 @@ class OutboxRepository(Repository):
         """Put off the due messages that the bot started, unless they expire before `useful_at`."""
         self._sql.change("postpone_automatic_deliveries", now=now, until=until, useful_at=useful_at)
 
-    def expire_waiting(self, subject: Subject, kind: str, now: datetime) -> None:
-        """Drop the bot's own unsent messages of this kind about a record."""
+    def expire_waiting(self, subject: Subject, kind: str, now: datetime) -> set[int]:
+        """Drop the bot's own unsent messages of this kind about a record.
+
+        Returns:
+            The ids of the people who would have got them.
+        """
         params = {"type": subject.type, "id": subject.id, "kind": kind}
-        self._sql.change("expire_waiting_deliveries", **params, now=now)
+        rows = self._sql.all("expire_waiting_deliveries", **params, now=now)
+        return {row["person_id"] for row in rows}
 
     def release_overtaken(self, now: datetime) -> None:
         """Treat an automatic message as a person's, if one about its record is queued behind it."""

@@ -54,10 +54,11 @@ LIMIT 1;
 -- Drop a message that its before_send hook rejected, or whose recipient has lost access.
 UPDATE outbox SET state = 'expired', reason = 'obsolete', finished_at = :now WHERE id = :id AND state = 'ready';
 
--- name: expire_waiting_deliveries!
--- Drop the messages of one kind about a record that the bot started and has not sent yet.
+-- name: expire_waiting_deliveries
+-- Drop the messages of one kind about a record that the bot started and has not sent yet, and list their recipients.
 UPDATE outbox SET state = 'expired', reason = 'obsolete', finished_at = :now
-WHERE subject_type = :type AND subject_id = :id AND kind = :kind AND state = 'ready' AND is_automatic = 1;
+WHERE subject_type = :type AND subject_id = :id AND kind = :kind AND state = 'ready' AND is_automatic = 1
+RETURNING person_id;
 
 -- name: list_next_deliveries
 -- List the messages of one priority that a channel may send now: each person's earliest, skipping the chats in

@@ -241,6 +241,7 @@ def cancel(request: Request, vote: AbsenteeVote, reason: str) -> Button | None:
             subject, Action.CANCELLED, request.actor.id, request.now, new_value=reason
         )
     meetings.cancel_meeting(request, replace(vote, files=""), reason)
+    request.store.outbox.expire_waiting(Subject.of(vote), RESULT.name, request.now)
     return record.corrected_button(standing[0]) if standing else None
 
 
@@ -399,12 +400,17 @@ def close(context: Context, vote: AbsenteeVote) -> None:
 
 
 def tell_result(context: Context, vote: AbsenteeVote) -> None:
-    """Issue the minutes if all is final, and tell the body and staff unless nothing has changed."""
+    """Issue the minutes if all is final, and tell the body and staff unless nothing has changed.
+
+    A result that still waits for the morning has the old numbers, so the new one takes its place.
+    """
     store = context.store
     issue_automatically(context, vote)
     outcomes = {ballot.id: ballots.count(context, ballot) for ballot in views.list_standing(vote)}
     summary = _summarise_result(vote, outcomes)
-    if summary == vote.announced_result:
+    untold_ids = store.outbox.expire_waiting(Subject.of(vote), RESULT.name, context.now)
+    is_news = summary != vote.announced_result
+    if not (is_news or untold_ids):
         return
     store.absentee_votes.save_progress(replace(vote, announced_result=summary))
 
@@ -419,6 +425,8 @@ def tell_result(context: Context, vote: AbsenteeVote) -> None:
     notifications = []
     for addressee in store.copies.list_addressees(everybody):
         if addressee.person_id == context.actor_id:
+            continue
+        if not (is_news or addressee.person_id in untold_ids):
             continue
         notice = for_others
         if addressee.person_id in everybody.person_ids:

@@ -460,6 +460,43 @@ async def test_recount_is_told_only_if_the_verdict_changes(cluster: World):
         assert len(texts(cluster, ANNA, RESULT)) == 1 + count, "the card and the results"
 
 
+async def count_at_night(world: World) -> AbsenteeVote:
+    """Let three entered votes adopt a motion at 23:00, so that the result waits for the morning."""
+    vote = await send_vote(world, fields={ru("label-absentee_open_until"): "5 марта 23:00"})
+    await assembly.enter_hands(world, vote.ballots[0], dict.fromkeys((1, 2, 3), "for"))
+    await reach_deadline(world, vote)
+    assert len(texts(world, ANNA, RESULT)) == 1, "only the card"
+    return vote
+
+
+@pytest.mark.parametrize(
+    "choices", [{4: "for"}, {2: "against", 3: "against"}], ids=["numbers", "verdict"]
+)
+async def test_result_that_waits_for_the_morning_gives_way_to_its_recount(
+    cluster: World, choices: dict[int, str]
+):
+    vote = await count_at_night(cluster)
+
+    await assembly.enter_hands(cluster, vote.ballots[0], choices)
+    await cluster.settle()
+    await wait(cluster, days=4, hours=12)
+
+    _card, result = texts(cluster, ANNA, RESULT)
+    assert "За — 3" not in result
+
+
+async def test_result_that_waits_for_the_morning_is_dropped_with_its_ballot(cluster: World):
+    vote = await count_at_night(cluster)
+
+    await open_vote_card(cluster, vote)
+    await cluster.presses(ORGANISER, ru("ballot-cancel"))
+    await cluster.says(ORGANISER, "Ошибка в смете")
+    await cluster.presses(ORGANISER, ru("ballot-cancel-yes"))
+    await wait(cluster, days=4, hours=12)
+
+    assert not texts(cluster, ANNA, "когда подпишут протокол")
+
+
 # Corrections
 
 
