@@ -19,6 +19,7 @@ from bot.framework.forms.rehearsal import (
     rehearse_consequences,
 )
 from bot.framework.forms.reviews import Review, list_notes, quote_card
+from bot.framework.forms.text_keys import label_key
 from bot.framework.records import editing, history
 from bot.framework.records.declaration import CancelText, RecordType, TellingChoice
 from bot.framework.records.models import Subject
@@ -57,9 +58,17 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
     told_keys = {record_type.editing.move_key}
     if editing.has_readers(request, record):
         told_keys |= editing.list_keys_to_tell(request, record, draft)
+    asked_before = {question.key for question in engine.applicable_questions(form, current)}
     changes = []
     for question in _list_changed_questions(record_type, request, draft):
-        if not (messages and question.key in told_keys):
+        if messages and question.key in told_keys:
+            continue
+        if question.choices and question.key not in asked_before and not old[question.key]:
+            # The edit itself raised this question, such as "The same person, or a successor?".
+            label = Text(label_key(question.key))
+            value = views.display_answer(question, new)
+            changes.append(Text.of("form-line", label=label, value=value))
+        else:
             changes.append(history.was_and_now(question, old[question.key], new[question.key]))
 
     choice = record_type.messages.offer_to_tell_more(request, record, changed)

@@ -124,9 +124,13 @@ async def replace_on_the_page(world: World) -> None:
 async def type_over_his_name(world: World) -> None:
     await open_person(world, FIRM, IGORS_NAME, ru("record-edit"), ru("label-listing_name"))
     await world.says(ORGANISER, HANNAS_NAME)
-    await world.presses_keys(
-        ORGANISER, "listing-renamed-successor", "listing-old-address-passed", "record-save-and-tell"
+    review = await world.presses_keys(
+        ORGANISER, "listing-renamed-successor", "listing-old-address-passed"
     )
+    assert f"Было: {IGORS_NAME}" in review
+    assert review.count("Было:") == 1, "the two questions had no earlier answers"
+    assert has_text(review, "listing-old-address-passed")
+    await world.presses_keys(ORGANISER, "record-save-and-tell")
 
 
 async def type_over_his_name_on_the_page(world: World) -> None:
