@@ -76,6 +76,7 @@ table-decision-text = Decision
 table-decision-repealed-by = Repealed by decision
 
 typed-has-no-vote = The minutes will say “without a vote”
+typed-has-no-quorum = What was typed without a quorum will not be a decision
 typed-record-vote = Voted on? Enter the votes
 typed-which-was-voted = Which resolution was voted on?
 typed-has-changed = This resolution has since been changed or moved into a vote. Check it again.

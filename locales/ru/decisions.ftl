@@ -76,6 +76,7 @@ table-decision-text = Решение
 table-decision-repealed-by = Отменено решением
 
 typed-has-no-vote = В протоколе будет сказано: «без голосования»
+typed-has-no-quorum = Записанное без кворума решением не станет
 typed-record-vote = Голосовали? Внести голоса
 typed-which-was-voted = По какому решению голосовали?
 typed-has-changed = Это решение уже изменили или перенесли в голосование. Проверьте его ещё раз.

@@ -222,6 +222,18 @@ def list_in_doubt(context: Context, item: AgendaItem) -> dict[int, Moment]:
     return found
 
 
+def lacks_quorum(context: Context, item: AgendaItem) -> bool:
+    """Return whether one of an item's resolutions was typed with too few marked as in the hall.
+
+    One that was typed before anybody was marked does not count: it waits for the marks.
+    """
+    moments = [moment for moment in item.moments if moment.hall_ids is not None]
+    if not moments:
+        return False
+    turnout = load_turnout(context, context.store.meetings.get(item.meeting_id))
+    return not all(turnout.has_quorum(moment) for moment in moments)
+
+
 def list_correctable(context: Context, item: AgendaItem) -> dict[int, str]:
     """Return {digest: words} of an item's typed resolutions that are not final."""
     store = context.store

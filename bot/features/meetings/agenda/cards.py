@@ -26,6 +26,7 @@ from bot.features.ballots.verdict_and_bars import (
     verdict_callout,
     worded_result,
 )
+from bot.features.decisions.typed import lacks_quorum
 from bot.features.decisions.views import ask_when_decided, record_vote_button
 from bot.features.meetings.agenda import item_buttons, rules, services
 from bot.features.meetings.agenda.callbacks import NewAgendaItem
@@ -303,8 +304,10 @@ def notes_blocks(request: Request, state: ItemState) -> list[Block]:
             question = replace(question, buttons=[*question.buttons, record_vote])
         return [caption, Facts(notes), question]
     if record_vote:
-        warning = Callout("warning", Text("typed-has-no-vote"), buttons=[record_vote])
-        return [caption, Facts(notes), warning]
+        standing = Text("typed-has-no-vote")
+        if lacks_quorum(request, state.item):
+            standing = Text("typed-has-no-quorum")
+        return [caption, Facts(notes), Callout("warning", standing, buttons=[record_vote])]
     if notes:
         return [caption, Facts(notes)]
     if state.is_minuting:

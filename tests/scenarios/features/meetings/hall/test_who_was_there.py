@@ -292,6 +292,19 @@ async def test_mark_after_the_meeting_counts_unasked(cluster: World, is_finished
     assert not has_text(await sign(cluster, meeting), "minutes-doc-away-typed", names=...)
 
 
+@pytest.mark.parametrize(("present", "has_quorum"), [(4, False), (5, True)])
+async def test_resolution_that_is_typed_without_a_quorum_says_so_at_once(
+    cluster: World, present: int, has_quorum: bool
+):
+    meeting = await begin(cluster, present)
+    await resolve(cluster, meeting)
+
+    card = await open_item(cluster, meeting)
+
+    assert has_text(card, "typed-has-no-vote") == has_quorum
+    assert has_text(card, "typed-has-no-quorum") != has_quorum
+
+
 @pytest.mark.parametrize(
     ("answer", "decided"), [(None, []), ("typed-was-after", []), ("typed-was-before", [WORDS])]
 )
