@@ -16,7 +16,9 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
+from bot.features.announcements.services import SEND_JOB
 from bot.framework.i18n import Language
+from bot.runtime.workers.scheduler import Scheduler
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.cluster import find_group
 from bot.sandbox.demo.content import load_content
@@ -75,6 +77,24 @@ class DemoInfo:
     """Why the demo that the page asked for could not be filled."""
     database: Database | None = None
     """That of the running demo."""
+    scheduler: Scheduler | None = None
+    """That of the running demo."""
+
+
+async def skip_time(clock: SandboxClock, delta: timedelta, demo: DemoInfo) -> None:
+    """Move the clock forward, and stop on the way wherever an announcement is to be sent.
+
+    After one long step the bot would hold the announcement, as if it had been down at that time.
+    """
+    final_offset = clock.offset + delta
+    if demo.is_ready and demo.database and demo.scheduler:
+        for job in await demo.database.read(lambda store: store.jobs.list_waiting(SEND_JOB)):
+            step = job.due_at - clock.now()
+            if timedelta() < step < final_offset - clock.offset:
+                clock.advance(step)
+                await demo.scheduler.run_due_jobs()
+    if final_offset > clock.offset:  # another tab may have skipped further meanwhile
+        clock.advance(final_offset - clock.offset)
 
 
 @dataclass(frozen=True)
@@ -164,7 +184,7 @@ class ControlApi:
         last_id = max(self.telegram.data.messages, default=0)
         outcome = await prepare_outcome(name, self.telegram, self.demo.database)
         if outcome.wait > timedelta():
-            self.clock.advance(outcome.wait)
+            await skip_time(self.clock, outcome.wait, self.demo)
             self.telegram.notify_change("clock")
         after = last_id if outcome.is_followed else None
         return JSONResponse({"person": outcome.person, "after": after})
@@ -291,7 +311,7 @@ class ControlApi:
         seconds = (await _read_arguments(request)).get("seconds")
         if type(seconds) is not int or not 0 < seconds <= MAX_CLOCK_STEP_SECONDS:
             raise HTTPException(400, "one step is a number of seconds, a year at most")
-        self.clock.advance(timedelta(seconds=seconds))
+        await skip_time(self.clock, timedelta(seconds=seconds), self.demo)
         self.telegram.notify_change("clock")
         return await self.show_clock(request)
 

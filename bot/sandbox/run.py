@@ -213,6 +213,7 @@ class Sandbox:
         is_empty = (self._data_dir / READY_FILE).read_bytes() == b"empty"
         self._demo.guide = list_hints(is_empty=is_empty)
         self._demo.database = self._app.database
+        self._demo.scheduler = self._app.scheduler
         self._demo.is_ready = True
         self._telegram.notify_change("people")
 

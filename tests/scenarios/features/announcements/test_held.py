@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
+from bot.sandbox.clock import SandboxClock
+from bot.sandbox.control_api import DemoInfo, skip_time
 from tests.support import users
 from tests.support.labels import has_text, ru
 from tests.support.steps.announcements import (
@@ -110,3 +113,20 @@ async def test_editing_it_in_the_chat_or_on_the_page_does_not_send_it(held: Worl
     assert not texts(held, ANNA, "Собрание")
     assert not list_posts(held, group, "Собрание")
     assert ru("task-announcement-held", title="Итоги") in await held.says(ORGANISER, "/tasks")
+
+
+async def test_skipping_days_in_the_sandbox_does_not_hold_it(world: World) -> None:
+    await set_up_audience(world)
+    await schedule_announcement(world, "03.03.2026 10:00")
+    start = world.clock.now()
+    clock = SandboxClock(real=lambda: start)
+    clock.listeners.append(
+        lambda: world.clock.tick(seconds=(clock.now() - world.clock.now()).total_seconds())
+    )
+    demo = DemoInfo(database=world.app.database, scheduler=world.app.scheduler)
+
+    await skip_time(clock, timedelta(days=7), demo)
+    await wait(world)
+
+    assert clock.offset == timedelta(days=7)
+    assert len(texts(world, ANNA, ANNOUNCEMENT_TEXT)) == 1
