@@ -31,7 +31,7 @@ from bot.features.minutes.models import Content, Edition, ReplacedScan
 from bot.features.minutes.state import MinutesState, load_state
 from bot.features.minutes.summary import MAX_REFERENCE_CHARS, excerpt
 from bot.framework.callbacks import Callback
-from bot.framework.dates import local_day, month_and_year, short_day, with_days_as_details
+from bot.framework.dates import month_and_year, short_day, with_days_as_details
 from bot.framework.i18n import Language, Translator
 from bot.framework.menu import list_tabs
 from bot.framework.request import Request
@@ -417,8 +417,9 @@ def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
             link = callbacks.GetExtract(item.id)
             rows.append(Row(label, link=link, lead=Icon.FILE, group=Text("minutes-extracts")))
 
+    zone = ZoneInfo(content.time_zone)  # as in the Word files, even if the cluster has another now
     for edition in editions:
-        rows += _edition_rows(request, edition, is_latest=edition is latest)
+        rows += _edition_rows(request, edition, zone, is_latest=edition is latest)
     for number, replaced in enumerate(request.store.minutes.list_replaced_scans(meeting_id), 1):
         rows.append(_replaced_scan_row(request, replaced, number))
 
@@ -453,13 +454,15 @@ def _replaced_scan_row(request: Request, replaced: ReplacedScan, number: int) ->
     return row
 
 
-def _edition_rows(request: Request, edition: Edition, *, is_latest: bool) -> list[Row]:
+def _edition_rows(
+    request: Request, edition: Edition, zone: ZoneInfo, *, is_latest: bool
+) -> list[Row]:
     """Return the row of an edition's Word file and, once it is signed, of its originals or scan."""
     if is_latest or edition.is_signed:
         badge = status(edition)
     else:
         badge = Status(Text("minutes-status-replaced"))
-    issued_on = short_day(request, local_day(request, edition.issued_at))
+    issued_on = short_day(request, edition.issued_at.astimezone(zone).date())
     file_row = Row(
         Text.of("minutes-edition", edition=edition.edition),
         [joined(issued_on, badge), typo_line(edition)],
