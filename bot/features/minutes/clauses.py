@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from bot.features.decisions.typed import list_typed, match_resolutions
@@ -41,12 +41,21 @@ def add_resolutions(
     return replace(content, sections=tuple(sections))
 
 
-def get_inquorate_notes(content: Content, section: MinutedItem) -> str:
-    """Return the lines under an item's "Decided" that are no decisions, for lack of a quorum."""
-    if not section.typed_texts:
+def get_inquorate_notes(
+    content: Content, section: MinutedItem, *, without: Collection[int] = ()
+) -> str:
+    """Return the lines under an item's "Decided" that are no decisions, for lack of a quorum.
+
+    Args:
+        without: The places of the resolutions to leave out.
+    """
+    if not (section.typed_texts or without):
         return section.item.decided.strip()
-    typed = list_typed(section.item)
-    return "\n".join(text for text, moment in typed if not content.has_quorum_at(moment))
+    notes = []
+    for place, (text, moment) in enumerate(list_typed(section.item)):
+        if place not in without and not content.has_quorum_at(moment):
+            notes.append(text)
+    return "\n".join(notes)
 
 
 def list_resolutions(content: Content) -> list[tuple[MinutedItem, Resolution]]:

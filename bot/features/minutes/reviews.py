@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from zoneinfo import ZoneInfo
@@ -27,7 +27,7 @@ from bot.features.minutes import (
 )
 from bot.features.minutes.answers import collect_as_answered
 from bot.features.minutes.clauses import get_inquorate_notes
-from bot.features.minutes.content import name_person
+from bot.features.minutes.content import list_final_texts, name_person
 from bot.features.minutes.models import AwaitedScan, Content, Edition
 from bot.features.minutes.state import MinutesState, load_state, needs_signature
 from bot.features.minutes.wording import count_unfilled_seats, hours_text
@@ -118,15 +118,17 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
     if secretary and secretary.name:
         facts.append(Text.of("minutes-secretary-is", name=secretary.name))
     ballots = request.store.ballots.list_for_meeting(minutes.id)
-    warnings = _list_gaps(content) + _list_omissions(content, ballots)
+    items = request.store.agenda.list_for(minutes.id)
+    unanswered = {item.id: _list_unanswered(request, item) for item in items}
+    warnings = _list_gaps(content, unanswered) + _list_omissions(content, ballots)
     warnings += _warn_of_later_powers(request, content)
     buttons = []
-    for item in request.store.agenda.list_for(minutes.id):
-        if doubts := _list_doubts(request, item):
+    for item in items:
+        if doubts := _list_doubts(item, unanswered[item.id]):
             warnings += doubts
             label = Text.of("minutes-open-item", number=item.number)
             buttons.append(Button(label, callbacks.ShowAgendaItem(item.id)))
-    if record_vote := record_vote_button(request, request.store.agenda.list_for(minutes.id)):
+    if record_vote := record_vote_button(request, items):
         buttons.append(record_vote.in_row(2))
     if not state.edition:
         buttons.append(views.draft_button(minutes.id, request.language).in_row(2))
@@ -160,12 +162,17 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
     )
 
 
-def _list_doubts(request: Request, item: AgendaItem) -> list[Text]:
+def _list_unanswered(request: Request, item: AgendaItem) -> list[int]:
+    """Return the places of the resolutions about which the secretary must say who was there."""
+    return [place for place in list_in_doubt(request, item) if not item.moments[place].is_answered]
+
+
+def _list_doubts(item: AgendaItem, unanswered: Sequence[int]) -> list[Text]:
     """Warn of notes that may have been meant as decisions, and that the item's screen can mend."""
     doubts = []
     if has_stray_resolution(item):
         doubts.append(Text.of("minutes-stray-resolution", number=item.number))
-    if not all(item.moments[place].is_answered for place in list_in_doubt(request, item)):
+    if unanswered:
         doubts.append(Text.of("minutes-ask-about-leavers", number=item.number))
     return doubts
 
@@ -212,12 +219,17 @@ def _list_unnamed(content: Content) -> list[str]:
     return [each.name for each in content.attending if each.attendee is None]
 
 
-def _list_gaps(content: Content) -> list[Text]:
-    """Warn of what the issuer may still want to mend."""
+def _list_gaps(content: Content, unanswered: Mapping[int, Sequence[int]]) -> list[Text]:
+    """Warn of what the issuer may still want to mend.
+
+    Args:
+        unanswered: By item id, the places of the resolutions that `_list_doubts` warns of.
+    """
     warnings = []
     if content.has_quorum or content.is_remote or content.typed_texts:
         for section in content.sections:
-            if words := get_inquorate_notes(content, section):
+            in_doubt = unanswered.get(section.item.id, ())
+            if words := get_inquorate_notes(content, section, without=in_doubt):
                 warnings.append(Text.of("minutes-will-not-resolve-some", words=shorten(words)))
     else:
         warnings.append(Text("minutes-will-not-resolve"))
@@ -289,12 +301,16 @@ def review_typo(request: Request, minutes: Meeting, answers: Answers) -> Review:
 
 
 def review_scan(request: Request, minutes: Meeting, number: int, answers: Answers) -> Review:
-    edition, content = signing.get_signable(load_state(request, minutes), number)
+    state = load_state(request, minutes)
+    edition, content = signing.get_signable(state, number)
     # The card is built here, since nothing is sent while the files are still downloading.
     scanned = scans.with_scan(request, edition, AwaitedScan("", request.actor.id))
     card = messages.scan_notice(scanned, content)
     review = _review_files(request, edition, content, answers, card, "minutes-will-scan")
-    return replace(review, warnings=[Text("minutes-scan-is-final"), *review.warnings])
+    new_clauses = content.typed_texts.keys() - list_final_texts(request, minutes.id).keys()
+    if new_clauses or any(ballot.awaits_signature for ballot in state.ballots):
+        return replace(review, warnings=[Text("minutes-scan-is-final"), *review.warnings])
+    return review
 
 
 def review_new_scan(request: Request, minutes: Meeting, number: int, answers: Answers) -> Review:

@@ -322,6 +322,8 @@ async def test_secretary_is_asked_and_can_correct_her_answer(cluster: World, cha
     story = await tell(cluster, 5, "three_leave type")
     review = await review_minutes(cluster, story.meeting)
     assert has_text(review, "minutes-ask-about-leavers", number=1)
+    assert not has_text(review, "minutes-will-not-resolve-some", words=...)
+    assert not has_text(review, "minutes-will-not-resolve")
     secretary = await channel.connect(cluster, ORGANISER)
     assert ru("typed-before-they-left") in await secretary.send(callbacks.ShowAgendaItem(1))
 

@@ -255,6 +255,18 @@ async def test_open_cards_follow_the_signature_and_the_withdrawal(world: World, 
     assert ru("minutes-get-scan") not in keyboards
 
 
+@pytest.mark.parametrize("is_final", [False, True])
+async def test_a_scan_warns_only_of_results_that_are_not_final_yet(world, issued, is_final: bool):
+    if is_final:
+        await sign_minutes(world, issued, CHAIR)
+        await issue_minutes(world, issued)
+    await world.presses_keys(ORGANISER, "minutes-add-scan")
+    await send_file(world, RIGHT)
+
+    assert ru("form-send-minutes_scan") in world.labels(ORGANISER)
+    assert has_text(world.screen(ORGANISER), "minutes-scan-is-final") != is_final
+
+
 async def test_the_scan_of_a_superseded_edition_is_replaced_and_withdrawn(world, meeting):
     final = await list_final(world)
     await issue_minutes(world, meeting)
