@@ -25,6 +25,10 @@ ballot-was-reworded = Your vote was not recorded: the wording has been corrected
 ballot-not-on-roll = This organisation is not on the voter list.
 ballot-pressed-vote-stands = { $name } has voted. You cannot change or remove a vote that its representative has cast.
 ballot-pressed-vote-changed-by = { $name } has voted. That vote can be changed only by: { $people }.
+ballot-listed-too-late = { $name } has voted. You were listed after voting began, so you cannot change that vote.{ $count ->
+        [0] { "" }
+       *[other] { " " }It can be changed by: { $people }.
+    }
 ballot-secret-vote-stands = { $name } has already voted. A secret vote cannot be changed.
 ballot-secret-no-entry = A secret vote cannot be entered for others. An organiser votes in secret for one organisation only, and must have had that right since voting began.
 ballot-nothing-marked = Mark at least one option.

@@ -93,5 +93,10 @@ def may_enter_any(request: Request, ballot: Ballot, own_box: BallotBox) -> bool:
 def explain_refusal(request: Request, ballot: Ballot, voter: Voter) -> Refusal:
     """Return why the user may not vote for an organisation, and who may."""
     return votes.explain_refusal(
-        request, ballot, voter.organisation_id, voter.name, has_voted=voter.has_voted
+        request,
+        ballot,
+        voter.organisation_id,
+        voter.name,
+        has_voted=voter.has_voted,
+        source=voter.source,
     )

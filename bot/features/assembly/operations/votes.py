@@ -157,9 +157,19 @@ def list_able_to_replace(context: Context, ballot: Ballot, organisation_id: int)
 
 
 def explain_refusal(
-    context: Context, ballot: Ballot, organisation_id: int, name: str, *, has_voted: bool
+    context: Context,
+    ballot: Ballot,
+    organisation_id: int,
+    name: str,
+    *,
+    has_voted: bool,
+    source: VoteSource | None = None,
 ) -> Refusal:
-    """Return why `may_cast` said no for the organisation `name`, and who can change its vote."""
+    """Return why `may_cast` said no for the organisation `name`, and who can change its vote.
+
+    Args:
+        source: How the refused vote would have counted.
+    """
     if ballot.is_secret and has_voted:
         return Refusal("ballot-secret-vote-stands", name=name)
     if ballot.is_secret:
@@ -168,9 +178,11 @@ def explain_refusal(
     for listing in list_able_to_replace(context, ballot, organisation_id):
         if listing.name:
             names.append(listing.name)
+    people = ", ".join(names[:MAX_NAMED_REPRESENTATIVES])
+    if source is VoteSource.LISTED_LATE:
+        return Refusal("ballot-listed-too-late", name=name, count=len(names), people=people)
     if not names:
         return Refusal("ballot-pressed-vote-stands", name=name)
-    people = ", ".join(names[:MAX_NAMED_REPRESENTATIVES])
     return Refusal("ballot-pressed-vote-changed-by", name=name, people=people)
 
 
@@ -196,7 +208,9 @@ def cast_vote(request: Request, ballot: Ballot, organisation_id: int, choice: st
         check_is_taking_votes(request, meeting, ballot)
     if not may_cast(request, ballot, previous, request.actor.id, source):
         has_voted = previous is not None
-        raise explain_refusal(request, ballot, organisation_id, entry.name, has_voted=has_voted)
+        raise explain_refusal(
+            request, ballot, organisation_id, entry.name, has_voted=has_voted, source=source
+        )
     if not source.is_pressed:
         ballot = enter_hands(request, ballot, {organisation_id: choice})
         return Receipt(

@@ -507,8 +507,9 @@ async def test_her_ballot_email_promises_what_her_page_allows(
 
     browser = await WebSite(world).new_client().logs_in(email)
     await browser.presses(ru("consent-agree"))
-    await browser.opens(f"/ballots/{vote.ballots[0].id}")
+    page = await browser.opens(f"/ballots/{vote.ballots[0].id}")
     assert (ru("ballot-choice-against") in [form.label for form in browser.forms]) == may_vote
+    assert has_text(page, "ballot-listed-too-late", name=FIRM, count=0, people="") != may_vote
 
 
 # Organisers and guests
