@@ -50,6 +50,8 @@ def takes_several(ballot: Ballot) -> bool:
 def voting_hint(ballot: Ballot) -> Text:
     """Say on a page or in an email what a press on an option does."""
     if not takes_several(ballot):
+        if ballot.closed_at:
+            return Text("ballot-can-correct")
         return Text("ballot-how-to-vote-secret" if ballot.is_secret else "ballot-how-to-vote")
     if ballot.kind is BallotKind.RANKING:
         return Text("ballot-how-to-rank")
@@ -64,8 +66,10 @@ def _chat_prompt(ballot: Ballot) -> Text:
     return Text.of("ballot-prompt-mark", most=ballot.max_marks)
 
 
-def change_note(meeting: Meeting) -> Text:
-    """Say until when an open vote can be changed."""
+def change_note(meeting: Meeting, ballot: Ballot) -> Text:
+    """Say until when an open vote can be changed. After the close, only staff get a panel."""
+    if ballot.closed_at:
+        return Text("ballot-can-correct")
     return Text("ballot-can-change" if meeting.is_remote else "ballot-can-change-in-hall")
 
 
@@ -77,7 +81,7 @@ def choice_panel(
     meeting: Meeting, ballot: Ballot, organisation_id: int = 0, chosen: str = ""
 ) -> Options:
     """Return the choices under their prompt; see `choice_buttons`."""
-    note = sentences(change_note(meeting), Text("ballot-published-by-name"))
+    note = sentences(change_note(meeting, ballot), Text("ballot-published-by-name"))
     if ballot.is_secret:
         note = publicity_text(ballot)
     return Options(

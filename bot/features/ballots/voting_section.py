@@ -117,12 +117,12 @@ def answered_panel(request: Request, meeting: Meeting, ballot: Ballot, voter: Vo
         return own_panel(meeting, ballot, voter, "")
     panel = own_panel(meeting, ballot, voter, vote.choice)
     receipt = _describe_receipt(request, ballot, vote, voter.name)
-    note = by_channel(chat=change_note(meeting), elsewhere=panel.note)
+    note = by_channel(chat=change_note(meeting, ballot), elsewhere=panel.note)
     if voter.colleagues_vote is None:
         return replace(panel, receipt=receipt, note=note)
     buttons = [_as_replacement(button, vote) for button in panel.buttons]
     note = by_channel(
-        chat=sentences(Text("ballot-one-vote"), change_note(meeting)), elsewhere=panel.note
+        chat=sentences(Text("ballot-one-vote"), change_note(meeting, ballot)), elsewhere=panel.note
     )
     return replace(panel, receipt=receipt, note=note, buttons=buttons)
 

@@ -155,6 +155,7 @@ ballot-prompt-mark = Mark up to { $most }, then confirm.
 ballot-prompt-rank = Press the options in order, best first, then confirm.
 ballot-can-change = You can change your vote until the deadline.
 ballot-can-change-in-hall = You can change your vote until the count.
+ballot-can-correct = An entered vote can be corrected until the result is final.
 ballot-published-by-name = Votes are published by name.
 ballot-marked = <b>{ $count } of { $most } marked:</b> { $choice }
 ballot-marked-in-list = <b>{ $count } of { $most } marked.</b>

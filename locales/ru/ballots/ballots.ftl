@@ -162,6 +162,7 @@ ballot-prompt-mark = Отметьте не больше { $most } и подтв�
 ballot-prompt-rank = Нажимайте по порядку, начиная с лучшего, и подтвердите.
 ballot-can-change = До срока голос можно изменить.
 ballot-can-change-in-hall = До подсчёта голос можно изменить.
+ballot-can-correct = Внесённый голос можно исправить, пока итог не стал окончательным.
 ballot-published-by-name = Итоги опубликуем поимённо.
 ballot-marked = <b>Отмечено { $count } из { $most }:</b> { $choice }
 ballot-marked-in-list = <b>Отмечено { $count } из { $most }.</b>

@@ -11,6 +11,7 @@ from bot.features.assembly.callbacks import ShowBallot
 from bot.features.ballots.callbacks import EnterVote
 from bot.features.roadmap.callbacks import ShowActionItem
 from tests.support.labels import en, has_text, ru, ru_prefix
+from tests.support.records.clients import ChatClient, PageClient
 from tests.support.samples import minutes as samples
 from tests.support.steps import assembly
 from tests.support.steps.announcements import ANNA, BORIS, set_up_audience
@@ -116,6 +117,22 @@ async def test_an_entered_vote_says_after_the_count_that_the_result_goes_again(w
 
     assert ru("ballot-take-back") in await world.all_labels(ORGANISER)
     assert ru("ballot-result-resent") in world.screen(ORGANISER)
+
+
+@pytest.mark.parametrize("channel", [ChatClient, PageClient])
+async def test_a_closed_ballot_promises_no_change_until_the_close(world: World, channel):
+    await samples.add_members(world)
+    vote = await assembly.add_meeting(world, is_remote=True)
+    ballot = await assembly.add_ballot(world, vote)
+    await assembly.enter_hands(world, ballot, dict.fromkeys(range(1, 6), "for"))
+    await samples.close(world, vote)
+    organiser = await channel.connect(world, ORGANISER)
+
+    shown = await organiser.send(EnterVote(ballot.id, 1))
+
+    assert has_text(shown, "ballot-can-correct")
+    assert not has_text(shown, "ballot-how-to-vote")
+    assert not has_text(shown, "ballot-can-change")
 
 
 async def test_an_item_for_everybody_says_that_everybody_is_told(world: World) -> None:
