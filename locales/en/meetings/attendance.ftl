@@ -121,6 +121,7 @@ attendance-no-name = No name given
 attendance-is-in_person = In person
 attendance-is-online = Online
 attendance-is-left = Left early
+attendance-came-late = { $presence }, late
 attendance-is-absent = Absent
 attendance-is-unmarked = check-in removed
 attendance-cell-in_person = ✓ in person
@@ -128,6 +129,7 @@ attendance-cell-online = ✓ online
 attendance-cell-left = left early
 attendance-cell-present = ✓
 attendance-mark-online = online
+attendance-mark-late = late
 attendance-mark-former = former member
 attendance-own = Your organisation, { $name }, is recorded as { $presence ->
         [online] attending online

@@ -137,6 +137,7 @@ attendance-no-name = Имя не указано
 attendance-is-in_person = Очно
 attendance-is-online = Онлайн
 attendance-is-left = Ушли раньше
+attendance-came-late = { $presence }, опоздали
 attendance-is-absent = Не было
 attendance-is-unmarked = отметка снята
 attendance-cell-in_person = ✓ очно
@@ -144,6 +145,7 @@ attendance-cell-online = ✓ онлайн
 attendance-cell-left = ушли раньше
 attendance-cell-present = ✓
 attendance-mark-online = онлайн
+attendance-mark-late = опоздали
 attendance-mark-former = выбыла из кластера
 attendance-own = Ваша организация, { $name }, отмечена { $presence ->
         [online] как участник онлайн

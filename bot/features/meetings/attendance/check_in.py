@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Guest, Meeting, MeetingStage, Presence, Seat
+from bot.features.assembly.operations.attendance import filter_latecomers
 from bot.features.assembly.operations.hall_numbers import invitee_key, number_invitees
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.meetings.attendance import rules, views
@@ -102,6 +103,7 @@ def _list_tables(
     people = {**name_attendees(request, meeting, seats), **name_expected(request, seats)}
     names = {id_: name_for_list(name) for id_, name in people.items()}
     barred_ids = list_barred_ids(request, meeting, seats)
+    latecomers = filter_latecomers(request, meeting, seats)
 
     def to_row(number: int) -> Row:
         invitee = invitees[number]
@@ -109,7 +111,8 @@ def _list_tables(
             return _guest_row(meeting, invitee, number)
         if invitee.organisation_id in barred_ids:
             return _former_member_row(meeting, invitee, number)
-        return _seat_row(meeting, invitee, number, names.get(invitee.organisation_id))
+        attendee = names.get(invitee.organisation_id)
+        return _seat_row(meeting, invitee, number, attendee, is_late=invitee in latecomers)
 
     voters = {numbers[invitee_key(seat)] for seat in seats if seat.votes}
     return [
@@ -118,12 +121,17 @@ def _list_tables(
     ]
 
 
-def _seat_row(meeting: Meeting, seat: Seat, number: int, attendee: str | None) -> Row:
+def _seat_row(
+    meeting: Meeting, seat: Seat, number: int, attendee: str | None, *, is_late: bool
+) -> Row:
     name = Text.of("attendance-line", name=seat.name, marks=int(seat.is_in_hall))
     person = attendee and Text.of("attendance-line-person", name=attendee)
     presence = Presence.ABSENT if seat.is_in_hall else Presence.PRESENT
+    remarks = [_REMARKS.get(rules.presence_of(seat))]
+    if is_late:
+        remarks.append(Text("attendance-mark-late"))
     return Row(
-        joined(name, person, _REMARKS.get(rules.presence_of(seat))),
+        joined(name, person, *remarks),
         link=SetPresence(meeting.id, seat.organisation_id, presence),
         is_chosen=seat.is_in_hall,
         number=number,

@@ -140,9 +140,11 @@ def guest_check_in_options(meeting: Meeting) -> Options:
     return Options(Text("attendance-here-question"), [button], Text("attendance-here-note"))
 
 
-def _status(seat: Seat, stage: MeetingStage) -> Status:
+def _status(seat: Seat, stage: MeetingStage, *, is_late: bool = False) -> Status:
     """Return an organisation's attendance or, while it may still come, its RSVP."""
     presence = PRESENCE_LABELS[rules.presence_of(seat)]
+    if is_late:
+        return Status(Text.of("attendance-came-late", presence=presence), "good")
     if seat.is_in_hall:
         return Status(presence, "good")
     if seat.is_present or stage is MeetingStage.AFTER:
@@ -256,9 +258,10 @@ def _seat_table(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Ta
     names = _name_people(request, meeting, seats)
     entered_ids = responses.list_entered_ids(request, meeting)
     barred_ids = list_barred_ids(request, meeting, seats)
+    latecomers = filter_latecomers(request, meeting, seats) if is_runner else []
 
     def to_row(invitee: Seat) -> Row:
-        state: Value = _status(invitee, stage)
+        state: Value = _status(invitee, stage, is_late=invitee in latecomers)
         is_barred = invitee.organisation_id in barred_ids
         show_seat = None
         if is_editable:

@@ -154,6 +154,19 @@ async def test_votes_on_a_typed_resolution_are_those_of_its_hall(
     assert await list_voters(cluster) == set(range(1, 7 if was_there else 6))
 
 
+@BOTH_CHANNELS
+async def test_the_list_tells_staff_who_came_late(cluster: World, channel: type[Client]):
+    meeting = await begin(cluster, 5)
+    await resolve(cluster, meeting)
+    secretary = await channel.connect(cluster, ORGANISER)
+    show_list = callbacks.ShowAttendance(meeting.id)
+    assert not has_text(await secretary.send(show_list), "attendance-mark-late")
+
+    await mark(cluster, meeting, Presence.IN_PERSON, 6)
+
+    assert has_text(await secretary.send(show_list), "attendance-mark-late")
+
+
 async def test_one_press_says_that_a_latecomer_was_here_from_the_start(cluster: World):
     meeting = await begin(cluster, 4)
     await resolve(cluster, meeting)
