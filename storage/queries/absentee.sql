@@ -19,7 +19,7 @@ ORDER BY b.closed_at, b.id;
 -- List the counted ballots and the cancelled ones that had been sent, the latest first. Procedural ones are only minuted.
 -- Full scan: the list shows every result; about a hundred a year.
 SELECT b.id, b.question, b.correction, b.verdict, b.final_at, b.cancel_reason, COALESCE(b.closed_at, b.opened_at) AS at,
-    m.is_remote, o.name AS body, d.winners
+    m.is_remote, COALESCE(m.minutes_body, o.name) AS body, d.winners
 FROM ballots b
 JOIN meetings m ON m.id = b.meeting_id
 JOIN bodies o ON o.id = m.body_id

@@ -10,7 +10,7 @@ from bot.features.absentee.callbacks import AddQuestion, CloseEarly, SendNow
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AbsenteeVote, Ballot, MeetingStage, Outcome
 from bot.features.assembly.operations import ballots
-from bot.features.assembly.views import body_name, covering_text
+from bot.features.assembly.views import body_name, covering_text, load_named_body
 from bot.features.ballots import ballot_page, question_heading, record, status_and_terms
 from bot.features.ballots.links import start_voting_button
 from bot.features.minutes.views import card_part
@@ -124,7 +124,7 @@ def _list_staff_buttons(request: Request, vote: AbsenteeVote) -> list[Button]:
 
 def _show_questions(request: Request, vote: AbsenteeVote) -> Screen:
     """List several questions with their results or, until then, with what the user has answered."""
-    body = body_name(request.store.bodies.get(vote.body_id))
+    body = body_name(load_named_body(request, vote))
     heading = replace(views.heading(vote), eyebrow=body, status=views.status(request, vote))
     blocks: list[Block | None] = []
     buttons = _list_staff_buttons(request, vote)

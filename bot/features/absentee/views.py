@@ -23,7 +23,7 @@ from bot.features.assembly.models import (
     filter_standing,
 )
 from bot.features.assembly.operations.ballots import may_add_next_round
-from bot.features.assembly.views import body_name, covering_text, join_texts
+from bot.features.assembly.views import body_name, covering_text, join_texts, load_named_body
 from bot.features.ballots import question_heading, status_and_terms, verdict_and_bars
 from bot.features.ballots.links import (
     details_button,
@@ -171,12 +171,12 @@ def list_meta(context: Context, vote: AbsenteeVote) -> list[Meta]:
 
 def _find_body_name(context: Context, vote: Meeting) -> str | None:
     """Return the name of the body that votes; None for the general assembly."""
-    return context.store.bodies.get(vote.body_id).name
+    return load_named_body(context, vote).name
 
 
 def email_kind(context: Context, vote: Meeting, kind: Text | None = None) -> Text | None:
     """Return the line above an email's title. Unlike a chat, it names the general assembly too."""
-    body = context.store.bodies.get(vote.body_id)
+    body = load_named_body(context, vote)
     return joined(kind or Text("record-name-absentee_vote"), body_name(body))
 
 

@@ -205,6 +205,8 @@ class Meeting:
     """The body's rule when its business began, or it was closed; None while the body's applies."""
     roll_version: int | None = None
     """0 once its roll is fixed, and one more whenever newcomers are added; None before that."""
+    minutes_body: str | None = None
+    """The body's name in its minutes; None for the general assembly, and until they are issued."""
     cancel_reason: str | None = None
 
     @property

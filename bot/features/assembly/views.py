@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
+from dataclasses import replace
 from datetime import datetime
 
 from bot.features.assembly import callbacks
@@ -14,6 +15,7 @@ from bot.features.assembly.models import (
     MeetingStage,
 )
 from bot.framework.callbacks import Callback
+from bot.framework.request import Context
 from bot.framework.screen import (
     Callout,
     Icon,
@@ -35,6 +37,16 @@ def covering_text(meeting: Meeting) -> Text | None:
 
 def body_name(body: Body) -> str | Text:
     return body.name or Text("body-assembly")
+
+
+def as_named_at(meeting: Meeting, body: Body) -> Body:
+    """Return a meeting's body under the name that its minutes have fixed, if they are issued."""
+    return replace(body, name=meeting.minutes_body or body.name)
+
+
+def load_named_body(context: Context, meeting: Meeting) -> Body:
+    """Return a meeting's body for showing; see `as_named_at`."""
+    return as_named_at(meeting, context.store.bodies.get(meeting.body_id))
 
 
 def meeting_status(meeting: Meeting, now: datetime) -> Status | None:

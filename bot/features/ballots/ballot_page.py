@@ -11,7 +11,7 @@ from bot.features.assembly.counting.rules import is_unsettled, may_have_next_rou
 from bot.features.assembly.models import AbsenteeVote, Ballot, BallotBox, Meeting, MeetingStage
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import body_name, covering_text
+from bot.features.assembly.views import body_name, covering_text, load_named_body
 from bot.features.ballots import question_heading, status_and_terms
 from bot.features.ballots.callbacks import EnterVote
 from bot.features.ballots.links import (
@@ -134,7 +134,7 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
 
 
 def _heading(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox) -> Heading:
-    body = body_name(request.store.bodies.get(meeting.body_id))
+    body = body_name(load_named_body(request, meeting))
     eyebrow = Text.of("ballot-in-hall", body=body)
     if meeting.is_remote:
         eyebrow = Text.of("ballot-remote", body=body)
@@ -148,7 +148,7 @@ def _heading(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox)
         day = ballots.decision_date(request, ballot)
         status = _closed_status(request, ballot, day)
         in_chat = joined(
-            Text.of("ballot-closed-on", day=day), request.store.bodies.get(meeting.body_id).name
+            Text.of("ballot-closed-on", day=day), load_named_body(request, meeting).name
         )
         heading = replace(heading, meta=[_describe_own_vote(request, ballot, box)])
     if meeting.is_remote and meeting.stage(request.now) is MeetingStage.BEFORE:

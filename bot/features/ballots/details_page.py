@@ -25,7 +25,7 @@ from bot.features.assembly.operations.ballots import get_body_terms, get_summary
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.operations.votes import load_own_box
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import altered_callout, body_name, join_texts
+from bot.features.assembly.views import altered_callout, body_name, join_texts, load_named_body
 from bot.features.ballots import (
     downloads,
     question_heading,
@@ -116,7 +116,7 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
     """
     store = request.store
     meeting = store.meetings.get(ballot.meeting_id)
-    body = store.bodies.get(meeting.body_id)
+    body = load_named_body(request, meeting)
     heading = Heading(
         Text.of("ballot-details-heading", number=str(ballot.id)),
         summary=lines(question_heading.title(ballot), question_heading.summary(ballot)),

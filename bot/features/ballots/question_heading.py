@@ -10,7 +10,7 @@ from bot.features.assembly.ballot_words import show_question, show_title, show_t
 from bot.features.assembly.counting.majorities import needs_more_than_simple_majority
 from bot.features.assembly.models import Ballot, Meeting, Option, Procedure
 from bot.features.assembly.operations.absentee import shorten
-from bot.features.assembly.views import covering_text
+from bot.features.assembly.views import covering_text, load_named_body
 from bot.features.ballots import status_and_terms
 from bot.features.ballots.callbacks import ShowResolutions
 from bot.features.ballots.links import (
@@ -124,7 +124,7 @@ def heading(context: Context, meeting: Meeting, ballot: Ballot) -> Heading:
     seats = None
     if ballot.seats > 1:
         seats = Text.of("ballot-seat-count", seats=ballot.seats)
-    body = context.store.bodies.get(meeting.body_id).name
+    body = load_named_body(context, meeting).name
     if meeting.is_remote:
         meta = [deadline_meta(context, meeting, kind), publicity_meta(ballot, joined(body, seats))]
     else:

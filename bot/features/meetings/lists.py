@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Body, Meeting, MeetingFormat, MeetingStage, Rsvp
-from bot.features.assembly.views import meeting_status
+from bot.features.assembly.views import as_named_at, meeting_status
 from bot.features.home.views import menu_button
 from bot.features.meetings.attendance.labels import RSVP_LABELS
 from bot.features.meetings.attendance.rules import PROMISES
@@ -136,7 +136,7 @@ def _table(
         day = local_day(request, meeting.starts_at)
         row = Row(
             meeting.title,
-            [_details(request, meeting, bodies[meeting.body_id])],
+            [_details(request, meeting, as_named_at(meeting, bodies[meeting.body_id]))],
             link=callbacks.ShowMeeting(meeting.id),
             lead=day,
             status=statuses[meeting.id],
@@ -147,7 +147,8 @@ def _table(
 
     def to_chat_row(meeting: Meeting) -> Row:
         when = Capitalised(weekday_and_time(request, meeting.starts_at).words)
-        detail = joined(when, bodies[meeting.body_id].name, statuses[meeting.id])
+        body = as_named_at(meeting, bodies[meeting.body_id])
+        detail = joined(when, body.name, statuses[meeting.id])
         return Row(meeting.title, [detail], link=callbacks.ShowMeeting(meeting.id))
 
     table = Table(meetings, to_row, in_chat=Table(meetings, to_chat_row))

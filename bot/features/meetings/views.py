@@ -16,7 +16,7 @@ from bot.features.assembly.models import (
     MeetingStage,
 )
 from bot.features.assembly.operations.times import calendar_version
-from bot.features.assembly.views import card_status, covering_text
+from bot.features.assembly.views import card_status, covering_text, load_named_body
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
 from bot.features.meetings import rules
@@ -142,7 +142,7 @@ def _time_meta(when: Value, *, in_chat: Value) -> Meta:
 
 def _name_other_body(context: Context, meeting: Meeting) -> str | None:
     """Return the name of a meeting's body; None for the general assembly."""
-    return context.store.bodies.get(meeting.body_id).name
+    return load_named_body(context, meeting).name
 
 
 def _list_card_meta(context: Context, meeting: Meeting) -> list[Meta]:

@@ -154,7 +154,7 @@ CHANGES = {
     "names of organisations": Change(_rename_organisations, BUT_MINUTES),
     "names of people": Change(_rename_people, BUT_MINUTES),
     "positions and powers of attorney": Change(_change_positions),
-    "names of bodies": Change(_rename_bodies, [Kind.SCREEN]),
+    "names of bodies": Change(_rename_bodies),
     "rules of bodies": Change(_change_rules),
     "members of bodies": Change(_change_members),
     "a newcomer": Change(_admit),

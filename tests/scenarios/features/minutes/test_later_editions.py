@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import re
+from datetime import UTC, datetime, time, timedelta
+from zoneinfo import ZoneInfo
+
 import pytest
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting
-from bot.features.minutes.callbacks import FixMinutesTypo
+from bot.features.home import time_zone
+from bot.features.minutes.callbacks import FixMinutesTypo, ShowMinutesFiles
 from tests.support.labels import has_text, ru
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
@@ -16,12 +21,14 @@ from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import (
     answer_questions,
     issue_minutes,
+    load_content,
     open_minutes,
     person_id,
     read_minutes,
     review_replacement,
     sign_minutes,
 )
+from tests.support.steps.people import as_organiser
 from tests.support.steps.records import texts, wait
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
@@ -203,3 +210,27 @@ async def test_a_misspelt_name_in_signed_minutes_is_mended_by_replacing_words(wo
     paper = await read_paper(world, meeting)
     assert "Луговой Евгений Викторович\nДиректор" in paper
     assert "Лугов Е" not in paper
+
+
+async def test_page_and_file_give_an_edition_the_same_day_in_a_new_zone(world, meeting):
+    zone = ZoneInfo((await load_content(world, meeting)).time_zone)
+    await as_organiser(world, lambda staff: time_zone.change(staff, ZoneInfo("Pacific/Honolulu")))
+    day = world.clock.now().date() + timedelta(days=3)
+    world.clock.current_time = datetime.combine(day, time(9), zone).astimezone(UTC)
+    await issue_minutes(world, meeting)
+
+    page = await press(world, ORGANISER, ShowMinutesFiles(meeting.id))
+    paper = "\n".join(await read_minutes(world, meeting))
+
+    for words in (page, paper):
+        assert re.search(rf"(?i)редакция\s2\D+{day.day}\s", words)
+
+
+async def test_a_held_meeting_and_its_ballot_keep_the_bodys_name(world: World, meeting: Meeting):
+    await world.execute("UPDATE bodies SET name = 'Правление' WHERE id = 2")
+    browser = await telegram_user_browser(world, ORGANISER)
+
+    for path in (f"/meetings/{meeting.id}", "/meetings/past", "/ballots/1"):
+        page = await browser.opens(path)
+        assert "Совет кластера" in page
+        assert "Правление" not in page
