@@ -321,7 +321,9 @@ class World(ChatDriver):
         """
         for translate in (ru, en):
             if label == translate("record-save"):
-                if not strictness.is_strict and translate("record-saved") in self.screen(user_id):
+                receipts = map(translate, ("record-saved", "record-replaced-listing"))
+                is_saved = any(receipt in self.screen(user_id) for receipt in receipts)
+                if is_saved and not strictness.is_strict:
                     return 0, ""
                 offered = set(self.labels(user_id))
                 label = next((each for each in map(translate, SAVE_KEYS) if each in offered), label)

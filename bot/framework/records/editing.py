@@ -540,8 +540,8 @@ def _list_already_informed(
         if not copy.may_have_arrived or is_sent_after_changes:
             person_ids.add(copy.person_id)
     for notification in context.rehearsed or ():  # a review queues no notice, so it has no copy
-        about = notification.about
-        if notification.kind is copies.NOTICE and about and Subject.of(about) == subject:
+        is_about_it = notification.about is not None and Subject.of(notification.about) == subject
+        if notification.kind is copies.NOTICE and is_about_it:
             person_ids.add(notification.recipient.person_id)
 
     questions = type_of(context, subject).editing.form.questions

@@ -51,6 +51,7 @@ FOR_STAFF = {
     "list read",
     "organiser added",
     "restore notice",
+    "secretary left",
     "staff roadmap news",
     "version uploaded",
     "weekly note",

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from contextlib import AbstractContextManager
+from datetime import timedelta
 from unittest.mock import patch
 
+from bot.features.announcements.models import HELD_AFTER
 from bot.features.people.listings.services import add_listing
 from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.request import Request
@@ -39,6 +41,15 @@ async def wait(world: World, **delta: float) -> None:
     for _ in range(4):
         await world.settle()
         world.clock.tick(seconds=3)
+
+
+async def pass_time(world: World, **delta: float) -> None:
+    """Like `wait`, with the bot running meanwhile: a jump of the clock is an outage."""
+    until = world.clock.now() + timedelta(**delta)
+    while (left := until - world.clock.now()) > timedelta():
+        world.clock.current_time += min(left, HELD_AFTER)
+        await world.settle()
+    await wait(world)
 
 
 def delayed_delivery(world: World) -> AbstractContextManager[object]:

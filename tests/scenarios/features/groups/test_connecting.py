@@ -26,7 +26,16 @@ from tests.support.steps.groups import (
 )
 from tests.support.steps.meetings import call_meeting, edit_meeting, open_meeting
 from tests.support.steps.polls import send_poll
-from tests.support.steps.records import NOTICE, announce, delete, edit, open_card, texts, wait
+from tests.support.steps.records import (
+    NOTICE,
+    announce,
+    delete,
+    edit,
+    open_card,
+    pass_time,
+    texts,
+    wait,
+)
 from tests.support.users import STRANGER
 from tests.support.world import MORE, World
 
@@ -253,7 +262,7 @@ async def test_scheduled_announcement_does_not_claim_a_group_that_was_disconnect
     await press(cluster, ORGANISER, ShowGroupChats())
     await cluster.presses(ORGANISER, ru("group-chat-disconnect"))
 
-    await wait(cluster, days=2)
+    await pass_time(cluster, days=2)
 
     assert texts(cluster, ANNA, NOTICE)
     assert list_posts(cluster, group) == []

@@ -177,6 +177,8 @@ async def test_resolution_that_gains_its_quorum_is_no_correction_of_another(clus
     await sign(cluster, meeting)
     await edit_resolutions(cluster, meeting, FEE, f"{PLAN} работы")
     await steps.check_in(cluster, meeting, [3])
+    await open_item(cluster, meeting)
+    await cluster.presses_keys(ORGANISER, "typed-was-before")
 
     minutes, decisions = await sign(cluster, meeting)
 

@@ -171,6 +171,8 @@ async def test_renamed_person_is_not_minuted_under_the_old_surname(
     await press(world, editor, EditOwnName() if is_own_form else EditRecord.at(listing, NAME))
     assert has_text(await world.says(editor, "Аня С."), "listing-full-name-goes", name=old_name)
     await world.presses(editor, ru("record-save"))
+    if not is_own_form:
+        await world.presses_keys(editor, "listing-renamed-same_person", "record-save")
     printed = await as_organiser(world, lambda request: name_person(request, chair_id))
     assert printed.name == "Аня С."
 

@@ -74,6 +74,7 @@ _REASONS = {
         "own response restored",
         "poll closed",
         "reminder",
+        "secretary left",
         "vote replaced",
     ),
     "It repeats to an organisation its own answer, which staff entered.": (

@@ -13,7 +13,7 @@ from tests.support.steps.agenda import list_items, open_item
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, schedule_announcement
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import admit_organisation, open_organisation, register_organisers
-from tests.support.steps.records import wait
+from tests.support.steps.records import pass_time
 from tests.support.users import APPLICANT, ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
@@ -115,7 +115,7 @@ async def test_a_late_line_does_not_go_out_as_a_scheduled_announcement(cluster: 
     await cluster.presses(ORGANISER, ru("record-edit"), ru("label-announcement_text"))
     cluster.clock.tick(days=5)
     await cluster.says(ORGANISER, STRAY)
-    await wait(cluster, days=4)
+    await pass_time(cluster, days=4)
 
     assert ANNOUNCEMENT_TEXT in cluster.screen(APPLICANT)
 

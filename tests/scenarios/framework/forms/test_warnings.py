@@ -99,5 +99,5 @@ async def test_the_button_of_a_review_is_no_yes(world: World) -> None:
     await press_forged(world, ORGANISER, ResumeForm(subject, "attendance"))
     assert "принято → нет кворума" in await world.presses_keys(ORGANISER, "record-save")
     assert (await assembly.load_ballot(world, ballot.id)).verdict is Verdict.ADOPTED
-    await world.presses_keys(ORGANISER, "correction-yes")
+    await world.presses_keys(ORGANISER, "attendance-never-here")
     assert (await assembly.load_ballot(world, ballot.id)).verdict is Verdict.NO_QUORUM

@@ -34,6 +34,7 @@ from tests.support.records.every_type import (
 )
 from tests.support.records.samples import SAMPLE_WORD
 from tests.support.records.setup import MEMBERS
+from tests.support.steps.records import pass_time
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.world import World
 
@@ -55,8 +56,7 @@ async def create_and_send(client: Client, record_type: RecordType) -> int:
     """Create a record with every field filled in and, if it is scheduled, wait for its time."""
     record_id = await client.create(record_type, is_full=True)
     if await read_audience(client, record_type, record_id) == Audience():
-        client.world.clock.current_time += samples.FIRST_SAMPLE_PASSED_AFTER
-        await client.world.settle()
+        await pass_time(client.world, days=samples.FIRST_SAMPLE_PASSED_AFTER.days)
     return record_id
 
 
@@ -198,8 +198,7 @@ async def test_deleted_record_sends_nothing_later(
     author = await connect(ORGANISER)
     await author.delete(record_type, await author.create(record_type, is_full=True))
     for _ in range(2):
-        world.clock.current_time += samples.FIRST_SAMPLE_PASSED_AFTER
-        await world.settle()
+        await pass_time(world, days=samples.FIRST_SAMPLE_PASSED_AFTER.days)
     recall_ids = await list_recall_ids(world)
     messages = list_bot_messages(world, except_chat=ORGANISER)
     texts = [message.text for message in messages if message.message_id not in recall_ids]

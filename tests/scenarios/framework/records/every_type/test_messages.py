@@ -18,7 +18,7 @@ from tests.support.records.clients import ChatClient, Client
 from tests.support.records.every_type import Connect, find_text_question, list_other_answers
 from tests.support.records.samples import SAMPLE_WORD
 from tests.support.steps.people import as_organiser
-from tests.support.steps.records import wait
+from tests.support.steps.records import pass_time, wait
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
@@ -52,7 +52,7 @@ async def read_messages(
 async def send(author: Client, record_type: RecordType) -> int:
     record_id = await author.create(record_type, is_full=True)
     if not await read_messages(author.world, record_type, "notice"):  # it is scheduled
-        author.world.clock.current_time += samples.FIRST_SAMPLE_PASSED_AFTER
+        await pass_time(author.world, days=samples.FIRST_SAMPLE_PASSED_AFTER.days)
     await wait(author.world, minutes=1)
     return record_id
 
