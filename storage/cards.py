@@ -113,6 +113,10 @@ class CardRepository(Repository):
         for number, message_id in enumerate(text_ids, 1):
             self.save(replace(card, message_id=message_id, part_number=number), now)
 
+    def watch_pages(self, subject: Subject, now: datetime) -> None:
+        """Let a record's pages follow its progress, as if they had just been opened."""
+        self._sql.change("watch_pages", **_about(subject), now=now)
+
     def pause(self, person_id: int, message_id: int) -> None:
         """Keep a card from following progress, which would close its "More"."""
         self._sql.change("pause_card", person_id=person_id, message_id=message_id)

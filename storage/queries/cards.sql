@@ -24,6 +24,11 @@ ON CONFLICT (person_id, message_id) DO UPDATE SET
 -- Stop watching a person's earlier messages with the same page.
 UPDATE cards SET is_watched = 0 WHERE person_id = :person_id AND page = :page AND is_watched = 1;
 
+-- name: watch_pages!
+-- Let a record's pages follow its progress, as if they had just been opened.
+UPDATE cards SET is_watched = 1, shown_at = :now, version = version + 1
+WHERE subject_type = :subject_type AND subject_id = :subject_id AND page <> '';
+
 -- name: pause_card!
 -- Keep a message from following progress, until it is saved again.
 UPDATE cards SET is_watched = 0, is_live = 0, version = version + 1 WHERE person_id = :person_id AND message_id = :message_id;

@@ -426,6 +426,7 @@ def send_scheduled(job: JobContext) -> None:
         job = job.on_behalf_of(creation.author_id)
     announcement = services.save(job, replace(announcement, send_at=job.now))
     copies.send_notice(job, announcement, except_ids=author_ids)
+    job.store.cards.watch_pages(Subject.of(announcement), job.now)
 
 
 routes.job(

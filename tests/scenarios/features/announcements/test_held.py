@@ -22,7 +22,7 @@ from tests.support.steps.announcements import (
     set_up_audience,
 )
 from tests.support.steps.groups import connect_group, list_posts
-from tests.support.steps.records import edit, texts, wait
+from tests.support.steps.records import delayed_delivery, edit, texts, wait
 from tests.support.web_client import PUBLIC_URL, telegram_user_browser
 from tests.support.world import World, make_settings
 
@@ -63,6 +63,14 @@ async def test_it_goes_by_itself_only_within_three_hours_and_its_card_says_which
     assert (ru("send-now") in world.labels(ORGANISER)) is not is_sent
     assert (TASK in await world.says(ORGANISER, "/tasks")) is not is_sent
     assert TASK not in await world.says(ANNA, "/tasks")
+
+
+async def test_its_card_follows_the_delivery(world: World) -> None:
+    with delayed_delivery(world):
+        await schedule_and_stop(world, minutes=1)
+    assert has_text(world.screen(ORGANISER), "record-sending", count=2)
+    await wait(world, seconds=10)
+    assert not has_text(world.screen(ORGANISER), "record-sending", count=2)
 
 
 async def test_any_organiser_sends_it_from_the_task(held: World) -> None:
