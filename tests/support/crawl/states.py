@@ -173,10 +173,7 @@ STATES = (
         sql=f"""UPDATE seats SET is_present = 0
             WHERE meeting_id = {RUNNING} AND organisation_id = {NEIGHBOUR}""",
     ),
-    *(
-        State([button], steps)
-        for button, steps in ((_ALL_ALONG, _MISS_VOTE), (Confirm, (*_MISS_VOTE, _ALL_ALONG)))
-    ),
+    State([_ALL_ALONG], _MISS_VOTE),
     State([SetGuestPresence], [assembly.ShowAttendance(RUNNING)]),
     State([SignMinutes], [Role.CHAIR, assembly.ShowMinutes(ISSUED)]),
     State(

@@ -303,7 +303,8 @@ async def test_refused_text_stays_in_its_field(
         await button(page, ru("inbox-write")).first.click()
         await page.locator("#inbox_text").fill(text)
         await page.locator("#inbox_text").press("Control+Enter")
-        await expect(page.locator("main [role=alert]")).to_contain_text("Сократите текст")
+        await expect(page.locator("main [role=alert]")).to_be_visible()
+        await expect(page.locator("#inbox_text-field")).to_contain_text("Сократите")
         await expect(page.locator("#inbox_text")).to_have_value(text)
 
 

@@ -69,6 +69,7 @@ OTHER_ARGUMENTS = {
     "ParseContext": [CONTEXT],
     "Question": [],  # each is fuzzed by `answer_question`
     "Callable[[str], str]": [str],
+    "Callable[[str], bool]": [bool],
     "Callable[[date], None]": [str],
     "Sequence[ButtonRow]": [()],
 }
