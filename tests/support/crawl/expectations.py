@@ -393,6 +393,8 @@ class Checker:
             return change.table in {"drafts", "outbox"} and self._is_granted(
                 BY_SELF, change, visit.role
             )
+        if _is_address_passed(change, visit):
+            return True
         is_of_record = change.table.startswith(tuple(ALL_FEATURES.record_types))
         grants = [
             *WRITERS.get(change.table, [BY_STAFF] if is_of_record else []),
@@ -453,6 +455,18 @@ def _find_new_role(person_id: int, visit: Visit) -> Role:
 def _as_recipient(role: Role) -> Role:
     """Whoever is listed is sent all that concerns them, though they can open nothing yet."""
     return Role.DEPUTY if role is Role.LISTED else role
+
+
+def _is_address_passed(change: Change, visit: Visit) -> bool:
+    """Return whether staff take an email address off its holder, having said that it has passed.
+
+    The row that replaces it must still be a newcomer's.
+    """
+    is_removed = change.table == "identities" and not change.is_added
+    if not (is_removed and change.row["channel"] == "email" and visit.role in STAFF):
+        return False
+    is_said = any("value='passed'" in str(each.request) for each in (*visit.history, visit))
+    return is_said and (visit.confirmed_route or visit.route) in _LISTING_FORMS
 
 
 def _is_handed_over(secret: str, reader: Role, visit: Visit) -> bool:
