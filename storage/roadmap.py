@@ -86,8 +86,8 @@ class ActionItemRepository(Repository):
         return dict(old_answers)
 
     def add_report(self, report: Report) -> int:
-        columns = asdict(report) | {"is_entered": int(report.is_entered)}
-        return int(self._sql.value("insert_report", **columns))
+        flags = {"is_entered": int(report.is_entered), "is_public": int(report.is_public)}
+        return int(self._sql.value("insert_report", **asdict(report) | flags))
 
     def update_report(self, report: Report) -> None:
         columns = asdict(report) | {"is_entered": int(report.is_entered)}

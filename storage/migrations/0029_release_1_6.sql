@@ -213,3 +213,21 @@ UPDATE action_items SET is_due_chosen = 1 WHERE (
     SELECT c.at FROM changes c WHERE c.subject_type = 'action_item' AND c.field = 'action_due'
     GROUP BY c.at HAVING count(DISTINCT c.subject_id) = 1
 );
+
+-- =============================================================================
+-- A report keeps the audience to which it was sent
+-- =============================================================================
+
+ALTER TABLE reports ADD COLUMN is_public BIGINT NOT NULL DEFAULT 0 CHECK (is_public IN (0, 1));
+
+-- The report of a milestone's single owner stays public, unless the item's phase or kind of owner was edited after it:
+-- it may then have been sent in private.
+UPDATE reports SET is_public = 1 WHERE EXISTS (
+    SELECT 1 FROM action_items a
+    WHERE a.id = reports.action_item_id AND a.organisation_id = reports.organisation_id AND a.is_for_everybody = 0
+        AND (a.phase IS NOT NULL OR a.project_id IS NOT NULL)
+) AND NOT EXISTS (
+    SELECT 1 FROM changes c
+    WHERE c.subject_type = 'action_item' AND c.subject_id = reports.action_item_id
+        AND c.field IN ('action_phase', 'action_for') AND c.at >= reports.at
+);

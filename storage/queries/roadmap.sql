@@ -68,8 +68,8 @@ SELECT subject_id, field, old_value FROM changes WHERE subject_type = 'action_it
 
 -- name: insert_report$
 -- Insert a report on an action item and return its id.
-INSERT INTO reports (action_item_id, organisation_id, html, files, is_entered, at, done_on)
-VALUES (:action_item_id, :organisation_id, :html, :files, :is_entered, :at, :done_on) RETURNING id;
+INSERT INTO reports (action_item_id, organisation_id, html, files, is_entered, at, done_on, is_public)
+VALUES (:action_item_id, :organisation_id, :html, :files, :is_entered, :at, :done_on, :is_public) RETURNING id;
 
 -- name: update_report!
 -- Overwrite a report's text, files and day, and whether staff entered them.

@@ -547,8 +547,10 @@ def submit_report(
 ) -> Screen:
     files = tuple(answers[forms.REPORT_FILES].split())
     reply = Reply(answers[forms.REPORT_TEXT], files, request.now)
+    # The item may have become a milestone since the form opened, so go by what the form said.
+    is_public = answers.get(PRESET_KEY) == forms.PUBLIC_REPORT
     report = services.add_report(
-        request, action_item, acting_for, reply, forms.read_done_on(answers)
+        request, action_item, acting_for, reply, forms.read_done_on(answers), is_public=is_public
     )
     awaits_staff = action_item.is_milestone and not request.actor.is_organiser
     receipt = Text("report-to-confirm") if awaits_staff else Text("report-saved")

@@ -138,8 +138,13 @@ class ActionItem:
 
     @property
     def has_public_reports(self) -> bool:
-        """Whether all members read its reports, as they do those of a milestone's single owner."""
+        """Whether a report that is sent now is for all members: that of a milestone's one owner."""
         return self.is_milestone and not self.is_for_everybody
+
+    def shows_to_all(self, report: Report) -> bool:
+        """Return whether all members read a report: it was public when sent, and would be now."""
+        is_owners = report.organisation_id == self.organisation_id
+        return report.is_public and self.has_public_reports and is_owners
 
     @property
     def is_backdated(self) -> bool:
@@ -189,6 +194,8 @@ class Report:
     at: datetime
     done_on: date | None = None
     """The day on which the work was done. Only the form of a milestone's report asks for it."""
+    is_public: bool = False
+    """Whether it was sent for all members to read. No later change of its item makes it so."""
     organisation: str = ""
     """The name of the organisation. Read only."""
 

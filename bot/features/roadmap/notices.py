@@ -232,8 +232,8 @@ def list_next_steps(
     if reader is Reader.STAFF and event in {Event.OVERDUE, Event.REMINDER}:
         close = Button(Text("action-done"), callbacks.MarkReached(item.id))
         return [close.as_primary(), Button(Text("record-edit"), EditRecord.of(item))]
-    may_read_report = reader is Reader.STAFF or item.has_public_reports
-    if event is Event.DONE and item.is_reported and may_read_report:
+    is_done_with_report = event is Event.DONE and item.is_reported
+    if is_done_with_report and (reader is Reader.STAFF or _list_public_reports(context, item)):
         return [
             Button(Text("task-reported-button"), callbacks.ShowActionItem(item.id)),
             roadmap_button(),
@@ -375,13 +375,15 @@ def _caption_report(context: Context, item: ActionItem) -> dict[str, Value]:
 
 
 def _find_public_report(context: Context, item: ActionItem) -> Report | None:
-    """Return the owner's latest report on a milestone, if all members may read it."""
-    if not item.has_public_reports or item.decision_id:
+    """Return the owner's latest report on a milestone that all members may read, if any."""
+    if item.decision_id:
         return None
-    for report in context.store.action_items.list_reports(item.id):
-        if report.organisation_id == item.organisation_id:
-            return report
-    return None
+    return next(iter(_list_public_reports(context, item)), None)
+
+
+def _list_public_reports(context: Context, item: ActionItem) -> list[Report]:
+    reports = context.store.action_items.list_reports(item.id)
+    return [report for report in reports if item.shows_to_all(report)]
 
 
 def describe_next(context: Context, news: News, clean: Callable[[str], str] = str) -> Text | None:

@@ -36,14 +36,13 @@ def may_read_report(request: Request, item: ActionItem, report: Report, own_ids:
     """Return whether the user may read a report on this item.
 
     All members read the report of a milestone's single owner. Any other report is only for its
-    organisation and the staff, such as one that was sent while the milestone was everybody's.
+    organisation and the staff, such as one that was sent before the item became a milestone.
 
     Args:
         own_ids: The ids of the user's organisations.
     """
     is_own = report.organisation_id in own_ids
-    is_public = item.has_public_reports and report.organisation_id == item.organisation_id
-    return request.actor.is_organiser or is_public or is_own
+    return request.actor.is_organiser or item.shows_to_all(report) or is_own
 
 
 def _may_open_report(request: Request, report: Report) -> bool:

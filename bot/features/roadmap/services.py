@@ -216,8 +216,10 @@ def add_report(
     acting_for: ActingFor,
     reply: Reply,
     done_on: date | None = None,
+    *,
+    is_public: bool,
 ) -> Report:
-    """Save a report and return it."""
+    """Save a report and return it. For `is_public`, see `Report`."""
     report = Report(
         action_item_id=item.id,
         organisation_id=acting_for.organisation_id,
@@ -226,6 +228,7 @@ def add_report(
         is_entered=acting_for.is_entered,
         at=reply.sent_at,
         done_on=done_on,
+        is_public=is_public,
     )
     report = replace(report, id=request.store.action_items.add_report(report))
     mark_reported(request, item, acting_for)
@@ -272,7 +275,7 @@ def file_reply(
         is_own = report.organisation_id == acting_for.organisation_id and not report.is_entered
         if is_own and report.at > reply.sent_at:
             raise Refusal("filing-answered-since")
-    report = add_report(request, item, acting_for, reply)
+    report = add_report(request, item, acting_for, reply, is_public=item.has_public_reports)
     editing.created(request, type_of(request, report), report.id)
     return Subject.of(report)
 

@@ -6,7 +6,7 @@ import pytest
 
 from bot.features.people.models import OrganisationStatus
 from bot.features.roadmap import forms
-from bot.features.roadmap.callbacks import NewRoadmapItem
+from bot.features.roadmap.callbacks import NewRoadmapItem, ShowActionItem, ShowReport
 from bot.framework.records import editing
 from bot.framework.request import Request
 from tests.support.labels import has_text, ru
@@ -199,6 +199,33 @@ async def test_a_private_report_stays_so_when_another_becomes_the_only_owner(
     await cluster.presses(ORGANISER, *MARK_DONE)
     await wait(cluster)
     assert not texts(cluster, OWNER, "сорок человек")
+
+
+@pytest.mark.parametrize("was_for_everybody", [False, True])
+async def test_a_private_report_stays_so_when_its_item_becomes_its_authors_milestone(
+    cluster: World, was_for_everybody: bool
+) -> None:
+    if was_for_everybody:
+        await add_item(cluster, "Каталог", EVERYBODY, "20.04.2026", PHASE)
+    else:
+        await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026")
+    await open_item(cluster, OWNER, "Каталог")
+    await send_report(cluster, OWNER, "Сократили сорок человек")
+    [(owner_id,)] = await cluster.rows("SELECT organisation_id FROM reports")
+
+    owner = {forms.ASSIGNEE: "organisation", forms.ORGANISATION: str(owner_id)}
+    await edit(cluster, 1, {forms.PHASE: "1", **owner})
+    if was_for_everybody:
+        await reach(cluster)
+    await wait(cluster, minutes=11)
+
+    await press_forged(cluster, OTHER, ShowActionItem(1))
+    assert "Каталог" in cluster.screen(OTHER)
+    assert not texts(cluster, OTHER, "сорок человек")
+    await press_forged(cluster, OTHER, ShowReport(1))
+    assert not texts(cluster, OTHER, "сорок человек")
+    await press_forged(cluster, OWNER, ShowReport(1))
+    assert "сорок человек" in cluster.screen(OWNER)
 
 
 async def test_a_move_does_not_offer_to_tell_only_an_observer_who_would_get_nothing(

@@ -36,7 +36,7 @@ async def add_item(world: World, **fields: Any) -> int:
     return await as_organiser(world, add)
 
 
-async def add_report(world: World, item_id: int) -> int:
+async def add_report(world: World, item_id: int, *, is_public: bool = False) -> int:
     def add(request: Request) -> int:
         report = Report(
             action_item_id=item_id,
@@ -45,6 +45,7 @@ async def add_report(world: World, item_id: int) -> int:
             files="",
             is_entered=True,
             at=request.now,
+            is_public=is_public,
         )
         return request.store.action_items.add_report(report)
 
@@ -79,7 +80,7 @@ async def test_a_published_item_is_read_by_insiders_and_by_the_guests_of_its_mee
 
 async def test_other_members_read_only_the_report_of_a_milestone(world: World):
     private_id = await add_report(world, await add_item(world))
-    public_id = await add_report(world, await add_item(world, phase=PHASE))
+    public_id = await add_report(world, await add_item(world, phase=PHASE), is_public=True)
     assert await find_allowed(world, Permission.READ, report=private_id) == {"staff", *OWN_PEOPLE}
     assert await find_allowed(world, Permission.READ, report=public_id) == INSIDERS
 
