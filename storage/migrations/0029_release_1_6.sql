@@ -231,3 +231,11 @@ UPDATE reports SET is_public = 1 WHERE EXISTS (
     WHERE c.subject_type = 'action_item' AND c.subject_id = reports.action_item_id
         AND c.field IN ('action_phase', 'action_for') AND c.at >= reports.at
 );
+
+-- =============================================================================
+-- Either side can confirm a link that staff stated
+-- =============================================================================
+
+-- asked_id stays NULL then, since both sides can still dispute it.
+ALTER TABLE links ADD COLUMN has_supplier_confirmed BIGINT NOT NULL DEFAULT 0 CHECK (has_supplier_confirmed IN (0, 1));
+ALTER TABLE links ADD COLUMN has_customer_confirmed BIGINT NOT NULL DEFAULT 0 CHECK (has_customer_confirmed IN (0, 1));

@@ -1,10 +1,11 @@
 """How the participants work together: links, connectedness, needs and joint projects.
 
 A link says that one participant supplies something to another. One side states it and the other
-confirms it; a link that staff state counts at once, and either side can dispute it. Only these
-links are shown to other members and counted, and those of staff are marked. An edit takes the
-confirmation away and asks for it again. A joint project has a lead, which edits it. Needs are
-not records: they are the lines of the "needs" field of organisations and projects.
+confirms it; a link that staff state counts at once, and either side can confirm or dispute it.
+Only these links are shown to other members and counted, and those that no side confirmed are
+marked. An edit takes the confirmation away and asks for it again. A joint project has a lead, which
+edits it. Needs are not records: they are the lines of the "needs" field of organisations and
+projects.
 
 It adds the tab "Cooperation", a section of each organisation's card, the export of links, and the
 projects on the front page. It needs no other plug-in. Two things that it reads are the core's: an

@@ -405,8 +405,7 @@ _ANSWERING = Acting(among=services.list_answering_ids)
 )
 def confirm_link(request: Request, link: Link, acting_for: ActingFor) -> Screen:
     confirmed = services.answer_link(request, link, acting_for, LinkState.CONFIRMED)
-    toast = Text("record-saved") if confirmed.asked_id else Text("link-already-counts")
-    return show_link(request, confirmed).with_toast(toast)
+    return show_link(request, confirmed).with_toast(Text("record-saved"))
 
 
 @routes.button(

@@ -55,6 +55,10 @@ class Link:
     """Whether staff stated the link, or entered the answer."""
     is_changed: bool = False
     """Whether its terms have changed since it was last confirmed."""
+    has_supplier_confirmed: bool = False
+    """Whether the supplier has confirmed a link that staff stated. Both sides can still object."""
+    has_customer_confirmed: bool = False
+    """The same for the customer."""
 
     @property
     def side_ids(self) -> tuple[int, int]:
@@ -78,7 +82,13 @@ class Link:
     @property
     def is_agreed(self) -> bool:
         """Whether a side has itself confirmed its present terms. A link may count without that."""
-        return self.is_confirmed and not (self.is_entered or self.is_changed)
+        is_own_answer = not (self.is_entered or self.is_changed)
+        return self.is_confirmed and (is_own_answer or self.is_confirmed_entry)
+
+    @property
+    def is_confirmed_entry(self) -> bool:
+        """Whether staff stated it, and a side has confirmed it since."""
+        return self.has_supplier_confirmed or self.has_customer_confirmed
 
 
 class ProjectStage(StrEnum):

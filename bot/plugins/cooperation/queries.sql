@@ -2,11 +2,12 @@
 -- Insert a link and return its id.
 INSERT INTO links (
     supplier_id, customer_id, kind, subject, is_active, contract, state, asked_id, is_entered,
-    has_contract, is_changed
+    has_contract, is_changed, has_supplier_confirmed, has_customer_confirmed
 )
 VALUES (
     :supplier_id, :customer_id, :kind, :subject, CAST(:is_active AS INTEGER), :contract,
-    :state, :asked_id, CAST(:is_entered AS INTEGER), CAST(:has_contract AS INTEGER), CAST(:is_changed AS INTEGER)
+    :state, :asked_id, CAST(:is_entered AS INTEGER), CAST(:has_contract AS INTEGER), CAST(:is_changed AS INTEGER),
+    CAST(:has_supplier_confirmed AS INTEGER), CAST(:has_customer_confirmed AS INTEGER)
 )
 RETURNING id;
 
@@ -16,7 +17,9 @@ UPDATE links
 SET supplier_id = :supplier_id, customer_id = :customer_id, kind = :kind, subject = :subject,
     is_active = CAST(:is_active AS INTEGER), contract = :contract,
     state = :state, asked_id = :asked_id, is_entered = CAST(:is_entered AS INTEGER),
-    has_contract = CAST(:has_contract AS INTEGER), is_changed = CAST(:is_changed AS INTEGER)
+    has_contract = CAST(:has_contract AS INTEGER), is_changed = CAST(:is_changed AS INTEGER),
+    has_supplier_confirmed = CAST(:has_supplier_confirmed AS INTEGER),
+    has_customer_confirmed = CAST(:has_customer_confirmed AS INTEGER)
 WHERE id = :id;
 
 -- name: delete_link!

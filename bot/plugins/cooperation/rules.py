@@ -59,6 +59,26 @@ def edit_link(old: Link, new: Link, own_ids: Collection[int], *, is_staff: bool)
     return replace(edited, is_changed=is_asked_again and (old.is_confirmed or old.is_changed))
 
 
+def answer_link(link: Link, side_id: int, state: LinkState, *, is_entered: bool) -> Link:
+    """Return a link that a side has confirmed or disputed.
+
+    Confirming a link that staff stated leaves both sides free to dispute it.
+    """
+    if link.asked_id is None and state is LinkState.CONFIRMED:
+        if side_id == link.supplier_id:
+            return replace(link, has_supplier_confirmed=True, is_changed=False)
+        return replace(link, has_customer_confirmed=True, is_changed=False)
+    return replace(
+        link,
+        state=state,
+        asked_id=side_id,
+        is_entered=is_entered,
+        is_changed=False,
+        has_supplier_confirmed=False,
+        has_customer_confirmed=False,
+    )
+
+
 def may_enter_answer(link: Link) -> bool:
     """Return whether staff may answer for the asked side. They never replace its own answer."""
     return link.asked_id is not None and (link.state is LinkState.PROPOSED or link.is_entered)

@@ -69,7 +69,7 @@ def warn_of_link_edit(request: Request, old: Link, answers: Answers) -> list[Tex
     if edited.asked_id is not None:
         name = request.store.organisations.get(edited.asked_id).name
         return [Text.of("link-edit-asks-again", name=name)]
-    if old.asked_id is not None:
+    if old.asked_id is not None or old.is_confirmed_entry:
         return [Text("link-edit-becomes-entry")]
     return []
 
@@ -90,6 +90,8 @@ def save_link(request: Request, old: Link, answers: Answers) -> None:
             colleague_ids = copies.list_listed_ids(request, request.list_acting_ids())
             asked_ids = copies.list_listed_ids(request, new.answering_ids)
             copies.send_notice(request, stored, except_ids=colleague_ids - asked_ids)
+    elif old.is_confirmed_entry and set(new.side_ids) == set(old.side_ids):
+        copies.send_notice(request, type_of(request, new).get(request, new.id))
 
 
 def _ask_for_confirmation(request: Request, link: Link) -> None:
@@ -114,15 +116,8 @@ def answer_link(request: Request, link: Link, acting_for: ActingFor, state: Link
     if acting_for.is_entered and not rules.may_enter_answer(link):
         raise Refusal("link-answered-itself")
     organisation_id = acting_for.organisation_id
-    answered = replace(
-        link,
-        state=state,
-        asked_id=organisation_id,
-        is_entered=acting_for.is_entered,
-        is_changed=False,
-    )
-    confirms_staff_entry = state is link.state and link.asked_id is None
-    if answered == link or confirms_staff_entry:
+    answered = rules.answer_link(link, organisation_id, state, is_entered=acting_for.is_entered)
+    if answered == link:
         return link
     _use_link_quota(request, link)
     request.store.use(LinkRepository).update(answered)

@@ -104,6 +104,11 @@ def confirmation_text(link: Link) -> Text:
     """Say whose word the state of a link rests on."""
     if link.state is LinkState.ENDED:
         return Text("link-status-ended")
+    if link.has_supplier_confirmed and link.has_customer_confirmed:
+        return Text("link-answer-both")
+    if link.is_confirmed_entry:
+        name = link.supplier_name if link.has_supplier_confirmed else link.customer_name
+        return Text.of("link-answer-confirmed", name=name)
     if link.asked_id is None:
         return Text("link-entered")
     answer = Text.of(_ANSWER_TEXT_KEYS[link.state], name=link.asked_name)
@@ -128,7 +133,7 @@ def describe_basis(link: Link) -> Text | None:
 def count_by_basis(links: Sequence[Link]) -> Text:
     """Say how many of the links that count were confirmed by the sides, and how many were not."""
     agreed_count = sum(link.is_agreed for link in links)
-    entered_count = sum(link.is_entered for link in links)
+    entered_count = sum(link.is_entered and not link.is_agreed for link in links)
     changed_count = len(links) - agreed_count - entered_count
     if agreed_count == len(links):
         return Text("links-all-agreed")
@@ -195,7 +200,7 @@ def contract_text(link: Link) -> Text | None:
 
 
 def link_question(link: Link) -> Options | Callout:
-    """Ask a side whether a link is right. One from staff counts, and can only be disputed."""
+    """Ask a side whether a link is right. One from staff counts without an answer."""
     dispute = Button(
         Text("link-dispute"),
         callbacks.DisputeLink(link.id, 0),
@@ -204,6 +209,8 @@ def link_question(link: Link) -> Options | Callout:
     confirm = Button(Text("link-confirm"), callbacks.ConfirmLink(link.id, 0))
     if link.asked_id is None:
         text = Text("link-may-dispute")
+        if link.is_confirmed_entry:
+            text = Text("link-may-still-dispute")
         # A chat has both from the start, or "Confirm" would appear under the finger that disputes.
         options = [button.as_option().chat_only() for button in (confirm, dispute)]
         buttons = [*options, dispute.not_in_chat()]

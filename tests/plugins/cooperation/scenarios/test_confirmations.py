@@ -8,7 +8,7 @@ from bot.framework.records.callbacks import EditRecord
 from bot.plugins.cooperation import callbacks, forms
 from bot.plugins.cooperation.handlers import LINK
 from tests.plugins.cooperation.steps import open_section, show_connectedness, state_link
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.records.clients import ChatClient, Client, PageClient
 from tests.support.records.samples import Sample
 from tests.support.snapshots import cached_step
@@ -119,3 +119,34 @@ async def test_the_review_of_an_edit_quotes_only_the_message_that_comes(cluster:
 
     assert ru("link-notice-changed") in supplier.text
     assert supplier.text.count(ru("link-will-be-public")) == 1
+
+
+async def test_a_side_confirms_a_link_of_staff_and_the_other_can_still_object(cluster: World):
+    await state_link(cluster, ORGANISER, THIRD_NAME, CUSTOMER_NAME, "Керамика")
+
+    card = await cluster.presses(CUSTOMER, ru("link-confirm"))
+    await wait(cluster)
+
+    assert ru("link-answer-confirmed", name=CUSTOMER_NAME) in card
+    assert ru("link-answer-confirmed", name=CUSTOMER_NAME) in cluster.screen(THIRD)
+    assert ru("links-all-agreed") in await show_connectedness(cluster, SUPPLIER)
+    card = await cluster.presses(THIRD, ru("link-confirm"))
+    assert ru("link-answer-both").casefold() in card.casefold()
+    card = await cluster.presses(THIRD, ru("link-dispute"))
+    assert ru("link-answer-disputed", name=THIRD_NAME) in card
+
+
+async def test_an_edit_takes_the_confirmation_off_a_link_of_staff(cluster: World) -> None:
+    await state_link(cluster, ORGANISER, THIRD_NAME, CUSTOMER_NAME, "Керамика")
+    await cluster.presses(CUSTOMER, ru("link-confirm"))
+    await cluster.says(CUSTOMER, "/cooperation")
+    staff = await ChatClient.connect(cluster, ORGANISER)
+    await staff.send(EditRecord(2, "link"))
+    await staff.fill({"link_subject": Sample("Фарфор", "Фарфор")})
+    assert ru("link-edit-becomes-entry") in staff.text
+
+    await staff.submit()
+
+    assert cluster.screen(CUSTOMER).startswith(ru("link-notice-entered"))
+    counts = ru("links-by-basis", agreed=1, entered=1, changed=0)
+    assert counts in await show_connectedness(cluster, SUPPLIER)
