@@ -96,6 +96,13 @@ def _is_link_relied_on(_context: Context, link: Link) -> bool:
     return link.is_changed or link.is_agreed
 
 
+def _list_editable_in_link(_request: Request, link: Link) -> Collection[str]:
+    """Return nothing for an ended link. One that a merge ended has no cancellation to stop this."""
+    if link.state is LinkState.ENDED:
+        return ()
+    return forms.link_to_answers(link).keys()
+
+
 def _becomes_card(request: Request, link: Link) -> bool:
     """Return whether the reader's side has answered. The other side keeps the news of that."""
     if link.state is LinkState.ENDED:
@@ -115,6 +122,7 @@ LINK = RecordType[Link](
         permission=Permission.REPRESENT,
         form=forms.LINK_FORM,
         to_answers=forms.link_to_answers,
+        editable=_list_editable_in_link,
         save=services.save_link,
         warn_of_edit=services.warn_of_link_edit,
     ),
@@ -122,6 +130,7 @@ LINK = RecordType[Link](
         delete=lambda request, link: request.store.use(LinkRepository).delete(link.id),
         is_relied_on=_is_link_relied_on,
         cancel=services.end_link,
+        is_permanent=lambda _context, link: link.state is LinkState.ENDED,
         cancel_wording="link",
     ),
     messages=Messages(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.framework.records.callbacks import EditRecord
+from bot.framework.records.callbacks import CancelRecord, EditRecord
 from bot.plugins.cooperation import callbacks, forms
 from bot.plugins.cooperation.handlers import LINK
 from tests.plugins.cooperation.steps import open_section, show_connectedness, state_link
@@ -150,3 +150,21 @@ async def test_an_edit_takes_the_confirmation_off_a_link_of_staff(cluster: World
     assert cluster.screen(CUSTOMER).startswith(ru("link-notice-entered"))
     counts = ru("links-by-basis", agreed=1, entered=1, changed=0)
     assert counts in await show_connectedness(cluster, SUPPLIER)
+
+
+async def open_link(world: World, person: int, link_id: int) -> ChatClient:
+    client = await ChatClient.connect(world, person)
+    await client.send(callbacks.ShowLink(link_id))
+    return client
+
+
+async def test_a_link_that_a_merge_ended_is_neither_ended_again_nor_edited(cluster: World) -> None:
+    await open_organisation(
+        cluster, SUPPLIER_NAME, ru("merge-button"), CUSTOMER_NAME, ru("merge-yes")
+    )
+    staff = await open_link(cluster, ORGANISER, 1)
+
+    assert ru("record-edit") not in cluster.labels(ORGANISER)
+    await staff.send(CancelRecord(1, "link"))
+    assert ru("record-is-permanent") in staff.text
+    assert ru("record-is-fixed") in await staff.send(EditRecord(1, "link"))
