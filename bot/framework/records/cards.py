@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from bot.framework import dates, sending_time
 from bot.framework.records import access, callbacks
 from bot.framework.records.declaration import CancelText, type_of
-from bot.framework.records.editing import TELL_CHANGES_JOB
+from bot.framework.records.editing import TELL_CHANGES_JOB, has_anybody_to_tell
 from bot.framework.records.files import file_table
 from bot.framework.records.models import Record, Subject
 from bot.framework.records.responses import as_text_button, with_progress
@@ -73,7 +73,7 @@ def card(  # noqa: PLR0913 - each is an independent option
             live = source
 
     all_buttons = [*buttons, *content.buttons]  # that of the call list, if there is one
-    if is_editable and tell_at:
+    if is_editable and tell_at and has_anybody_to_tell(request, record):
         told = Text.of("record-changes-told-at", time=dates.clock_time(request, tell_at))
         content = content.append(Group(told))
     if is_editable and not _is_fixed(request, record):

@@ -526,6 +526,17 @@ def _tell_of_undoing(context: Context, record: Record, changes: Sequence[Change]
     context.notify_each(notifications)
 
 
+def has_anybody_to_tell(context: Context, record: Record) -> bool:
+    """Return whether the waiting edits will make a message. A newer notice may have told all."""
+    subject = Subject.of(record)
+    changes = context.store.changes.list_to_tell(subject)
+    if not changes:
+        return False
+    notices = copies.list_notices(context, record)
+    informed_ids = _list_already_informed(context, subject, changes, notices)
+    return bool(copies.list_addressees(context, record).keys() - informed_ids)
+
+
 def _list_already_informed(
     context: Context, subject: Subject, changes: Sequence[Change], notices: Sequence[Copy]
 ) -> set[int]:

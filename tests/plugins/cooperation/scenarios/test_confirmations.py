@@ -168,3 +168,12 @@ async def test_a_link_that_a_merge_ended_is_neither_ended_again_nor_edited(clust
     await staff.send(CancelRecord(1, "link"))
     assert ru("record-is-permanent") in staff.text
     assert ru("record-is-fixed") in await staff.send(EditRecord(1, "link"))
+
+
+async def test_the_card_promises_no_correction_that_a_new_notice_replaced(cluster: World) -> None:
+    await wait(cluster, minutes=11)
+    staff = await ChatClient.connect(cluster, ORGANISER)
+    await staff.edit(LINK, 1, {"link_subject": Sample("Коробки", "Коробки")})
+
+    assert "Коробки" in staff.text
+    assert not has_text(staff.text, "record-changes-told-at", time=...)
