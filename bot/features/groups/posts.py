@@ -33,6 +33,7 @@ from bot.features.polls.rules import count_answered, result_useful_until
 from bot.features.polls.tally import has_totals
 from bot.features.roadmap import forms as milestone_forms
 from bot.features.roadmap import notices as milestone_notices
+from bot.features.roadmap import sent_news
 from bot.features.roadmap.models import ActionItem, State
 from bot.features.roadmap.news import ROADMAP
 from bot.features.roadmap.notices import News
@@ -329,13 +330,16 @@ def _announcement(context: Context, announcement: Announcement) -> Screen | None
 def _reached_milestone(context: Context, item: ActionItem) -> Screen | None:
     if item.state is not State.DONE or not item.is_milestone:
         return None
-    return milestone_news(context, ((Event.DONE, _as_first_posted(context, item)),))
+    cards = [post for post in copies.list_posts(context, item) if post.kind == CARD.name]
+    if not cards:
+        return milestone_news(context, ((Event.DONE, item),))
+    card = max(cards, key=lambda post: post.due_at)
+    news = ((Event.DONE, _as_first_posted(context, item, card.due_at)),)
+    return _milestone_post(context, news, sent_news.repeat_next(context, card, _public))
 
 
-def _as_first_posted(context: Context, item: ActionItem) -> ActionItem:
+def _as_first_posted(context: Context, item: ActionItem, posted_at: datetime) -> ActionItem:
     """Return a reached milestone with the title that its post had, unless that was erased."""
-    times = [post.due_at for post in copies.list_posts(context, item) if post.kind == CARD.name]
-    posted_at = max(times, default=context.now)
     for change in reversed(context.store.changes.list_for(Subject.of(item))):
         if change.field == milestone_forms.TEXT and change.at > posted_at and change.old_value:
             return replace(item, text=change.old_value)
@@ -344,6 +348,10 @@ def _as_first_posted(context: Context, item: ActionItem) -> ActionItem:
 
 def milestone_news(context: Context, news: News) -> Screen:
     """Return the post with the road map's news for everybody. It names no owner and no report."""
+    return _milestone_post(context, news, milestone_notices.describe_next(context, news, _public))
+
+
+def _milestone_post(context: Context, news: News, next_milestone: Text | None) -> Screen:
     blocks: list[Block | None] = []
     shown_news = news[:MAX_LINES]
     for event, items in milestone_notices.group_by_event(shown_news).items():
@@ -360,7 +368,7 @@ def milestone_news(context: Context, news: News) -> Screen:
             title = Text.of("group-milestone-line", text=_public(item.text))
             blocks.append(lines(title, _describe_milestone(context, event, item)))
     blocks.append(_describe_rest(news))
-    blocks.append(milestone_notices.describe_next(context, news, _public))
+    blocks.append(next_milestone)
 
     button = Button(Text("roadmap-show"), url=context.app.start_link(start_code(ROADMAP)))
     if len(news) == 1:

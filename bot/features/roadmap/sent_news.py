@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Sequence
+from datetime import datetime
 from functools import partial
 from itertools import chain
 from zlib import crc32
@@ -19,7 +20,8 @@ from bot.features.roadmap.rules import Event
 from bot.framework.i18n import Language
 from bot.framework.messages import SentMessage, load_sent
 from bot.framework.records.history import is_erased_since
-from bot.framework.records.models import Subject
+from bot.framework.records.models import Copy, Subject
+from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context
 from bot.framework.screen import Group, Markup, Screen, Text, Value, joined, lines, screen
 from bot.lib.parsing.rich_text import fits_in_message, strip_html
@@ -92,21 +94,19 @@ def _list_corrections(context: Context, card: SentMessage, item: ActionItem) -> 
     words = _letters(strip_html(load_sent(card).html))
     corrections = []
     for field, label, present in results:
-        earlier = _list_old_values(context, card, item, field)
+        earlier = _list_old_values(context, card.queued_at, item, field)
         if any(old != present and _letters(old) in words for old in earlier):
             value = present or Text("history-empty")
             corrections.append(Text.of("form-line", label=label, value=value))
     return corrections
 
 
-def _list_old_values(
-    context: Context, card: SentMessage, item: ActionItem, field: str
-) -> list[str]:
+def _list_old_values(context: Context, since: datetime, item: ActionItem, field: str) -> list[str]:
     """Return the values of a field that edits have replaced since a message was written."""
     return [
         change.old_value
         for change in context.store.changes.list_for(Subject.of(item))
-        if change.field == field and change.old_value and change.at >= card.queued_at
+        if change.field == field and change.old_value and change.at >= since
     ]
 
 
@@ -207,7 +207,7 @@ def _cut_recalled_results(
     for item in items:
         results.append(notices.describe_result(context, item))
         results += map(views.report_excerpt, context.store.action_items.list_reports(item.id))
-        results += _list_old_values(context, card, item, forms.ACHIEVED_RESULT)
+        results += _list_old_values(context, card.queued_at, item, forms.ACHIEVED_RESULT)
     known = {_letters(strip_html(translate(result))) for result in filter(None, results)}
     caption = translate(Text.of("news-result", result="")).strip()
     return re.sub(
@@ -219,17 +219,45 @@ def _cut_recalled_results(
 
 def cut_deleted_next(context: Context, card: SentMessage, html: str) -> str:
     """Cut out the paragraph "Next, by …" if the milestone that it names is gone."""
-    translate = _make_translator(context, card)
-    caption = strip_html(translate(Text.of("news-next-undated", text=""))).strip()
-    pattern = rf"(?s)\n\n<b>{re.escape(caption)}(?:,[^<]*)?</b>\n(.*?)(?=\n\n|$)"
-    named = re.search(pattern, html)
-    if named is None:
+    named = _search_next(context, html, load_sent(card).language)
+    if named is None or _is_milestones_title(context, named[1], card.queued_at):
         return html
-    title = _letters(strip_html(named[1]))
-    for item in context.store.action_items.list_milestones():
-        if title in map(_letters, [item.text, *_list_old_values(context, card, item, forms.TEXT)]):
-            return html
     return html.replace(named[0], "")
+
+
+def repeat_next(context: Context, post: Copy, clean: Callable[[str], str]) -> Text | None:
+    """Return a post's paragraph "Next, by …" as it stands, unless that milestone is gone.
+
+    Args:
+        clean: What took the private parts out of the milestone's title when it was posted.
+    """
+    if not post.body:
+        return None
+    sent = RenderedScreen.from_json(post.body)
+    named = _search_next(context, sent.html, sent.language)
+    if named is None or not _is_milestones_title(context, named[1], post.due_at, clean):
+        return None
+    return Text.of("as-is", text=Markup(named[0].strip()))
+
+
+def _search_next(context: Context, html: str, language: str) -> re.Match[str] | None:
+    """Find the paragraph "Next, by …". The match's only group is the milestone's title."""
+    translator = context.app.renderer.translator
+    empty = translator.to_html(Text.of("news-next-undated", text=""), language=Language(language))
+    caption = strip_html(empty).strip()
+    return re.search(rf"(?s)\n\n<b>{re.escape(caption)}(?:,[^<]*)?</b>\n(.*?)(?=\n\n|$)", html)
+
+
+def _is_milestones_title(
+    context: Context, html: str, since: datetime, clean: Callable[[str], str] = str
+) -> bool:
+    """Return whether a milestone has this title, or has had it since that time."""
+    letters = _letters(strip_html(html))
+    for item in context.store.action_items.list_milestones():
+        titles = [item.text, *_list_old_values(context, since, item, forms.TEXT)]
+        if any(_letters(clean(title)) == letters for title in titles):
+            return True
+    return False
 
 
 def _make_translator(context: Context, card: SentMessage) -> Callable[[Value], str]:

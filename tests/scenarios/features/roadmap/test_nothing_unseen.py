@@ -238,3 +238,18 @@ async def test_a_move_does_not_offer_to_tell_only_an_observer_who_would_get_noth
     await cluster.says(ORGANISER, "1 сентября 2026")
 
     assert ru("action-tell-nobody") in cluster.labels(ORGANISER)
+
+
+async def test_a_groups_post_keeps_the_next_milestone_that_it_named(cluster: World) -> None:
+    group = await connect_group(cluster)
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", PHASE)
+    await add_item(cluster, "Сайт", OWNER_NAME, "20.05.2026", PHASE)
+    await reach(cluster)
+    await wait(cluster, minutes=11)
+    [post] = list_posts(cluster, group, "Сайт")
+
+    await add_item(cluster, "Форум", OWNER_NAME, "10.05.2026", PHASE)
+    await edit(cluster, 1, {forms.RESULT: "Тираж"})
+    await wait(cluster, minutes=11)
+
+    assert list_posts(cluster, group) == [post]
