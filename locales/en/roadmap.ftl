@@ -271,6 +271,7 @@ news-details = { $event ->
        *[other] Due on { $due } ({ $who })
     }
 news-moved = Now due on { $due } instead of { $old }
+news-new-reason = New reason: { $reason }
 news-result = Result: { $result }
 news-decided = { $words } Source: { $citation }.
 news-assembly-held = The assembly was held, and { $count ->

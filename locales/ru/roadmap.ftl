@@ -274,6 +274,7 @@ news-details = { $event ->
        *[other] Срок — { $due }, ответственный — { $who }
     }
 news-moved = Новый срок — { $due } вместо { $old }
+news-new-reason = Новая причина: { $reason }
 news-result = Результат: { $result }
 news-decided = { $words } Основание — { $citation }.
 news-assembly-held = Собрание состоялось. В нём { $count ->

@@ -341,7 +341,11 @@ def explain_move(
         return None
     changes = reversed(context.store.changes.list_for(Subject.of(item)))
     reasons = {change.new_value: change for change in changes if change.id in reason_ids}
-    return lines(*(describe_reason([change], clean) for change in reasons.values()))
+    texts: list[Text | None] = []
+    for change in reasons.values():
+        key = "news-new-reason" if any(texts) else "record-reason"
+        texts.append(describe_reason([change], clean, key))
+    return lines(*texts)
 
 
 def describe_result(context: Context, item: ActionItem) -> Text | None:

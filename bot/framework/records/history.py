@@ -197,16 +197,19 @@ def list_last_moves(
     return gathered
 
 
-def describe_reason(changes: Sequence[Change], clean: Callable[[str], str] = str) -> Text | None:
+def describe_reason(
+    changes: Sequence[Change], clean: Callable[[str], str] = str, key: str = "record-reason"
+) -> Text | None:
     """Return the last reason for a move among these changes, if one was given and is not erased.
 
     Args:
         clean: Takes out of its typed text what the readers must not see.
+        key: The message that introduces it.
     """
     reason = {change.field: change.new_value for change in changes}.get(MOVE_REASON)
     if not reason:
         return None
-    return Text.of("record-reason", reason=clean(re.sub(rf"(?i)^(?:{BECAUSE}),? ", "", reason)))
+    return Text.of(key, reason=clean(re.sub(rf"(?i)^(?:{BECAUSE}),? ", "", reason)))
 
 
 def describe_net_changes(

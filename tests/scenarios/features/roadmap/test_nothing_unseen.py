@@ -253,3 +253,22 @@ async def test_a_groups_post_keeps_the_next_milestone_that_it_named(cluster: Wor
     await wait(cluster, minutes=11)
 
     assert list_posts(cluster, group) == [post]
+
+
+async def test_the_later_of_two_reasons_for_a_move_is_called_new(cluster: World) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", PHASE)
+    await wait(cluster, minutes=11)
+    for day, reason, key in (
+        ("20 мая", "Нет бумаги", "action-tell-owner"),
+        ("25 мая", "Праздники", "action-tell-all"),
+    ):
+        await open_item(cluster, ORGANISER, "Каталог")
+        await cluster.presses(ORGANISER, ru("record-move", type="action_item"))
+        await cluster.says(ORGANISER, day)
+        await cluster.presses(ORGANISER, ru("label-move_reason"))
+        await cluster.says(ORGANISER, reason)
+        await cluster.presses(ORGANISER, ru(key))
+    await wait(cluster, minutes=11)
+
+    assert "Причина: Нет бумаги\nНовая причина: Праздники" in cluster.screen(OWNER)
+    assert "Причина: Праздники" in cluster.screen(OTHER)
