@@ -151,6 +151,7 @@ def compose(
         secretary=secretary,
         signer_name=signer_name,
         counters=counters,
+        is_counted_by_system=bool(previous and previous.is_counted_by_system),
         quorum=quorums[-1],
         earlier_quorums=tuple(quorums[:-1]),
         attendance=tuple(_to_attendance(seat, people) for seat in seats),

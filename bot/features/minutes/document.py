@@ -244,11 +244,14 @@ class MinutesDocument:
         return self._translate("minutes-doc-recorded-afterwards")
 
     def _is_counted_by_absentee_secretary(self) -> bool:
-        return self.content.is_remote and not self.content.counters
+        content = self.content
+        return content.is_remote and not (content.counters or content.is_counted_by_system)
 
     def _counters(self) -> str:
-        """Return who counted the votes: as typed, or else the secretary. It is never the bot."""
+        """Return who counted the votes: as typed, or else the system or the secretary."""
         content = self.content
+        if content.is_counted_by_system and not content.counters:
+            return self._translate("minutes-doc-counted-by-system")
         names = content.counters or self.phrases.name(content.secretary) or BLANK
         if content.is_remote:
             return self._translate("minutes-doc-counted-from-bot", names=names)

@@ -263,7 +263,12 @@ class Content:
     signer_name: str | None = None
     """Who was asked to sign, if neither the chair nor the secretary."""
     counters: str | None = None
-    """Who counted the votes, as typed; None for the secretary."""
+    """Who counted the votes, as typed; None for the secretary or the system."""
+    is_counted_by_system: bool = False
+    """Whether the first edition was issued automatically, so that no person answers for the count.
+
+    Editions from before 1.6 lack it, and keep naming the secretary as their stored files do.
+    """
     quorum: int
     """How many of the voters had to take part."""
     earlier_quorums: tuple[int, ...] = ()

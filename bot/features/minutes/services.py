@@ -150,7 +150,7 @@ def issue_automatically(context: Context, meeting: Meeting) -> None:
     if state.edition or state.find_obstacle(context.now):
         return
     if state.is_all_final:
-        content = collect(context, state.meeting)
+        content = replace(collect(context, state.meeting), is_counted_by_system=True)
         edition = _add_edition(context, state, content, asked_id=None, is_automatic=True)
         notices.send_to_former_voters(context, edition, content)
         action_items.publish(context, meeting.id)

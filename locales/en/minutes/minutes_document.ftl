@@ -34,6 +34,7 @@ minutes-doc-notice-moved = notice of rescheduling sent on { $at }
 minutes-doc-notice-place = notice of a change of venue sent on { $at }
 minutes-doc-recorded-afterwards = not sent through Veche: the meeting was recorded afterwards
 minutes-doc-counted-from-bot = { $names }, from the records of Veche
+minutes-doc-counted-by-system = Veche, automatically
 minutes-doc-secretary-and-counter = Secretary, counter of votes
 minutes-doc-quorum-needed = The quorum is { $count }.
 minutes-doc-legal-form-item = The legal form of the cluster's specialised organisation

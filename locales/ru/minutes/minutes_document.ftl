@@ -34,6 +34,7 @@ minutes-doc-notice-moved = о переносе — { $at }
 minutes-doc-notice-place = об изменении места — { $at }
 minutes-doc-recorded-afterwards = через систему Veche не направлялось: собрание внесено после его проведения
 minutes-doc-counted-from-bot = { $names }, по данным системы Veche
+minutes-doc-counted-by-system = автоматически, системой Veche
 minutes-doc-secretary-and-counter = Секретарь, подсчёт голосов
 minutes-doc-quorum-needed = Для кворума требуется не менее { $count }.
 minutes-doc-legal-form-item = Об организационно-правовой форме специализированной организации кластера

@@ -262,7 +262,7 @@ async def test_absentee_vote_has_its_own_wording(world: World) -> None:
     assert "2.1.\tПо вопросу «Где провести летний форум?» выбрать: Академпарк." in lines
     assert f"{name_of(7)}*" in text
     assert "подписи не требует" not in text
-    assert "Секретарь, подсчёт голосов\t\t\tОльга Секретарёва" in lines
+    assert "Секретарь\t\t\tОльга Секретарёва" in lines
     assert ru("minutes-doc-chair") not in text
     assert not re.search("обрани|рисутств|СЛУШАЛИ", text)
 

@@ -16,7 +16,14 @@ from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
 from tests.support.steps import assembly as steps
 from tests.support.steps.callbacks import press
-from tests.support.steps.minutes import issue_minutes, person_id, read_minutes, review_minutes
+from tests.support.steps.minutes import (
+    issue_minutes,
+    open_minutes,
+    person_id,
+    read_minutes,
+    review_minutes,
+    review_replacement,
+)
 from tests.support.steps.people import as_organiser
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
@@ -185,3 +192,16 @@ async def test_name_on_a_card_is_only_spelled_out_never_replaced(cluster: World)
         await world.execute(f"UPDATE listings SET name = '{on_card}' WHERE person_id = {chair_id}")
         officer = await as_organiser(world, lambda request: name_person(request, chair_id))
         assert officer.name == printed
+
+
+async def test_automatic_minutes_name_nobody_as_the_counter_also_when_reissued(cluster: World):
+    vote = await samples.absentee_vote(cluster)
+    first = await read_minutes(cluster, vote)
+    await open_minutes(cluster, vote)
+    await review_replacement(cluster, "форум", "съезд")
+    await cluster.presses(ORGANISER, cluster.labels(ORGANISER)[0])
+    assert await cluster.rows("SELECT count(*) FROM minutes") == [(2,)]
+
+    for lines in (first, await read_minutes(cluster, vote)):
+        assert "Подсчёт голосов\tавтоматически, системой Veche" in lines
+        assert ru("minutes-doc-secretary-and-counter") not in " ".join(lines)
