@@ -17,7 +17,13 @@ record-sending = Sending to { $count ->
        *[other] { $count } organisations
     }
 record-delivered-to-all = Delivered to everybody.
-record-delivered-to = Delivered to { $done } of { $total }
+record-delivered-to = { $type ->
+        [announcement] Delivered to { $done } of { $total } current { $total ->
+            [one] participant
+           *[other] participants
+        }
+       *[other] Delivered to { $done } of { $total }
+    }
 record-answered = Answered
 record-share = { $label } { $done } of { $total }
 

@@ -17,7 +17,13 @@ record-sending = Рассылаем { $count ->
        *[other] { $count } организациям
     }
 record-delivered-to-all = Доставлено всем.
-record-delivered-to = Доставлено { $done } из { $total }
+record-delivered-to = { $type ->
+        [announcement] Доставлено { $done } из { $total } { $total ->
+            [one] нынешнего участника
+           *[other] нынешних участников
+        }
+       *[other] Доставлено { $done } из { $total }
+    }
 record-answered = Ответили
 record-share = { $label } { $done } из { $total }
 

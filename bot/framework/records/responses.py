@@ -571,7 +571,7 @@ def with_progress(
     bars = []
     if has_notice and not is_correction_waiting:
         figures.append(_share(Text("record-delivered"), progress.arrived, progress.total))
-        bars.append(_delivery_bar(figures[-1], progress, is_brief=has_own_turnout))
+        bars.append(_delivery_bar(record, figures[-1], progress, is_brief=has_own_turnout))
     if progress.asked:
         answered_label = Text(record_type.responding.answered_label)
         figures.append(_share(answered_label, progress.answered, progress.asked))
@@ -602,17 +602,17 @@ def _follow_up_button(record: Record, progress: Progress) -> Button | None:
     return None
 
 
-def _delivery_bar(share: Figure, progress: Progress, *, is_brief: bool) -> Figure:
+def _delivery_bar(record: Record, share: Figure, progress: Progress, *, is_brief: bool) -> Figure:
     if not progress.arrived and progress.arrived_or_queued == progress.total:
         return Figure(Text.of("record-sending", count=progress.total), "")
     if is_brief and progress.arrived == progress.total:
         return Figure(Text("record-delivered-to-all"), "")
-    return _bar("record-delivered-to", share)
+    return _bar("record-delivered-to", share, type=Subject.of(record).type)
 
 
-def _bar(key: str, share: Figure) -> Figure:
+def _bar(key: str, share: Figure, **values: str) -> Figure:
     """Return a share as one phrase, which a chat writes after the bar."""
-    phrase = Text.of(key, label=share.label, done=share.done, total=share.total)
+    phrase = Text.of(key, label=share.label, done=share.done, total=share.total, **values)
     return replace(share, label=phrase, number="", unit=None)
 
 

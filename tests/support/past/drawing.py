@@ -52,12 +52,10 @@ None stands for a type that has no close, or that describes the cluster as it is
 """
 
 OF_THE_PRESENT: dict[str, str] = {
-    # Whom a tick would name for an absent organisation, in the chat and on the website.
-    "ShowAttendance": r"(?m)^\d+\. [^✓].*|(?<=Не\sбыло)\n.+",
     # Not of today, but cut after so many letters, so that longer names leave room for fewer.
     "ShowPollAnswers": r"(?<=организаций:).*",
-    # How many of today's representatives have the message.
-    "ShowAnnouncement": r".*Доставлено.*",
+    # How many of today's representatives have the message, if the words say that they are today's.
+    "ShowAnnouncement": r"(?<=нынешним\sучастникам)\s+.*Доставлено.*|.*Доставлено.*нынешн.*",
     # When the calendar file was made.
     "meeting.calendar": r"DTSTAMP.*|SEQUENCE.*",
     **collect_entries("past", "OF_THE_PRESENT"),

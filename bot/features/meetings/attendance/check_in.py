@@ -21,8 +21,7 @@ from bot.features.meetings.attendance.seats import (
     count_quorum,
     filter_admitted,
     list_barred_ids,
-    name_attendees,
-    name_expected,
+    name_in_list,
 )
 from bot.framework.chat_layout.pages import MAX_HALL_ITEMS_PER_PAGE
 from bot.framework.request import Request
@@ -100,7 +99,7 @@ def _list_tables(
     numbers = number_invitees(request, meeting)
     everybody: list[Seat | Guest] = [*seats, *guests]
     invitees = {numbers[invitee_key(invitee)]: invitee for invitee in everybody}
-    people = {**name_attendees(request, meeting, seats), **name_expected(request, seats)}
+    people = name_in_list(request, meeting, seats)
     names = {id_: name_for_list(name) for id_, name in people.items()}
     barred_ids = list_barred_ids(request, meeting, seats)
     latecomers = filter_latecomers(request, meeting, seats)

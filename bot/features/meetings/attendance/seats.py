@@ -117,6 +117,18 @@ def name_expected(context: Context, seats: Sequence[Seat]) -> Mapping[int, str]:
     return names
 
 
+def name_in_list(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> Mapping[int, str]:
+    """Return who came and whom a tick would name, by organisation id.
+
+    A closed meeting's list names only those who came: today's representative of an absent
+    organisation may have been listed long after it (product rule 3).
+    """
+    names = name_attendees(context, meeting, seats)
+    if meeting.closed_at:
+        return names
+    return {**names, **name_expected(context, seats)}
+
+
 def search_seats(context: Context, meeting: Meeting, words: str) -> list[Seat]:
     """Return the seats that have these words in their own name, or in those of their people."""
     listings = context.store.listings.list_by_organisation()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
@@ -41,6 +41,7 @@ from bot.features.meetings.attendance.seats import (
     list_barred_ids,
     name_attendees,
     name_expected,
+    name_in_list,
 )
 from bot.framework.records import responses
 from bot.framework.records.callbacks import GetGeneratedFile
@@ -243,12 +244,11 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
     return screen(*blocks, buttons=buttons, source=source, text_input=name_search)
 
 
-def _name_people(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> dict[int, str]:
+def _name_people(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Mapping[int, str]:
     """Return who came and, for a user who can check others in, whom that would name."""
-    names = dict(name_attendees(request, meeting, seats))
     if may_check_others_in(request, meeting):
-        names.update(name_expected(request, seats))
-    return names
+        return name_in_list(request, meeting, seats)
+    return name_attendees(request, meeting, seats)
 
 
 def _seat_table(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Table[Seat]:
@@ -441,7 +441,9 @@ def seat_picker_screen(
 
 def seat_screen(request: Request, meeting: Meeting, seat: Seat) -> Screen:
     invitee = seat.organisation_id
-    attendee: Value = _name_people(request, meeting, [seat]).get(invitee)
+    attendee: Value = name_attendees(request, meeting, [seat]).get(invitee)
+    if may_check_others_in(request, meeting):  # also in a held meeting: a mark would name them
+        attendee = name_expected(request, [seat]).get(invitee, attendee)
     if attendee is None and seat.is_present:
         attendee = Text("attendance-no-name")
     heading = Heading(

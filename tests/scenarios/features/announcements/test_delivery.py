@@ -50,7 +50,7 @@ async def test_the_author_gets_no_echo_but_counts_as_reached(cluster: World) -> 
     await announce(cluster)
     assert NOTICE not in texts(cluster, ORGANISER)
     assert not texts(cluster, SECOND_ORGANISER, ANNOUNCEMENT_TEXT), "staff are no audience"
-    assert "Доставлено 3 из 3" in cluster.screen(ORGANISER)
+    assert "Доставлено 3 из 3 нынешних участников" in cluster.screen(ORGANISER)
     assert ru("call-list-unreached-button") not in await cluster.all_labels(ORGANISER)
 
 

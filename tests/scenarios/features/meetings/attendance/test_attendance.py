@@ -294,7 +294,7 @@ async def test_correction_after_the_meeting_recounts(world: World, running: Meet
     assert "принято → нет кворума" in shown
     assert (await assembly.load_ballot(world, ballot.id)).verdict is Verdict.ADOPTED
     shown = await world.presses_keys(ORGANISER, "attendance-never-here")
-    assert ". ООО «Обь-Имплант» · Человек 502\n" in shown
+    assert ". ООО «Обь-Имплант»\n" in shown
     assert (await assembly.load_ballot(world, ballot.id)).verdict is Verdict.NO_QUORUM
 
 

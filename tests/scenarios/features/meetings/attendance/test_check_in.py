@@ -291,3 +291,19 @@ async def test_a_walk_in_guest_is_added_on_the_page(cluster: World) -> None:
     await page.presses(ru("attendance-add-guest"))
     await page.fills(attendance_guest="Иван Гостев")
     assert "✓ Иван Гостев" in await open_list(cluster, meeting)
+
+
+async def test_a_held_meeting_names_nobody_beside_an_absent_organisation(cluster: World) -> None:
+    meeting = await assembly.add_meeting(cluster)
+    await press(cluster, ORGANISER, SetPresence(meeting.id, 1, Presence.PRESENT))
+    await cluster.execute(
+        "UPDATE people SET name = 'Нина Новикова' "
+        "WHERE id IN (SELECT person_id FROM current_listings WHERE organisation_id = 2)"
+    )
+    assert "Новикова" in await open_list(cluster, meeting)
+
+    await as_organiser(cluster, lambda r: close_meeting(r, r.store.meetings.get(meeting.id)))
+
+    assert "Новикова" not in await open_list(cluster, meeting)
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    assert "Новикова" not in await browser.opens(f"/meetings/{meeting.id}/attendance")
