@@ -12,7 +12,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
-from functools import cache
+from functools import cache, partial
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -101,6 +101,7 @@ def change(request: Request, zone: ZoneInfo) -> None:
     request.app.cluster.save(request.store, settings)  # reads the earlier zones from the journal
     _move_automatic_jobs(request, old_zone)
     _move_other_deadlines(request, old_zone, {Subject.of(move.record) for move in moves})
+    _shift_cancelled(request, old_zone)
     weekly_note.ensure_scheduled(request)
     for move in moves:
         if not _try_to_move(request, move):
@@ -133,6 +134,14 @@ def _move_other_deadlines(
         if subject not in edited and new > request.now:
             request.store.responses.move_deadline(subject, new)
             request.redraw_cards(subject)
+
+
+def _shift_cancelled(request: Request, old_zone: ZoneInfo) -> None:
+    """Keep the hour of what is cancelled, which no edit can move."""
+    shift = partial(_keep_clock_time, old_zone=old_zone, new_zone=request.app.zone)
+    for record_type in request.app.features.record_types.values():
+        if shift_cancelled := record_type.rescheduling.shift_cancelled:
+            shift_cancelled(request, shift)
 
 
 def _list_moves(request: Request, zone: ZoneInfo) -> list[_Move]:

@@ -127,7 +127,9 @@ MEETING = RecordType[Meeting](
         filing=replies.FILING,
         list_answers=attendance.list_answers,
     ),
-    rescheduling=Rescheduling(list_scheduled_ids=services.list_future_ids),
+    rescheduling=Rescheduling(
+        list_scheduled_ids=services.list_future_ids, shift_cancelled=services.shift_cancelled
+    ),
     files=lambda meeting: meeting.files.split(),
     downloads={CALENDAR_DOWNLOAD: views.calendar_file, **papers.DOWNLOADS, **attendance.DOWNLOADS},
     searching=Searching(

@@ -5,7 +5,7 @@ Delivering the notice, and correcting and recalling its copies, are done by `bot
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from textwrap import shorten
@@ -134,6 +134,21 @@ def list_future_ids(context: Context) -> list[int]:
     """Return the ids of the meetings that are not closed and have yet to start."""
     unclosed = context.store.meetings.list_unclosed()
     return [meeting.id for meeting in unclosed if meeting.starts_at > context.now]
+
+
+def shift_cancelled(context: Context, shift: Callable[[datetime], datetime]) -> None:
+    """Keep the hours of cancelled meetings whose time is still to come, in a new time zone.
+
+    One that would move into the past stays, since a past moment is read in the old zone.
+    """
+    for meeting in context.store.meetings.list_all(is_remote=False):
+        starts_at = shift(meeting.starts_at)
+        if not meeting.cancel_reason or min(meeting.starts_at, starts_at) <= context.now:
+            continue
+        shifted = replace(meeting, starts_at=starts_at, ends_at=shift(meeting.ends_at))
+        if meeting.reply_by and meeting.reply_by > context.now:
+            shifted = replace(shifted, reply_by=shift(meeting.reply_by))
+        context.store.meetings.update(shifted)
 
 
 # Calling and editing

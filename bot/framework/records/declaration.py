@@ -268,6 +268,8 @@ class Rescheduling(Generic[R]):
     """Returns the records that are still to come. Each is edited through its form."""
     only_moves_later: Callable[[R], bool] = lambda _record: False
     """Whether an edit to an earlier time would be refused."""
+    shift_cancelled: Callable[[Context, Callable[[datetime], datetime]], None] | None = None
+    """Applies the given function to the future times of cancelled records, and tells nobody."""
 
 
 @dataclass(frozen=True)

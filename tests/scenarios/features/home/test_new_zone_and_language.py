@@ -123,3 +123,16 @@ async def test_a_new_language_reaches_those_who_never_chose_one(world: World) ->
 
     languages = await world.rows("SELECT DISTINCT has_signed_in, language FROM current_listings")
     assert languages == [(False, "en"), (True, "ru")]
+
+
+@pytest.mark.parametrize("key", ["Europe/Moscow", "Asia/Kamchatka"])
+async def test_a_cancelled_meeting_whose_time_is_to_come_keeps_its_hour(world: World, key: str):
+    await set_up_members(world)
+    await call_meeting(world, when="20.03.2026 10:00")
+    await world.execute("UPDATE meetings SET cancel_reason = 'Зал занят'")
+    page = await telegram_user_browser(world, ORGANISER)
+    assert "10:00" in await page.opens("/meetings/1")
+
+    await change_zone(world, key)
+
+    assert "10:00" in await page.opens("/meetings/1")
