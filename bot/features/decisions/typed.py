@@ -9,7 +9,7 @@ from itertools import chain, repeat
 from typing import TypeVar
 from zlib import crc32
 
-from bot.features.assembly.models import AgendaItem, Moment, Timing
+from bot.features.assembly.models import AgendaItem, Decision, Moment, Timing
 from bot.features.assembly.operations.cards import redraw_minutes
 from bot.features.assembly.operations.halls import find_quorate_moment
 from bot.features.assembly.operations.roll import fix_moment, load_turnout, release_newcomers
@@ -234,20 +234,32 @@ def lacks_quorum(context: Context, item: AgendaItem) -> bool:
     return not all(turnout.has_quorum(moment) for moment in moments)
 
 
+def find_final(context: Context, item: AgendaItem) -> dict[int, Decision]:
+    """Return an item's typed resolutions that are final, by their place in the notes.
+
+    The notes have the words as last corrected, and the decision has those that were signed.
+    """
+    if not item.decided:
+        return {}
+    store = context.store
+    decisions = {each.clause: each for each in store.decisions.list_typed(item.meeting_id)}
+    if not decisions:
+        return {}
+    content = store.minutes.load_content(store.minutes.get_latest(item.meeting_id))
+    found = {}
+    for section in content.sections:
+        if section.item.id == item.id:
+            quorate = content.filter_quorate(list_typed(item))
+            for place, clause in match_resolutions(section.typed_texts, quorate).items():
+                if clause in decisions:
+                    found[place] = decisions[clause]
+    return found
+
+
 def list_correctable(context: Context, item: AgendaItem) -> dict[int, str]:
     """Return {digest: words} of an item's typed resolutions that are not final."""
-    store = context.store
     texts = split_resolutions(item)
-    if not texts:
-        return {}
-    final_places = set()
-    if final_clauses := {each.clause for each in store.decisions.list_typed(item.meeting_id)}:
-        content = store.minutes.load_content(store.minutes.get_latest(item.meeting_id))
-        for section in content.sections:
-            if section.item.id == item.id:
-                quorate = content.filter_quorate(list_typed(item))
-                clauses = match_resolutions(section.typed_texts, quorate)
-                final_places = {place for place in clauses if clauses[place] in final_clauses}
+    final_places = find_final(context, item)
     return {
         resolution_digest(text, texts[:place]): text
         for place, text in enumerate(texts)

@@ -20,6 +20,8 @@ question-item_spoke = <b>Who spoke, and what did they say?</b>
 label-item_remarks = Noted
 question-item_remarks = <b>What else should the minutes say?</b>
 item-decided-heading = Resolved without a vote
+item-correction = Editorial correction to clause { $clause }
+item-correction-unsigned = Editorial correction to clause { $clause }, not signed
 label-item_decided = Resolved
 question-item_decided = <b>What was resolved without a vote?</b>
     

@@ -20,6 +20,8 @@ question-item_spoke = <b>Кто выступил и что сказал?</b>
 label-item_remarks = Отмечено
 question-item_remarks = <b>Что ещё записать в протокол?</b>
 item-decided-heading = Решили без голосования
+item-correction = Редакционная поправка к пункту { $clause }
+item-correction-unsigned = Редакционная поправка к пункту { $clause }, не подписана
 label-item_decided = Решили
 question-item_decided = <b>Что решили без голосования?</b>
     

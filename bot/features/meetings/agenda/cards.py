@@ -26,7 +26,7 @@ from bot.features.ballots.verdict_and_bars import (
     verdict_callout,
     worded_result,
 )
-from bot.features.decisions.typed import lacks_quorum
+from bot.features.decisions.typed import find_final, lacks_quorum, split_resolutions
 from bot.features.decisions.views import ask_when_decided, record_vote_button
 from bot.features.meetings.agenda import item_buttons, rules, services
 from bot.features.meetings.agenda.callbacks import NewAgendaItem
@@ -282,13 +282,37 @@ def _list_notes(request: Request, item: AgendaItem) -> list[tuple[Value, Value]]
     """Return the label and the text of each section that has notes."""
     if item.spoke and request.store.minutes.has_unsorted_notes(item.id):
         item = replace(item, spoke="", remarks=f"{item.spoke}\n{item.remarks}".strip())
+    decided, corrections = _split_off_corrections(request, item)
+    sections = rules.get_notes(replace(item, decided=decided))
+    labelled = [(_SECTION_LABELS[section], text) for section, text in sections.items()]
     notes: list[tuple[Value, Value]] = []
-    for section, text in rules.get_notes(item).items():
+    for label, text in [*labelled, *corrections]:
         if len(text) > MAX_CHAT_NOTES_CHARS and not is_on_web(request):
-            notes.append((_SECTION_LABELS[section], f"…{text[-MAX_CHAT_NOTES_CHARS:]}"))
+            notes.append((label, f"…{text[-MAX_CHAT_NOTES_CHARS:]}"))
         elif text:
-            notes.append((_SECTION_LABELS[section], text))
+            notes.append((label, text))
     return notes
+
+
+def _split_off_corrections(
+    request: Request, item: AgendaItem
+) -> tuple[str, list[tuple[Text, str]]]:
+    """Return the typed resolutions as signed, and the label and words of each correction.
+
+    A correction can only stand beside a final resolution (product rule 2).
+    """
+    texts = split_resolutions(item)
+    corrections = []
+    for place, decision in find_final(request, item).items():
+        if decision.text and texts[place] != decision.text:
+            label = Text.of("item-correction-unsigned", clause=decision.clause)
+            if texts[place] == decision.correction:
+                label = Text.of("item-correction", clause=decision.clause)
+            corrections.append((label, texts[place]))
+            texts[place] = decision.text
+    if not corrections:
+        return item.decided, []
+    return "\n".join(texts), corrections
 
 
 def notes_blocks(request: Request, state: ItemState) -> list[Block]:
